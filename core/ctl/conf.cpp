@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/planner/planactivation.h"
-#include "core/action/proxmoxve3/rescueplan.h"
 #include "core/base/wideencoding.h"
 #include "core/clusterconf/rollback.h"
 #include "core/collect/conffeed.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/commandtable.h"
+#include "core/stack/planactivation.h"
+#include "core/stack/pve3/rescueplan.h"
 
 #include <QFile>
 #include <QRegularExpression>

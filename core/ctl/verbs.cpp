@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/planner/planverb.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/commandtable.h"
+#include "core/stack/planverb.h"
 
 // The commands that order one thing: what stands behind their options becomes a verb.
 namespace Ctl

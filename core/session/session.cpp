@@ -3,8 +3,6 @@
 #include "core/session/session.h"
 
 #include "core/action/engine/actionshell.h"
-#include "core/action/planner/planactivation.h"
-#include "core/action/proxmoxve3/rescueplan.h"
 #include "core/base/log.h"
 #include "core/base/paths.h"
 #include "core/base/username.h"
@@ -14,6 +12,8 @@
 #include "core/clusterconf/redactedconf.h"
 #include "core/session/endpoints.h"
 #include "core/session/profileparts.h"
+#include "core/stack/planactivation.h"
+#include "core/stack/pve3/rescueplan.h"
 
 namespace Core
 {

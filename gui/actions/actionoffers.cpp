@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actionoffers.h"
 
-#include "core/action/planner/planverb.h"
+#include "core/stack/planverb.h"
 #include "gui/actions/actiontext.h"
 #include "gui/base/languages.h"
 

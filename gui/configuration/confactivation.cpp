@@ -3,9 +3,9 @@
 #include "gui/configuration/confactivation.h"
 
 #include "core/action/configuration/nodeconffile.h"
-#include "core/action/planner/planactivation.h"
-#include "core/action/proxmoxve3/rescueplan.h"
 #include "core/clusterconf/confreader.h"
+#include "core/stack/planactivation.h"
+#include "core/stack/pve3/rescueplan.h"
 #include "gui/configuration/confchanges.h"
 
 namespace Gui

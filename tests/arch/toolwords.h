@@ -18,7 +18,7 @@ struct Room {
 };
 
 inline const QList<Room> toolRooms{
-    {u"core/action/proxmoxve3"_s, u"the plans of that kind"_s},
+    {u"core/stack/pve3"_s, u"the plans of that kind"_s},
     {u"core/model/proxmoxve3"_s, u"what it does by itself, and what its parts are called"_s},
     {u"core/model/service"_s, u"its names and states of services, which the others borrow"_s},
     {u"core/provider"_s, u"commands and log files as they are called on a node"_s},

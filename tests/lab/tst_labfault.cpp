@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/guest/migrateplan.h"
-#include "core/action/proxmoxve3/haplan.h"
-#include "core/action/proxmoxve3/nodeplan.h"
+#include "core/stack/pve3/haplan.h"
+#include "core/stack/pve3/nodeplan.h"
 #include "tests/lab/ctlrun.h"
 #include "tests/lab/midway.h"
 #include "tests/testmain.h"

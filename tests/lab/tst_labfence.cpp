@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/actionrunner.h"
 #include "core/action/guest/guestverbs.h"
-#include "core/action/proxmoxve3/haplan.h"
 #include "core/action/steps/guestplan.h"
+#include "core/stack/pve3/haplan.h"
 #include "tests/lab/ctlrun.h"
 #include "tests/lab/openlab.h"
 #include "tests/testmain.h"

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/actionrunner.h"
-#include "core/action/proxmoxve3/bothnodesplan.h"
-#include "core/action/proxmoxve3/nodeplan.h"
 #include "core/collect/bmcwatch.h"
+#include "core/stack/pve3/bothnodesplan.h"
+#include "core/stack/pve3/nodeplan.h"
 #include "tests/lab/ctlrun.h"
 #include "tests/lab/guestping.h"
 #include "tests/lab/midway.h"

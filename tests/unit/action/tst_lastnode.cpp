@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/overrideplan.h"
-#include "core/action/proxmoxve3/bothnodesplan.h"
-#include "core/action/proxmoxve3/fenceplan.h"
-#include "core/action/proxmoxve3/nodeplan.h"
-#include "core/action/proxmoxve3/powerplan.h"
+#include "core/stack/pve3/bothnodesplan.h"
+#include "core/stack/pve3/fenceplan.h"
+#include "core/stack/pve3/nodeplan.h"
+#include "core/stack/pve3/powerplan.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/drbdsample.h"

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/resyncstep.h"
-#include "core/action/planner/planverb.h"
 #include "core/action/verbs/aftermath.h"
 #include "core/plan/verbjson.h"
+#include "core/stack/planverb.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/drbdsample.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/planner/planactivation.h"
-#include "core/action/proxmoxve3/rescueplan.h"
+#include "core/stack/planactivation.h"
+#include "core/stack/pve3/rescueplan.h"
 #include "tests/testmain.h"
 
 #include <QCryptographicHash>

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/planner/planverb.h"
-#include "core/action/proxmoxve3/fenceplan.h"
-#include "core/action/proxmoxve3/haplan.h"
-#include "core/action/proxmoxve3/nodeplan.h"
+#include "core/stack/planverb.h"
+#include "core/stack/pve3/fenceplan.h"
+#include "core/stack/pve3/haplan.h"
+#include "core/stack/pve3/nodeplan.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/drbdsample.h"

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/planner/planactivation.h"
 #include "core/clusterconf/corosynctext.h"
 #include "core/clusterconf/edit.h"
 #include "core/clusterconf/lint.h"
@@ -8,6 +7,7 @@
 #include "core/clusterconf/redactedconf.h"
 #include "core/clusterconf/rollback.h"
 #include "core/parse/corosync.h"
+#include "core/stack/planactivation.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
 

@@ -1,0 +1,235 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/corosyncnode.h"
+
+#include "core/action/node/nodedraft.h"
+#include "core/action/node/nodesteps.h"
+#include "core/action/node/resyncstep.h"
+#include "core/action/steps/nodeservices.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/verbtable.h"
+#include "core/model/clusterkind.h"
+#include "core/model/powerproof.h"
+
+namespace Core
+{
+namespace
+{
+struct NodeOrder : NodeDraft {
+    const ClusterKind &kind = kindOf(snapshot);
+
+    void tell(Severity severity, const char *id, const char *text, const char *rule = "")
+    {
+        find(severity, id, message(text, {node().text(), stays.text()}), rule);
+    }
+};
+
+void checkBmc(NodeOrder &order)
+{
+    if (!order.snapshot.machines.value(order.node()).bmc.isEmpty())
+        return tellWay(order.plan, order.way, order.snapshot);
+    order.tell(Severity::Blocker, "power.nobmc",
+               QT_TRANSLATE_NOOP("Core",
+                                 "No BMC of %1 is known: write its login and address into the list "
+                                 "of the cluster's machines"));
+}
+
+// What goes with a node that is cut.
+void checkCut(NodeOrder &order)
+{
+    if (isLeftToPeople(order.node(), order.snapshot)) {
+        order.plan.needs = UserRole::Administrator;
+        order.tell(
+            Severity::Error, "power.unfenced",
+            QT_TRANSLATE_NOOP("Core",
+                              "No other node has quorum: the cluster does nothing by itself, and "
+                              "you cut %1 in its place. What still runs there stops"),
+            "rules 6, 8");
+    } else {
+        checkVotes(order.plan, order.node(), order.snapshot);
+    }
+    checkCopies(order.plan, order.node(), order.snapshot,
+                order.answering() ? Severity::Blocker : Severity::Error);
+    checkGuests(order.plan, order.node(), order.snapshot);
+    tellFailover(order.plan, order.node(), order.snapshot);
+    askAdministrator(order.plan);
+}
+
+// It is back when the one that stayed counts it again, and its copies are on their way.
+void addJoin(NodeOrder &order)
+{
+    if (order.stays.isEmpty())
+        return order.add(bootStep(order.node(), order.snapshot));
+    const NodeName stays = order.stays;
+    const NodeName node = order.node();
+    const auto isCounted = [=](const ClusterSnapshot &now) {
+        const std::optional<Member> member = memberOf(now, stays, node);
+        return member && member->state == MemberState::Member && answers(now.machines.value(node));
+    };
+    order.add(conditionStep(Message::tr("See %1 boot and join", {node.text()}),
+                            "corosync-quorumtool -l", bootTakes,
+                            seesThat(isCounted,
+                                     Message::tr("%2 does not see %1 back in the cluster yet",
+                                                 {node.text(), stays.text()}))));
+    if (!replicationOf(order.snapshot).isEmpty())
+        order.add(copiesStep(node, stays));
+}
+
+// corosync tells nobody's incarnation: who was counted has to be seen gone first.
+void addGone(NodeOrder &order)
+{
+    if (!order.stays.isEmpty() && order.isMember())
+        order.add(conditionStep(Message::tr("See %1 leave the cluster", {order.node().text()}),
+                                "corosync-quorumtool -l", std::chrono::minutes(2),
+                                seesGone(order.stays, *order.member)));
+}
+
+// ---- by its BMC
+
+void planFenced(NodeOrder &order)
+{
+    checkBmc(order);
+    checkCut(order);
+    order.add(powerStep(order.way, PowerState::Off));
+    addGone(order);
+    order.add(powerStep(order.way, PowerState::On));
+    addJoin(order);
+}
+
+void planCutOff(NodeOrder &order)
+{
+    checkBmc(order);
+    if (order.answering() && order.isMember())
+        order.tell(Severity::Blocker, "power.answers",
+                   QT_TRANSLATE_NOOP("Core",
+                                     "%1 answers and is a member of the cluster: restart it or "
+                                     "shut it down from within, or fence it"),
+                   "rule 6");
+    else if (order.isMember() && order.kind.fencesByBmc())
+        order.tell(Severity::Warning, "power.fenced",
+                   QT_TRANSLATE_NOOP("Core",
+                                     "%1 is still a member: %2 will take it for dead and may fence "
+                                     "it, which can switch it on again"),
+                   "rule 6");
+    checkCut(order);
+    order.add(order.verb.kind == VerbKind::PowerReset
+                  ? orderStep(order.way, BmcOrder::Reset)
+                  : powerStep(order.way,
+                              order.verb.kind == VerbKind::PowerCycle ? PowerState::Cycling
+                                                                      : PowerState::Off));
+    if (order.verb.kind == VerbKind::PowerOff)
+        return;
+    addGone(order);
+    addJoin(order);
+}
+
+void planOn(NodeOrder &order)
+{
+    order.askOneClick();
+    checkBmc(order);
+    if (order.answering())
+        order.tell(Severity::Blocker, "power.on", QT_TRANSLATE_NOOP("Core", "%1 runs: it answers"));
+    else if (powerProof(order.node(), order.snapshot) == PowerProof::On)
+        order.tell(Severity::Blocker, "power.on",
+                   QT_TRANSLATE_NOOP(
+                       "Core", "The BMC of %1 says that it is on: what hangs has to be reset"));
+    else if (order.stays.isEmpty())
+        order.tell(Severity::Warning, "power.alone",
+                   QT_TRANSLATE_NOOP(
+                       "Core",
+                       "No other node with quorum is seen. With the third vote %1 has quorum alone "
+                       "and starts the guests on its own copy, which may be the older one"),
+                   "rules 4, 13");
+    order.add(powerStep(order.way, PowerState::On));
+    addJoin(order);
+}
+
+void planLamp(NodeOrder &order)
+{
+    order.askOneClick();
+    checkBmc(order);
+    order.add(orderStep(order.way, BmcOrder::Identify));
+}
+
+// ---- from within
+
+void checkLeaving(NodeOrder &order)
+{
+    if (!order.answering())
+        order.tell(Severity::Blocker, "node.silent",
+                   QT_TRANSLATE_NOOP(
+                       "Core", "%1 does not answer: nothing can be asked of it but by its BMC"));
+    if (order.stays.isEmpty())
+        order.tell(Severity::Blocker, "node.alone",
+                   QT_TRANSLATE_NOOP("Core", "No other node would stay that has quorum"), "rule 2");
+    else
+        checkVotes(order.plan, order.node(), order.snapshot);
+    checkCopies(order.plan, order.node(), order.snapshot, Severity::Blocker);
+    tellLost(order.plan, order.node(), order.snapshot);
+}
+
+// What the cluster's manager does with its guests.
+void tellManaged(NodeOrder &order)
+{
+    QList<GuestView> managed = guestsOn(order.node(), order.snapshot);
+    managed.removeIf([](const GuestView &guest) { return !guest.service; });
+    if (managed.isEmpty())
+        return;
+    const QString names = namesOf(managed);
+    const bool stay = order.verb.kind == VerbKind::RebootNode && !order.kind.fencesByBmc();
+    warn(order.plan, "services.move",
+         message(stay
+                     ? QT_TRANSLATE_NOOP("Core",
+                                         "Down until %1 is back, as HA leaves them where they are: "
+                                         "%3. Its maintenance moves them first, while they run")
+                     : QT_TRANSLATE_NOOP("Core",
+                                         "Moved to %2, some with an outage: %3. The maintenance of "
+                                         "%1 moves them first, while they run"),
+                 {order.node().text(), order.stays.text(), names}),
+         "rule 11");
+    order.plan.feels(Harm::Outage, Message::tr("Down for a while: %1", {names}));
+}
+
+void planFromWithin(NodeOrder &order)
+{
+    order.askName(order.node().text());
+    checkLeaving(order);
+    tellManaged(order);
+    const bool reboots = order.verb.kind == VerbKind::RebootNode;
+    if (!reboots)
+        checkBmc(order); // nothing else tells that it is off
+    order.add(reboots ? rebootStep(order.node()) : haltStep(order.way));
+    if (!reboots)
+        return;
+    addGone(order);
+    addJoin(order);
+}
+
+constexpr VerbRow<NodeOrder> nodeVerbs[] = {
+    {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planFenced},
+    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "Switch %1 on"), planOn},
+    {VerbKind::PowerOff, QT_TRANSLATE_NOOP("Core", "Switch %1 off"), planCutOff},
+    {VerbKind::PowerCycle, QT_TRANSLATE_NOOP("Core", "Switch %1 off and on"), planCutOff},
+    {VerbKind::PowerReset, QT_TRANSLATE_NOOP("Core", "Reset %1 hard"), planCutOff},
+    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "Switch on the locator LED of %1"), planLamp},
+    {VerbKind::RebootNode, QT_TRANSLATE_NOOP("Core", "Restart %1 cleanly"), planFromWithin},
+    {VerbKind::ShutDownNode, QT_TRANSLATE_NOOP("Core", "Shut down %1 cleanly"), planFromWithin},
+};
+} // namespace
+
+bool hasForCorosyncNode(VerbKind kind)
+{
+    return rowOf(kind, nodeVerbs);
+}
+
+ActionPlan planCorosyncNode(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const VerbRow<NodeOrder> &row = *rowOf(verb.kind, nodeVerbs);
+    NodeOrder order{{{verb, snapshot, nodePlan(verb, snapshot, row.title)}}};
+    if (order.plan.blocked())
+        return order.plan;
+    row.plan(order);
+    feelNothing(order.plan); // unless something worse was said
+    return order.made();
+}
+} // namespace Core

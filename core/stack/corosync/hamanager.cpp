@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/hamanager.h"
+
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/outageestimate.h"
+
+namespace Core
+{
+Step managerStep(const NodeName &on, Message title, const Command &order, Condition condition,
+                 std::chrono::seconds takes)
+{
+    return commandStep({.title = std::move(title),
+                        .timeout = takes,
+                        .pointOfNoReturn = true,
+                        .mayStopWatching = true},
+                       on, order, std::move(condition));
+}
+
+std::optional<bool> isArmed(const ClusterSnapshot &snapshot)
+{
+    const HaStatus *ha = haView(snapshot);
+    return ha && ha->managerAnswers ? std::optional(!ha->disarmed) : std::nullopt;
+}
+
+void tellDisarmed(ActionPlan &plan)
+{
+    block(plan, "service.disarmed",
+          Message::tr("HA is disarmed and moves nothing: arm the HA of the cluster first"),
+          "rule 19");
+}
+
+Condition seesArmed(bool wanted)
+{
+    return managerTells([wanted](const ClusterSnapshot &now) { return isArmed(now) == wanted; });
+}
+
+ActionPlan planArmed(const Verb &verb, const ClusterSnapshot &snapshot, const char *missing)
+{
+    const bool arms = verb.kind == VerbKind::ArmHa;
+    ActionPlan plan
+        = planFor(verb, snapshot,
+                  arms ? Message::tr("Arm the HA of the cluster", {verb.node.text()})
+                       : Message::tr("Disarm the HA of the cluster", {verb.node.text()}));
+    plan.touches = {verb.node};
+    feelNothing(plan);
+    if (isArmed(snapshot) == arms)
+        block(plan, "service.armed",
+              arms ? Message::tr("HA is armed")
+                   : Message::tr("HA is disarmed: nothing is started elsewhere"));
+    if (!arms)
+        warn(plan, "service.unprotected", message(missing), "rule 19");
+    return plan;
+}
+} // namespace Core

@@ -1,0 +1,185 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerplan.h"
+
+#include "core/action/drbd/drbdplan.h"
+#include "core/action/node/overrideplan.h"
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/model/pacemakerkind.h"
+#include "core/stack/corosync/corosyncnode.h"
+#include "core/stack/pacemaker/pacemakerguests.h"
+#include "core/stack/pacemaker/pacemakermodes.h"
+#include "core/stack/pacemaker/pacemakersteps.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto fencingTakes = 300s; // stonith-timeout is 60 s, and it is tried again
+
+std::optional<QDateTime> lastCut(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PacemakerStatus *told = pacemakerOn(pacemakerNode(snapshot, node), snapshot);
+    for (const FenceEvent &event : told ? told->fencing : QList<FenceEvent>()) {
+        if (event.target == node && event.proof == FenceProof::Device)
+            return event.completed;
+    }
+    return std::nullopt;
+}
+
+void planCut(NodeDraft &draft)
+{
+    checkVotes(draft.plan, draft.node(), draft.snapshot);
+    checkCopies(draft.plan, draft.node(), draft.snapshot, Severity::Error);
+    checkGuests(draft.plan, draft.node(), draft.snapshot);
+    const NodeName by = pacemakerNode(draft.snapshot, draft.node());
+    const PacemakerStatus *told = pacemakerOn(by, draft.snapshot);
+    if (!told || told->options.fencing != true)
+        draft.block("fencing.off",
+                    Message::tr("Pacemaker fences nobody: it is switched off, or does not tell"),
+                    "rule 7");
+    if (told && std::ranges::any_of(told->fencing, [](const FenceEvent &event) {
+            return event.outcome == FenceOutcome::Pending;
+        }))
+        draft.block("fencing.now", Message::tr("%1 waits for a node to be fenced", {by.text()}),
+                    "rule 7");
+    // Done when a device says that it cut the node, and that is news.
+    const auto isCut = [node = draft.node(), before = lastCut(draft.node(), draft.snapshot)](
+                           const ClusterSnapshot &now) {
+        const std::optional<QDateTime> cut = lastCut(node, now);
+        return cut && cut != before;
+    };
+    draft.add(pacemakerStep(
+        by, Message::tr("Let Pacemaker fence %1", {draft.node().text()}),
+        QStringLiteral("stonith_admin"), {QStringLiteral("--reboot"), draft.node().text()},
+        seesThat(isCut, Message::tr("no device says yet that it cut %1", {draft.node().text()})),
+        fencingTakes));
+}
+
+// ---- corosync and Pacemaker of one node
+
+// The daemon of the third vote is there only where the cluster has one.
+constexpr auto joinScript = R"(systemctl start corosync pacemaker || exit
+! systemctl is-enabled -q corosync-qdevice 2>/dev/null || systemctl start corosync-qdevice)";
+constexpr auto leaveScript = R"(systemctl stop pacemaker || exit
+systemctl stop corosync-qdevice 2>/dev/null
+systemctl stop corosync)";
+
+void planServices(NodeDraft &draft)
+{
+    const bool joins = draft.verb.kind == VerbKind::JoinCluster;
+    const QList<Argument> name{draft.node().text()};
+    joins ? draft.askOneClick() : draft.askName(draft.node().text());
+    if (!draft.answering())
+        draft.block("node.silent",
+                    Message::tr("%1 does not answer. When it boots it joins by itself", name));
+    else if (bool(pacemakerOn(draft.node(), draft.snapshot)) == joins)
+        draft.block("node.member",
+                    joins ? Message::tr("Pacemaker runs on %1 already", name)
+                          : Message::tr("Pacemaker does not run on %1", name));
+    if (!joins)
+        checkVotes(draft.plan, draft.node(), draft.snapshot);
+    const QList<GuestView> moving = guestsOn(draft.node(), draft.snapshot);
+    if (!joins && !moving.isEmpty()) {
+        feelMove(draft.plan);
+        draft.warn(
+            "services.move",
+            Message::tr("Moved to the other node, some with an outage: %1", {namesOf(moving)}));
+    }
+    feelNothing(draft.plan); // unless something worse was said
+    const auto isDone = [=, node = draft.node()](const ClusterSnapshot &now) {
+        const std::optional<PacemakerNode> told = nodeTold(node, now);
+        const bool online = told && told->online;
+        return joins ? online && pacemakerOn(node, now) : !online && !pacemakerOn(node, now);
+    };
+    draft.add(
+        pacemakerStep(draft.node(),
+                      joins ? Message::tr("Start corosync and Pacemaker on %1", name)
+                            : Message::tr("Stop Pacemaker and corosync on %1", name),
+                      QStringLiteral("sh"),
+                      {QStringLiteral("-c"), QString::fromLatin1(joins ? joinScript : leaveScript)},
+                      seesThat(isDone,
+                               joins ? Message::tr("%1 is not seen in the cluster yet", name)
+                                     : Message::tr("%1 is still seen in the cluster", name)),
+                      pacemakerTakes));
+}
+
+// ---- the word of a person
+
+// Pacemaker waits for its devices as long as it takes; what it ran starts nowhere until then.
+bool isUnclean(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const std::optional<PacemakerNode> told = nodeTold(node, snapshot);
+    return told && told->unclean;
+}
+
+void planConfirmed(NodeDraft &draft)
+{
+    askOverride(draft.plan, VerbKind::AckFence);
+    const NodeName by = pacemakerNode(draft.snapshot, draft.node());
+    if (!isUnclean(draft.node(), draft.snapshot))
+        draft.block(
+            "ack.victim",
+            Message::tr(
+                "Pacemaker does not wait for %1 to be fenced: there is nothing to acknowledge",
+                {draft.node().text()}),
+            "rule 7");
+    checkDead(draft.plan, draft.node(), draft.snapshot, "rule 7");
+    checkCopies(draft.plan, draft.node(), draft.snapshot, Severity::Error);
+    if (draft.plan.blocked())
+        return;
+    draft.plan.touches = {by};
+    addProof(draft.plan, draft.node(), draft.snapshot);
+    const auto isSettled = [node = draft.node()](const ClusterSnapshot &now) {
+        return nodeTold(node, now) && !isUnclean(node, now);
+    };
+    draft.add(pacemakerStep(
+        by, Message::tr("Tell Pacemaker that %1 is off", {draft.node().text()}),
+        QStringLiteral("stonith_admin"), {QStringLiteral("--confirm"), draft.node().text()},
+        seesThat(isSettled,
+                 Message::tr("Pacemaker still waits for %1 to be fenced", {draft.node().text()})),
+        fencingTakes));
+}
+
+constexpr VerbRow<NodeDraft> nodeVerbs[] = {
+    {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planCut},
+    {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "Acknowledge the fencing of %1 by hand"),
+     planConfirmed},
+    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Let %1 join the cluster"), planServices},
+    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Let %1 leave the cluster"), planServices},
+    {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into maintenance"), planEmptied},
+    {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End the maintenance of %1"),
+     planUsedAgain},
+};
+
+ActionPlan planPacemakerNode(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const VerbRow<NodeDraft> &row = *rowOf(verb.kind, nodeVerbs);
+    NodeDraft draft{{verb, snapshot, nodePlan(verb, snapshot, row.title)}};
+    if (draft.plan.blocked())
+        return draft.plan;
+    row.plan(draft);
+    return draft.made();
+}
+} // namespace
+
+PlanOfVerb planOnPacemaker(VerbKind kind)
+{
+    using enum VerbKind;
+    static const QList<VerbPlans> plans{
+        {planResource,
+         {Migrate, EnableService, DisableService, RecoverService, FreezeService, ThawService,
+          ClearBans}},
+        {planLowerVotes, {LowerVotes}},
+        {planWatched, {DisarmHa, ArmHa}},
+    };
+    if (rowOf(kind, nodeVerbs)) // fenced by Pacemaker itself, not by the BMC
+        return planPacemakerNode;
+    if (hasForCorosyncNode(kind))
+        return planCorosyncNode;
+    return hasForDrbd(kind) ? planDrbd : planOf(kind, plans);
+}
+} // namespace Core

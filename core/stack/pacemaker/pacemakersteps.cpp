@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakersteps.h"
+
+#include "core/action/steps/guestplan.h"
+#include "core/model/pacemakerkind.h"
+#include "core/stack/corosync/hamanager.h"
+
+namespace Core
+{
+NodeName pacemakerNode(const ClusterSnapshot &snapshot, const NodeName &but)
+{
+    for (const NodeName &node : nodesOf(snapshot)) {
+        if (node != but && isSoundNode(node, snapshot) && pacemakerOn(node, snapshot))
+            return node;
+    }
+    return {};
+}
+
+void tellNoPacemaker(ActionPlan &plan)
+{
+    block(plan, "service.manager", Message::tr("No node with quorum tells that Pacemaker works"),
+          "rule 1");
+}
+
+Step pacemakerStep(const NodeName &on, Message title, const QString &program,
+                   const QStringList &words, Condition condition, std::chrono::seconds takes)
+{
+    const Command command{.program = program, .arguments = words, .timeout = takes};
+    return managerStep(on, std::move(title), command, std::move(condition), takes);
+}
+
+std::optional<PacemakerNode> nodeTold(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PacemakerStatus *told = pacemakerOn(pacemakerNode(snapshot), snapshot);
+    for (const PacemakerNode &one : told ? told->nodes : QList<PacemakerNode>()) {
+        if (one.name == node)
+            return one;
+    }
+    return std::nullopt;
+}
+} // namespace Core

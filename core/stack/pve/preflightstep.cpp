@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/preflightstep.h"
+
+#include "core/parse/movepreflight.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto asking = 60s; // pvesh is Perl, on a node that may be busy
+
+Command questionOf(const Move &move, bool container)
+{
+    const QString type = container ? QStringLiteral("lxc") : QStringLiteral("qemu");
+    return {
+        .program = QStringLiteral("pvesh"),
+        .arguments
+        = {QStringLiteral("get"),
+           QStringLiteral("/nodes/%1/%2/%3/migrate").arg(move.source.text(), type).arg(move.vmid),
+           QStringLiteral("--target"), move.target.text(), QStringLiteral("--output-format"),
+           QStringLiteral("json")},
+        .timeout = asking};
+}
+
+Message inOne(const MessageList &clauses)
+{
+    Message all = clauses.constFirst();
+    for (const Message &next : clauses.mid(1))
+        all = Message::tr("%1; %2", {MessageList{all}, MessageList{next}});
+    return all;
+}
+
+Message clauseOf(const MoveObstacle &obstacle, const NodeName &target)
+{
+    const QString names = obstacle.names.join(QStringLiteral(", "));
+    switch (obstacle.bar) {
+    case MoveBar::Storage:
+        return Message::tr("storage.cfg does not give %1 the storage %2", {target.text(), names});
+    case MoveBar::Device:
+        return Message::tr("nothing is mapped on %1 for its devices: %2", {target.text(), names});
+    case MoveBar::Guest:
+        return Message::tr("HA keeps it apart from %1", {names});
+    case MoveBar::Other:
+        break;
+    }
+    return Message::tr("it gives “%1” as the reason", {names});
+}
+
+MessageList refusals(const MovePreflight &told, const Move &move)
+{
+    MessageList all;
+    for (const MoveObstacle &obstacle : told.obstacles.value(move.target.text()))
+        all << clauseOf(obstacle, move.target);
+    if (all.isEmpty() && told.allowed && !told.allowed->contains(move.target.text()))
+        all << Message::tr("it gives no reason");
+    if (!told.devices.isEmpty())
+        all << Message::tr("it uses devices of %1: %2",
+                           {move.source.text(), told.devices.join(QStringLiteral(", "))});
+    for (const LocalVolume &disk : told.disks) {
+        if (disk.stays)
+            all << Message::tr("its CD drive holds %1, which is on %2 alone: eject it",
+                               {disk.volume, move.source.text()});
+    }
+    return all;
+}
+
+MessageList notes(const MovePreflight &told, const Move &move)
+{
+    MessageList all;
+    MessageList copied;
+    for (const LocalVolume &disk : told.disks)
+        copied << (disk.size ? message("%1 (%2)", {disk.volume, *disk.size})
+                             : message("%1", {disk.volume}));
+    if (!copied.isEmpty())
+        all << Message::tr("its disks on %1 alone are copied, which can take long: %2",
+                           {move.source.text(), copied});
+    if (!told.followers.isEmpty())
+        all << Message::tr("HA moves these along: %1", {told.followers.join(QStringLiteral(", "))});
+    if (!told.liveDevices.isEmpty())
+        all << Message::tr("its mapped devices go along, which Proxmox VE calls experimental: %1",
+                           {told.liveDevices.join(QStringLiteral(", "))});
+    return all;
+}
+
+tl::unexpected<Error> refusal(const Move &move, const Argument &why)
+{
+    return refused(Message::tr("Proxmox VE does not let %1 go to %2: %3",
+                               {move.name, move.target.text(), why}));
+}
+
+Expected<void> judged(Shell &shell, const MovePreflight &told, const Move &move)
+{
+    if (const MessageList against = refusals(told, move); !against.isEmpty())
+        return refusal(move, MessageList{inOne(against)});
+    if (const MessageList beside = notes(told, move); !beside.isEmpty())
+        shell.tell({Message::tr("Proxmox VE lets %1 go to %2: %3",
+                                {move.name, move.target.text(), MessageList{inOne(beside)}}),
+                    {}});
+    return {};
+}
+
+Expected<void> leftOpen(Shell &shell, const Move &move, const Argument &why)
+{
+    shell.tell({Message::tr("%1 cannot tell beforehand whether %2 may move: the migration itself "
+                            "will show it (%3)",
+                            {move.source.text(), move.name, why}),
+                {}});
+    return {};
+}
+
+// Of what ends with a failure only a lock is an answer: the rest is a tool that is not there, or
+// does not know the question.
+Expected<void> ask(Shell &shell, const Move &move, const Command &question)
+{
+    const Expected<CommandOutput> output = shell.run(move.source, question);
+    if (!output)
+        return tl::unexpected(output.error());
+    const QString words = QString::fromUtf8(output->err).trimmed().section(u'\n', -1);
+    if (output->exitCode != 0 && words.contains(QStringLiteral(" is locked (")))
+        return refusal(move, words);
+    if (output->exitCode != 0)
+        return leftOpen(shell, move, words);
+    const Expected<MovePreflight> told = parseMovePreflight(output->out);
+    return told ? judged(shell, *told, move)
+                : leftOpen(shell, move, MessageList{told.error().what});
+}
+} // namespace
+
+Step preflightStep(const Move &move, bool container)
+{
+    const Command question = questionOf(move, container);
+    return lookStep(
+        {Message::tr("Ask Proxmox VE whether %1 may go to %2", {move.name, move.target.text()}),
+         previewOf(question), asking},
+        [move, question](Shell &shell) { return ask(shell, move, question); });
+}
+} // namespace Core

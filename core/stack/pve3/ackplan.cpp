@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/ackplan.h"
+
+#include "core/action/node/nodedraft.h"
+#include "core/action/node/overrideplan.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+bool isFencing(const Machine &machine, const NodeName &victim, const ClusterSnapshot &snapshot)
+{
+    const FenceDomain *domain = freshFact(machine, machine.fenceDomain);
+    const std::optional<Member> member = memberOf(snapshot, machine.name, victim);
+    return domain && member && member->id != 0 && domain->victimNow == member->id;
+}
+
+namespace
+{
+constexpr const char *ackRule = "rule 7";
+// fenced listens between two attempts, and each of them may take all the time-outs of its agents.
+constexpr int listensWithin = 120; // s
+constexpr auto ackTakes = 150s;
+constexpr int timedOut = 124; // exit status of timeout(1)
+
+// The node whose fenced tries to fence it now; empty: none does, or none tells.
+NodeName fencerOf(const NodeName &victim, const ClusterSnapshot &snapshot)
+{
+    for (const Machine &machine : snapshot.machines) {
+        if (machine.name != victim && isFencing(machine, victim, snapshot))
+            return machine.name;
+    }
+    return {};
+}
+
+void checkFencer(ActionPlan &plan, const NodeName &victim, const NodeName &fencer,
+                 const ClusterSnapshot &snapshot)
+{
+    if (fencer.isEmpty())
+        return block(
+            plan, "ack.victim",
+            Message::tr("No node is known to try to fence %1 now: there is nothing to acknowledge",
+                        {victim.text()}),
+            ackRule);
+    if (snapshot.machines.value(fencer).fenceDomain.value->wait == FenceWait::Quorum)
+        return block(plan, "ack.quorum",
+                     Message::tr("%1 waits for quorum before it fences: it does not listen to an "
+                                 "acknowledgement yet",
+                                 {fencer.text()}),
+                     ackRule);
+    note(plan, "ack.recovers",
+         Message::tr("%1 then takes %2 for fenced and starts its guests under HA. Should the "
+                     "fencing succeed before, nothing is acknowledged",
+                     {fencer.text(), victim.text()}),
+         ackRule);
+}
+
+// Bounded on the node too: one left behind would acknowledge the next fence of that name.
+Command ackCommand(const NodeName &victim)
+{
+    return {.program = QStringLiteral("timeout"),
+            .arguments
+            = {QString::number(listensWithin), QStringLiteral("fence_ack_manual"), victim.text()},
+            .input = "absolutely\n",
+            .timeout = ackTakes};
+}
+
+Expected<void> acknowledge(Shell &shell, const NodeName &fencer, const NodeName &victim)
+{
+    const Expected<CommandOutput> output = shell.run(fencer, ackCommand(victim));
+    if (!output)
+        return tl::unexpected(output.error());
+    if (output->exitCode == 0)
+        return {};
+    if (output->exitCode == timedOut)
+        return failure(ErrorKind::CommandFailed,
+                       Message::tr("fenced on %1 did not listen within %2: either it has fenced %3 "
+                                   "meanwhile, or its agent hangs",
+                                   {fencer.text(), std::chrono::milliseconds(listensWithin * 1000),
+                                    victim.text()}));
+    return failure(ErrorKind::CommandFailed,
+                   Message::tr("fence_ack_manual failed on %1", {fencer.text()}),
+                   QString::fromUtf8(output->out + output->err));
+}
+
+Step ackStep(const NodeName &fencer, const NodeName &victim)
+{
+    const auto isOver = [fencer](const ClusterSnapshot &now) {
+        const FenceDomain *domain = freshFact(now, fencer, &Machine::fenceDomain);
+        return domain && domain->victimNow == 0;
+    };
+    Step step = commandStep(
+        {.title = Message::tr("Tell fenced on %1 that %2 is dead", {fencer.text(), victim.text()}),
+         .timeout = ackTakes,
+         .pointOfNoReturn = true},
+        fencer, ackCommand(victim),
+        seesThat(isOver, Message::tr("%1 waits for a node to be fenced", {fencer.text()})));
+    step.info.preview.prepend(QStringLiteral("echo absolutely | "));
+    step.execute = [=](Shell &shell) { return acknowledge(shell, fencer, victim); };
+    return step;
+}
+} // namespace
+
+ActionPlan planAckFence(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan = nodePlan(verb, snapshot,
+                               QT_TRANSLATE_NOOP("Core", "Acknowledge the fencing of %1 by hand"));
+    askOverride(plan, VerbKind::AckFence);
+    if (plan.blocked())
+        return plan;
+    const NodeName fencer = fencerOf(verb.node, snapshot);
+    checkFencer(plan, verb.node, fencer, snapshot);
+    checkDead(plan, verb.node, snapshot, ackRule);
+    checkCopies(plan, verb.node, snapshot, Severity::Error);
+    if (plan.blocked())
+        return plan;
+    plan.touches = {fencer};
+    addProof(plan, verb.node, snapshot);
+    plan.steps.push_back(ackStep(fencer, verb.node));
+    return plan;
+}
+} // namespace Core

@@ -1,0 +1,147 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/activateplan.h"
+
+#include "core/action/configuration/nodeconffile.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/plandraft.h"
+#include "core/clusterconf/lintfacts.h"
+#include "core/clusterconf/reader.h"
+#include "core/model/nextconfiguration.h"
+#include "core/model/votes.h"
+#include "core/stack/pve3/activatesteps.h"
+
+namespace Core
+{
+namespace
+{
+struct ConfDraft : PlanDraft {
+    const ActivationWish &wish;
+    NodeName node = {}; // where it is written
+    QList<NodeName> members = {}; // that answer now
+};
+
+void chooseNode(ConfDraft &draft)
+{
+    for (const Machine &machine : draft.snapshot.machines) {
+        if (machine.kind != MachineKind::Node)
+            continue;
+        if (machine.quorum.known() && machine.quorum.value->quorate) {
+            draft.members << machine.name;
+            if (draft.node.isEmpty() && machine.configFile.value && !machine.configFile.error)
+                draft.node = machine.name;
+            continue;
+        }
+        draft.warn(
+            "conf.member",
+            Message::tr(
+                "%1 is not seen in the quorate cluster: it takes the new file when it joins again",
+                {machine.name.text()}),
+            "formats 1.3");
+    }
+    if (draft.members.isEmpty())
+        draft.block("conf.quorum",
+                    Message::tr("No node is known to be quorate: /etc/pve is read-only without "
+                                "quorum, nothing can be written. Bring quorum back first; when the "
+                                "file itself stops cman, the rescue is the way"),
+                    "rule 25");
+    else if (draft.node.isEmpty())
+        draft.block("conf.unread",
+                    Message::tr("Not known: which cluster.conf is the committed one now"),
+                    "rule 25");
+}
+
+void checkCommitted(ConfDraft &draft)
+{
+    if (draft.node.isEmpty())
+        return;
+    const Machine &machine = *draft.snapshot.machines.find(draft.node);
+    if (machine.configFile.value->sha256 != draft.wish.openedSha256)
+        draft.block(
+            "conf.changed",
+            Message::tr(
+                "cluster.conf on %1 is no longer the one that was opened: somebody else changed it",
+                {draft.node.text()}),
+            "formats 1.2");
+    else if (draft.wish.openedSha256 == sha256Of(draft.wish.text))
+        draft.block("conf.same", Message::tr("There is nothing to change"), "formats 1.2");
+}
+
+// The new numbers count at once, for who is there now.
+void checkQuorumStays(ConfDraft &draft, const ClusterConfig &next)
+{
+    for (const NodeName &node : std::as_const(draft.members)) {
+        const std::optional<QuorumState> then
+            = quorumUnder(next, draft.snapshot.machines.value(node));
+        if (!then || then->quorate)
+            continue;
+        draft.block("conf.votes.present",
+                    Message::tr("This file needs %1 votes as soon as it is active, and %2 counts "
+                                "%3: the quorum would be lost and every HA guest stopped. Bring "
+                                "the missing node or the quorum disk back first",
+                                {qint64(then->quorum), node.text(), qint64(then->totalVotes)}),
+                    "rule 3");
+        return;
+    }
+}
+
+// What cman calls itself, or the committed file; while that one cannot be read, the picture's own
+// name is just that of the profile. Empty: nobody tells.
+QString runningName(const ClusterSnapshot &snapshot)
+{
+    QString name;
+    for (const Machine &machine : snapshot.machines) {
+        if (machine.quorum.value && !machine.quorum.value->clusterName.isEmpty())
+            return machine.quorum.value->clusterName;
+        if (machine.configuration.value)
+            name = snapshot.clusterName;
+    }
+    return name;
+}
+} // namespace
+
+quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot)
+{
+    if (text.size() > largestClusterConf)
+        block(
+            plan, "conf.size",
+            Message::tr("The file is larger than %1, pmxcfs's limit", {Bytes{largestClusterConf}}),
+            "rule 25");
+    const Expected<ClusterConfig> read = readClusterConfig(text);
+    if (!read) {
+        addFinding(plan, Severity::Blocker, "conf.broken", read.error().what, "formats 1.4");
+        return 0;
+    }
+    const QString running = runningName(snapshot);
+    if (read->name != running && !running.isEmpty())
+        block(plan, "conf.name",
+              Message::tr("The file is of the cluster %1, this one is %2: a running cluster cannot "
+                          "be renamed",
+                          {read->name, running}),
+              "formats 1.4");
+    addLint(plan, lint(text, lintFacts(snapshot)));
+    return read->version.value_or(0);
+}
+
+ActionPlan planClusterConf(const ActivationWish &wish, const ClusterSnapshot &snapshot)
+{
+    const Verb verb{VerbKind::ActivateConfig};
+    ConfDraft draft{{verb, snapshot, planFor(verb, snapshot)}, wish};
+    // Nothing is lost by it, yet why it was done is what the next person looks for.
+    draft.plan.confirmation.reason = true;
+    feelNothing(draft.plan);
+    chooseNode(draft);
+    checkCommitted(draft);
+    const quint32 version = checkNewConf(draft.plan, wish.text, snapshot);
+    if (const Expected<ClusterConfig> next = readClusterConfig(wish.text)) {
+        checkQuorumStays(draft, *next);
+        for (Finding &finding : nextFailureUnder(*next, snapshot))
+            addFinding(draft.plan, std::move(finding));
+    }
+    draft.plan.title = Message::tr("Activate version %1 of cluster.conf", {qint64(version)});
+    draft.plan.touches = draft.members;
+    if (!draft.plan.blocked())
+        draft.plan.steps = activationSteps({wish, draft.node, draft.members, version});
+    return draft.plan;
+}
+} // namespace Core

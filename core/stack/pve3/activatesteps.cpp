@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/activatesteps.h"
+
+#include "core/action/configuration/nodeconffile.h"
+#include "core/stack/pve3/clusterconffile.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto apiTakes = 60s; // Perl, locks, and the rename through pmxcfs
+constexpr auto membersTake = 60s; // pmxcfs copies the file, cman tells the version around
+
+ConfPaths filesOf(const ActivationTarget &target, const NodeName &node)
+{
+    return ConfPaths(target.wish.rootPrefixes.value(node));
+}
+
+Step compareStep(const ActivationTarget &target)
+{
+    const ConfPaths files = filesOf(target, target.node);
+    const StepInfo info{
+        Message::tr("Compare the files on %1 with what was opened", {target.node.text()}),
+        QStringLiteral("sha256sum ") + files.committed + u' ' + files.pending};
+    const Message changed = Message::tr(
+        "%1 on %2 was changed by somebody else since it was opened: nothing was written",
+        {files.committed, target.node.text()});
+    const Message pending = Message::tr(
+        "%1 on %2 holds somebody else's change that is not activated: nothing was written",
+        {files.pending, target.node.text()});
+    // Our own file of a try that was cancelled is no obstacle.
+    const QByteArrayList harmless{target.wish.pendingSha256, sha256Of(target.wish.text)};
+    const auto unchanged
+        = [=, node = target.node, opened = target.wish.openedSha256](Shell &on) -> Expected<void> {
+        if (const Expected<void> same = isThere(on, node, files.committed, opened, changed); !same)
+            return same;
+        const Expected<QByteArray> waiting = sumOn(on, node, files.pending);
+        if (!waiting)
+            return tl::unexpected(waiting.error());
+        return harmless.contains(*waiting) ? Expected<void>() : unseen(pending);
+    };
+    return lookStep(info, unchanged);
+}
+
+// Written beside and renamed: pmxcfs tells the other nodes of every single write.
+Step writeStep(const ActivationTarget &target)
+{
+    const ConfPaths files = filesOf(target, target.node);
+    return fileStep({.title = Message::tr("Write version %1 beside, as cluster.conf.new",
+                                          {qint64(target.version)})},
+                    shellCommand("cat > \"$1\" && mv -f \"$1\" \"$2\"",
+                                 {files.written, files.pending}, target.wish.text),
+                    {target.node, files.pending, sha256Of(target.wish.text),
+                     Message::tr("%1 on %2 does not hold what was written",
+                                 {files.pending, target.node.text()})},
+                    LookAt::Once);
+}
+
+Step validateStep(const ActivationTarget &target)
+{
+    const ConfPaths files = filesOf(target, target.node);
+    const QByteArray sum = sha256Of(target.wish.text);
+    Step step = fileStep(
+        {.title = Message::tr("Let %1 validate it", {target.node.text()})},
+        validation(files.pending),
+        {target.node, files.pending, sum,
+         Message::tr("%1 on %2 was replaced meanwhile", {files.pending, target.node.text()})},
+        LookAt::Once);
+    step.execute = [=, node = target.node](Shell &on) -> Expected<void> {
+        const Expected<void> valid = validates(on, node, files.pending);
+        // Taken back while it is still ours, so that nobody activates it by accident.
+        if (!valid && sumOn(on, node, files.pending) == Expected<QByteArray>(sum))
+            static_cast<void>(on.run(node, shellCommand("rm -f \"$1\"", {files.pending})));
+        return valid;
+    };
+    return step;
+}
+
+Step activateStep(const ActivationTarget &target)
+{
+    const ConfPaths files = filesOf(target, target.node);
+    return fileStep({.title = Message::tr("Activate version %1", {qint64(target.version)}),
+                     .timeout = apiTakes,
+                     .pointOfNoReturn = true},
+                    {.program = QStringLiteral("pvesh"),
+                     .arguments = {QStringLiteral("create"), QStringLiteral("/cluster/ha/changes")},
+                     .timeout = apiTakes},
+                    {target.node, files.committed, sha256Of(target.wish.text)}, LookAt::UntilSeen);
+}
+
+Step memberStep(const ActivationTarget &target, const NodeName &node)
+{
+    const QString path = filesOf(target, node).local;
+    const Message otherwise
+        = Message::tr("%1 on %2 is not the new file: pmxcfs there did not copy it, see its syslog",
+                      {path, node.text()});
+    const auto look
+        = [=, version = int(target.version), sum = sha256Of(target.wish.text)](Shell &on) {
+              return isThere(on, node, path, sum, otherwise).and_then([&] {
+                  return runsIt(on, node, version);
+              });
+          };
+    return watchStep(
+        {.title = Message::tr("See that %1 has it and runs version %2",
+                              {node.text(), qint64(target.version)}),
+         .preview = QStringLiteral("sha256sum ") + path + QStringLiteral("; cman_tool version"),
+         .timeout = membersTake,
+         .mayStopWatching = true},
+        [=](Shell &on) { return awaited(on, [&] { return look(on); }); });
+}
+} // namespace
+
+std::vector<Step> activationSteps(const ActivationTarget &target)
+{
+    std::vector<Step> steps{compareStep(target), writeStep(target), validateStep(target),
+                            activateStep(target)};
+    for (const NodeName &node : target.members)
+        steps.push_back(memberStep(target, node));
+    return steps;
+}
+} // namespace Core

@@ -1,0 +1,241 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/bothnodesplan.h"
+
+#include "core/action/drbd/drbdsteps.h"
+#include "core/action/guest/guestverbs.h"
+#include "core/action/node/nodedraft.h"
+#include "core/action/node/nodesteps.h"
+#include "core/action/node/resyncstep.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/serviceorder.h"
+#include "core/stack/pve3/haguests.h"
+#include "core/stack/pve3/haplan.h"
+#include "core/stack/pve3/servicesteps.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+struct BothDraft : PlanDraft {
+    NodeName other = peerOf(snapshot, verb.node);
+    const NodeName &first() const { return verb.node; }
+};
+
+// ---- down
+
+// As the plan of that one guest has it; what blocks it blocks the whole.
+void takeGuest(BothDraft &draft, const GuestView &guest)
+{
+    const bool managed = guest.service.has_value() && guest.service->state != ServiceState::Disabled
+        && guest.service->state != ServiceState::Failed;
+    if (!managed && guest.hosts.isEmpty())
+        return;
+    if (managed && !guest.hosts.isEmpty())
+        tellKilled(draft.plan, draft.snapshot);
+    const VerbKind kind = managed ? VerbKind::DisableService : VerbKind::ShutdownGuest;
+    const ActionPlan stopping
+        = (managed ? planService : planGuest)(Verb{kind, {}, {}, guest.id}, draft.snapshot);
+    for (const Finding &finding : stopping.findings) {
+        if (finding.severity == Severity::Blocker)
+            addFinding(draft.plan, finding);
+    }
+    draft.add(stopping.steps);
+}
+
+Condition seesNoGuest(const QList<NodeName> &nodes)
+{
+    return [nodes](const ClusterSnapshot &now) -> Expected<void> {
+        for (const NodeName &node : nodes) {
+            const RunningGuests *running = freshFact(now, node, &Machine::running);
+            if (!running)
+                return unseen(Message::tr("%1 does not tell what runs on it", {node.text()}));
+            if (!running->ids.isEmpty())
+                return unseen(Message::tr("Guest %1 still runs on %2",
+                                          {qint64(running->ids.constFirst()), node.text()}));
+        }
+        return {};
+    };
+}
+
+// Its volumes are closed first: an active one holds the device open.
+Step secondaryStep(const NodeName &node, const ReplicationView &view, const QStringList &groups)
+{
+    const Command close{QStringLiteral("vgchange"), QStringList{QStringLiteral("-an")} + groups};
+    Step step = commandStep(
+        {.title = Message::tr("Make %1 Secondary on %2", {view.name.text(), node.text()}),
+         .timeout = 60s,
+         .pointOfNoReturn = true},
+        node, {QStringLiteral("drbdadm"), {QStringLiteral("secondary"), view.name.text()}},
+        seesRole(node, view.name, Role::Secondary));
+    if (groups.isEmpty())
+        return step;
+    step.info.preview = previewOf(close) + u'\n' + step.info.preview;
+    step.execute = [node, close, send = step.execute](Shell &shell) {
+        return executed(shell, node, close).and_then([&] { return send(shell); });
+    };
+    return step;
+}
+
+void addSecondaries(BothDraft &draft)
+{
+    for (const NodeName &node : {draft.first(), draft.other}) {
+        for (const ReplicationView &view : replicationOf(draft.snapshot)) {
+            const auto side = view.sides.constFind(node);
+            if (side != view.sides.cend() && side->role == Role::Primary)
+                draft.add(
+                    secondaryStep(node, view, useOf(draft.snapshot, view.name, view.minor).groups));
+        }
+    }
+}
+
+void addDown(BothDraft &draft)
+{
+    const BmcWay first = bmcWayTo(draft.first(), draft.snapshot);
+    BmcWay last = bmcWayTo(draft.other, draft.snapshot);
+    last.through = NodeName(); // nobody else is up then
+    addStopOfRgmanager(draft.plan, draft.first(), draft.snapshot, true);
+    draft.add(leaveDomainStep(draft.first(), draft.other));
+    draft.add(stopCmanStep(draft.first(), draft.other));
+    draft.add(haltStep(first));
+    addStopOfRgmanager(draft.plan, draft.other, draft.snapshot, false);
+    draft.add(stopLastCmanStep(draft.other));
+    draft.add(haltStep(last));
+}
+
+void checkDown(BothDraft &draft)
+{
+    if (const QList<NodeName> off = nodesOff(draft.snapshot); !off.isEmpty())
+        return draft.block(
+            "node.off",
+            message( // the other one has a plan of its own
+                QT_TRANSLATE_NOOP("Core",
+                                  "%1 is off already: “Shut %2 down in order” stops the rest"),
+                {off.constFirst().text(), peerOf(draft.snapshot, off.constFirst()).text()}),
+            "rule 4");
+    checkNode(draft.plan, draft.first(), draft.snapshot);
+    checkNode(draft.plan, draft.other, draft.snapshot);
+    checkVotes(draft.plan, draft.first(), draft.snapshot);
+    // The last one to stop must be able to start alone.
+    checkCopies(draft.plan, draft.first(), draft.snapshot, Severity::Blocker);
+    tellWay(draft.plan, bmcWayTo(draft.first(), draft.snapshot), draft.snapshot);
+    if (!bmcWayTo(draft.other, draft.snapshot).through.isEmpty())
+        draft.warn("power.unseen",
+                   Message::tr("This computer does not get through to the BMC of %1: that it went "
+                               "off will not be confirmed",
+                               {draft.other.text()}),
+                   "rule 9");
+}
+
+void planStopBoth(BothDraft &draft)
+{
+    draft.plan.title = Message::tr("Stop the whole cluster, %1 first", {draft.first().text()});
+    checkDown(draft);
+    if (draft.plan.blocked())
+        return;
+    QList<GuestView> stopping = guestsOf(draft.snapshot);
+    for (const GuestView &guest : std::as_const(stopping))
+        takeGuest(draft, guest);
+    stopping.removeIf([](const GuestView &guest) { return guest.hosts.isEmpty(); });
+    addFinding(draft.plan, Severity::Warning, "guests.all",
+               message(QT_TRANSLATE_N_NOOP("Core",
+                                           "%n guest(s) are shut down and nobody goes on: %1. For "
+                                           "the start, remember that %2 stops last"),
+                       {namesOf(stopping), draft.other.text()}, int(stopping.size())),
+               "rule 4");
+    tellForgotten(draft.plan, draft.snapshot);
+    if (!stopping.isEmpty())
+        draft.plan.feels(
+            Harm::Down,
+            Message::tr("Down until the cluster is started again: %1", {namesOf(stopping)}));
+    if (draft.plan.blocked())
+        return;
+    draft.add(conditionStep(Message::tr("See that no guest runs on either node"),
+                            "ls /var/run/qemu-server", 60s,
+                            seesNoGuest({draft.first(), draft.other})));
+    addSecondaries(draft);
+    addDown(draft);
+}
+
+// ---- up
+
+void checkDownNow(BothDraft &draft, const NodeName &node)
+{
+    const Machine machine = draft.snapshot.machines.value(node);
+    const Observed<BmcState> view = machine.bmc.value(Workstation());
+    const bool told = view.value && !view.error;
+    if (answers(machine))
+        return draft.block("power.on", Message::tr("%1 runs: it answers", {node.text()}));
+    if (!told)
+        return draft.block("power.unknown",
+                           Message::tr("Not known: whether %1 is off. Only this computer can ask "
+                                       "its BMC while both nodes are down",
+                                       {node.text()}),
+                           "rule 9");
+    if (view.value->power == PowerState::On)
+        draft.block(
+            "power.hangs",
+            Message::tr(
+                "The BMC of %1 says that it is on, and it does not answer: it boots, or it hangs",
+                {node.text()}),
+            "rule 4");
+}
+
+Condition seesQuorate(const NodeName &node)
+{
+    return seesThat([node](const ClusterSnapshot &now) { return isSoundNode(node, now); },
+                    Message::tr("%1 is not yet in a cluster with quorum", {node.text()}));
+}
+
+Condition seesServed(const NodeName &node)
+{
+    return [node](const ClusterSnapshot &now) -> Expected<void> {
+        if (hasHaManager(node, now) == true || isWithoutServices(now))
+            return {};
+        return unseen(managerUnseen(node, now));
+    };
+}
+
+void planColdStart(BothDraft &draft)
+{
+    draft.plan.title = Message::tr("Start the whole cluster, %1 first", {draft.first().text()});
+    checkDownNow(draft, draft.first());
+    checkDownNow(draft, draft.other);
+    draft.note(
+        "start.order",
+        Message::tr("The node that stopped last has the newest data and is switched on first; the "
+                    "other follows at once, or it would be fenced while it boots"),
+        "rule 4");
+    tellForgotten(draft.plan, draft.snapshot);
+    draft.askName(draft.first().text());
+    draft.add(powerStep(draft.first(), PowerState::On));
+    draft.add(powerStep(draft.other, PowerState::On));
+    draft.add(conditionStep(Message::tr("See %1 and %2 in a cluster with quorum",
+                                        {draft.first().text(), draft.other.text()}),
+                            "cman_tool status", bootTakes,
+                            both(seesQuorate(draft.first()), seesQuorate(draft.other))));
+    for (const NodeName &node : {draft.first(), draft.other})
+        draft.add(joinDomainStep(node, node));
+    draft.add(conditionStep(
+        Message::tr("See rgmanager run on %1 and %2", {draft.first().text(), draft.other.text()}),
+        "clustat", bootTakes, both(seesServed(draft.first()), seesServed(draft.other))));
+    draft.add(copiesStep(draft.other, draft.first()));
+}
+} // namespace
+
+ActionPlan planBothNodes(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const bool up = verb.kind == VerbKind::ColdStart;
+    BothDraft draft{{verb, snapshot, nodePlan(verb, snapshot, "%1")}};
+    if (!draft.plan.blocked() && draft.other.isEmpty())
+        draft.block("node.alone", Message::tr("This cluster has no second node"), "rule 4");
+    if (draft.plan.blocked())
+        return draft.plan;
+    draft.plan.touches << draft.other;
+    up ? planColdStart(draft) : planStopBoth(draft);
+    up ? feelRecovery(draft.plan) : feelNothing(draft.plan); // unless something worse was said
+    return draft.made();
+}
+} // namespace Core

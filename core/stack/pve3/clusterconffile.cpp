@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/clusterconffile.h"
+
+#include "core/action/steps/steps.h"
+#include "core/model/proxmoxve3.h"
+#include "core/parse/cmantool.h"
+#include "core/parse/cursor.h"
+
+namespace Core
+{
+ConfPaths::ConfPaths(const QString &rootPrefix)
+{
+    const ConfigurationFiles files = ProxmoxVe3().files();
+    committed = rootPrefix + files.committed;
+    pending = rootPrefix + files.pending;
+    written = pending + QStringLiteral(".binome");
+    local = rootPrefix + files.local;
+}
+
+Command validation(const QString &path)
+{
+    return {QStringLiteral("ccs_config_validate"), {QStringLiteral("-f"), path}};
+}
+
+Expected<void> validates(Shell &on, const NodeName &node, const QString &path)
+{
+    const Expected<CommandOutput> output = on.run(node, validation(path));
+    if (!output)
+        return tl::unexpected(output.error());
+    if (output->exitCode == 0)
+        return {};
+    const QByteArray words = output->out.trimmed().isEmpty() ? output->err : output->out;
+    return failure(ErrorKind::CommandFailed,
+                   Message::tr("%1 does not accept the file: %2",
+                               {node.text(), excerpt(words.trimmed().split('\n').constFirst())}),
+                   QString::fromUtf8(output->out + output->err));
+}
+
+Expected<void> runsIt(Shell &on, const NodeName &node, int version)
+{
+    const Command command{QStringLiteral("cman_tool"), {QStringLiteral("version")}};
+    const Expected<CommandOutput> output = ran(on, node, command);
+    if (!output)
+        return tl::unexpected(output.error());
+    const Expected<int> running = parseCmanVersion(output->out);
+    if (!running)
+        return tl::unexpected(running.error());
+    if (*running == version)
+        return {};
+    return unseen(Message::tr("%1 still runs version %2: see its syslog for the reason, then type "
+                              "“cman_tool version -r” there",
+                              {node.text(), qint64(*running)}));
+}
+} // namespace Core

@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/drillplan.h"
+
+#include "core/action/node/nodedraft.h"
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/stack/pve3/drillsteps.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+
+// Both sides follow each other and have nothing left to copy or to compare.
+bool isWhole(const ReplicationView &copy)
+{
+    const auto isWholeSide = [](const DrbdResource &side) {
+        return side.disk == DiskState::UpToDate && !side.peers.isEmpty()
+            && side.peers.constFirst().disk == DiskState::UpToDate
+            && side.peers.constFirst().connection == DrbdConnection::Connected;
+    };
+    return copy.state == VerdictState::Ok && copy.sides.size() == 2
+        && std::ranges::all_of(copy.sides, isWholeSide);
+}
+
+void checkWhole(ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    for (const ReplicationView &copy : replicationOf(snapshot)) {
+        if (!isWhole(copy))
+            block(plan, "drill.copy",
+                  Message::tr("%1 is not whole and connected on both nodes: no time for a test",
+                              {copy.name.text()}),
+                  "rule 13", copy.evidence);
+    }
+}
+
+void checkForetold(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const Foretold told = foretoldOf(verb, snapshot);
+    const Consequence *cause = causeOf(told);
+    if (told.state != VerdictState::Ok && cause)
+        block(plan, "drill.foretold",
+              Message::tr("It is not foretold that the cluster survives this: %1",
+                          {MessageList{sentenceOf(*cause)}}),
+              "rule 20", cause->evidence);
+}
+
+// The power is cut and comes back by the same way.
+void checkWay(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot)
+{
+    const Observer by = way.through.isEmpty() ? Observer(Workstation()) : Observer(way.through);
+    const Observed<BmcState> view = snapshot.machines.value(way.of).bmc.value(by);
+    if (!view.known())
+        block(plan, "drill.way",
+              Message::tr("The BMC of %1 does not answer: nobody could switch it on again",
+                          {way.of.text()}),
+              "rule 9", {view.evidence});
+    else
+        tellWay(plan, way, snapshot);
+}
+
+void tellCut(ActionPlan &plan, const Expected<NetworkCut> &cut)
+{
+    if (!cut)
+        return addFinding(plan, Severity::Blocker, "drill.network", cut.error().what);
+    note(plan, "drill.network",
+         Message::tr("%1 takes down %2, and brings it back by itself after %3, whether anybody "
+                     "reaches it by then or not; so does a boot",
+                     {cut->node.text(), cut->interface, std::chrono::milliseconds(cut->lasts)}));
+}
+} // namespace
+
+std::optional<Verb> drillOf(const QList<Failure> &failures)
+{
+    using enum FailureKind;
+    const Failure lost = failures.value(0);
+    if (failures.size() != 1 || lost.node.isEmpty())
+        return std::nullopt;
+    if (lost.kind == Network)
+        return Verb{VerbKind::DrillNetworkLoss, lost.node};
+    if (lost.kind == PowerLoss || lost.kind == Hang) // for the cluster the same loss
+        return Verb{VerbKind::DrillPowerLoss, lost.node};
+    return std::nullopt;
+}
+
+ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const bool network = verb.kind == VerbKind::DrillNetworkLoss;
+    ActionPlan plan
+        = nodePlan(verb, snapshot,
+                   network ? QT_TRANSLATE_NOOP("Core", "Test the failover: cut the network of %1")
+                           : QT_TRANSLATE_NOOP("Core", "Test the failover: cut the power of %1"));
+    plan.needs = UserRole::Administrator;
+    if (plan.blocked())
+        return plan;
+    const NodeName survivor = peerOf(snapshot, verb.node);
+    const BmcWay way = bmcWayTo(verb.node, snapshot);
+    for (const NodeName &one : {verb.node, survivor}) {
+        if (!isSoundNode(one, snapshot))
+            checkNode(plan, one, snapshot); // which says why
+    }
+    checkVotes(plan, verb.node, snapshot);
+    checkWhole(plan, snapshot);
+    checkForetold(plan, verb, snapshot);
+    checkWay(plan, way, snapshot);
+    const Expected<NetworkCut> cut = networkCutOf(verb.node, snapshot);
+    if (network)
+        tellCut(plan, cut);
+    checkGuests(plan, verb.node, snapshot);
+    tellFailover(plan, verb.node, snapshot);
+    feelNothing(plan); // unless something worse was said
+    if (plan.blocked())
+        return plan;
+    plan.touches << survivor;
+    const Member victim = memberOf(snapshot, survivor, verb.node).value_or(Member());
+    plan.steps = drillSteps({verb, way, survivor, victim, network ? *cut : NetworkCut()});
+    return plan;
+}
+} // namespace Core

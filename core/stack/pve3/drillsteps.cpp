@@ -1,0 +1,278 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/drillsteps.h"
+
+#include "core/action/node/guestcalls.h"
+#include "core/action/node/nodedraft.h"
+#include "core/action/node/resyncstep.h"
+#include "core/action/steps/guestplan.h"
+#include "core/base/clock.h"
+#include "core/model/failuremodel.h"
+#include "core/parse/guestfiles.h"
+#include "core/stack/pve3/drillplan.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto lossTakes = 180s; // the token, three times over
+constexpr auto failoverTakes = 10min; // it needs two, unless a guest has its file systems checked
+constexpr auto looksAgain = 10s; // for an answer that came late
+constexpr auto between = 200ms; // of what the console sees anyway
+constexpr auto guestBoots = 2min; // at most, before nobody waits for its answer
+
+// What the steps know of each other.
+struct Test : DrillWish {
+    explicit Test(const DrillWish &wish) : DrillWish(wish) { }
+    bool isOfNetwork() const { return verb.kind == VerbKind::DrillNetworkLoss; }
+    NetworkTimer timer;
+    std::unique_ptr<GuestCalls> calls;
+    std::optional<Drill> drill;
+    bool cut = false; // the order left
+};
+using TestPtr = std::shared_ptr<Test>;
+
+constexpr auto askAddresses
+    = R"(cd "$BINOME_ROOT/etc/pve/qemu-server" && grep -H ^net -- *.conf; cat "$BINOME_ROOT/proc/net/arp")";
+
+// Guests that are not found are followed by the cluster's word alone.
+Step callStep(const TestPtr &test)
+{
+    const StepInfo info{Message::tr("Find the guests of %1 in its network, and call them from here",
+                                    {test->verb.node.text()}),
+                        QStringLiteral("grep ^net /etc/pve/qemu-server/*.conf\ncat /proc/net/arp")};
+    return lookStep(info, [test](Shell &shell) -> Expected<void> {
+        const Expected<CommandOutput> output
+            = shell.run(test->verb.node, shellCommand(askAddresses));
+        if (!output)
+            return tl::unexpected(output.error());
+        QMap<int, GuestCalls::Place> places;
+        const QMap<int, QString> addresses = parseGuestAddresses(output->out);
+        for (auto guest = addresses.cbegin(); guest != addresses.cend(); ++guest)
+            places.insert(guest.key(), {QHostAddress(*guest)});
+        test->calls = std::make_unique<GuestCalls>(places);
+        return {};
+    });
+}
+
+// The whole plan once more, right before the order; the measuring begins with that picture.
+Condition isStillSafe(const TestPtr &test)
+{
+    return [test](const ClusterSnapshot &now) -> Expected<void> {
+        const ActionPlan again = planDrill(test->verb, now);
+        if (again.blocked())
+            return failure(ErrorKind::Refused, again.findings.constFirst().text);
+        test->drill.emplace(foretoldOf(test->verb, now), now, SystemClock().now());
+        return {};
+    };
+}
+
+// Nothing is lost yet.
+Step timerStep(const TestPtr &test)
+{
+    const auto lasts = test->network.lasts;
+    return {{Message::tr("Start on %1 what brings its network back after %2",
+                         {test->verb.node.text(), std::chrono::milliseconds(lasts)}),
+             QStringLiteral("sleep %1; ip link set %2 up")
+                 .arg(lasts.count())
+                 .arg(test->network.interface)},
+            [test](Shell &shell) {
+                return prepareCut(shell, test->network).map([&](const NetworkTimer &timer) {
+                    test->timer = timer;
+                });
+            },
+            [test](Shell &shell) { return seesTimer(shell, test->verb.node, test->timer); }};
+}
+
+Expected<void> cutOff(Shell &shell, Test &test, const Condition &isSafe)
+{
+    if (const Expected<void> safe = awaitSoon(shell, isSafe, looksAgain); !safe)
+        return safe;
+    // The way of its fencing, too: a proof may be some minutes old.
+    for (const BmcWay &way : {test.way, BmcWay(test.way.of, test.survivor)}) {
+        const Expected<PowerState> power = shell.power(way);
+        if (!power)
+            return tl::unexpected(power.error());
+        if (*power != PowerState::On)
+            return refused(
+                Message::tr("The BMC of %1 does not say on: nothing was changed", {way.of.text()}));
+    }
+    test.cut = true;
+    return test.isOfNetwork() ? takeDown(shell, test.verb.node, test.timer)
+                              : shell.setPower(test.way, PowerState::Off);
+}
+
+// Its fencing may switch it on before anybody read it off: what counts is that the other node
+// missed it.
+Step cutStep(const TestPtr &test)
+{
+    Step step = powerStep(test->way, PowerState::Off);
+    step.info.title = test->isOfNetwork()
+        ? Message::tr("Check all of it once more, and cut the network of %1",
+                      {test->verb.node.text()})
+        : Message::tr("Check all of it once more, and cut the power of %1",
+                      {test->verb.node.text()});
+    if (test->isOfNetwork())
+        step.info.preview = QStringLiteral("ip link set %1 down").arg(test->network.interface);
+    step.info.timeout = lossTakes;
+    step.execute
+        = [test, isSafe = isStillSafe(test)](Shell &shell) { return cutOff(shell, *test, isSafe); };
+    step.verify = [test](Shell &shell) {
+        return awaitCondition(shell, seesGone(test->survivor, test->victim));
+    };
+    return step;
+}
+
+// By its own word; it tries for ever, and nobody is helped by waiting on.
+bool waitsToFence(const NodeName &survivor, const ClusterSnapshot &now)
+{
+    const FenceDomain *domain = freshFact(now, survivor, &Machine::fenceDomain);
+    return domain && (domain->victimCount > 0 || domain->victimNow != 0);
+}
+
+Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
+{
+    const Expected<void> fenced = seesInDomain(test.survivor, test.verb.node, false)(now);
+    if (!fenced && !seesBack(test.survivor, test.victim)(now))
+        return fenced;
+    const RunningGuests *running = freshFact(now, test.survivor, &Machine::running);
+    if (!running)
+        return unseen(Message::tr("%1 does not tell what runs on it", {test.survivor.text()}));
+    for (const GuestFate &guest : test.drill->foretold().guests) {
+        if (guest.to == test.survivor && !running->ids.contains(guest.id))
+            return unseen(
+                Message::tr("Guest %1 does not run on %2 yet", {guest.name, test.survivor.text()}));
+    }
+    return {};
+}
+
+// A guest's process is there before its system answers.
+bool isSilent(const Test &test)
+{
+    const HeardOutages heard = test.calls->heard();
+    return std::ranges::any_of(test.drill->foretold().guests, [&](const GuestFate &guest) {
+        const std::optional<GuestOutage> outage = heard.value(guest.id);
+        return guest.to == test.survivor && outage && !outage->until.isValid();
+    });
+}
+
+Expected<void> followFailover(Shell &shell, Test &test)
+{
+    Message waitsFor;
+    QDateTime tookOver;
+    for (;;) {
+        const SnapshotPtr now = shell.latestSnapshot();
+        const QDateTime at = SystemClock().now();
+        test.drill->record(*now, at);
+        const Expected<void> seen = hasTakenOver(test, *now);
+        if (!seen && !(seen.error().what == waitsFor)) // once each: the journal keeps it
+            shell.tell({waitsFor = seen.error().what, {}});
+        if (seen && !tookOver.isValid())
+            tookOver = at;
+        if (test.drill->isOver() && waitsToFence(test.survivor, *now))
+            return unseen(Message::tr(
+                "%1 has not fenced %2 in the time that was foretold: its guests start nowhere else",
+                {test.survivor.text(), test.verb.node.text()}));
+        const bool answers = !isSilent(test) || tookOver.addDuration(guestBoots) < at;
+        if ((seen && answers) || !shell.sleepFor(between))
+            return seen;
+    }
+}
+
+void tellResult(Shell &shell, const Test &test)
+{
+    shell.tell({resultOf(*test.drill), 1.0});
+}
+
+Step failoverStep(const TestPtr &test)
+{
+    return watchStep({Message::tr("See %1 fence %2 and start its HA guests",
+                                  {test->survivor.text(), test->verb.node.text()}),
+                      QStringLiteral("fence_tool ls\nclustat"), failoverTakes},
+                     [test](Shell &shell) {
+                         const Expected<void> seen = followFailover(shell, *test);
+                         test->drill->hear(test->calls->heard());
+                         test->drill->end();
+                         test->calls.reset();
+                         tellResult(shell, *test);
+                         return seen;
+                     });
+}
+
+// What else went wrong matters less than this. A node that lost its network has its power still,
+// unless its fencing took it.
+Expected<void> tellStaysOff(const Test &test, const Expected<void> &isOn)
+{
+    if (isOn)
+        return isOn;
+    const char *text = test.isOfNetwork()
+        ? QT_TRANSLATE_NOOP(
+            "Core",
+            "the network of %1 comes back by itself, but whether it has power is not known: %2")
+        : QT_TRANSLATE_NOOP("Core", "%1 could not be switched on again, do it by hand: %2");
+    return failure(isOn.error().kind,
+                   message(text, {test.verb.node.text(), MessageList{isOn.error().what}}),
+                   isOn.error().detail);
+}
+
+// Most fence devices reboot, which has done it already.
+Step wayBackStep(const TestPtr &test)
+{
+    Step step = powerStep(test->way, PowerState::On);
+    step.info.title = Message::tr("Switch %1 on again by its BMC, unless its fencing did",
+                                  {test->verb.node.text()});
+    step.info.pointOfNoReturn = false;
+    step.info.wayBack = true;
+    step.execute = [test](Shell &shell) -> Expected<void> {
+        if (!test->cut)
+            return {};
+        const Expected<PowerState> power = shell.power(test->way);
+        if (power && *power == PowerState::On)
+            return {};
+        return tellStaysOff(*test, shell.setPower(test->way, PowerState::On));
+    };
+    step.verify = [test, isOn = step.verify](Shell &shell) {
+        return test->cut ? tellStaysOff(*test, isOn(shell)) : Expected<void>();
+    };
+    return step;
+}
+
+Step lastStep(const TestPtr &test)
+{
+    Step step = copiesStep(test->verb.node, test->survivor);
+    step.verify = [test, areTogether = step.verify](Shell &shell) {
+        const Expected<void> seen = areTogether(shell);
+        tellResult(shell, *test);
+        return seen;
+    };
+    return step;
+}
+} // namespace
+
+Foretold foretoldOf(const Verb &drill, const ClusterSnapshot &snapshot)
+{
+    const FailureKind kind
+        = drill.kind == VerbKind::DrillNetworkLoss ? FailureKind::Network : FailureKind::PowerLoss;
+    return FailureModel(snapshot, replicationOf(snapshot)).foretell({{kind, drill.node}});
+}
+
+std::vector<Step> drillSteps(const DrillWish &wish)
+{
+    const auto test = std::make_shared<Test>(wish);
+    std::vector<Step> steps{callStep(test)};
+    if (test->isOfNetwork())
+        steps.push_back(timerStep(test));
+    const Step joins
+        = conditionStep(Message::tr("See %1 come back and join", {wish.verb.node.text()}),
+                        "cman_tool nodes", bootTakes, seesBack(wish.survivor, wish.victim));
+    for (const Step &step :
+         {cutStep(test), failoverStep(test), wayBackStep(test), joins, lastStep(test)})
+        steps.push_back(step);
+    return steps;
+}
+} // namespace Core

@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/fenceplan.h"
+
+#include "core/action/node/nodedraft.h"
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/stack/pve3/servicesteps.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto agentTakes = 180s; // several methods, each with its own time-outs
+constexpr auto leavingTakes = 180s; // the token, three times over
+
+// fenced hands the agent the lines of <device> first and those of <fencedevice> behind them, and
+// the last one counts (fence/libfence/agent.c).
+QString actionOf(const ClusterConfig &configuration, const FenceDeviceUse &use)
+{
+    for (const FenceDevice &device : configuration.fenceDevices) {
+        if (device.name == use.name && !device.action.isEmpty())
+            return device.action;
+    }
+    return use.action;
+}
+
+Step fenceStep(const Member &victim, const NodeName &survivor)
+{
+    // The node's death is the next step's matter: here its answer to anything would do harm.
+    return commandStep(
+        {.title = Message::tr("Let %1 fence %2", {survivor.text(), victim.name.text()}),
+         .timeout = leavingTakes,
+         .pointOfNoReturn = true},
+        survivor,
+        {.program = QStringLiteral("fence_node"),
+         .arguments = {victim.name.text()},
+         .timeout = agentTakes},
+        seesGone(survivor, victim));
+}
+
+void predict(NodeDraft &draft, AfterFence after)
+{
+    if (after == AfterFence::Reboots)
+        draft.note("fence.reboots",
+                   Message::tr("By its fence device %1 is rebooted: it comes back by itself, joins "
+                               "again and its copies are resynced",
+                               {draft.node().text()}),
+                   "rule 6");
+    if (after == AfterFence::StaysOff)
+        draft.note("fence.staysoff",
+                   Message::tr("By its fence device %1 stays off until somebody switches it on",
+                               {draft.node().text()}),
+                   "rule 6");
+}
+
+// Who is off or has left the cluster keeps nobody waiting, and may be out for maintenance.
+void checkNeeded(NodeDraft &draft, AfterFence after)
+{
+    const bool off = nodesOff(draft.snapshot).contains(draft.node());
+    const MemberState state = draft.member ? draft.member->state : MemberState::Member;
+    if (off && after == AfterFence::Reboots)
+        draft.warn("fence.off",
+                   Message::tr("%1 is off: its fence device reboots, which switches it on, perhaps "
+                               "in the middle of somebody's work",
+                               {draft.node().text()}),
+                   "rule 6");
+    else if (!off && (state == MemberState::NotInCluster || state == MemberState::Dead))
+        draft.warn("fence.left",
+                   Message::tr("%1 is out of the cluster already, perhaps for maintenance: nobody "
+                               "waits for it to be fenced, and what runs there is cut off",
+                               {draft.node().text()}),
+                   "rule 6");
+}
+
+void checkFencePath(NodeDraft &draft)
+{
+    for (const Observed<BmcState> &view :
+         draft.snapshot.machines.value(draft.node()).bmc.values()) {
+        if (view.error)
+            warn(draft.plan, "fence.path",
+                 Message::tr("The BMC of %1 did not answer the last time it was asked: %2",
+                             {draft.node().text(), MessageList{view.error->what}}),
+                 "rule 9", {view.evidence});
+    }
+}
+} // namespace
+
+AfterFence afterFence(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const ClusterConfig configuration = snapshot.machines.value(survivorOf(node, snapshot))
+                                            .configuration.value.value_or(ClusterConfig());
+    const auto configured = std::ranges::find(configuration.nodes, node, &ConfiguredNode::name);
+    if (configured == configuration.nodes.cend() || configured->methods.isEmpty()
+        || configured->methods.constFirst().devices.isEmpty())
+        return AfterFence::NotKnown;
+    // Of several outlets each is cut first, and then each switched on again.
+    const QString last = actionOf(configuration, configured->methods.constFirst().devices.last());
+    return last == QStringLiteral("off") ? AfterFence::StaysOff : AfterFence::Reboots;
+}
+
+ActionPlan planFence(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    NodeDraft draft{
+        {verb, snapshot, nodePlan(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Fence %1"))}};
+    ActionPlan &plan = draft.plan;
+    if (plan.blocked())
+        return plan;
+    const AfterFence after = afterFence(verb.node, snapshot);
+    checkVotes(plan, verb.node, snapshot);
+    if (isLeftToPeople(verb.node, snapshot))
+        draft.note("fence.byhand",
+                   Message::tr("Without quorum the cluster fences nobody: an administrator may "
+                               "reset %1 by its BMC",
+                               {verb.node.text()}),
+                   "rule 8");
+    if (!draft.stays.isEmpty() && after == AfterFence::NotKnown)
+        draft.block(
+            "fence.device",
+            Message::tr("cluster.conf has no fence device for %1: the cluster cannot fence it",
+                        {verb.node.text()}),
+            "rule 6");
+    // A node that hangs may be reset although its copy is the only good one; one that answers has
+    // no need of it.
+    const bool resets = !draft.answering() && after == AfterFence::Reboots;
+    checkCopies(plan, verb.node, snapshot, resets ? Severity::Error : Severity::Blocker);
+    askAdministrator(plan);
+    checkGuests(plan, verb.node, snapshot);
+    tellFailover(plan, verb.node, snapshot);
+    feelNothing(plan); // unless something worse was said
+    checkNeeded(draft, after);
+    checkFencePath(draft);
+    predict(draft, after);
+    if (plan.blocked())
+        return plan;
+    plan.touches << draft.stays;
+    const Member victim = draft.member.value_or(Member());
+    draft.add(fenceStep(victim, draft.stays));
+    if (after == AfterFence::Reboots)
+        addReturn(draft, QT_TRANSLATE_NOOP("Core", "See %1 come back and join"),
+                  seesBack(draft.stays, victim));
+    else
+        draft.add(staysOffStep(draft.way));
+    return plan;
+}
+} // namespace Core

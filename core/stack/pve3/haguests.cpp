@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/haguests.h"
+
+#include "core/action/steps/nodeservices.h"
+#include "core/action/steps/olddatacheck.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/serviceorder.h"
+#include "core/model/firstof.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+// Of the guest: its agent waits 75 s, then QEMU gets SIGTERM and 10 s more (PVE's pvevm).
+constexpr TimeRange shutdown{5s, 85s};
+constexpr TimeRange boot{13s, 44s}; // with its start
+
+QList<GuestView> guestsThat(const std::function<bool(const GuestView &)> &are,
+                            const ClusterSnapshot &snapshot)
+{
+    QList<GuestView> guests = guestsOf(snapshot);
+    guests.removeIf([&](const GuestView &guest) { return !are(guest); });
+    return guests;
+}
+
+bool startsByItself(int vmid, const ClusterSnapshot &snapshot)
+{
+    for (const HaGuest &guest : snapshot.configuration.value_or(ClusterConfig()).haGuests) {
+        if (guest.vmid == vmid)
+            return guest.autostart;
+    }
+    return true;
+}
+
+// Those that rgmanager starts again on the node that stays, on the copies which that one has.
+void checkRestarts(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &stays,
+                   const ClusterSnapshot &snapshot)
+{
+    checkStartsOn(plan, guests, stays, snapshot);
+    if (firstWith(plan.findings, &Finding::id, QStringLiteral("copy.older")))
+        tellHowToKeepOff(plan, snapshot);
+}
+
+// Of what may start, or not.
+void warnOfCopies(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &node,
+                  const ClusterSnapshot &snapshot)
+{
+    ActionPlan judged;
+    checkStartsOn(judged, guests, node, snapshot);
+    for (Finding finding : std::as_const(judged.findings)) {
+        finding.severity = std::min(finding.severity, Severity::Warning);
+        addFinding(plan, std::move(finding));
+    }
+}
+
+} // namespace
+
+bool isWithoutServices(const ClusterSnapshot &snapshot)
+{
+    return snapshot.configuration && snapshot.configuration->haGuests.isEmpty();
+}
+
+bool lacksRgmanager(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const bool starts = !snapshot.configuration || snapshot.configuration->haManager;
+    return starts && hasHaManager(node, snapshot) != true;
+}
+
+bool tellStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
+               const ClusterSnapshot &snapshot)
+{
+    const QList<GuestView> stopping = guestsThat(
+        [&](const GuestView &guest) { return guest.service && isOwned(*guest.service, node); },
+        snapshot);
+    if (stopping.isEmpty())
+        return false;
+    if (hasHaManager(stays, snapshot) != true) {
+        tellGuests(plan, Severity::Warning, "services.stop",
+                   QT_TRANSLATE_N_NOOP("Core",
+                                       "%n HA guest(s) of %1 stop and start nowhere, as rgmanager "
+                                       "is not seen running on another node: %2"),
+                   stopping, node, "rule 11");
+        tellKilled(plan, snapshot);
+        feelDown(plan, namesOf(stopping));
+        return true;
+    }
+    tellGuests(plan, Severity::Warning, "services.move",
+               QT_TRANSLATE_N_NOOP("Core",
+                                   "%n HA guest(s) stop and start again on %1, an outage: %2. "
+                                   "Emptying the node first has none"),
+               stopping, stays, "rule 11");
+    tellRestart(plan, snapshot);
+    checkRestarts(plan, stopping, stays, snapshot);
+    return true;
+}
+
+void tellRestart(ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    tellOutage(plan, shutdown + boot);
+    tellKilled(plan, snapshot);
+}
+
+void tellStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    // rgmanager runs nowhere: its memory of who was disabled is gone.
+    const HaStatus *ha = haView(snapshot);
+    const bool anew = !ha || !ha->managerAnswers;
+    const QList<GuestView> starting = guestsThat(
+        [&](const GuestView &guest) {
+            if (anew)
+                return guest.highlyAvailable && startsByItself(guest.id, snapshot);
+            return guest.service && guest.service->state == ServiceState::Stopped;
+        },
+        snapshot);
+    if (!starting.isEmpty())
+        tellGuests(plan, Severity::Note, "services.start",
+                   QT_TRANSLATE_N_NOOP("Core", "%n HA guest(s) may start on %1 then: %2"), starting,
+                   node, "rule 11");
+    warnOfCopies(plan, starting, node, snapshot);
+    const QList<GuestView> ended = guestsThat(
+        [&](const GuestView &guest) {
+            return guest.highlyAvailable && guest.hosts.contains(node)
+                && !(guest.service && guest.service->owner == node);
+        },
+        snapshot);
+    if (ended.isEmpty())
+        return;
+    feelDown(plan, namesOf(ended));
+    tellGuests(
+        plan, Severity::Warning, "services.ended",
+        QT_TRANSLATE_N_NOOP(
+            "Core",
+            "rgmanager stops what it does not own as it starts: %n guest(s) that run on %1, %2"),
+        ended, node, "rule 11");
+}
+
+void tellForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    const QList<GuestView> disabled = guestsThat(
+        [&](const GuestView &guest) {
+            return guest.service && guest.service->state == ServiceState::Disabled
+                && startsByItself(guest.id, snapshot);
+        },
+        snapshot);
+    if (disabled.isEmpty())
+        return note(
+            plan, "services.forgotten",
+            Message::tr("When the cluster starts, rgmanager starts every HA guest, also one that "
+                        "was disabled before, unless cluster.conf has autostart=\"0\" for it"),
+            "rule 13");
+    addFinding(
+        plan, Severity::Warning, "services.forgotten",
+        message(QT_TRANSLATE_N_NOOP(
+                    "Core",
+                    "%n guest(s) are disabled, and start all the same when the cluster does: %1. "
+                    "To keep them off, set autostart=\"0\" for them in cluster.conf before"),
+                {namesOf(disabled)}, int(disabled.size())),
+        "rule 13");
+}
+} // namespace Core

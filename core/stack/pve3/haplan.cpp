@@ -1,0 +1,266 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/haplan.h"
+
+#include "core/action/guest/guestdraft.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/serviceorder.h"
+#include "core/action/steps/verbtable.h"
+#include "core/stack/pve3/haguests.h"
+
+// What rgmanager does with the service of a guest.
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto serviceTakes = 600s; // a guest's orderly shutdown and its start elsewhere
+
+// The node whose rgmanager is told: the owner, who does it himself; else one that can.
+NodeName teller(const GuestDraft &draft)
+{
+    QList<NodeName> candidates{draft.guest.home};
+    if (draft.guest.service && draft.guest.service->owner)
+        candidates.prepend(*draft.guest.service->owner);
+    for (const NodeName &node : candidates + nodesOf(draft.snapshot)) {
+        if (isSoundNode(node, draft.snapshot) && hasHaManager(node, draft.snapshot) == true)
+            return node;
+    }
+    return {};
+}
+
+struct ServiceDraft : GuestDraft {
+    NodeName by = {};
+
+    QString service() const { return serviceName(guest.id); }
+    bool frozen() const { return guest.service->frozen; }
+    // `to`: as in HaTool::command().
+    Step step(const char *title, ServiceOrder order, const NodeName &to, Condition condition) const
+    {
+        const HaTool &tool = *haToolOf(snapshot); // this kind has one
+        Step step
+            = orderStep(message(title, {service(), verb.target.text()}), by, tool,
+                        tool.command(order, guest.id, to, serviceTakes), std::move(condition));
+        step.info.pointOfNoReturn = true;
+        return step;
+    }
+    void blockState(const char *text)
+    {
+        block("service.state", message(text, {service(), word(state())}), "P22");
+    }
+};
+
+void checkThawed(ServiceDraft &draft)
+{
+    if (draft.frozen())
+        draft.block("service.frozen", Message::tr("%1 is frozen: thaw it first", {draft.service()}),
+                    "P22");
+}
+
+// rgmanager takes the order from any node, but nobody would see how the guest ends on this one.
+void checkOwner(ServiceDraft &draft)
+{
+    if (draft.state() == ServiceState::Started && !draft.owner().isEmpty())
+        checkNode(draft.plan, draft.owner(), draft.snapshot);
+}
+
+void checkTarget(ServiceDraft &draft, const NodeName &target)
+{
+    checkNode(draft.plan, target, draft.snapshot);
+    if (hasHaManager(target, draft.snapshot) != true)
+        draft.find(Severity::Blocker, "service.rgmanager", managerUnseen(target, draft.snapshot),
+                   "P22");
+}
+
+Condition seesStarted(const ServiceDraft &draft, const NodeName &on)
+{
+    return on.isEmpty() ? seesService(draft.guest.id, ServiceState::Started, on)
+                        : seesServiceOn(draft.guest.id, ServiceState::Started, on);
+}
+
+Step enableStep(const ServiceDraft &draft, const NodeName &on)
+{
+    return draft.step(QT_TRANSLATE_NOOP("Core", "Let rgmanager start %1"), ServiceOrder::Enable, on,
+                      seesStarted(draft, on));
+}
+
+Step disableStep(const ServiceDraft &draft)
+{
+    return draft.step(QT_TRANSLATE_NOOP("Core", "Let rgmanager stop %1 and leave it stopped"),
+                      ServiceOrder::Disable, {},
+                      seesServiceOn(draft.guest.id, ServiceState::Disabled, {}));
+}
+
+void planEnable(ServiceDraft &draft)
+{
+    feelNothing(draft.plan);
+    const NodeName on = draft.verb.target.isEmpty() ? draft.guest.home : draft.verb.target;
+    checkThawed(draft);
+    checkTarget(draft, on);
+    if (draft.state() == ServiceState::Started || draft.state() == ServiceState::Failed)
+        draft.blockState(draft.state() == ServiceState::Failed
+                             ? QT_TRANSLATE_NOOP(
+                                 "Core", "%1 is %2: rgmanager starts it only after it was disabled")
+                             : QT_TRANSLATE_NOOP("Core", "%1 is %2 already"));
+    checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
+    checkStart(draft, on);
+    addProofs(draft);
+    draft.add(enableStep(draft, on));
+}
+
+void planDisable(ServiceDraft &draft)
+{
+    draft.plan.feels(
+        Harm::Down,
+        Message::tr("Down until its service is enabled again, or the cluster starts anew: %1",
+                    {draft.name()}));
+    checkThawed(draft);
+    checkOwner(draft);
+    if (draft.state() == ServiceState::Disabled)
+        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2 already"));
+    if (draft.state() == ServiceState::Failed)
+        draft.blockState(
+            QT_TRANSLATE_NOOP("Core", "%1 is %2: bring it out of that with its own action"));
+    draft.warn("service.outage",
+               Message::tr("%1 is shut down and stays off until its service is enabled again, or "
+                           "the cluster has lost its quorum and got it back",
+                           {draft.name()}),
+               "rule 13");
+    tellKilled(draft.plan, draft.snapshot);
+    tellHowToKeepOff(draft.plan, draft.snapshot);
+    draft.askNumber();
+    draft.add(disableStep(draft));
+}
+
+void planRelocate(ServiceDraft &draft)
+{
+    const NodeName target
+        = draft.verb.target.isEmpty() ? peerOf(draft.snapshot, draft.owner()) : draft.verb.target;
+    draft.plan.title.args = {draft.name(), target.text()};
+    checkThawed(draft);
+    checkOwner(draft);
+    checkTarget(draft, target);
+    if (draft.state() != ServiceState::Started)
+        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2: only what is started is relocated"));
+    else if (draft.owner() == target)
+        draft.block("service.there",
+                    Message::tr("%1 runs on %2 already", {draft.name(), target.text()}));
+    draft.warn(
+        "service.outage",
+        Message::tr("%1 is shut down here and started there: an outage. A live migration has none",
+                    {draft.name()}),
+        "rule 11");
+    tellRestart(draft.plan, draft.snapshot);
+    draft.askNumber();
+    checkStart(draft, target);
+    draft.plan.touches << target;
+    draft.add(draft.step(
+        QT_TRANSLATE_NOOP("Core", "Let rgmanager stop %1 and start it on the other node"),
+        ServiceOrder::Relocate, target, seesStarted(draft, target)));
+}
+
+void planRestart(ServiceDraft &draft)
+{
+    checkThawed(draft);
+    checkOwner(draft);
+    if (draft.state() != ServiceState::Started)
+        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2: only what is started is restarted"));
+    draft.warn("service.outage",
+               Message::tr("%1 is shut down and started again: an outage", {draft.name()}));
+    tellRestart(draft.plan, draft.snapshot);
+    draft.askNumber();
+    draft.add(
+        provenByAnswer(draft.step(QT_TRANSLATE_NOOP("Core", "Let rgmanager restart %1 in place"),
+                                  ServiceOrder::Restart, {}, seesStarted(draft, draft.owner()))));
+}
+
+void planFreeze(ServiceDraft &draft)
+{
+    const bool freeze = draft.verb.kind == VerbKind::FreezeService;
+    feelNothing(draft.plan);
+    if (draft.frozen() == freeze)
+        draft.block("service.frozen",
+                    freeze ? Message::tr("%1 is frozen already", {draft.service()})
+                           : Message::tr("%1 is not frozen", {draft.service()}));
+    if (freeze)
+        draft.warn("service.unprotected",
+                   Message::tr("While it is frozen rgmanager neither watches %1 nor starts it "
+                               "again when its node dies",
+                               {draft.name()}),
+                   "rule 19");
+    draft.add(draft.step(freeze ? QT_TRANSLATE_NOOP("Core", "Let rgmanager leave %1 alone")
+                                : QT_TRANSLATE_NOOP("Core", "Let rgmanager watch %1 again"),
+                         freeze ? ServiceOrder::Freeze : ServiceOrder::Thaw, {},
+                         seesFrozen(draft.guest.id, freeze)));
+}
+
+// The proof comes first, again when it runs: a process left over would write beside the new one.
+Step nowhereStep(const ServiceDraft &draft)
+{
+    return watchStep({Message::tr("See on every node that %1 runs nowhere", {draft.name()}),
+                      QStringLiteral("cat /var/run/qemu-server/%1.pid").arg(draft.guest.id), 20s},
+                     [condition = seesGuestOn(draft.guest.id, {})](Shell &shell) {
+                         return awaitSoon(shell, condition, 5s);
+                     });
+}
+
+void planRecover(ServiceDraft &draft)
+{
+    feelNothing(draft.plan);
+    const NodeName on = draft.verb.target.isEmpty() ? draft.guest.home : draft.verb.target;
+    if (draft.state() != ServiceState::Failed)
+        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not failed"));
+    checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
+    checkTarget(draft, on);
+    draft.askNumber();
+    checkStart(draft, on);
+    if (draft.plan.blocked())
+        return;
+    draft.note("service.proof",
+               Message::tr("Every node told that no process of %1 is left; it is disabled, looked "
+                           "at again and enabled",
+                           {draft.name()}),
+               "P22");
+    addProofs(draft);
+    draft.add(nowhereStep(draft));
+    draft.add(disableStep(draft));
+    draft.add(enableStep(draft, on));
+}
+
+constexpr VerbRow<ServiceDraft> serviceVerbs[] = {
+    {VerbKind::EnableService, QT_TRANSLATE_NOOP("Core", "Enable the HA service of %1"), planEnable},
+    {VerbKind::DisableService, QT_TRANSLATE_NOOP("Core", "Disable the HA service of %1"),
+     planDisable},
+    {VerbKind::Relocate, QT_TRANSLATE_NOOP("Core", "Relocate %1 to %2, with an outage"),
+     planRelocate},
+    {VerbKind::RestartService, QT_TRANSLATE_NOOP("Core", "Restart %1 by rgmanager"), planRestart},
+    {VerbKind::FreezeService, QT_TRANSLATE_NOOP("Core", "Freeze the HA service of %1"), planFreeze},
+    {VerbKind::ThawService, QT_TRANSLATE_NOOP("Core", "Thaw the HA service of %1"), planFreeze},
+    {VerbKind::RecoverService, QT_TRANSLATE_NOOP("Core", "Reset the failed HA service of %1"),
+     planRecover},
+};
+} // namespace
+
+ActionPlan planService(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const VerbRow<ServiceDraft> &row = *rowOf(verb.kind, serviceVerbs);
+    ServiceDraft draft{guestDraft(verb, snapshot, row.title)};
+    if (draft.plan.blocked())
+        return draft.plan;
+    draft.by = teller(draft);
+    if (!draft.guest.service && draft.guest.highlyAvailable)
+        draft.block(
+            "service.none",
+            Message::tr("Not known: the state of %1; rgmanager tells nothing", {draft.service()}),
+            "P22");
+    else if (!draft.guest.service)
+        draft.block("service.none", Message::tr("%1 is not under HA", {draft.name()}), "P22");
+    else if (draft.by.isEmpty())
+        draft.block("service.rgmanager",
+                    Message::tr("rgmanager runs on no node that has quorum and answers"), "rule 1");
+    else
+        row.plan(draft);
+    return draft.made();
+}
+} // namespace Core

@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/lastnodeplan.h"
+
+#include "core/action/node/nodesteps.h"
+#include "core/action/steps/nodeservices.h"
+#include "core/action/steps/poweroffcheck.h"
+#include "core/stack/pve3/haguests.h"
+#include "core/stack/pve3/servicesteps.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+bool runsCman(const NodeDraft &draft)
+{
+    return freshFact(draft.snapshot, draft.node(), &Machine::quorum);
+}
+
+QList<NodeName> othersOf(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    QList<NodeName> others = nodesOf(snapshot);
+    others.removeAll(node);
+    return others;
+}
+
+void checkOthersOff(NodeDraft &draft)
+{
+    for (const NodeName &other : othersOf(draft.node(), draft.snapshot)) {
+        if (powerProof(other, draft.snapshot) == PowerProof::Off) {
+            draft.note("dead.off", Message::tr("The BMC of %1 says that it is off", {other.text()}),
+                       "rule 2");
+            continue;
+        }
+        draft.plan.confirmation.expected = QStringLiteral("absolutely ") + other.text();
+        draft.find(Severity::Error, "dead.attested",
+                   Message::tr("No BMC tells whether %1 is off: you vouch for having seen it off, "
+                               "or without power",
+                               {other.text()}),
+                   "rule 2");
+    }
+}
+
+// ---- down
+
+void addDown(NodeDraft &draft)
+{
+    const bool reboots = draft.verb.kind == VerbKind::RebootNode;
+    if (runsCman(draft)) {
+        addStopOfRgmanager(draft.plan, draft.node(), draft.snapshot, false);
+        draft.add(stopLastCmanStep(draft.node()));
+    }
+    draft.add(reboots ? rebootStep(draft.node()) : haltStep(draft.way));
+    if (reboots)
+        draft.add(bootStep(draft.node(), draft.snapshot));
+}
+
+void planLastDown(NodeDraft &draft)
+{
+    tellStops(draft.plan, draft.node(), {}, draft.snapshot);
+    tellLost(draft.plan, draft.node(), draft.snapshot);
+    if (draft.verb.kind == VerbKind::RebootNode) {
+        tellRecovery(draft.plan, draft.node(), draft.snapshot);
+    } else {
+        if (!draft.snapshot.machines.value(draft.node()).bmc.value(Workstation()).known())
+            draft.warn("power.unseen",
+                       Message::tr("This computer does not get through to the BMC of %1: that it "
+                                   "went off will not be confirmed",
+                                   {draft.node().text()}),
+                       "rule 9");
+        draft.warn("last.down",
+                   Message::tr("Without %1 nobody goes on. For the start, remember that it stops "
+                               "last: it is switched on first",
+                               {draft.node().text()}),
+                   "rule 4");
+    }
+    addDown(draft);
+}
+
+// ---- up
+
+void checkQuorum(NodeDraft &draft)
+{
+    if (lacksQuorum(draft.snapshot.machines.value(draft.node())) && runsCman(draft))
+        draft.block(
+            "votes.alone",
+            Message::tr(
+                "%1 is alone in its cluster, without quorum: give it quorum on its own first",
+                {draft.node().text()}),
+            "rule 5");
+}
+
+void planLastUp(NodeDraft &draft)
+{
+    const bool whole = draft.verb.kind == VerbKind::EndMaintenance;
+    const bool inDomain
+        = seesInDomain(draft.node(), draft.node(), true)(draft.snapshot).has_value();
+    checkQuorum(draft);
+    tellRecovery(draft.plan, draft.node(), draft.snapshot);
+    if (whole) // and on which copy
+        tellStarts(draft.plan, draft.node(), draft.snapshot);
+    if (runsCman(draft) && inDomain && !(whole && lacksRgmanager(draft.node(), draft.snapshot)))
+        draft.block(
+            "node.member",
+            Message::tr("%1 is back already, as far as it can be alone", {draft.node().text()}),
+            "rule 6");
+    if (!runsCman(draft))
+        draft.add(startCmanStep(draft.node(), draft.node()));
+    if (!inDomain)
+        draft.add(joinDomainStep(draft.node(), draft.node()));
+    if (whole && lacksRgmanager(draft.node(), draft.snapshot))
+        draft.add(startRgmanagerStep(draft.node()));
+}
+
+// Off, or out of sight for the cluster, too; then a person may know more.
+bool isGone(const NodeName &other, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PowerProof power = powerProof(other, snapshot);
+    const std::optional<Member> member = memberOf(snapshot, node, other);
+    const bool counted = member && member->state == MemberState::Member;
+    return !answers(snapshot.machines.value(other)) && power != PowerProof::On
+        && (power == PowerProof::Off || !counted);
+}
+} // namespace
+
+bool isForLastNode(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const bool sensible = verb.kind == VerbKind::ShutDownNode || verb.kind == VerbKind::RebootNode
+        || verb.kind == VerbKind::EndMaintenance || verb.kind == VerbKind::JoinCluster;
+    const QList<NodeName> others = othersOf(verb.node, snapshot);
+    return sensible && !others.isEmpty() && answers(snapshot.machines.value(verb.node))
+        && std::ranges::all_of(
+               others, [&](const NodeName &other) { return isGone(other, verb.node, snapshot); });
+}
+
+void planLastNode(NodeDraft &draft)
+{
+    draft.plan.needs = UserRole::Administrator;
+    checkOthersOff(draft);
+    if (isSoundNode(draft.node(), draft.snapshot)) // no node is being fenced
+        checkNode(draft.plan, draft.node(), draft.snapshot);
+    const VerbKind kind = draft.verb.kind;
+    kind == VerbKind::ShutDownNode || kind == VerbKind::RebootNode ? planLastDown(draft)
+                                                                   : planLastUp(draft);
+}
+} // namespace Core

@@ -1,0 +1,272 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/nodeplan.h"
+
+#include "core/action/guest/migrateplan.h"
+#include "core/action/node/nodesteps.h"
+#include "core/action/node/resyncstep.h"
+#include "core/action/steps/nodeservices.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/verbtable.h"
+#include "core/stack/pve3/haguests.h"
+#include "core/stack/pve3/lastnodeplan.h"
+#include "core/stack/pve3/servicesteps.h"
+
+namespace Core
+{
+namespace
+{
+struct ServicesDraft : NodeDraft {
+    bool groups() const { return hasHaManager(verb.node, snapshot) == true; }
+    bool lacksGroups() const { return lacksRgmanager(verb.node, snapshot); }
+    bool inDomain() const { return seesInDomain(stays, verb.node, true)(snapshot).has_value(); }
+};
+
+// Of every plan here: somebody to tell how the cluster goes on, and a node to type on.
+void checkBoth(ServicesDraft &draft)
+{
+    if (!draft.answering())
+        draft.block("node.silent",
+                    Message::tr("%1 does not answer. When it boots it joins by itself",
+                                {draft.node().text()}));
+    if (draft.stays.isEmpty() || !draft.member)
+        return draft.block(
+            "node.alone",
+            Message::tr(
+                "No other node that has quorum tells of %1. Both at once have plans of their own",
+                {draft.node().text()}),
+            "rule 2");
+    checkNode(draft.plan, draft.stays, draft.snapshot);
+}
+
+void checkIsMember(ServicesDraft &draft)
+{
+    if (draft.member && !draft.isMember())
+        draft.block(
+            "node.left",
+            Message::tr("%1 is no member of the cluster; it has left it", {draft.node().text()}),
+            "rule 6");
+}
+
+// rgmanager, fence domain, cman: what of it still runs.
+void addLeaving(ServicesDraft &draft, bool emptied)
+{
+    if (!draft.isMember())
+        return;
+    addStopOfRgmanager(draft.plan, draft.node(), draft.snapshot, emptied);
+    draft.add(leaveDomainStep(draft.node(), draft.stays));
+    draft.add(stopCmanStep(draft.node(), draft.stays));
+}
+
+void checkLeaving(ServicesDraft &draft)
+{
+    checkBoth(draft);
+    if (!draft.stays.isEmpty() && draft.isMember())
+        checkVotes(draft.plan, draft.node(), draft.snapshot);
+}
+
+// ---- maintenance
+
+// What has to be moved, as the plan that empties the node sees it; that there is nothing is fine.
+void takeMoves(ServicesDraft &draft)
+{
+    const Verb emptying{VerbKind::EmptyNode, draft.node(), draft.stays};
+    const ActionPlan moves = planEmptyNode(emptying, draft.snapshot);
+    for (const Finding &finding : moves.findings) {
+        if (finding.id != QStringLiteral("migrate.empty"))
+            addFinding(draft.plan, finding);
+    }
+    if (!moves.steps.empty())
+        feelMove(draft.plan);
+    draft.add(moves.steps);
+}
+
+// What rgmanager has there without a process that could be moved: it would be stopped.
+void checkRemaining(ServicesDraft &draft)
+{
+    QStringList remaining;
+    const RunningGuests *running = freshFact(draft.snapshot, draft.node(), &Machine::running);
+    for (const QString &name : servicesOwnedBy(draft.node(), draft.snapshot)) {
+        const std::optional<int> id = vmidOf(ServiceName(name));
+        if (!id || !running || !running->ids.contains(*id))
+            remaining << name;
+    }
+    if (!remaining.isEmpty())
+        draft.block("services.remain",
+                    Message::tr("rgmanager has on %1 what cannot be moved while it runs: %2",
+                                {draft.node().text(), remaining.join(QStringLiteral(", "))}),
+                    "rule 11");
+}
+
+// Once each: the plan that empties looked at the same nodes.
+void dropRepeated(ActionPlan &plan)
+{
+    QList<Finding> once;
+    for (const Finding &finding : std::as_const(plan.findings)) {
+        const auto same = [&](const Finding &other) {
+            return other.id == finding.id && logText(other.text) == logText(finding.text);
+        };
+        if (std::ranges::none_of(once, same))
+            once << finding;
+    }
+    plan.findings = once;
+}
+
+// What else must not fail meanwhile.
+void tellMargin(ServicesDraft &draft)
+{
+    const auto votes = votesLeft(draft.stays, {draft.node(), true}, draft.snapshot);
+    if (votes && votes->left < votes->needed)
+        draft.note("maintenance.disk",
+                   Message::tr("Until then the quorum disk must not fail either: without it %1 "
+                               "loses quorum, and its HA guests stop",
+                               {draft.stays.text()}),
+                   "rule 2");
+}
+
+void planMaintenance(ServicesDraft &draft)
+{
+    checkLeaving(draft);
+    checkIsMember(draft);
+    if (!draft.plan.blocked())
+        takeMoves(draft);
+    checkRemaining(draft);
+    dropRepeated(draft.plan);
+    draft.askName(draft.node().text());
+    if (draft.plan.blocked())
+        return;
+    draft.note(
+        "maintenance.ends",
+        Message::tr(
+            "Until its maintenance ends %1 protects no guest, and those of %2 have nowhere to go",
+            {draft.node().text(), draft.stays.text()}),
+        "rule 6");
+    tellMargin(draft);
+    addLeaving(draft, true);
+}
+
+// Whatever of it is missing, so that a half-done return can be ended too.
+void planEndMaintenance(ServicesDraft &draft)
+{
+    checkBoth(draft);
+    tellStarts(draft.plan, draft.node(), draft.snapshot);
+    draft.askOneClick();
+    if (draft.isMember() && draft.inDomain() && !draft.lacksGroups())
+        draft.block("node.member",
+                    draft.groups()
+                        ? Message::tr("%1 is in the cluster and its fence domain, and rgmanager "
+                                      "runs: there is nothing to bring back",
+                                      {draft.node().text()})
+                        : Message::tr("%1 is a member of the cluster and its fence domain already",
+                                      {draft.node().text()}),
+                    "rule 6");
+    if (!draft.isMember())
+        draft.add(startCmanStep(draft.node(), draft.stays));
+    if (!draft.inDomain())
+        draft.add(joinDomainStep(draft.node(), draft.stays));
+    if (draft.lacksGroups())
+        draft.add(startRgmanagerStep(draft.node()));
+    draft.add(copiesStep(draft.node(), draft.stays));
+}
+
+// ---- one service
+
+void planStopRgmanager(ServicesDraft &draft)
+{
+    checkBoth(draft);
+    if (!hasHaManager(draft.node(), draft.snapshot).value_or(draft.isMember()))
+        draft.find(Severity::Blocker, "rgmanager.stopped",
+                   managerUnseen(draft.node(), draft.snapshot), "rule 11");
+    if (tellStops(draft.plan, draft.node(), draft.stays, draft.snapshot))
+        draft.askName(draft.node().text());
+    else
+        draft.askOneClick();
+    addStopOfRgmanager(draft.plan, draft.node(), draft.snapshot, false);
+}
+
+void planStartRgmanager(ServicesDraft &draft)
+{
+    checkNode(draft.plan, draft.node(), draft.snapshot);
+    if (draft.groups())
+        draft.block("rgmanager.runs",
+                    Message::tr("rgmanager runs on %1 already", {draft.node().text()}));
+    else if (!draft.lacksGroups())
+        draft.block("rgmanager.unwanted",
+                    Message::tr("cluster.conf has no <rm>, and without one rgmanager does not "
+                                "start: put a guest under HA first"));
+    tellStarts(draft.plan, draft.node(), draft.snapshot);
+    draft.askOneClick();
+    draft.add(startRgmanagerStep(draft.node()));
+}
+
+void planStopCman(ServicesDraft &draft)
+{
+    checkLeaving(draft);
+    checkIsMember(draft);
+    tellStops(draft.plan, draft.node(), draft.stays, draft.snapshot);
+    draft.askName(draft.node().text());
+    addLeaving(draft, false);
+}
+
+void planStartCman(ServicesDraft &draft)
+{
+    checkBoth(draft);
+    if (draft.isMember() && draft.inDomain())
+        draft.block("node.member",
+                    Message::tr("%1 is a member of the cluster and its fence domain already",
+                                {draft.node().text()}),
+                    "rule 6");
+    draft.askOneClick();
+    if (!draft.isMember())
+        draft.add(startCmanStep(draft.node(), draft.stays));
+    draft.add(joinDomainStep(draft.node(), draft.stays));
+}
+
+// ---- the node itself
+
+void planDown(ServicesDraft &draft)
+{
+    const bool reboots = draft.verb.kind == VerbKind::RebootNode;
+    checkLeaving(draft);
+    checkCopies(draft.plan, draft.node(), draft.snapshot, Severity::Blocker);
+    tellStops(draft.plan, draft.node(), draft.stays, draft.snapshot);
+    tellLost(draft.plan, draft.node(), draft.snapshot);
+    if (!reboots)
+        tellWay(draft.plan, draft.way, draft.snapshot);
+    addLeaving(draft, false);
+    draft.add(reboots ? rebootStep(draft.node()) : haltStep(draft.way));
+    if (reboots)
+        addReturn(draft, QT_TRANSLATE_NOOP("Core", "See %1 boot and join"),
+                  seesJoined(draft.stays, draft.node()));
+}
+
+constexpr VerbRow<ServicesDraft> nodeVerbs[] = {
+    {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into maintenance"), planMaintenance},
+    {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End the maintenance of %1"),
+     planEndMaintenance},
+    {VerbKind::StopHa, QT_TRANSLATE_NOOP("Core", "Stop rgmanager on %1"), planStopRgmanager},
+    {VerbKind::StartHa, QT_TRANSLATE_NOOP("Core", "Start rgmanager on %1"), planStartRgmanager},
+    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Let %1 leave the cluster"), planStopCman},
+    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Let %1 join the cluster"), planStartCman},
+    {VerbKind::RebootNode, QT_TRANSLATE_NOOP("Core", "Restart %1 cleanly"), planDown},
+    {VerbKind::ShutDownNode, QT_TRANSLATE_NOOP("Core", "Shut down %1 cleanly"), planDown},
+};
+} // namespace
+
+ActionPlan planNode(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const VerbRow<ServicesDraft> &row = *rowOf(verb.kind, nodeVerbs);
+    ServicesDraft draft{{{verb, snapshot, nodePlan(verb, snapshot, row.title)}}};
+    if (draft.plan.blocked())
+        return draft.plan;
+    if (isForLastNode(verb, snapshot)) {
+        planLastNode(draft);
+    } else {
+        if (!draft.stays.isEmpty())
+            draft.plan.touches << draft.stays;
+        row.plan(draft);
+    }
+    feelNothing(draft.plan); // unless something worse was said
+    return draft.made();
+}
+} // namespace Core

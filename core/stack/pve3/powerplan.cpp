@@ -1,0 +1,206 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/powerplan.h"
+
+#include "core/action/node/nodesteps.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/verbtable.h"
+#include "core/model/powerproof.h"
+#include "core/stack/pve3/ackplan.h"
+#include "core/stack/pve3/servicesteps.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto shutdownTakes = 10min; // of a whole node with its guests
+
+bool isVictim(const NodeDraft &draft)
+{
+    const Machine fencer = draft.snapshot.machines.value(draft.stays);
+    return isFencing(fencer, draft.node(), draft.snapshot)
+        && fencer.fenceDomain.value->victimCount <= 1;
+}
+
+// What kept the plan from it is an administrator's to decide instead; false: nothing did.
+bool leaveToAdministrator(ActionPlan &plan, const QStringList &blockers)
+{
+    if (plan.findings.removeIf([&](const Finding &one) { return blockers.contains(one.id); }) == 0)
+        return false;
+    plan.needs = UserRole::Administrator;
+    plan.confirmation.reason = true;
+    return true;
+}
+
+// While the cluster tries to fence this very node and does not get through, a person may do it in
+// its place; while it fences another one, nobody does anything.
+void allowVictim(NodeDraft &draft)
+{
+    if (!isVictim(draft) || !leaveToAdministrator(draft.plan, {QStringLiteral("fencing.now")}))
+        return;
+    draft.find(
+        Severity::Error, "fencing.victim",
+        Message::tr("%1 tries to fence %2 now: do this only when it does not get through. A fence "
+                    "device that reboots may switch it on again; and %1 waits for its own proof "
+                    "all the same: once %2 is seen off, acknowledge the fencing by hand",
+                    {draft.stays.text(), draft.node().text()}),
+        "rule 6");
+}
+
+// Without quorum nobody fences: what hangs would hang for ever, and keep the other from going on.
+void allowUnfenced(NodeDraft &draft)
+{
+    if (!isLeftToPeople(draft.node(), draft.snapshot)
+        || !leaveToAdministrator(draft.plan,
+                                 {QStringLiteral("votes.unknown"), QStringLiteral("power.member")}))
+        return;
+    draft.find(Severity::Error, "power.unfenced",
+               Message::tr("No other node has quorum: the cluster cannot fence %1, and you do it "
+                           "in its place. What still runs there stops. A node that gets quorum "
+                           "later fences %1 once more, and a reboot action switches it on",
+                           {draft.node().text()}),
+               "rules 6, 8");
+}
+
+void checkTaken(NodeDraft &draft, Severity onlyCopy)
+{
+    if (!draft.member)
+        draft.block(
+            "power.member",
+            Message::tr("Not known: whether %1 is a member of the cluster", {draft.node().text()}),
+            "rule 6");
+    checkVotes(draft.plan, draft.node(), draft.snapshot);
+    allowVictim(draft);
+    allowUnfenced(draft);
+    checkCopies(draft.plan, draft.node(), draft.snapshot, onlyCopy);
+    checkGuests(draft.plan, draft.node(), draft.snapshot);
+    tellFailover(draft.plan, draft.node(), draft.snapshot);
+    askAdministrator(draft.plan);
+}
+
+// No other node runs, as far as anybody can tell.
+bool startsAlone(const NodeDraft &draft)
+{
+    const auto isDown = [&](const Machine &other) {
+        return other.kind != MachineKind::Node || other.name == draft.node()
+            || (!answers(other) && powerProof(other.name, draft.snapshot) != PowerProof::On);
+    };
+    const auto &machines = draft.snapshot.machines;
+    return nodesOf(draft.snapshot).size() > 1 && std::ranges::all_of(machines, isDown);
+}
+
+void addBootAndJoin(NodeDraft &draft)
+{
+    if (draft.stays.isEmpty()) {
+        if (draft.verb.kind != VerbKind::PowerOn) // the other node has to follow at once (rule 4)
+            draft.add(bootStep(draft.node(), draft.snapshot));
+        return;
+    }
+    addReturn(draft, QT_TRANSLATE_NOOP("Core", "See %1 boot and join"),
+              draft.member ? seesBack(draft.stays, *draft.member)
+                           : seesJoined(draft.stays, draft.node()));
+}
+
+void planPowerOn(NodeDraft &draft)
+{
+    draft.askOneClick();
+    if (draft.answering())
+        draft.block("power.on", Message::tr("%1 runs: it answers", {draft.node().text()}));
+    else if (startsAlone(draft))
+        draft.warn(
+            "power.alone",
+            Message::tr(
+                "No other node runs. With the quorum disk %1 has quorum alone: it fences the other "
+                "node and starts the guests on its own copy, which may be the older one. “Start "
+                "the whole cluster” switches both on, the one that stopped last first",
+                {draft.node().text()}),
+            "rules 4, 13");
+    draft.add(powerStep(draft.way, PowerState::On));
+    addBootAndJoin(draft);
+}
+
+void planPowerOff(NodeDraft &draft)
+{
+    if (draft.isMember())
+        draft.block("power.member",
+                    Message::tr("%1 is a member of the cluster: the other node would take it for "
+                                "dead, fence it, and a reboot action would switch it on again. Let "
+                                "it leave the cluster first, or fence it",
+                                {draft.node().text()}),
+                    "rule 6");
+    checkTaken(draft, Severity::Blocker);
+    const bool back = draft.verb.kind == VerbKind::PowerCycle;
+    draft.add(powerStep(draft.way, back ? PowerState::Cycling : PowerState::Off));
+    if (back)
+        addBootAndJoin(draft);
+}
+
+// What answers has no need of it: it is rebooted from within. What hangs may be reset although its
+// copy is the only good one, before anybody thinks of switching it off.
+void planPowerReset(NodeDraft &draft)
+{
+    if (draft.answering() && draft.isMember())
+        draft.block("power.answers",
+                    Message::tr("%1 answers and is a member of the cluster: reboot it from within",
+                                {draft.node().text()}),
+                    "rule 6");
+    else if (draft.isMember())
+        draft.warn(
+            "power.fenced",
+            Message::tr(
+                "%1 is still a member: %2 will take it for dead and may fence it while it boots",
+                {draft.node().text(), draft.stays.text()}),
+            "rule 6");
+    checkTaken(draft, draft.answering() ? Severity::Blocker : Severity::Error);
+    draft.add(orderStep(draft.way, BmcOrder::Reset));
+    addBootAndJoin(draft);
+}
+
+void planPowerSoft(NodeDraft &draft)
+{
+    draft.warn(
+        "power.acpi",
+        Message::tr("Only a system that listens to its power button shuts down by it; on a node "
+                    "that the cluster can fence, acpid should be off, and then nothing happens"),
+        "rule 12");
+    checkTaken(draft, Severity::Blocker);
+    Step step = orderStep(draft.way, BmcOrder::SoftOff);
+    step.info.timeout = shutdownTakes;
+    step.info.mayStopWatching = true;
+    step.verify
+        = [way = draft.way](Shell &shell) { return readTwice(shell, way, PowerState::Off); };
+    draft.add(std::move(step));
+}
+
+void planLamp(NodeDraft &draft)
+{
+    draft.askOneClick();
+    draft.add(orderStep(draft.way, BmcOrder::Identify));
+}
+
+constexpr VerbRow<NodeDraft> powerVerbs[] = {
+    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "Switch %1 on"), planPowerOn},
+    {VerbKind::PowerOff, QT_TRANSLATE_NOOP("Core", "Switch %1 off"), planPowerOff},
+    {VerbKind::PowerCycle, QT_TRANSLATE_NOOP("Core", "Switch %1 off and on"), planPowerOff},
+    {VerbKind::PowerReset, QT_TRANSLATE_NOOP("Core", "Reset %1 hard"), planPowerReset},
+    {VerbKind::PowerSoft, QT_TRANSLATE_NOOP("Core", "Press the power button of %1"), planPowerSoft},
+    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "Switch on the locator LED of %1"), planLamp},
+};
+} // namespace
+
+ActionPlan planPower(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const VerbRow<NodeDraft> &row = *rowOf(verb.kind, powerVerbs);
+    NodeDraft draft{{verb, snapshot, nodePlan(verb, snapshot, row.title)}};
+    if (draft.plan.blocked())
+        return draft.plan;
+    tellWay(draft.plan, draft.way, snapshot);
+    row.plan(draft);
+    feelNothing(draft.plan); // unless something worse was said
+    return draft.made();
+}
+} // namespace Core

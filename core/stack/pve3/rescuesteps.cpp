@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/rescuesteps.h"
+
+#include "core/action/configuration/nodeconffile.h"
+#include "core/action/steps/poweroffcheck.h"
+#include "core/stack/pve3/activatesteps.h"
+#include "core/stack/pve3/clusterconffile.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto restoreTakes = 60s;
+constexpr auto cmanStartTakes = 180s; // it waits for quorum and for the fence domain
+
+ConfPaths filesOf(const RescueTarget &target, const NodeName &node)
+{
+    return ConfPaths(target.wish.rootPrefixes.value(node));
+}
+
+Command service(const char *name, const char *verb)
+{
+    return {QStringLiteral("service"), {QString::fromLatin1(name), QString::fromLatin1(verb)}};
+}
+
+// ---- without the cluster
+
+// Beside the file that cman reads, which works without pmxcfs; nothing has changed if it is wrong.
+Step validateStep(const RescueTarget &target)
+{
+    const NodeName node = target.wish.node;
+    const QString path = filesOf(target, node).local + QStringLiteral(".binome");
+    const Command write = shellCommand("cat > \"$1\"", {path}, target.wish.text);
+    Step step
+        = fileStep({.title = Message::tr("Let %1 validate the new file", {node.text()}),
+                    .timeout = restoreTakes},
+                   write,
+                   {node, path, sha256Of(target.wish.text),
+                    Message::tr("%1 on %2 does not hold what was written", {path, node.text()})},
+                   LookAt::Once);
+    step.info.preview += QStringLiteral("; ") + previewOf(validation(path));
+    step.execute = [=](Shell &on) -> Expected<void> {
+        if (const Expected<void> written = executed(on, node, write); !written)
+            return written;
+        const Expected<void> valid = validates(on, node, path);
+        if (!valid)
+            static_cast<void>(on.run(node, shellCommand("rm -f \"$1\"", {path})));
+        return valid;
+    };
+    return step;
+}
+
+Step stopFileSystemStep(const RescueTarget &target)
+{
+    const NodeName node = target.wish.node;
+    return fileStep(
+        {.title = Message::tr("Stop pmxcfs on %1, which waits for a quorum that cannot come",
+                              {node.text()}),
+         .timeout = restoreTakes,
+         .pointOfNoReturn = true},
+        service("pve-cluster", "stop"),
+        {node,
+         filesOf(target, node).committed,
+         {},
+         Message::tr("/etc/pve is still there on %1", {node.text()})},
+        LookAt::UntilSeen);
+}
+
+Step localModeStep(const RescueTarget &target)
+{
+    const NodeName node = target.wish.node;
+    Step step = commandStep(
+        {.title
+         = Message::tr("Start pmxcfs on %1 without the cluster: there it may write without quorum",
+                       {node.text()}),
+         .timeout = restoreTakes},
+        node, {QStringLiteral("pmxcfs"), {QStringLiteral("-l")}});
+    const Command look = shellCommand("[ -w \"${1%/*}\" ]", {filesOf(target, node).committed});
+    step.verify = [=](Shell &on) { return awaited(on, [&] { return executed(on, node, look); }); };
+    return step;
+}
+
+Step restoreStep(const RescueTarget &target)
+{
+    const NodeName node = target.wish.node;
+    const ConfPaths files = filesOf(target, node);
+    return fileStep({.title = Message::tr("Restore cluster.conf in /etc/pve of %1", {node.text()}),
+                     .timeout = restoreTakes},
+                    shellCommand("cat > \"$1\" && mv -f \"$1\" \"$2\"",
+                                 {files.written, files.committed}, target.wish.text),
+                    {node, files.committed, sha256Of(target.wish.text)}, LookAt::Once);
+}
+
+Step endLocalModeStep(const RescueTarget &target)
+{
+    const NodeName node = target.wish.node;
+    const QString path = filesOf(target, node).committed;
+    // The one that was started by hand holds the mount point and the lock until it has gone.
+    const Command command = shellCommand(
+        "killall pmxcfs; i=0; while [ -e \"$1\" ] && [ $i -lt 20 ]; do sleep 1; i=$((i+1)); done; "
+        "service pve-cluster start",
+        {path});
+    return fileStep({.title = Message::tr("Start pmxcfs on %1 as it was", {node.text()}),
+                     .timeout = restoreTakes},
+                    command, {node, path, sha256Of(target.wish.text)}, LookAt::UntilSeen);
+}
+
+// What cman reads at its start; the former one is kept beside.
+Step copyStep(const RescueTarget &target, const NodeName &node)
+{
+    const QString path = filesOf(target, node).local;
+    const Command command
+        = shellCommand("[ ! -e \"$1\" ] || cp -p \"$1\" \"$1.before\"; umask 027; cat > \"$2\" && "
+                       "mv -f \"$2\" \"$1\"",
+                       {path, path + QStringLiteral(".binome")}, target.wish.text);
+    return fileStep({.title = Message::tr("Put it where cman of %1 reads it, and compare: every "
+                                          "node must start with the same file",
+                                          {node.text()}),
+                     .timeout = restoreTakes},
+                    command, {node, path, sha256Of(target.wish.text)}, LookAt::Once);
+}
+
+// Alone it gets no quorum and its script says so; the version that runs is what counts.
+Step startStep(const RescueTarget &target, const NodeName &node)
+{
+    const Command command = service("cman", "start");
+    return {{Message::tr("Start cman on %1 and see that it runs %2",
+                         {node.text(), qint64(target.version)}),
+             previewOf(command), cmanStartTakes},
+            [=](Shell &on) { return on.run(node, command).map([](const CommandOutput &) {}); },
+            [=, version = int(target.version)](Shell &on) {
+                return awaited(on, [&] { return runsIt(on, node, version); });
+            }};
+}
+} // namespace
+
+std::vector<Step> peersOffSteps(const RescueTarget &target)
+{
+    std::vector<Step> steps;
+    for (const NodeName &node : target.off)
+        steps.push_back(provenOffStep(node));
+    steps.push_back(lowerVotesStep(target.wish.node));
+    ActivationWish wish;
+    wish.text = target.wish.text;
+    wish.openedSha256 = target.openedSha256;
+    wish.rootPrefixes = target.wish.rootPrefixes;
+    append(steps, activationSteps({wish, target.wish.node, {target.wish.node}, target.version}));
+    if (target.votesRise)
+        steps.push_back(lowerVotesStep(target.wish.node));
+    return steps;
+}
+
+std::vector<Step> localModeSteps(const RescueTarget &target)
+{
+    std::vector<Step> steps{validateStep(target), stopFileSystemStep(target), localModeStep(target),
+                            restoreStep(target), endLocalModeStep(target)};
+    for (const NodeName &node : target.reached)
+        steps.push_back(copyStep(target, node));
+    for (const NodeName &node : target.reached)
+        steps.push_back(startStep(target, node));
+    return steps;
+}
+} // namespace Core

@@ -1,0 +1,253 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/servicesteps.h"
+
+#include "core/action/node/resyncstep.h"
+#include "core/action/steps/memberconditions.h"
+#include "core/action/steps/nodeservices.h"
+#include "core/action/steps/preflight.h"
+#include "core/stack/pve3/haguests.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto groupsTake = 600s; // the orderly shutdown of what it runs
+constexpr auto cmanTakes = 180s; // it waits for quorum, the quorum disk and the fence domain
+constexpr int tells = 30; // seconds that a status script may take
+
+Command script(const char *service, const char *action, std::chrono::seconds time)
+{
+    return {.program = QStringLiteral("service"),
+            .arguments = {QString::fromLatin1(service), QString::fromLatin1(action)},
+            .timeout = time};
+}
+
+// LSB: 0 runs, anything else does not. The script's answer alone proves no more than a process.
+Expected<void> awaitScript(Shell &shell, const NodeName &node, const char *service, bool running)
+{
+    for (;;) {
+        const Expected<CommandOutput> said
+            = shell.run(node, script(service, "status", std::chrono::seconds(tells)));
+        if (said && (said->exitCode == 0) == running)
+            return {};
+        if (!shell.sleepFor(1s))
+            return said ? unseen(running ? Message::tr("%1 does not run on %2",
+                                                       {QString::fromLatin1(service), node.text()})
+                                         : Message::tr("%1 still runs on %2",
+                                                       {QString::fromLatin1(service), node.text()}))
+                        : tl::unexpected(said.error());
+    }
+}
+
+struct Turn {
+    const char *title;
+    const char *service;
+    bool start;
+    std::chrono::seconds time;
+};
+
+Step scriptStep(const NodeName &node, const Turn &turn, Condition condition)
+{
+    Step step = commandStep({.title = message(turn.title, {node.text()}),
+                             .timeout = turn.time,
+                             .pointOfNoReturn = true},
+                            node, script(turn.service, turn.start ? "start" : "stop", turn.time));
+    step.verify = [node, turn, condition = std::move(condition)](Shell &shell) -> Expected<void> {
+        const Expected<void> told = awaitScript(shell, node, turn.service, turn.start);
+        return told ? awaitCondition(shell, condition) : told;
+    };
+    return step;
+}
+
+// Asked for by itself, right before the command.
+void guard(Step &step, Condition condition)
+{
+    step.execute
+        = [condition = std::move(condition), send = step.execute](Shell &shell) -> Expected<void> {
+        const Expected<void> seen = confirmCondition(shell, condition);
+        if (!seen)
+            return failure(ErrorKind::Refused, seen.error().what);
+        return send(shell);
+    };
+}
+
+// The first blocker of the interlock as an error.
+Condition keepsQuorumWithout(const NodeName &node)
+{
+    return [node](const ClusterSnapshot &now) -> Expected<void> {
+        ActionPlan probe;
+        checkVotes(probe, node, now);
+        if (!probe.blocked())
+            return {};
+        const Message why = probe.findings.constFirst().text;
+        const bool told = votesWithout(node, now)
+            || std::ranges::any_of(now.machines, [&](const Machine &other) {
+                              return other.name != node && lacksQuorum(other);
+                          });
+        return failure(told ? ErrorKind::Stale : ErrorKind::Unreachable, why);
+    };
+}
+
+// rgmanager says nothing without a service, nor while it waits for the fence domain: then the
+// processes of its guests tell.
+Condition ownsNothing(const NodeName &node)
+{
+    return [node](const ClusterSnapshot &now) -> Expected<void> {
+        const HaStatus *ha = haView(now);
+        const RunningGuests *running = freshFact(now, node, &Machine::running);
+        const bool silent = ha && !ha->managerAnswers;
+        if (!ha || (silent && !(running && now.configuration)))
+            return untold(Message::tr("not known: what rgmanager has on %1", {node.text()}));
+        QStringList left = servicesOwnedBy(node, now);
+        for (const HaGuest &guest : silent ? now.configuration->haGuests : QList<HaGuest>()) {
+            if (running->ids.contains(guest.vmid))
+                left << serviceName(guest.vmid);
+        }
+        if (left.isEmpty())
+            return {};
+        return unseen(Message::tr("rgmanager still has on %1: %2",
+                                  {node.text(), left.join(QStringLiteral(", "))}));
+    };
+}
+
+// Beside the word of its init script.
+Condition seesRgmanager(const NodeName &node, bool running)
+{
+    return [=](const ClusterSnapshot &now) -> Expected<void> {
+        const std::optional<bool> told = hasHaManager(node, now);
+        // The last one takes the tellers with it; without a service there is none.
+        if (told == running || (!told && (!running || isWithoutServices(now))))
+            return {};
+        return unseen(running
+                          ? managerUnseen(node, now)
+                          : Message::tr("rgmanager is still seen running on %1", {node.text()}));
+    };
+}
+
+Condition staysQuorate(const NodeName &stays)
+{
+    return seesThat([stays](const ClusterSnapshot &now) { return isSoundNode(stays, now); },
+                    Message::tr("%1 is no member of a cluster with quorum", {stays.text()}));
+}
+
+// It may have left before: then it is gone as it is listed now.
+Condition isOut(const NodeName &stays, const NodeName &node)
+{
+    return [=](const ClusterSnapshot &now) -> Expected<void> {
+        Member listed = memberOf(now, stays, node).value_or(Member());
+        listed.name = node;
+        return seesGone(stays, listed)(now);
+    };
+}
+
+// Leaving says 0 outside a domain, too.
+Command fenceTool(const char *verb, int seconds, std::chrono::seconds time)
+{
+    return {.program = QStringLiteral("fence_tool"),
+            .arguments
+            = {QString::fromLatin1(verb), QStringLiteral("-w"), QString::number(seconds)},
+            .timeout = time};
+}
+
+Step stopRgmanagerStep(const NodeName &node, bool emptied)
+{
+    Step step = scriptStep(
+        node, {QT_TRANSLATE_NOOP("Core", "Stop rgmanager on %1"), "rgmanager", false, groupsTake},
+        seesRgmanager(node, false));
+    if (emptied)
+        guard(step, ownsNothing(node));
+    return step;
+}
+} // namespace
+
+void addStopOfRgmanager(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
+                        bool emptied)
+{
+    const std::optional<bool> runs = hasHaManager(node, snapshot);
+    if (runs.value_or(true))
+        plan.steps.push_back(stopRgmanagerStep(node, emptied || !runs));
+}
+
+Step startRgmanagerStep(const NodeName &node)
+{
+    return scriptStep(
+        node, {QT_TRANSLATE_NOOP("Core", "Start rgmanager on %1"), "rgmanager", true, cmanTakes},
+        seesRgmanager(node, true));
+}
+
+Step leaveDomainStep(const NodeName &node, const NodeName &stays)
+{
+    Step step = commandStep({.title = Message::tr("Leave the fence domain on %1", {node.text()}),
+                             .timeout = 60s,
+                             .pointOfNoReturn = true},
+                            node, fenceTool("leave", 30, 60s), seesInDomain(stays, node, false));
+    guard(step, keepsQuorumWithout(node));
+    return step;
+}
+
+Step stopCmanStep(const NodeName &node, const NodeName &stays)
+{
+    Step step = scriptStep(
+        node, {QT_TRANSLATE_NOOP("Core", "Stop cman on %1"), "cman", false, cmanTakes},
+        both(isOut(stays, node), both(seesInDomain(stays, node, false), staysQuorate(stays))));
+    guard(step, keepsQuorumWithout(node));
+    return step;
+}
+
+// cman's script leaves the domain only where FENCE_JOIN is "yes", which Proxmox VE does not set;
+// fenced ends for nobody as long as it is in one (fence/fenced/main.c).
+Step stopLastCmanStep(const NodeName &node)
+{
+    Step step = scriptStep(node,
+                           {QT_TRANSLATE_NOOP("Core", "Leave the fence domain and stop cman on %1"),
+                            "cman", false, cmanTakes},
+                           [](const ClusterSnapshot &) { return Expected<void>(); });
+    step.info.preview = previewOf(fenceTool("leave", 30, 60s)) + u'\n' + step.info.preview;
+    step.execute = [node, stop = step.execute](Shell &shell) -> Expected<void> {
+        const Expected<CommandOutput> left = shell.run(node, fenceTool("leave", 30, 60s));
+        if (!left)
+            return tl::unexpected(left.error());
+        // It says so when a lock space is in use; without fenced there is no domain to leave.
+        if (left->exitCode != 0 && left->err.contains("active systems"))
+            return failure(ErrorKind::CommandFailed,
+                           Message::tr("%1 cannot leave its fence domain: something there still "
+                                       "uses the cluster's locks",
+                                       {node.text()}),
+                           QString::fromUtf8(left->err));
+        return stop(shell);
+    };
+    return step;
+}
+
+Step startCmanStep(const NodeName &node, const NodeName &stays)
+{
+    return scriptStep(node,
+                      {QT_TRANSLATE_NOOP("Core", "Start cman on %1"), "cman", true, cmanTakes},
+                      both(seesJoined(stays, node), staysQuorate(node)));
+}
+
+Step joinDomainStep(const NodeName &node, const NodeName &stays)
+{
+    Step step = commandStep({.title = Message::tr("Join the fence domain on %1", {node.text()}),
+                             .timeout = 90s,
+                             .pointOfNoReturn = true},
+                            node, fenceTool("join", 60, 90s), seesInDomain(stays, node, true));
+    // With FENCE_JOIN it joined by itself.
+    step.execute = [inside = seesInDomain(node, node, true), join = step.execute](Shell &shell) {
+        return inside(*shell.freshSnapshot()) ? Expected<void>() : join(shell);
+    };
+    return step;
+}
+
+void addReturn(NodeDraft &draft, const char *title, Condition isBack)
+{
+    draft.add(conditionStep(message(title, {draft.node().text()}), "cman_tool nodes", bootTakes,
+                            std::move(isBack)));
+    draft.add(copiesStep(draft.node(), draft.stays));
+}
+} // namespace Core
