@@ -3,7 +3,7 @@
 #include "core/collect/conffeed.h"
 
 #include "core/clusterconf/redactedconf.h"
-#include "core/provider/questions.h"
+#include "core/stack/stacks.h"
 
 namespace Core
 {
@@ -13,7 +13,8 @@ ConfFeed::ConfFeed(ConfHistory &history, QObject *parent) : QObject(parent), m_h
 
 void ConfFeed::take(const ProbeResult &result)
 {
-    const std::optional<ConfPlace> place = confPlaceOf(result.probe);
+    const Probe *probe = probeOf(result.probe);
+    const std::optional<ConfPlace> place = probe ? probe->configuration : std::nullopt;
     if (!place)
         return;
     Held &held = m_held[{*place, result.machine}];

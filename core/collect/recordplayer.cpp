@@ -4,6 +4,7 @@
 
 #include "core/collect/poweranswer.h"
 
+#include "core/stack/stacks.h"
 #include <QSet>
 
 namespace Core

@@ -3,11 +3,13 @@
 #include "core/collect/snapshotstore.h"
 
 #include "core/collect/recording.h"
+#include "core/stack/stacks.h"
 
 namespace Core
 {
 SnapshotStore::SnapshotStore(const Clock &clock, QObject *parent)
-    : QObject(parent), m_clock(clock), m_current(std::make_shared<const ClusterSnapshot>())
+    : QObject(parent), m_clock(clock),
+      m_current(std::make_shared<const ClusterSnapshot>(recognised({})))
 {
 }
 
@@ -52,7 +54,7 @@ void SnapshotStore::reset(const QString &clusterName, const QList<Machine> &mach
     m_seen.clear();
     m_paths.clear();
     m_outlook = {};
-    m_current = std::make_shared<const ClusterSnapshot>(std::move(next));
+    m_current = std::make_shared<const ClusterSnapshot>(recognised(std::move(next)));
     emit published(m_current, {});
 }
 
@@ -64,8 +66,8 @@ void SnapshotStore::apply(const QList<Patch> &patches)
     if (next == *m_current)
         return;
     next.revision = m_current->revision + 1;
-    const SnapshotPtr before
-        = std::exchange(m_current, std::make_shared<const ClusterSnapshot>(std::move(next)));
+    const SnapshotPtr before = std::exchange(
+        m_current, std::make_shared<const ClusterSnapshot>(recognised(std::move(next))));
     const SnapshotPtr now = m_current;
     QList<Event> events = diff(*before, *now);
     const std::optional<Event> outlook

@@ -5,8 +5,7 @@
 #include "core/collect/conffeed.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/commandtable.h"
-#include "core/stack/planactivation.h"
-#include "core/stack/pve3/rescueplan.h"
+#include "core/stack/stacks.h"
 
 #include <QFile>
 #include <QRegularExpression>
@@ -97,13 +96,12 @@ MakePlanner rollback(const ConfCall &call)
     };
 }
 
-// The way depends on what runs now: with cman and the peers off, or without cman anywhere.
 MakePlanner rescue(const ConfCall &call)
 {
     return [call](Session &session) -> std::variant<Planner, int> {
         const ClusterSnapshot &now = *session.store().current();
-        const std::optional<Planner> planner
-            = rescueOf(call.text, wishFor(call.profile).rootPrefixes, now);
+        const std::optional<Planner> planner = rescueOf(
+            {.text = call.text, .rootPrefixes = wishFor(call.profile).rootPrefixes}, now);
         if (!planner)
             return ended(NotAllowed,
                          Message::tr("nothing to rescue: a node has quorum, or none answers"));

@@ -10,6 +10,7 @@
 
 #include <QCoreApplication>
 
+#include "core/model/clusterkind.h"
 #include <limits>
 
 namespace Ctl
@@ -37,7 +38,8 @@ Expected<SplitBrainPast> pastOf(Session &session, const RepairWords &words)
             if (words.onlyPlans && !entry.outcome)
                 entry.outcome = Outcome{OutcomeKind::Unknown, -1, {}};
         }
-        return splitBrainPast(all, session.profile().name, words.resource);
+        return splitBrainPast(all, session.profile().name, words.resource,
+                              kindOf(*session.store().current()).haTool());
     });
 }
 

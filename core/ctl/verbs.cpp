@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actioncall.h"
 #include "core/ctl/commandtable.h"
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 
 // The commands that order one thing: what stands behind their options becomes a verb.
 namespace Ctl

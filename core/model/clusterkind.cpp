@@ -4,9 +4,6 @@
 
 #include "core/model/freshfacts.h"
 #include "core/model/membership.h"
-#include "core/model/pacemakerkind.h"
-#include "core/model/proxmoxve3.h"
-#include "core/model/proxmoxvekind.h"
 
 #include <algorithm>
 
@@ -18,6 +15,20 @@ Consequence ClusterKind::withoutQuorum(const NodeName &node) const
             message(m_traits.withoutQuorum, {node.text()}),
             QStringLiteral("rule 1"),
             {}};
+}
+
+Consequence ClusterKind::fencing(const NodeName &victim, bool, const NodeName &by,
+                                 const ClusterSnapshot &) const
+{
+    return fencingIs(VerdictState::Unknown, QT_TRANSLATE_NOOP("Core", "whether %1 can fence %2"),
+                     {by.text(), victim.text()}, {});
+}
+
+GuestFate ClusterKind::recovery(const GuestView &guest, const NodeName &,
+                                const ClusterSnapshot &) const
+{
+    return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "whether the HA manager works"), {},
+                  guest.evidence);
 }
 
 Consequence fencingIs(VerdictState state, const char *text, const QList<Argument> &words,
@@ -34,18 +45,8 @@ GuestFate fateIs(Fate fate, const char *why, const QList<Argument> &words,
 
 const ClusterKind &kindOf(const ClusterSnapshot &snapshot)
 {
-    static const ProxmoxVe3 proxmoxVe3;
-    static const ProxmoxVeKind proxmoxVe;
-    static const PacemakerKind pacemaker;
-    const auto has = [&snapshot](QStringView provider) {
-        return std::ranges::any_of(snapshot.machines, [provider](const Machine &machine) {
-            // a quorum server may be a node elsewhere
-            return machine.kind == MachineKind::Node && machine.providers.contains(provider);
-        });
-    };
-    if (has(u"proxmoxve"))
-        return proxmoxVe;
-    return has(u"pacemaker") ? static_cast<const ClusterKind &>(pacemaker) : proxmoxVe3;
+    static const ClusterKind unknown({});
+    return snapshot.kind ? *snapshot.kind : unknown;
 }
 
 bool startsAgain(const Machine &node, const ClusterSnapshot &snapshot)

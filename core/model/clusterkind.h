@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/hatool.h"
 #include "core/model/health.h"
 
 namespace Core
@@ -38,10 +39,15 @@ struct ClusterTraits {
     const char *withoutQuorum = ""; // what a node does that has none any more; %1: the node
     // What its HA manager does to a guest that it stops and that does not react; empty: not told.
     Consequence hardStop = {};
+    const HaTool *haTool = nullptr; // null: only the kind's own plans give its manager orders
+    QString servicePrefix = {}; // before a guest's number, in the name of its HA service
+    QString containerTool = {}; // starts and stops a container, as qm does a virtual machine
+    bool movesLocalDisks = false; // with a guest that migrates
 };
 
 // What a kind of cluster does by itself when something fails. The failure model knows no tool: it
-// asks here. Pure; a fact that is missing is told as such.
+// asks here. Pure; a fact that is missing is told as such. The kinds are in core/stack; this one
+// itself answers for a cluster of which nothing is known.
 class ClusterKind
 {
 public:
@@ -54,12 +60,28 @@ public:
     bool hasFenceDomain() const { return m_traits.hasFenceDomain; }
     const Message &howToKeepOff() const { return m_traits.howToKeepOff; }
     const Consequence &hardStop() const { return m_traits.hardStop; }
+    const HaTool *haTool() const { return m_traits.haTool; }
+    const QString &containerTool() const { return m_traits.containerTool; }
+    bool movesLocalDisks() const { return m_traits.movesLocalDisks; }
+    QString serviceName(int vmid) const { return m_traits.servicePrefix + QString::number(vmid); }
     Consequence withoutQuorum(const NodeName &node) const;
 
-    virtual std::optional<FailoverTimes> times(const ClusterSnapshot &snapshot) const = 0;
+    // What its tools call well and is not.
+    virtual QList<Finding> findings(const ClusterSnapshot &) const { return {}; }
+    // Its manager says so: it starts nothing there.
+    virtual bool isInMaintenance(const NodeName &, const ClusterSnapshot &) const { return false; }
+    // Why the role of DRBD on that node is not a person's to change; empty: it is.
+    virtual Message keepsDrbdRole(const NodeName &, const ClusterSnapshot &) const { return {}; }
+
+    virtual std::optional<FailoverTimes> times(const ClusterSnapshot &) const
+    {
+        return std::nullopt;
+    }
     // Whether a node that has no quorum any more stops the guest.
-    virtual bool stopsWithoutQuorum(const GuestView &guest,
-                                    const ClusterSnapshot &snapshot) const = 0;
+    virtual bool stopsWithoutQuorum(const GuestView &, const ClusterSnapshot &) const
+    {
+        return true;
+    }
     // When a node without quorum resets itself, about; none: it does not, or nobody can tell.
     virtual std::optional<QDateTime> resetsAt(const NodeName &, const ClusterSnapshot &) const
     {
@@ -68,7 +90,7 @@ public:
     // Whether `by`, which has quorum, can make sure that the lost `victim` writes no more;
     // `bmcDied`: the victim's BMC is lost with it.
     virtual Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
-                                const ClusterSnapshot &snapshot) const = 0;
+                                const ClusterSnapshot &snapshot) const;
     // `by` holds the node for lost and starts nothing of it before it was fenced.
     virtual bool awaitsFencing(const NodeName & /*victim*/, const NodeName & /*by*/,
                                const ClusterSnapshot & /*snapshot*/) const
@@ -78,7 +100,7 @@ public:
     // Whether the guest of a node that was fenced is started on `to`, as far as that is the
     // cluster's choice.
     virtual GuestFate recovery(const GuestView &guest, const NodeName &to,
-                               const ClusterSnapshot &snapshot) const = 0;
+                               const ClusterSnapshot &snapshot) const;
 
 private:
     const ClusterTraits m_traits;
@@ -90,7 +112,6 @@ Consequence fencingIs(VerdictState state, const char *text, const QList<Argument
 GuestFate fateIs(Fate fate, const char *why, const QList<Argument> &words,
                  const QList<EvidenceRef> &evidence);
 
-// By what was found on its machines; Proxmox VE 3 until something was.
 const ClusterKind &kindOf(const ClusterSnapshot &snapshot);
 
 // Fenced, and not a member again: what it says of quorum is no loss for anybody. The other node has

@@ -10,6 +10,8 @@
 
 namespace Core
 {
+class ClusterKind;
+
 // The whole cluster at one moment, immutable once published. Comparable: equal snapshots mean that
 // no fact changed, whatever time passed.
 struct ClusterSnapshot {
@@ -20,6 +22,7 @@ struct ClusterSnapshot {
     std::optional<ClusterConfig>
         configuration; // of the machine with the highest version that told it
     DoubledGuests doubled; // derived by applied(), too
+    const ClusterKind *kind = nullptr; // by the providers of its nodes; asked for with kindOf()
     friend bool operator==(const ClusterSnapshot &a, const ClusterSnapshot &b)
     {
         return a.clusterName == b.clusterName && a.machines == b.machines && a.links == b.links

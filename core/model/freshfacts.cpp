@@ -38,8 +38,8 @@ const HaStatus *haView(const ClusterSnapshot &snapshot, EvidenceRef *evidence)
 const HaService *serviceOf(int guest, const ClusterSnapshot &snapshot, EvidenceRef *evidence)
 {
     const HaStatus *ha = haView(snapshot, evidence);
-    return !ha ? nullptr : firstOf(ha->services, [guest](const HaService &one) {
-        return vmidOf(one.name) == guest;
-    });
+    return !ha
+        ? nullptr
+        : firstOf(ha->services, [guest](const HaService &one) { return one.guest == guest; });
 }
 } // namespace Core

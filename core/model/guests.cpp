@@ -23,8 +23,8 @@ void addIds(QSet<int> &ids, const Machine &machine)
     for (const int id : machine.running.value.value_or(RunningGuests()).ids)
         ids.insert(id);
     for (const HaService &service : machine.ha.value.value_or(HaStatus()).services) {
-        if (const std::optional<int> id = vmidOf(service.name))
-            ids.insert(*id);
+        if (service.guest != 0)
+            ids.insert(service.guest);
     }
 }
 

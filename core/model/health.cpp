@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health.h"
 
-#include "core/model/clusterfindings.h"
 #include "core/model/clusterkind.h"
 #include "core/model/drbdpolicy.h"
 #include "core/model/firstof.h"
@@ -21,7 +20,7 @@ QString label(const GuestView &guest)
 
 // The HA manager's word beside the guest that does not run: it says what the cluster is doing about
 // it.
-Message serviceWord(const GuestView &guest)
+Message serviceWord(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     if (!guest.service && !guest.fellWith.isEmpty())
         return Message::tr("it ran on %1, which is off", {guest.fellWith.text()});
@@ -31,7 +30,7 @@ Message serviceWord(const GuestView &guest)
         return guest.state == GuestState::Stopped
             ? Message::tr("no process on any node")
             : Message::tr("no process on the nodes that answer");
-    return Message::tr("%1 says %2", {guest.service->manager(), word(*guest.service)});
+    return Message::tr("%1 says %2", {kindOf(snapshot).words().haManager, word(*guest.service)});
 }
 
 Verdict onBothNodes(const GuestView &guest)
@@ -63,16 +62,16 @@ bool missed(const GuestView &guest)
     return guest.hosts.isEmpty() && (!wished || shouldRun(guest));
 }
 
-Verdict absence(const GuestView &guest)
+Verdict absence(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     if (guest.state == GuestState::Stopped)
         return {guest.byOrder ? VerdictState::Warning : VerdictState::Bad,
-                Message::tr("Guest %1 does not run", {label(guest)}), serviceWord(guest),
+                Message::tr("Guest %1 does not run", {label(guest)}), serviceWord(guest, snapshot),
                 guest.evidence};
     return {VerdictState::Unknown, Message::tr("Not known whether guest %1 runs", {label(guest)}),
             guest.ownerLost ? Message::tr("unknown, owner lost: %1 does not answer",
                                           {guest.service->owner.value_or(NodeName()).text()})
-                            : serviceWord(guest),
+                            : serviceWord(guest, snapshot),
             guest.evidence};
 }
 
@@ -87,8 +86,7 @@ Verdict unwatched(const GuestView &guest)
 }
 
 // Several are counted and named: none of them may hide behind the first.
-Verdict together(const QList<GuestView> &guests, Verdict (*ofOne)(const GuestView &),
-                 const char *words)
+Verdict together(const QList<GuestView> &guests, const auto &ofOne, const char *words)
 {
     Verdict result = ofOne(guests.first());
     if (guests.size() == 1)
@@ -104,12 +102,13 @@ Verdict together(const QList<GuestView> &guests, Verdict (*ofOne)(const GuestVie
     return result;
 }
 
-Verdict absences(const QList<GuestView> &guests)
+Verdict absences(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
 {
-    return together(guests, absence,
-                    guests.first().state == GuestState::Stopped
-                        ? QT_TRANSLATE_N_NOOP("Core", "%n guest(s) do not run")
-                        : QT_TRANSLATE_N_NOOP("Core", "Not known whether %n guest(s) run"));
+    return together(
+        guests, [&snapshot](const GuestView &guest) { return absence(guest, snapshot); },
+        guests.first().state == GuestState::Stopped
+            ? QT_TRANSLATE_N_NOOP("Core", "%n guest(s) do not run")
+            : QT_TRANSLATE_N_NOOP("Core", "Not known whether %n guest(s) run"));
 }
 
 Verdict frozen(const GuestView &guest)
@@ -181,7 +180,7 @@ Verdict serviceVerdict(const ClusterSnapshot &snapshot)
             together(blind, unwatched,
                      QT_TRANSLATE_N_NOOP("Core", "Not known whether %n guest(s) are paused")));
     for (const QList<GuestView> &lost : {stopped, unseen})
-        result = lost.isEmpty() ? result : worse(std::move(result), absences(lost));
+        result = lost.isEmpty() ? result : worse(std::move(result), absences(lost, snapshot));
     for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum)) {
         if (!node.told.quorate && !startsAgain(node.machine, snapshot))
             result = worse(std::move(result),
@@ -235,7 +234,7 @@ Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)
         && health.nextFailure.state != VerdictState::Unknown)
         addFinding(health.findings, QStringLiteral("health.nextFailure"), health.nextFailure);
     addConfigurationFinding(health.findings, snapshot);
-    health.findings << drbdFindings(snapshot) << clusterFindings(snapshot) << paths;
+    health.findings << drbdFindings(snapshot) << kindOf(snapshot).findings(snapshot) << paths;
     std::ranges::stable_sort(health.findings, std::ranges::greater(), &Finding::severity);
     return health;
 }

@@ -74,4 +74,11 @@ bool isLost(const Machine &node, const ClusterSnapshot &snapshot)
 {
     return isOutsideCluster(node) || (!answers(node) && isDeniedByPeer(node, snapshot));
 }
+
+bool isAnyQuorate(const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(snapshot.machines, [](const Machine &one) {
+        return one.kind == MachineKind::Node && one.quorum.known() && one.quorum.value->quorate;
+    });
+}
 } // namespace Core

@@ -25,4 +25,7 @@ bool isDeniedByPeer(const Machine &node, const ClusterSnapshot &snapshot);
 bool hasSpareLink(const Machine &node);
 // It is out of the cluster already: nothing more can be lost with it.
 bool isLost(const Machine &node, const ClusterSnapshot &snapshot);
+
+// Whether a node says now that it has quorum.
+bool isAnyQuorate(const ClusterSnapshot &snapshot);
 } // namespace Core

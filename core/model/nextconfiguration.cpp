@@ -7,6 +7,7 @@
 #include "core/model/verdicts.h"
 #include "core/model/votes.h"
 
+#include "core/model/clusterkind.h"
 #include <algorithm>
 
 namespace Core
@@ -22,7 +23,8 @@ bool isUnderHa(const ClusterConfig &config, int guest)
 HaService newService(int guest, const ClusterSnapshot &snapshot)
 {
     HaService service;
-    service.name = ServiceName(serviceName(guest));
+    service.name = ServiceName(kindOf(snapshot).serviceName(guest));
+    service.guest = guest;
     service.state = ServiceState::Started;
     for (const Machine &machine : snapshot.machines) {
         if (machine.running.value.value_or(RunningGuests()).ids.contains(guest))
@@ -35,8 +37,7 @@ void changeServices(HaStatus &ha, const ClusterConfig &now, const ClusterConfig 
                     const ClusterSnapshot &snapshot)
 {
     ha.services.removeIf([&](const HaService &service) {
-        const int guest = vmidOf(service.name).value_or(0);
-        return isUnderHa(now, guest) && !isUnderHa(next, guest);
+        return isUnderHa(now, service.guest) && !isUnderHa(next, service.guest);
     });
     for (const HaGuest &guest : next.haGuests) {
         if (!isUnderHa(now, guest.vmid) && guest.autostart)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/pacemaker.h"
+#include "core/model/vm.h"
 
 namespace Core
 {
@@ -60,6 +61,7 @@ HaStatus haStatusOf(const PacemakerStatus &told)
             continue;
         HaService service;
         service.name = ServiceName(QStringLiteral("pacemaker:") + resource.id);
+        service.guest = numberOfName(resource.id);
         service.state = sharedState(resource);
         service.told = word(resource.role);
         if (!resource.nodes.isEmpty())

@@ -47,6 +47,7 @@ HaStatus haStatusOf(const PveHaStatus &told)
     for (const PveHaService &one : told.services) {
         HaService service;
         service.name = one.name;
+        service.guest = one.name.text().section(u':', 1).toInt(); // "vm:100", "ct:101"
         service.state = sharedState(one.state);
         service.told = word(one.state);
         service.owner = one.target.isEmpty() ? one.node : one.target;

@@ -12,7 +12,7 @@
 
 namespace Core
 {
-// rgmanager's states, in the order of its own numbers (clustat -x @state).
+// Of a guest under HA; a manager with other states is read as the nearest of these.
 enum class ServiceState : quint8 {
     Unknown,
     Stopped,
@@ -34,15 +34,15 @@ inline constexpr auto enumWords<ServiceState> = std::array{
 static_assert(enumWords<ServiceState>.size() == size_t(ServiceState::Migrating) + 1);
 
 struct HaService {
-    ServiceName name; // "pvevm:100"
+    ServiceName name; // as its manager has it: "vm:100"
     ServiceState state = ServiceState::Unknown;
     std::optional<NodeName> owner; // none: nobody runs it
     std::optional<NodeName> lastOwner;
     bool frozen = false; // not recovered if its node dies
     bool partial = false;
     std::optional<QDateTime> since; // last transition, node's clock; clustat text does not say
-    QString told = {}; // the word of another manager than rgmanager
-    QString manager() const; // who runs it: "rgmanager", "ha-manager"
+    int guest = 0; // the one that it runs; 0: it is another kind of service
+    QString told = {}; // the word of its manager, where that is not the one of `state`
     friend bool operator==(const HaService &, const HaService &) = default;
 };
 
@@ -70,8 +70,4 @@ struct HaStatus {
 
 QString word(const HaService &service); // the word of its manager
 ServiceState serviceState(QByteArrayView word); // Unknown for one of no known release
-ServiceState serviceState(int number);
-QString serviceName(int vmid); // as rgmanager has it: "pvevm:100"
-// "pvevm:100", "vm:100" and "ct:100" to 100; none for another kind of service.
-std::optional<int> vmidOf(const ServiceName &service);
 } // namespace Core

@@ -4,6 +4,7 @@
 
 #include "core/model/firstof.h"
 
+#include "core/model/clusterkind.h"
 #include <array>
 
 namespace Core
@@ -213,7 +214,8 @@ Event guestEvent(const GuestView &guest)
                  QT_TRANSLATE_NOOP("Core", "it is not known whether guest %1 runs"), {});
 }
 
-void serviceEvent(Events &events, const GuestView &before, const GuestView &after)
+void serviceEvent(Events &events, const GuestView &before, const GuestView &after,
+                  const QString &manager)
 {
     if (!before.service || !after.service || before.service->state == after.service->state)
         return;
@@ -227,8 +229,7 @@ void serviceEvent(Events &events, const GuestView &before, const GuestView &afte
         severity,
         after.service->owner.value_or(NodeName()),
         QString::number(after.id),
-        Message::tr("%1: %2 says %3",
-                    {after.service->name.text(), after.service->manager(), word(*after.service)}),
+        Message::tr("%1: %2 says %3", {after.service->name.text(), manager, word(*after.service)}),
         after.evidence.value(0)};
 }
 
@@ -249,7 +250,7 @@ void guestEvents(Events &events, const ClusterSnapshot &before, const ClusterSna
             = stands && !now.hosts.isEmpty() && !isHalted(was->state) && !isHalted(now.state);
         if ((!moves && !stands) || (was->state != now.state && !goesOn))
             events << guestEvent(now);
-        serviceEvent(events, *was, now);
+        serviceEvent(events, *was, now, kindOf(after).words().haManager);
     }
 }
 

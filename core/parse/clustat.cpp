@@ -151,6 +151,7 @@ HaService readService(const Lines &lines)
     const int from = words.front().column - 1;
     const qsizetype size = words.back().column - 1 + words.back().text.size() - from;
     service.name = ServiceName(QString::fromUtf8(lines.line().sliced(from, size)));
+    service.guest = guestOfService(service.name);
     readOwner(owner.text, service);
     return service;
 }
@@ -236,6 +237,12 @@ private:
     bool m_quorumSeen = false;
 };
 } // namespace
+
+int guestOfService(const ServiceName &service)
+{
+    const QString kind = service.text().section(u':', 0, 0);
+    return kind == u"pvevm" || kind == u"vm" ? service.text().section(u':', 1).toInt() : 0;
+}
 
 std::optional<NodeName> clustatOwner(const QString &name)
 {

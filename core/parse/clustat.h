@@ -22,4 +22,7 @@ Expected<HaStatus> parseClustatXml(QByteArrayView text); // core/parse/clustatxm
 
 // None for "none" and "unknown", which both print in the place of a node.
 std::optional<NodeName> clustatOwner(const QString &name);
+
+// "pvevm:100" and "vm:100" to 100; 0 for another kind of service.
+int guestOfService(const ServiceName &service);
 } // namespace Core

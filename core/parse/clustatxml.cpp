@@ -30,9 +30,10 @@ std::optional<QDateTime> transition(const Attributes &attributes)
 
 ServiceState stateOf(const Attributes &attributes)
 {
-    const ServiceState state = serviceState(attributes.value(QStringLiteral("state")).toInt());
-    return state != ServiceState::Unknown
-        ? state
+    constexpr int stopped = 110; // the others follow it as in ServiceState (resgroup.h)
+    const int number = attributes.value(QStringLiteral("state")).toInt();
+    return number >= stopped && number < stopped + int(ServiceState::Migrating)
+        ? ServiceState(number - stopped + 1)
         : serviceState(attributes.value(QStringLiteral("state_str")).toUtf8());
 }
 
@@ -44,6 +45,7 @@ HaService serviceOf(const Attributes &attributes)
     HaService service;
     const int flags = attributes.value(QStringLiteral("flags")).toInt();
     service.name = ServiceName(attributes.value(QStringLiteral("name")));
+    service.guest = guestOfService(service.name);
     service.state = stateOf(attributes);
     service.owner = clustatOwner(attributes.value(QStringLiteral("owner")));
     service.lastOwner = clustatOwner(attributes.value(QStringLiteral("last_owner")));

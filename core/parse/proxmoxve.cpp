@@ -9,6 +9,7 @@
 #include <QJsonArray>
 #include <QJsonObject>
 
+#include <QJsonDocument>
 #include <algorithm>
 
 namespace Core
@@ -235,5 +236,19 @@ QList<PveHaRule> parsePveHaRules(QByteArrayView text)
         rules << group;
     }
     return rules;
+}
+
+// {"nodelist": {"node1": {"id": 1, "online": 1, "ip": "192.0.2.1"}}} of pmxcfs
+QHash<NodeName, QString> pveMemberAddresses(const QByteArray &json)
+{
+    QHash<NodeName, QString> addresses;
+    const QJsonObject nodes
+        = QJsonDocument::fromJson(json).object().value(QStringLiteral("nodelist")).toObject();
+    for (auto node = nodes.constBegin(); node != nodes.constEnd(); ++node) {
+        const QString ip = node->toObject().value(QStringLiteral("ip")).toString();
+        if (!ip.isEmpty())
+            addresses.insert(NodeName(node.key()), ip);
+    }
+    return addresses;
 }
 } // namespace Core

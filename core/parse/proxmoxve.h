@@ -22,4 +22,8 @@ Expected<PveModeTurns> parsePveModes(QByteArrayView text);
 // The files resources.cfg, groups.cfg (until release 8) and rules.cfg (from 9 on) of /etc/pve/ha,
 // one behind the other: what keeps a guest off a node. What only prefers a node is none.
 QList<PveHaRule> parsePveHaRules(QByteArrayView text);
+
+// Of the nodes that have one there, whatever else is missing in the file.
+constexpr auto pveMembersQuestion = R"sh(cat "$R/etc/pve/.members" 2>/dev/null)sh";
+QHash<NodeName, QString> pveMemberAddresses(const QByteArray &json);
 } // namespace Core

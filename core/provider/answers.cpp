@@ -25,9 +25,6 @@ Traces clusterLogs(const MachineContext &context)
 {
     Traces traces = tracesIn(context,
                              {QStringLiteral("/var/log/cluster/corosync.log"),
-                              QStringLiteral("/var/log/cluster/fenced.log"),
-                              QStringLiteral("/var/log/cluster/qdiskd.log"),
-                              QStringLiteral("/var/log/cluster/rgmanager.log"),
                               QStringLiteral("/var/log/corosync/corosync.log"),
                               QStringLiteral("/var/log/journal/%m/system.journal"),
                               QStringLiteral("/run/log/journal/%m/system.journal")},

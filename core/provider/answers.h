@@ -11,7 +11,7 @@ namespace Core
 QByteArray rooted(const MachineContext &context, const QString &path);
 
 Traces tracesIn(const MachineContext &context, QStringList files, std::chrono::seconds stands);
-// Where corosync and the daemons of cman write what happens to them.
+// Where corosync and the daemons above it write what happens to them.
 Traces clusterLogs(const MachineContext &context);
 // `log` where it is there, and else the others.
 Traces ownLog(const MachineContext &context, const QString &log, Traces others);

@@ -5,6 +5,7 @@
 #include "core/base/command.h"
 #include "core/model/patch.h"
 
+#include "core/model/confversion.h"
 #include <functional>
 #include <memory>
 
@@ -74,6 +75,9 @@ struct Probe {
     // (/proc): reading it cannot hang, and starts no process.
     QString file;
     Traces traces;
+    // The command or file that an administrator knows the answer by; never translated.
+    QString source;
+    std::optional<ConfPlace> configuration; // the answer is this file of it, whole
     // The facts of an answer; `failure`: why there is none. Null: what it tells is no fact.
     QList<Fact> (*facts)(const ProbeResult &result, const std::optional<Error> &failure) = nullptr;
     // What it means that the command ran and said no; %1 is the machine. Null: nothing special.
@@ -101,7 +105,7 @@ struct Provider {
 };
 
 using Providers = QList<std::shared_ptr<const Provider>>;
-Providers allProviders(); // the registry: a line each
+QList<Provider> machineProviders(); // whatever the kind of the cluster: a line each
 
 // Why an answer tells nothing; `refusal` as in Probe.
 std::optional<Error> failureOf(const ProbeResult &result, const char *refusal = nullptr);

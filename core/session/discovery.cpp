@@ -2,67 +2,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/session/discovery.h"
 
-#include "core/clusterconf/reader.h"
-#include "core/parse/corosyncconf.h"
-#include "core/parse/iscsi.h"
-
-#include <QJsonDocument>
-#include <QJsonObject>
-
 namespace Core
 {
 namespace
 {
-// Lines that no tool prints; each part is ended by one, so that a part cut short is noticed.
-constexpr auto confEnd = "\n--binome-end-of-cluster.conf--\n";
-constexpr auto membersEnd = "\n--binome-end-of-members--\n";
-constexpr auto nameEnd = "\n--binome-end-of-name--\n";
-constexpr auto rootsEnd = "\n--binome-end-of-roots--\n";
-constexpr auto corosyncEnd = "\n--binome-end-of-corosync.conf--\n";
-constexpr auto pacemakerEnd = "\n--binome-end-of-pacemaker--\n";
+// A line that no tool prints ends each answer, so that one cut short is noticed.
+constexpr auto answerEnd = "\n--binome-end-of-answer--\n";
 constexpr int maxConf = 1024 * 1024;
 
-QByteArray printed(const char *mark)
+QByteArrayList answersIn(const QByteArray &output)
 {
-    return "; printf '" + QByteArray(mark).replace("\n", "\\n") + '\'';
-}
-
-QByteArray partBefore(QByteArray &rest, const char *mark)
-{
-    const qsizetype at = rest.indexOf(mark);
-    if (at < 0)
-        return {};
-    const QByteArray part = rest.left(at);
-    rest.remove(0, at + qsizetype(qstrlen(mark)));
-    return part;
-}
-
-// {"nodelist": {"node1": {"id": 1, "online": 1, "ip": "192.0.2.1"}}} of pmxcfs
-QHash<NodeName, QString> memberAddresses(const QByteArray &json)
-{
-    QHash<NodeName, QString> addresses;
-    const QJsonObject nodes
-        = QJsonDocument::fromJson(json).object().value(QStringLiteral("nodelist")).toObject();
-    for (auto node = nodes.constBegin(); node != nodes.constEnd(); ++node) {
-        const QString ip = node->toObject().value(QStringLiteral("ip")).toString();
-        if (!ip.isEmpty())
-            addresses.insert(NodeName(node.key()), ip);
-    }
-    return addresses;
-}
-
-// Where corosync.conf has addresses alone, Pacemaker calls the nodes by their host names, and tells
-// everything under these: "1 node1 member" (crm_node -l).
-void nameByPacemaker(ClusterConfig &config, const QByteArray &list)
-{
-    for (const QByteArray &line : list.split('\n')) {
-        const QByteArrayList words = line.simplified().split(' ');
-        for (ConfiguredNode &node : config.nodes) {
-            if (words.size() > 1 && node.id > 0 && words[0].toInt() == node.id
-                && node.name.text() == node.address)
-                node.name = NodeName(QString::fromUtf8(words[1]));
-        }
-    }
+    QByteArrayList answers;
+    for (qsizetype from = 0, end = 0; (end = output.indexOf(answerEnd, from)) >= 0;
+         from = end + qsizetype(qstrlen(answerEnd)))
+        answers << output.sliced(from, end - from);
+    return answers;
 }
 
 // A cluster accepts a node name with or without its domain, which either side may have, and
@@ -89,63 +43,20 @@ ProfileMachine likeFirst(const ProfileMachine &first, const NodeName &name, cons
     return machine;
 }
 
-void addMachineOf(Discovery &found, const ProfileMachine &first, const QString &quorumServer)
-{
-    ProfileMachine server = likeFirst(first, NodeName(QStringLiteral("quorum")), quorumServer);
-    server.kind = ProfileMachineKind::QuorumServer;
-    found.profile.machines << server;
-}
-
-void addQuorumServer(Discovery &found, const ProfileMachine &first, const NodeKnowledge &knowledge)
-{
-    if (knowledge.configuration.quorumServer)
-        return addMachineOf(found, first, knowledge.configuration.quorumServer->host);
-    if (!knowledge.configuration.quorumDisk)
-        return;
-    if (knowledge.iscsiSessions.isEmpty()) {
-        found.notes << Message::tr(
-            "There is a quorum disk, but no iSCSI session tells where its server is.");
-        return;
-    }
-    const QString host = knowledge.iscsiSessions.first().portal.section(u':', 0, -2);
-    addMachineOf(found, first, QString(host).remove(u'[').remove(u']'));
-}
-
-void addBmcNotes(Discovery &found, const ClusterConfig &config)
-{
-    QStringList bmcs;
-    for (const FenceDevice &device : config.fenceDevices) {
-        if (!device.address.isEmpty())
-            bmcs << QStringLiteral("%1 (%2)").arg(device.name, device.address);
-    }
-    const QList<ConfiguredNode> &nodes = config.nodes;
-    const bool byCorosync = !nodes.isEmpty() && !nodes.first().address.isEmpty();
-    if (bmcs.isEmpty()) {
-        found.notes << (byCorosync
-                            ? Message::tr(
-                                "No file of this cluster names a BMC. To see and switch the power "
-                                "of its nodes, write login@address into the line BMC.")
-                            : Message::tr("cluster.conf names no fence device with an address."));
-        return;
-    }
-    found.notes << Message::tr(
-        "Fence devices: %1. Their passwords are read from cluster.conf and kept in memory only.",
-        {bmcs.join(QStringLiteral(", "))});
-}
 } // namespace
 
 Command discoveryCommand(const ProfileMachine &first)
 {
     // A machine of the training cluster has its "/" in its home folder, beside those of the others.
-    const QByteArray script = "export LC_ALL=C; R=" + quoted(first.rootPrefix)
-        + "; L=; if test -z \"$R\" && test -n \"$BINOME_LAB_NODE\"; then R=$HOME; L=${HOME%/*}; fi"
-          "; if test -f \"$R/etc/pve/cluster.conf\"; then cat \"$R/etc/pve/cluster.conf\" || exit; "
-          "fi"
-        + printed(confEnd) + "; cat \"$R/etc/pve/.members\" 2>/dev/null" + printed(membersEnd)
-        + "; uname -n" + printed(nameEnd) + "; printf %s \"$L\"" + printed(rootsEnd)
-        + "; cat \"$R/etc/corosync/corosync.conf\" 2>/dev/null" + printed(corosyncEnd)
-        + "; PATH=$PATH:/usr/sbin timeout 5 crm_node -l 2>/dev/null" + printed(pacemakerEnd)
-        + "; timeout 10 iscsiadm -m session 2>/dev/null; exit 0";
+    QByteArray script = "export LC_ALL=C PATH=\"$PATH:/usr/sbin\"; R=" + quoted(first.rootPrefix)
+        + "; L=; if test -z \"$R\" && test -n \"$BINOME_LAB_NODE\"; then R=$HOME; L=${HOME%/*}; fi";
+    const QByteArray end = "; printf '" + QByteArray(answerEnd).replace("\n", "\\n") + '\'';
+    script += "; uname -n" + end + "; printf %s \"$L\"" + end;
+    for (const Stack *stack : allStacks()) {
+        QByteArrayList questions = stack->peerQuestions();
+        questions.first() = "{ " + questions.first() + "; } || exit";
+        script += "; " + questions.join(end + "; ") + end;
+    }
     Command command
         = scriptCommand(QString::fromUtf8(script), {}, first.elevation == Elevation::Sudo);
     command.outputCap = maxConf;
@@ -154,38 +65,31 @@ Command discoveryCommand(const ProfileMachine &first)
 
 Expected<NodeKnowledge> readDiscovery(const CommandOutput &output)
 {
-    QByteArray rest = output.out;
-    const bool whole = rest.contains(pacemakerEnd);
-    const QByteArray conf = partBefore(rest, confEnd);
-    if (output.exitCode != 0 || !whole)
+    const QByteArrayList answers = answersIn(output.out);
+    qsizetype next = 2; // behind its name, and the roots
+    const Stack *found = nullptr;
+    QByteArrayList own;
+    for (const Stack *stack : allStacks()) {
+        const qsizetype count = stack->peerQuestions().size();
+        if (!found && !answers.value(next).trimmed().isEmpty()) {
+            found = stack;
+            own = answers.mid(next, count);
+        }
+        next += count;
+    }
+    if (output.exitCode != 0 || answers.size() != next)
         return failure(ErrorKind::CommandFailed,
                        Message::tr("The machine did not return its configuration."),
                        QString::fromUtf8(output.err));
-    const QByteArray members = partBefore(rest, membersEnd);
-    const QString name = QString::fromUtf8(partBefore(rest, nameEnd)).trimmed();
-    const QString roots = QString::fromUtf8(partBefore(rest, rootsEnd));
-    const QByteArray corosyncConf = partBefore(rest, corosyncEnd);
-    if (conf.trimmed().isEmpty() && corosyncConf.trimmed().isEmpty())
+    if (!found)
         return failure(ErrorKind::Refused,
                        Message::tr("This machine has neither a cluster.conf nor a corosync.conf: "
                                    "it is no node of a cluster."));
-    Expected<ClusterConfig> config
-        = conf.trimmed().isEmpty() ? parseCorosyncConf(corosyncConf) : readClusterConfig(conf);
-    if (!config)
-        return tl::unexpected(config.error());
-    nameByPacemaker(*config, partBefore(rest, pacemakerEnd));
-    NodeKnowledge knowledge;
-    knowledge.isCorosync = conf.trimmed().isEmpty();
-    knowledge.configuration = *config;
-    for (const ConfiguredNode &node : config->nodes) {
-        if (!node.address.isEmpty())
-            knowledge.addresses.insert(node.name, node.address);
-    }
-    knowledge.addresses.insert(memberAddresses(members));
-    knowledge.self = selfIn(*config, name);
-    knowledge.roots = roots;
-    knowledge.iscsiSessions = parseIscsiSessions(rest).value_or(IscsiSessions());
-    return knowledge;
+    return found->peersIn(own).map([&answers](const Peers &peers) {
+        return NodeKnowledge{
+            peers, selfIn(peers.configuration, QString::fromUtf8(answers.at(0)).trimmed()),
+            QString::fromUtf8(answers.at(1))};
+    });
 }
 
 Discovery proposedDiscovery(const ProfileMachine &first, const NodeKnowledge &knowledge)
@@ -195,17 +99,21 @@ Discovery proposedDiscovery(const ProfileMachine &first, const NodeKnowledge &kn
     for (const ConfiguredNode &node : knowledge.configuration.nodes) {
         const bool self = node.name == knowledge.self;
         found.profile.machines << likeFirst(
-            first, node.name, self ? first.address : knowledge.addresses.value(node.name));
+            first, node.name,
+            self ? first.address : knowledge.addresses.value(node.name, node.address));
         if (self)
             found.profile.machines.last().rootPrefix = first.rootPrefix;
     }
-    addQuorumServer(found, first, knowledge);
+    if (!knowledge.quorumServer.isEmpty()) {
+        found.profile.machines << likeFirst(first, NodeName(QStringLiteral("quorum")),
+                                            knowledge.quorumServer);
+        found.profile.machines.last().kind = ProfileMachineKind::QuorumServer;
+    }
     if (!knowledge.roots.isEmpty()) {
         for (ProfileMachine &machine : found.profile.machines)
             machine.rootPrefix = knowledge.roots + u'/' + machine.name.text();
     }
-    if (!knowledge.isCorosync)
-        addBmcNotes(found, knowledge.configuration);
+    found.notes = knowledge.notes;
     return found;
 }
 } // namespace Core

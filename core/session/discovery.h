@@ -4,23 +4,14 @@
 
 #include "core/base/command.h"
 #include "core/config/clusterprofile.h"
-#include "core/model/clusterconfig.h"
-#include "core/model/machine.h"
-
-#include <QHash>
+#include "core/stack/stacks.h"
 
 // What one node knows of the rest of its cluster, to be looked over before anything else is
 // reached.
 namespace Core
 {
-// A node's answer, read: cluster.conf or corosync.conf, the addresses of /etc/pve/.members, the
-// iSCSI sessions.
-struct NodeKnowledge {
-    ClusterConfig configuration;
-    bool isCorosync = false; // it has no fence devices of its own
+struct NodeKnowledge : Peers {
     NodeName self; // `uname -n`, as far as the configuration has it
-    QHash<NodeName, QString> addresses;
-    IscsiSessions iscsiSessions;
     QString roots; // of the training cluster's machines, a folder each; empty: it is a real one
 };
 

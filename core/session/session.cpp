@@ -12,8 +12,7 @@
 #include "core/clusterconf/redactedconf.h"
 #include "core/session/endpoints.h"
 #include "core/session/profileparts.h"
-#include "core/stack/planactivation.h"
-#include "core/stack/pve3/rescueplan.h"
+#include "core/stack/stacks.h"
 
 namespace Core
 {
@@ -215,14 +214,12 @@ ClusterProfile Session::setRole(UserRole role)
 // becomes of this program.
 void Session::follow(const ActionRunPtr &run)
 {
-    const ActivationWish *activation = activationIn(run->planner());
-    const RescueWish *rescue = rescueIn(run->planner());
-    if (!activation && !rescue)
+    const QByteArray *text = configurationIn(run->planner());
+    if (!text)
         return;
-    const QByteArray &text = activation ? activation->text : rescue->text;
     connect(
         run.get(), &ActionRun::stepBegan, &m_confHistory,
-        [this, run = run.get(), file = redactedConf(text), told = false](int step) mutable {
+        [this, run = run.get(), file = redactedConf(*text), told = false](int step) mutable {
             if (run->plan().steps[size_t(step)].info.pointOfNoReturn && !std::exchange(told, true))
                 m_confHistory.wrote(
                     file, {userName(), QSysInfo::machineHostName(), run->reason(), m_clock.now()});

@@ -8,6 +8,7 @@
 #include "core/model/powerprobe.h"
 #include "core/session/endpoints.h"
 
+#include "core/stack/stacks.h"
 #include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QThreadPool>

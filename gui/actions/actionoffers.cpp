@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actionoffers.h"
 
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 #include "gui/actions/actiontext.h"
 #include "gui/base/languages.h"
 

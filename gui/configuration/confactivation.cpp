@@ -4,8 +4,8 @@
 
 #include "core/action/configuration/nodeconffile.h"
 #include "core/clusterconf/confreader.h"
-#include "core/stack/planactivation.h"
-#include "core/stack/pve3/rescueplan.h"
+#include "core/model/membership.h"
+#include "core/stack/stacks.h"
 #include "gui/configuration/confchanges.h"
 
 namespace Gui
@@ -32,7 +32,8 @@ Core::Planner ConfActivation::planner() const
 std::optional<Core::Planner> ConfActivation::rescuePlanner() const
 {
     const Core::ConfReader *reader = m_conf.source().confReader();
-    return reader ? Core::rescueOf(m_conf.text(), reader->rootPrefixes, m_conf.snapshot())
+    return reader ? Core::rescueOf({.text = m_conf.text(), .rootPrefixes = reader->rootPrefixes},
+                                   m_conf.snapshot())
                   : std::nullopt;
 }
 

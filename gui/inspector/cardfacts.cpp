@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/inspector/cardfacts.h"
 
-#include "core/model/clusterfindings.h"
 #include "core/model/clusterkind.h"
 #include "core/model/freshfacts.h"
 #include "core/model/powerproof.h"
@@ -116,7 +115,7 @@ QStringList nodeLines(const Core::Machine &machine, const Core::ClusterSnapshot 
     const Core::ClusterWords words = Core::kindOf(snapshot).words();
     const auto votes = machine.quorum.value ? machine.quorum.value->nodeVotes : std::nullopt;
     const QString first = Core::answers(machine)
-        ? Words::joined({Core::isInMaintenance(machine.name, snapshot)
+        ? Words::joined({Core::kindOf(snapshot).isInMaintenance(machine.name, snapshot)
                              ? CardText::tr("in maintenance")
                              : uptimeText(machine),
                          seenText(machine, source)})

@@ -97,7 +97,7 @@ InspectorFacts inspectMachine(const Core::Machine &machine, const ClusterView &v
 // clustat -x, crm_mon's XML, or the first column of qm list.
 bool speaksOf(const QString &line, const Core::GuestView &guest)
 {
-    return line.contains(Core::serviceName(guest.id) + u'"')
+    return (guest.service && line.contains(guest.service->name.text() + u'"'))
         || line.contains(QStringLiteral("<resource id=\"%1\"").arg(guest.name.text()))
         || line.trimmed().startsWith(QStringLiteral("%1 ").arg(guest.id));
 }
@@ -138,7 +138,7 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
         view.homes.value(guest.id, {guest.home, {}, {}}).node.text());
     if (guest.service) {
         add(facts, InspectorText::tr("HA service"), guest.service->name.text());
-        add(facts, InspectorText::tr("%1 says").arg(guest.service->manager()),
+        add(facts, InspectorText::tr("%1 says").arg(Core::kindOf(*view.snapshot).words().haManager),
             Core::word(*guest.service));
         add(facts, InspectorText::tr("Owner"),
             guest.service->owner.value_or(Core::NodeName()).text());

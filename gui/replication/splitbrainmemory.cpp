@@ -4,6 +4,7 @@
 
 #include "core/plan/verbjson.h"
 
+#include "core/model/clusterkind.h"
 #include <algorithm>
 #include <mutex>
 
@@ -50,7 +51,8 @@ Core::Planner SplitBrainMemory::planner(const QString &cluster,
 {
     return [cluster, wish, shared = m_shared](const Core::ClusterSnapshot &now) {
         Core::SplitBrainWish whole = wish;
-        whole.past = Core::splitBrainPast(shared->now(), cluster, wish.resource);
+        whole.past = Core::splitBrainPast(shared->now(), cluster, wish.resource,
+                                          Core::kindOf(now).haTool());
         return Core::planSplitBrain(whole, now);
     };
 }
@@ -65,7 +67,8 @@ QList<Core::ResourceName> SplitBrainMemory::unfinished(const QString &cluster,
         if (resource.isEmpty() || found.contains(resource)
             || Core::splitBrainOf(snapshot, resource))
             continue;
-        const Core::SplitBrainPast past = Core::splitBrainPast(entries, cluster, resource);
+        const Core::SplitBrainPast past
+            = Core::splitBrainPast(entries, cluster, resource, Core::kindOf(snapshot).haTool());
         if (!Core::stillLeft(past, snapshot, resource).leftNothing())
             found << resource;
     }

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/whatif.h"
 
+#include "core/action/node/lastdrill.h"
 #include "core/model/failuremodel.h"
-#include "core/stack/pve3/drillplan.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
 #include "gui/base/words.h"

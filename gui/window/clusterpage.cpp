@@ -3,7 +3,7 @@
 #include "gui/window/clusterpage.h"
 
 #include "core/action/node/lastdrill.h"
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalnotice.h"

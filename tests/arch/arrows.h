@@ -29,23 +29,28 @@ inline const QList<Arrow> arrows{
     {u"core/transport"_s, {u"core/base"_s}},
     {u"core/bmc"_s, {u"core/base"_s, u"core/model"_s}},
     {u"core/store"_s, {u"core/base"_s, u"core/model"_s}},
-    {u"core/collect"_s, {u"core/provider"_s, u"core/transport"_s, u"core/bmc"_s, u"core/store"_s}},
     {u"core/action/steps"_s,
      {u"core/provider"_s, u"core/plan"_s, u"core/transport"_s, u"core/bmc"_s, u"core/store"_s}},
     {u"core/action/configuration"_s, {u"core/action/steps"_s}},
     {u"core/action/drbd"_s, {u"core/action/steps"_s}},
     {u"core/action/guest"_s, {u"core/action/steps"_s}},
     {u"core/action/node"_s, {u"core/action/drbd"_s}},
-    // What is done to a cluster of Proxmox VE 3 alone.
+    // A kind of cluster, whole.
     {u"core/stack/pve3"_s,
-     {u"core/action/configuration"_s, u"core/action/guest"_s, u"core/action/node"_s}},
+     {u"core/stack/stack.h"_s, u"core/action/configuration"_s, u"core/action/guest"_s,
+      u"core/action/node"_s}},
     // What the clusters of today share, and each of them.
     {u"core/stack/corosync"_s,
-     {u"core/action/configuration"_s, u"core/action/guest"_s, u"core/action/node"_s}},
+     {u"core/stack/stack.h"_s, u"core/action/configuration"_s, u"core/action/guest"_s,
+      u"core/action/node"_s}},
     {u"core/stack/pacemaker"_s, {u"core/stack/corosync"_s}},
     {u"core/stack/pve"_s, {u"core/stack/corosync"_s}},
-    // Which of them makes the plan of a verb, by the kind of the cluster.
+    // Their interface, and the list of them.
     {u"core/stack"_s, {u"core/stack/pacemaker"_s, u"core/stack/pve"_s, u"core/stack/pve3"_s}},
+    // Above them nobody knows one kind from another.
+    {u"core/collect"_s,
+     {u"core/stack/stacks.h"_s, u"core/provider"_s, u"core/transport"_s, u"core/bmc"_s,
+      u"core/store"_s}},
     {u"core/action/verbs"_s, {u"core/action/drbd"_s, u"core/action/steps"_s}},
     {u"core/action/engine"_s, {u"core/action/verbs"_s}},
     // A profile keeps the role that the engine enforces.
@@ -56,12 +61,12 @@ inline const QList<Arrow> arrows{
     // What is looked at there on request: logs, a BMC's records, the bundle.
     {u"core/diagnostics"_s, {u"core/access"_s, u"core/bmc"_s, u"core/store"_s}},
     {u"core/session"_s,
-     {u"core/collect"_s, u"core/plan"_s, u"core/action"_s, u"core/stack"_s, u"core/config"_s,
+     {u"core/collect"_s, u"core/plan"_s, u"core/action"_s, u"core/config"_s,
       u"core/diagnostics"_s}},
     {u"core/ctl"_s, {u"core/session"_s}},
     // What every room of the window may see of core.
     {u"gui/base"_s,
-     {u"core/base"_s, u"core/model"_s, u"core/plan"_s, u"core/action"_s, u"core/stack"_s,
+     {u"core/base"_s, u"core/model"_s, u"core/plan"_s, u"core/action"_s, u"core/stack/stacks.h"_s,
       u"core/clusterconf"_s, u"core/store"_s, u"core/config"_s, u"core/access"_s,
       u"core/diagnostics"_s, u"core/collect/snapshotstore.h"_s, u"core/collect/forecasts.h"_s,
       u"core/transport/questions.h"_s},

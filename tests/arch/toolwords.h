@@ -18,15 +18,12 @@ struct Room {
 };
 
 inline const QList<Room> toolRooms{
-    {u"core/stack/pve3"_s, u"the plans of that kind"_s},
-    {u"core/model/proxmoxve3"_s, u"what it does by itself, and what its parts are called"_s},
-    {u"core/model/service"_s, u"its names and states of services, which the others borrow"_s},
-    {u"core/provider"_s, u"commands and log files as they are called on a node"_s},
+    {u"core/stack/pve3"_s, u"that kind of cluster"_s},
+    {u"core/stack/corosync/corosyncquestions"_s, u"where cman is, its corosync is not asked"_s},
     {u"core/parse"_s, u"what those commands print"_s},
     {u"core/clusterconf"_s, u"cluster.conf and its rules"_s},
     {u"gui/configuration"_s, u"the editor of cluster.conf"_s},
     {u"gui/training"_s, u"exercises, with what is typed on the training cluster"_s},
-    {u"gui/inspector/evidence"_s, u"the commands whose answers are quoted"_s},
     // Written out, because other programs and older journals have them.
     {u"core/ctl"_s, u"arguments and keys of binomectl"_s},
     {u"core/plan/verbjson"_s, u"the actions in a journal"_s},

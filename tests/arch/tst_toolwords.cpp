@@ -35,9 +35,10 @@ private slots:
         row("a command", "core/action/guest/x.cpp", "run(\"clusvcadm\");", true);
         row("a name", "core/plan/x.h", "StopRgmanager,", true);
         row("a comment", "gui/tables/x.h", "// as cman counts", true);
-        row("a file beside a room", "core/model/proxmoxvekind.cpp", "// unlike rgmanager", true);
+        row("a file beside a room", "core/stack/pve/x.cpp", "// unlike rgmanager", true);
         row("a room", "core/stack/pve3/x.cpp", "run(\"clusvcadm\");", false);
-        row("a source that is one", "core/model/proxmoxve3.cpp", "// cman counts", false);
+        row("a source that is one", "core/stack/corosync/corosyncquestions.cpp", "// cman counts",
+            false);
         row("a finding of before", "core/action/node/x.cpp", "block(\"votes.cman\");", false);
         row("more than that finding", "core/action/node/x.cpp", "\"votes.cman\" // cman", true);
         row("another kind's", "core/action/guest/x.cpp", "// as Pacemaker does", false);

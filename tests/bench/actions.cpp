@@ -17,6 +17,7 @@
 #include <QCoreApplication>
 #include <QTest>
 
+#include "core/stack/stacks.h"
 #include <algorithm>
 #include <atomic>
 #include <cstdio>

@@ -3,6 +3,7 @@
 #include "core/model/patch.h"
 #include "core/model/snapshotdiff.h"
 
+#include "core/stack/stacks.h"
 #include <benchmark/benchmark.h>
 
 // What one answer of a machine costs in the main thread: merging it into the snapshot and telling
@@ -54,7 +55,7 @@ template <typename T> Patch patch(const NodeName &node, T value)
 
 ClusterSnapshot healthy()
 {
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     QList<Patch> patches;
     for (const NodeName &node : nodes) {
         snapshot.machines[node].name = node;

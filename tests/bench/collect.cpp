@@ -20,6 +20,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "core/stack/stacks.h"
 #include <algorithm>
 #include <cstdio>
 

@@ -85,7 +85,7 @@ void FakeShell::stopGroups(const NodeName &on)
             if (service.owner != on)
                 continue;
             service.owner = other;
-            const int id = vmidOf(service.name).value_or(0);
+            const int id = service.guest;
             picture.machines[on].running.value->ids.removeAll(id);
             if (!picture.machines[other].running.value->ids.contains(id))
                 picture.machines[other].running.value->ids << id;

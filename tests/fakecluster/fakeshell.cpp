@@ -323,7 +323,7 @@ HaService *FakeShell::service(Machine &machine, int id)
 {
     for (qsizetype i = 0; machine.ha.value && i < machine.ha.value->services.size(); ++i) {
         HaService &one = machine.ha.value->services[i];
-        if (vmidOf(one.name) == id)
+        if (one.guest == id)
             return &one;
     }
     return nullptr;

@@ -4,6 +4,7 @@
 
 #include "core/plan/plan.h"
 
+#include "core/stack/stacks.h"
 #include <QMap>
 
 namespace Testing
@@ -25,7 +26,7 @@ public:
     bool recallAsked() const override { return recalled; }
     void tell(const Core::StepProgress &progress) override { told << progress; }
 
-    Core::ClusterSnapshot picture; // as the machines would tell it now
+    Core::ClusterSnapshot picture = Core::recognised({}); // as the machines would tell it now
     QStringList sent; // "node2# drbdadm secondary r1"
     QList<Core::StepProgress> told;
     QMap<QString, Core::CommandOutput> answers; // to a command, instead of doing it

@@ -5,6 +5,7 @@
 #include "core/model/freshfacts.h"
 #include "core/model/powerprobe.h"
 #include "core/provider/provider.h"
+#include "core/stack/stacks.h"
 #include "render/files.h"
 #include "scenario/script.h"
 #include "scenario/virtualstage.h"
@@ -149,7 +150,7 @@ void tryBmc(QList<Patch> &patches, Lab::VirtualStage &stage, const std::string &
 
 ClusterSnapshot seen(Lab::VirtualStage &stage)
 {
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     QList<Patch> patches;
     const Lab::World &world = stage.world();
     for (const Lab::Node &node : world.nodes) {

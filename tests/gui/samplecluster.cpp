@@ -4,6 +4,7 @@
 
 #include "core/model/snapshotdiff.h"
 #include "core/parse/drbdlog.h"
+#include "core/stack/stacks.h"
 
 namespace SampleCluster
 {
@@ -27,6 +28,7 @@ HaService service(int vmid, int owner)
 {
     HaService s;
     s.name = ServiceName(QStringLiteral("pvevm:%1").arg(vmid));
+    s.guest = vmid;
     s.state = ServiceState::Started;
     s.owner = node(owner);
     s.since = QDateTime(QDate(2013, 10, 22), QTime(2, 15, 48), Qt::UTC);
@@ -165,7 +167,7 @@ Machine quorumServer()
 
 ClusterSnapshot healthy()
 {
-    ClusterSnapshot s;
+    ClusterSnapshot s = recognised({});
     s.revision = 1;
     s.clusterName = QStringLiteral("pve-ha");
     for (const int id : {1, 2})
@@ -303,7 +305,7 @@ ClusterSnapshot disagreeing()
 
 ClusterSnapshot untold()
 {
-    ClusterSnapshot s;
+    ClusterSnapshot s = recognised({});
     s.clusterName = QStringLiteral("pve-ha");
     for (const Machine &known : healthy().machines) {
         Machine m;

@@ -4,6 +4,7 @@
 
 #include "core/plan/verbjson.h"
 
+#include "core/stack/pve3/clusvcadm.h"
 #include <algorithm>
 #include <array>
 
@@ -115,7 +116,8 @@ QList<ResourceName> RepairHistory::open(const ClusterSnapshot &now) const
     QList<ResourceName> found;
     for (const ResourceName &resource : {ResourceName(u"r1"_s), ResourceName(u"r2"_s)}) {
         const auto brain = splitBrainOf(now, resource);
-        const SplitBrainPast past = splitBrainPast(m_journal, clusterOfStories(), resource);
+        const SplitBrainPast past
+            = splitBrainPast(m_journal, clusterOfStories(), resource, &clusvcadm());
         if (brain ? brain->apart.kind == ApartKind::SplitBrain
                   : !stillLeft(past, now, resource).leftNothing())
             found << resource;
@@ -127,7 +129,7 @@ SplitBrainWish RepairHistory::wishFor(const ResourceName &resource, const Cluste
                                       bool careful)
 {
     SplitBrainWish wish{resource, NodeName(aNode()), folderOfCopies(), {}};
-    wish.past = splitBrainPast(m_journal, clusterOfStories(), resource);
+    wish.past = splitBrainPast(m_journal, clusterOfStories(), resource, &clusvcadm());
     const auto brain = splitBrainOf(now, resource);
     if (!brain) {
         wish.victim = {};

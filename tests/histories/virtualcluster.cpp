@@ -11,6 +11,7 @@
 #include "render/lvmreport.h"
 #include "tests/fakecluster/typedcommand.h"
 
+#include "core/stack/stacks.h"
 #include <sstream>
 
 namespace Histories
@@ -227,7 +228,7 @@ void VirtualCluster::tellNode(ClusterSnapshot &snapshot, int node)
 
 SnapshotPtr VirtualCluster::freshSnapshot()
 {
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     snapshot.clusterName = u"virtual"_s;
     for (const int node : {1, 2})
         tellNode(snapshot, node);

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/planverb.h"
 #include "core/stack/pve3/fenceplan.h"
+#include "core/stack/stacks.h"
 #include "tests/lab/ctlrun.h"
 #include "tests/lab/midway.h"
 #include "tests/testmain.h"

@@ -4,6 +4,7 @@
 
 #include "core/model/clustersnapshot.h"
 #include "core/plan/plan.h"
+#include "core/stack/stacks.h"
 
 // Two members, each of which can fence the other by its BMC, with one resource between them.
 namespace FenceSample
@@ -70,7 +71,7 @@ inline Machine node(const NodeName &name)
 
 inline ClusterSnapshot healthy()
 {
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     snapshot.machines = {{node1, node(node1)}, {node2, node(node2)}};
     BmcState on;
     on.power = PowerState::On;

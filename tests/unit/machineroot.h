@@ -4,6 +4,7 @@
 
 #include "core/provider/provider.h"
 
+#include "core/stack/stacks.h"
 #include <QDir>
 #include <QProcess>
 #include <QTemporaryDir>

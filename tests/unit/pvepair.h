@@ -5,6 +5,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/model/clusterkind.h"
 #include "core/model/health.h"
+#include "core/stack/stacks.h"
 #include "tests/unit/machineroot.h"
 
 // Two nodes of Proxmox VE 9 and their quorum server, told in the words of the real ones (captured
@@ -61,7 +62,7 @@ struct PvePair {
         Core::ProbeResult server = answer(QStringLiteral("qnetd"), qnetd, qnetdExit);
         server.machine = witness;
         patches << probeOf(QStringLiteral("qnetd"))->read(server);
-        return Core::applied(picture, patches);
+        return Core::recognised(Core::applied(picture, patches));
     }
 
     static bool found(const Core::Health &health, const QString &id)

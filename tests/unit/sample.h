@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/patch.h"
+#include "core/stack/stacks.h"
 
 // A healthy two-node cluster with a quorum server, as values; tests change one thing and look.
 namespace Sample
@@ -36,6 +37,7 @@ inline HaService service(int vmid, int owner)
 {
     HaService s;
     s.name = ServiceName(QStringLiteral("pvevm:%1").arg(vmid));
+    s.guest = vmid;
     s.state = ServiceState::Started;
     s.owner = node(owner);
     return s;
@@ -81,7 +83,7 @@ inline Machine machine(int id)
 
 inline ClusterSnapshot healthy()
 {
-    ClusterSnapshot s;
+    ClusterSnapshot s = recognised({});
     for (const int id : {1, 2})
         s.machines.insert(node(id), machine(id));
     Machine server;

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/drbd/drbddraft.h"
 #include "core/action/steps/guestplan.h"
+#include "core/model/clusterkind.h"
 #include "core/model/divergence.h"
-#include "core/model/pacemakerkind.h"
 
 // Primary, Secondary and invalidate.
 namespace Core
@@ -26,18 +26,11 @@ QString protocolOf(const DrbdDraft &draft)
     return configured;
 }
 
-// Its agent would take a role that it did not give for a failure. Which resource an agent is for is
-// not told.
 void judgeManager(DrbdDraft &draft)
 {
-    const PacemakerStatus *told = pacemakerOn(draft.node(), draft.snapshot);
-    for (const PacemakerResource &one : told ? told->resources : QList<PacemakerResource>()) {
-        if (one.managed && one.agent.endsWith(QStringLiteral(":drbd")))
-            return draft.block("drbd.managed",
-                               Message::tr("Pacemaker decides which side is Primary (%1): move "
-                                           "what runs on it, or leave %1 unmanaged first",
-                                           {one.within.isEmpty() ? one.id : one.within}));
-    }
+    const Message why = kindOf(draft.snapshot).keepsDrbdRole(draft.node(), draft.snapshot);
+    if (!why.isEmpty())
+        draft.block("drbd.managed", why);
 }
 
 // From DRBD 9 on, unless auto-promote is off.

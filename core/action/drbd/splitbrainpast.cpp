@@ -3,7 +3,6 @@
 #include "core/action/drbd/splitbrainpast.h"
 
 #include "core/plan/verbjson.h"
-#include "core/provider/hatool.h"
 
 #include <algorithm>
 
@@ -46,6 +45,7 @@ struct ToldStep {
     bool wrote = false; // a piece of a copy
     bool ended = false; // verified
     NodeName on;
+    std::optional<ServiceOrder> order = {}; // to the HA manager
 
     bool is(const QString &program, const QString &verb) const
     {
@@ -53,21 +53,19 @@ struct ToldStep {
     }
     bool discards() const { return words.contains(discardOption); }
     bool endsProcess() const { return words.value(0) == u"start-stop-daemon"_s; }
-    std::optional<ServiceOrder> order() const { return orderIn(words); } // to an HA manager
     // Whom it starts, stops or moves, by qm or by an order. 0: nobody.
     int guest() const
     {
         if (endsProcess()) // "/var/run/qemu-server/103.pid"
             return after(u"--pidfile"_s).section(u'/', -1).section(u'.', 0, 0).toInt();
         static const QStringList verbs{u"start"_s, u"stop"_s, u"shutdown"_s, u"migrate"_s};
-        const bool changes = order()
-            ? order() != ServiceOrder::Freeze && order() != ServiceOrder::Thaw
-            : words.value(0) == u"qm"_s && verbs.contains(words.value(1));
+        const bool changes = order ? order != ServiceOrder::Freeze && order != ServiceOrder::Thaw
+                                   : words.value(0) == u"qm"_s && verbs.contains(words.value(1));
         return changes ? words.value(2).section(u':', -1).toInt() : 0;
     }
     bool stopsGuest() const
     {
-        return endsProcess() || order() == ServiceOrder::Disable || is(u"qm"_s, u"shutdown"_s);
+        return endsProcess() || order == ServiceOrder::Disable || is(u"qm"_s, u"shutdown"_s);
     }
     bool lowers() const { return is(u"drbdadm"_s, u"secondary"_s); }
     bool raises() const { return is(u"drbdadm"_s, u"primary"_s); }
@@ -95,11 +93,14 @@ struct ToldStep {
     }
 };
 
-QList<ToldStep> toldSteps(const JournalEntry &entry, const NodeName &usual)
+QList<ToldStep> toldSteps(const JournalEntry &entry, const NodeName &usual, const HaTool *tool)
 {
     QList<ToldStep> steps;
-    for (const JournalStep &step : entry.steps)
-        steps << ToldStep{.words = wordsOfLine(step.preview.section(u'\n', 0, 0)), .on = usual};
+    for (const JournalStep &step : entry.steps) {
+        const QStringList words = wordsOfLine(step.preview.section(u'\n', 0, 0));
+        steps << ToldStep{
+            .words = words, .on = usual, .order = tool ? tool->orderIn(words) : std::nullopt};
+    }
     for (const JournalLine &line : entry.lines) {
         if (line.step < 0 || line.step >= steps.size())
             continue;
@@ -118,7 +119,10 @@ QList<ToldStep> toldSteps(const JournalEntry &entry, const NodeName &usual)
 class PastReader
 {
 public:
-    explicit PastReader(ResourceName resource) : m_resource(std::move(resource)) { }
+    PastReader(ResourceName resource, const HaTool *tool)
+        : m_resource(std::move(resource)), m_tool(tool)
+    {
+    }
     void take(const JournalEntry &entry);
     SplitBrainPast past() const { return m_past; }
 
@@ -130,6 +134,7 @@ private:
     bool wasTheRest(const QList<ToldStep> &steps) const;
 
     const ResourceName m_resource;
+    const HaTool *const m_tool;
     SplitBrainPast m_past;
 };
 
@@ -137,7 +142,7 @@ void PastReader::take(const JournalEntry &entry)
 {
     const std::optional<Verb> wish = wishFrom(entry.wish);
     const bool repair = wish && wish->kind == VerbKind::Repair && wish->resource == m_resource;
-    const QList<ToldStep> steps = toldSteps(entry, wish ? wish->node : NodeName());
+    const QList<ToldStep> steps = toldSteps(entry, wish ? wish->node : NodeName(), m_tool);
     for (qsizetype i = 0; i < steps.size(); ++i) {
         if (!steps[i].began)
             continue;
@@ -171,7 +176,7 @@ void PastReader::takeGuest(const ToldStep &step, bool repair)
         return;
     m_past.stopped.removeIf([id](const StoppedGuest &one) { return one.id == id; });
     if (repair && step.stopsGuest())
-        m_past.stopped << StoppedGuest{id, step.order().has_value(), step.on};
+        m_past.stopped << StoppedGuest{id, step.order.has_value(), step.on};
     else // it went on with what its volume held
         m_past.returns.removeIf([id](const VolumeReturn &one) {
             return !one.begun && one.volume.contains(u"/vm-%1-"_s.arg(id));
@@ -242,9 +247,9 @@ void PastReader::takeReturn(const QList<ToldStep> &steps, qsizetype at, bool thr
 } // namespace
 
 SplitBrainPast splitBrainPast(const QList<JournalEntry> &entries, const QString &cluster,
-                              const ResourceName &resource)
+                              const ResourceName &resource, const HaTool *tool)
 {
-    PastReader reader(resource);
+    PastReader reader(resource, tool);
     for (auto entry = entries.crbegin(); entry != entries.crend(); ++entry) {
         if (entry->cluster == cluster && entry->outcome)
             reader.take(*entry);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/names.h"
+#include "core/model/hatool.h"
 #include "core/store/journalentry.h"
 
 // What repairs of a split brain that stopped half way left behind, as the journal tells it.
@@ -36,7 +37,8 @@ struct SplitBrainPast {
 };
 
 // entries: the newest first, as Journal::entries() gives them; those of other clusters, and one
-// that runs still, are passed over. Also read from the journals of earlier releases. Pure.
+// that runs still, are passed over. Also read from the journals of earlier releases. `tool`: of
+// the cluster's kind. Pure.
 SplitBrainPast splitBrainPast(const QList<JournalEntry> &entries, const QString &cluster,
-                              const ResourceName &resource);
+                              const ResourceName &resource, const HaTool *tool);
 } // namespace Core

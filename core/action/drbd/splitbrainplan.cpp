@@ -110,7 +110,7 @@ void judgeService(SplitDraft &draft, const SplitGuest &guest, const HaStatus *ha
             Message::tr("Guest %1 cannot be disabled: no %2 with quorum answers",
                         {QString::number(guest.id), kindOf(draft.snapshot).words().haManager}));
     for (const HaService &service : ha->services) {
-        if (vmidOf(service.name) == guest.id && service.frozen)
+        if (service.guest == guest.id && service.frozen)
             draft.block("splitbrain.ha",
                         Message::tr("Guest %1 is frozen: unfreeze it first (%2)",
                                     {QString::number(guest.id),

@@ -4,7 +4,7 @@
 
 #include "core/action/drbd/drbdsteps.h"
 #include "core/action/drbd/splitbrain.h"
-#include "core/provider/hatool.h"
+#include "core/model/clusterkind.h"
 
 // The parts of planSplitBrain(), for it alone.
 namespace Core
@@ -33,7 +33,7 @@ struct SplitBrainRepair {
 
     const ResourceName &resource() const { return wish.resource; }
     // Stops and starts guests under HA; where there is none, the plan is blocked and has no steps.
-    const HaTool &tool() const { return *haToolOf(snapshot); }
+    const HaTool &tool() const { return *kindOf(snapshot).haTool(); }
     // LVM reads no Secondary: it is Primary for as long as its volumes are copied.
     bool raisesToRead() const { return pair.own.role() == Role::Secondary && !saved.isEmpty(); }
     // LVM can read the victim's device, and has to leave it.

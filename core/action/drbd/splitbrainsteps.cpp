@@ -247,7 +247,7 @@ std::vector<Step> repairSteps(const SplitBrainRepair &repair)
 
 void checkTool(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
-    if (!haToolOf(snapshot))
+    if (!kindOf(snapshot).haTool())
         block(plan, "cluster.kind",
               Message::tr("A cluster of %1 has no such action",
                           {kindOf(snapshot).words().haManager}));

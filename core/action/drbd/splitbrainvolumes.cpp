@@ -60,7 +60,7 @@ Expected<void> guestIs(const ClusterSnapshot &now, const SplitGuest &guest, cons
     bool so = running->ids.contains(guest.id) == runs;
     const HaStatus *ha = guest.highlyAvailable && !runs ? haView(now) : nullptr;
     for (const HaService &service : ha ? ha->services : QList<HaService>())
-        so = so && (vmidOf(service.name) != guest.id || service.state == ServiceState::Disabled);
+        so = so && (service.guest != guest.id || service.state == ServiceState::Disabled);
     if (so)
         return {};
     return unseen(runs ? Message::tr("Guest %1 does not run on %2 yet",

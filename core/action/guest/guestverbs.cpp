@@ -21,11 +21,7 @@ constexpr auto stopping = 100s;
 
 QString toolOf(const GuestDraft &draft)
 {
-    if (!draft.isContainer())
-        return QStringLiteral("qm");
-    // Of Proxmox VE 3, for those of OpenVZ; the others have LXC.
-    return kindOf(draft.snapshot).hasFenceDomain() ? QStringLiteral("pvectl")
-                                                   : QStringLiteral("pct");
+    return draft.isContainer() ? kindOf(draft.snapshot).containerTool() : QStringLiteral("qm");
 }
 
 Step qmStep(const GuestDraft &draft, const char *title, const QStringList &words,

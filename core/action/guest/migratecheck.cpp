@@ -49,11 +49,12 @@ void checkService(const Draft &draft, const GuestView &guest)
         draft.block(
             "migrate.service",
             Message::tr("%4 has %1 as %2: it migrates only what it has started on %3",
-                        {serviceName(guest.id), word(service), move.source.text(), manager}),
+                        {guest.service->name.text(), word(service), move.source.text(), manager}),
             "P22");
     if (service.frozen)
         draft.block("migrate.frozen",
-                    Message::tr("%1 is frozen: thaw it first", {serviceName(guest.id)}), "P22");
+                    Message::tr("%1 is frozen: thaw it first", {guest.service->name.text()}),
+                    "P22");
     if (hasHaManager(move.target, draft.snapshot) != true)
         addFinding(draft.plan, Severity::Blocker, "migrate.rgmanager",
                    managerUnseen(move.target, draft.snapshot), "P22");
@@ -201,7 +202,7 @@ void checkLeftOver(const Draft &draft, const GuestStorage &files)
 {
     const LogicalVolumes *volumes
         = freshFact(draft.snapshot, draft.move.source, &Machine::logicalVolumes);
-    if (!volumes || !kindOf(draft.snapshot).hasFenceDomain())
+    if (!volumes || kindOf(draft.snapshot).movesLocalDisks())
         return;
     const QString own = QStringLiteral("vm-%1-").arg(draft.move.vmid);
     const QList<GuestDisk> named = files.disks + files.kept;
@@ -254,7 +255,7 @@ bool keepsItHere(const Draft &draft, const GuestDisk &kept, const GuestStorage &
 {
     if (const Storage *const storage = storageOf(files, kept); storage && isShared(*storage))
         return false;
-    return kindOf(draft.snapshot).hasFenceDomain()
+    return !kindOf(draft.snapshot).movesLocalDisks()
         || (!kept.slot.startsWith(QStringLiteral("unused"))
             && std::ranges::none_of(files.copies, [&](const GuestCopy &copy) {
                    return copy.guest == kept.guest && copy.target == draft.move.target
@@ -300,7 +301,7 @@ void checkDisks(const Draft &draft)
 bool copiesDisks(int vmid, const NodeName &source, const ClusterSnapshot &snapshot)
 {
     const GuestStorage *files = freshFact(snapshot, source, &Machine::guestStorage);
-    return files && !kindOf(snapshot).hasFenceDomain()
+    return files && kindOf(snapshot).movesLocalDisks()
         && std::ranges::any_of(files->disks, [&](const GuestDisk &disk) {
                return disk.guest == vmid && goesAlong(disk, storageOf(*files, disk));
            });

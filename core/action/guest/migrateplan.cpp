@@ -20,7 +20,7 @@ Move moveOf(const GuestView &guest, const NodeName &source, const NodeName &targ
             guestName(guest),
             source,
             target,
-            guest.service ? haToolOf(snapshot) : nullptr,
+            guest.service ? kindOf(snapshot).haTool() : nullptr,
             copiesDisks(guest.id, source, snapshot)};
 }
 

@@ -22,4 +22,17 @@ std::optional<LastDrill> lastDrill(const QList<JournalEntry> &entries, const QSt
     }
     return std::nullopt;
 }
+
+std::optional<Verb> drillOf(const QList<Failure> &failures)
+{
+    using enum FailureKind;
+    const Failure lost = failures.value(0);
+    if (failures.size() != 1 || lost.node.isEmpty())
+        return std::nullopt;
+    if (lost.kind == Network)
+        return Verb{VerbKind::DrillNetworkLoss, lost.node};
+    if (lost.kind == PowerLoss || lost.kind == Hang) // for the cluster the same loss
+        return Verb{VerbKind::DrillPowerLoss, lost.node};
+    return std::nullopt;
+}
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/foretold.h"
 #include "core/plan/plan.h"
 #include "core/store/journalentry.h"
 
@@ -16,4 +17,7 @@ struct LastDrill {
 // return; by the journal's entries, the newest first.
 std::optional<LastDrill> lastDrill(const QList<JournalEntry> &entries, const QString &cluster,
                                    const Verb &drill);
+
+// The test of just these failures; none: there is none.
+std::optional<Verb> drillOf(const QList<Failure> &failures);
 } // namespace Core

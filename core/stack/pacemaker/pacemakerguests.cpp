@@ -3,9 +3,9 @@
 #include "core/stack/pacemaker/pacemakerguests.h"
 
 #include "core/action/steps/verbtable.h"
-#include "core/model/pacemakerkind.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/corosync/managedguest.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 
 namespace Core

@@ -4,8 +4,8 @@
 
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/outageestimate.h"
-#include "core/model/pacemakerkind.h"
 #include "core/stack/corosync/hamanager.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 
 namespace Core

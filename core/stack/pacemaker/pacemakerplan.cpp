@@ -6,10 +6,10 @@
 #include "core/action/node/overrideplan.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/outageestimate.h"
-#include "core/model/pacemakerkind.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/pacemaker/pacemakerguests.h"
 #include "core/stack/pacemaker/pacemakermodes.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 
 namespace Core

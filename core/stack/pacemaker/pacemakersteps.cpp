@@ -3,8 +3,8 @@
 #include "core/stack/pacemaker/pacemakersteps.h"
 
 #include "core/action/steps/guestplan.h"
-#include "core/model/pacemakerkind.h"
 #include "core/stack/corosync/hamanager.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
 
 namespace Core
 {

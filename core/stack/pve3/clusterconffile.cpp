@@ -3,15 +3,15 @@
 #include "core/stack/pve3/clusterconffile.h"
 
 #include "core/action/steps/steps.h"
-#include "core/model/proxmoxve3.h"
 #include "core/parse/cmantool.h"
 #include "core/parse/cursor.h"
+#include "core/stack/pve3/pve3stack.h"
 
 namespace Core
 {
 ConfPaths::ConfPaths(const QString &rootPrefix)
 {
-    const ConfigurationFiles files = ProxmoxVe3().files();
+    const ConfigurationFiles files = pve3Stack().files();
     committed = rootPrefix + files.committed;
     pending = rootPrefix + files.pending;
     written = pending + QStringLiteral(".binome");

@@ -73,19 +73,6 @@ void tellCut(ActionPlan &plan, const Expected<NetworkCut> &cut)
 }
 } // namespace
 
-std::optional<Verb> drillOf(const QList<Failure> &failures)
-{
-    using enum FailureKind;
-    const Failure lost = failures.value(0);
-    if (failures.size() != 1 || lost.node.isEmpty())
-        return std::nullopt;
-    if (lost.kind == Network)
-        return Verb{VerbKind::DrillNetworkLoss, lost.node};
-    if (lost.kind == PowerLoss || lost.kind == Hang) // for the cluster the same loss
-        return Verb{VerbKind::DrillPowerLoss, lost.node};
-    return std::nullopt;
-}
-
 ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool network = verb.kind == VerbKind::DrillNetworkLoss;

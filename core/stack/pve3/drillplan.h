@@ -11,6 +11,4 @@ namespace Core
 // hand; the other one takes over as it always does, and the node comes back. Blocked unless the
 // failure model says that just this is survived, and everything that it rests on is known. Pure.
 ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot);
-// The test of just these failures; none: there is none.
-std::optional<Verb> drillOf(const QList<Failure> &failures);
 } // namespace Core

@@ -6,6 +6,7 @@
 #include "core/action/steps/outageestimate.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/action/steps/verbtable.h"
+#include "core/stack/pve3/clusvcadm.h"
 #include "core/stack/pve3/haguests.h"
 
 // What rgmanager does with the service of a guest.
@@ -33,12 +34,12 @@ NodeName teller(const GuestDraft &draft)
 struct ServiceDraft : GuestDraft {
     NodeName by = {};
 
-    QString service() const { return serviceName(guest.id); }
+    QString service() const { return kindOf(snapshot).serviceName(guest.id); }
     bool frozen() const { return guest.service->frozen; }
     // `to`: as in HaTool::command().
     Step step(const char *title, ServiceOrder order, const NodeName &to, Condition condition) const
     {
-        const HaTool &tool = *haToolOf(snapshot); // this kind has one
+        const HaTool &tool = clusvcadm();
         Step step
             = orderStep(message(title, {service(), verb.target.text()}), by, tool,
                         tool.command(order, guest.id, to, serviceTakes), std::move(condition));

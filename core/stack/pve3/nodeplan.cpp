@@ -8,6 +8,7 @@
 #include "core/action/steps/nodeservices.h"
 #include "core/action/steps/outageestimate.h"
 #include "core/action/steps/verbtable.h"
+#include "core/parse/clustat.h"
 #include "core/stack/pve3/haguests.h"
 #include "core/stack/pve3/lastnodeplan.h"
 #include "core/stack/pve3/servicesteps.h"
@@ -87,8 +88,7 @@ void checkRemaining(ServicesDraft &draft)
     QStringList remaining;
     const RunningGuests *running = freshFact(draft.snapshot, draft.node(), &Machine::running);
     for (const QString &name : servicesOwnedBy(draft.node(), draft.snapshot)) {
-        const std::optional<int> id = vmidOf(ServiceName(name));
-        if (!id || !running || !running->ids.contains(*id))
+        if (!running || !running->ids.contains(guestOfService(ServiceName(name))))
             remaining << name;
     }
     if (!remaining.isEmpty())

@@ -6,6 +6,7 @@
 #include "core/action/steps/poweroffcheck.h"
 #include "core/clusterconf/reader.h"
 #include "core/model/clusterkind.h"
+#include "core/model/membership.h"
 #include "core/model/votes.h"
 #include "core/stack/pve3/activateplan.h"
 #include "core/stack/pve3/rescuesteps.h"
@@ -119,13 +120,6 @@ NodeName rescueNode(const ClusterSnapshot &snapshot)
     return answering;
 }
 
-bool isAnyQuorate(const ClusterSnapshot &snapshot)
-{
-    return std::ranges::any_of(snapshot.machines, [](const Machine &one) {
-        return isNode(one) && cmanOf(one) && cmanOf(one)->quorate;
-    });
-}
-
 std::optional<RescueWay> rescueFor(const ClusterSnapshot &snapshot)
 {
     const NodeName node = rescueNode(snapshot);
@@ -163,32 +157,5 @@ ActionPlan planRescue(RescueWay way, const RescueWish &wish, const ClusterSnapsh
     if (!plan.blocked())
         plan.steps = way == RescueWay::PeersOff ? peersOffSteps(target) : localModeSteps(target);
     return plan;
-}
-
-namespace
-{
-// A type of its own, so that a planner can be asked for its wish.
-struct RescuePlanner {
-    RescueWay way;
-    RescueWish wish;
-    ActionPlan operator()(const ClusterSnapshot &now) const { return planRescue(way, wish, now); }
-};
-} // namespace
-
-std::optional<Planner> rescueOf(const QByteArray &text,
-                                const QHash<NodeName, QString> &rootPrefixes,
-                                const ClusterSnapshot &snapshot)
-{
-    const std::optional<RescueWay> way = rescueFor(snapshot);
-    if (!way
-        || kindOf(snapshot).words().membership != u"cman") // elsewhere quorum is given to one node
-        return std::nullopt;
-    return RescuePlanner{*way, {rescueNode(snapshot), text, rootPrefixes}};
-}
-
-const RescueWish *rescueIn(const Planner &planner)
-{
-    const auto *rescue = planner.target<RescuePlanner>();
-    return rescue ? &rescue->wish : nullptr;
 }
 } // namespace Core

@@ -8,6 +8,7 @@
 #include "core/action/steps/preflight.h"
 #include "core/stack/pve3/haguests.h"
 
+#include "core/model/clusterkind.h"
 #include <algorithm>
 
 namespace Core
@@ -106,7 +107,7 @@ Condition ownsNothing(const NodeName &node)
         QStringList left = servicesOwnedBy(node, now);
         for (const HaGuest &guest : silent ? now.configuration->haGuests : QList<HaGuest>()) {
             if (running->ids.contains(guest.vmid))
-                left << serviceName(guest.vmid);
+                left << kindOf(now).serviceName(guest.vmid);
         }
         if (left.isEmpty())
             return {};

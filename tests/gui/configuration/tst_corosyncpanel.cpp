@@ -7,6 +7,7 @@
 #include "tests/gui/confsource.h"
 #include "tests/testmain.h"
 
+#include "core/stack/stacks.h"
 #include <QLineEdit>
 #include <QMenu>
 #include <QTest>
@@ -51,7 +52,7 @@ struct Desk {
         for (const int id : {1, 2})
             now.machines[SampleCluster::node(id)].providers = {u"corosync"_s, stack};
         ++now.revision;
-        source.publish(now);
+        source.publish(recognised(now));
         window.addCluster(u"pair"_s, source);
         window.resize(1280, 800);
         window.show();

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/provider/provider.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
+#include "core/stack/pve/pvestack.h"
 #include "gui/inspector/inspectorfacts.h"
 #include "gui/replication/drbdmodel.h"
 #include "gui/replication/policymodel.h"
@@ -13,6 +15,7 @@
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
+#include "core/stack/stacks.h"
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
 #include <QTest>
@@ -108,6 +111,7 @@ private slots:
         Core::PveHaStatus manager;
         manager.nodes = {{SampleCluster::node(2), Core::PveNodeState::Maintenance}};
         Core::ClusterSnapshot snapshot = SampleCluster::healthy();
+        snapshot.kind = &Core::pveStack();
         snapshot.machines[SampleCluster::node(1)].pveHa
             = SampleCluster::told(SampleCluster::node(1), "pve-ha", manager);
         FindingModel model;
@@ -130,6 +134,7 @@ private slots:
         versions.set[SampleCluster::now().addSecs(-63 * 3600).toSecsSinceEpoch()]
             = QStringList{QStringLiteral("cib-bootstrap-options-maintenance-mode")};
         Core::ClusterSnapshot snapshot = SampleCluster::healthy();
+        snapshot.kind = &Core::pacemakerStack();
         snapshot.machines[node].pacemaker = SampleCluster::told(node, "crm-mon", status);
         snapshot.machines[node].cibVersions
             = SampleCluster::told(node, "pacemaker-versions", versions);

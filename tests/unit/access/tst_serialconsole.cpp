@@ -4,6 +4,7 @@
 #include "core/access/sshclient.h"
 #include "tests/testmain.h"
 
+#include "core/stack/stacks.h"
 #include <QFile>
 #include <QProcess>
 #include <QStandardPaths>
@@ -29,7 +30,7 @@ FenceDevice bmc(const QString &user = u"fencer"_s)
 
 ClusterSnapshot twoNodes()
 {
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     ClusterConfig config;
     for (const QString &name : {u"node1"_s, u"node2"_s}) {
         Machine machine;

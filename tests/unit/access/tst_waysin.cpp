@@ -5,6 +5,7 @@
 #include "core/base/command.h"
 #include "tests/testmain.h"
 
+#include "core/stack/stacks.h"
 #include <QProcess>
 #include <QStandardPaths>
 #include <QTest>
@@ -40,7 +41,7 @@ QHash<QString, QString> understood(const QStringList &arguments)
 
 ClusterSnapshot configured(const QString &agent, const QString &address)
 {
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     ClusterConfig config;
     FenceDevice device;
     device.name = u"bmc1"_s;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/planactivation.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 
 #include <QCryptographicHash>
@@ -53,7 +53,7 @@ Machine quorateNode(const NodeName &name, int version)
 
 ClusterSnapshot cluster(int version)
 {
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     snapshot.clusterName = u"pve"_s;
     snapshot.machines
         = {{node1, quorateNode(node1, version)}, {node2, quorateNode(node2, version)}};

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
@@ -25,8 +25,10 @@ ClusterSnapshot with105(const QByteArray &disks, bool managed = false)
         *machine.placements.value << VmPlacement{105, pve1, true};
         for (qsizetype i = 0; managed && i < machine.ha.value->services.size(); ++i) {
             HaService &service = machine.ha.value->services[i];
-            if (service.name == ServiceName(u"vm:100"_s))
+            if (service.name == ServiceName(u"vm:100"_s)) {
                 service.name = ServiceName(u"ct:105"_s);
+                service.guest = 105;
+            }
         }
     }
     return now;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
@@ -54,7 +54,7 @@ ClusterSnapshot pair(const QString &state, const QByteArray &log = {})
         if (!log.isEmpty())
             tell(u"drbd-log"_s, log);
     }
-    return applied(picture, patches);
+    return recognised(applied(picture, patches));
 }
 
 Verb wish(VerbKind kind, const NodeName &node, const QString &resource = u"r1"_s)

@@ -6,6 +6,7 @@
 #include "tests/testmain.h"
 #include "tests/unit/provensample.h"
 
+#include "core/action/node/lastdrill.h"
 #include <QTest>
 
 using namespace Core;

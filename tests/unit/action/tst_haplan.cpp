@@ -40,7 +40,7 @@ void setService(ClusterSnapshot &s, int vmid, ServiceState state, int owner)
 {
     for (const int by : {1, 2}) {
         for (HaService &service : s.machines[node(by)].ha.value->services) {
-            if (vmidOf(service.name) != vmid)
+            if (service.guest != vmid)
                 continue;
             service.state = state;
             service.owner = owner ? std::optional(node(owner)) : std::nullopt;

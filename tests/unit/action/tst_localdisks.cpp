@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/guest/migrationwatch.h"
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
 

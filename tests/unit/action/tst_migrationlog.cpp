@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/guest/migratedraft.h"
+#include "core/stack/pve3/clusvcadm.h"
 #include "tests/testmain.h"
 #include "tests/unit/foldernode.h"
 
@@ -34,7 +35,7 @@ QByteArray logged(const QByteArray &lines)
 Expected<void> moved(FolderNode &node, bool byRgmanager)
 {
     return moveStep({100, u"intranet"_s, NodeName(u"node1"_s), NodeName(u"node2"_s),
-                     byRgmanager ? haToolOf({}) : nullptr})
+                     byRgmanager ? &clusvcadm() : nullptr})
         .execute(node);
 }
 

@@ -5,7 +5,7 @@
 #include "core/model/failuremodel.h"
 #include "core/model/incident.h"
 #include "core/parse/pacemaker.h"
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
@@ -48,7 +48,7 @@ ClusterSnapshot pair(const QString &state)
              "node {\n  name: n2\n }\n}\n");
         tell(u"crm-mon"_s, goldenText(u"crm-mon/"_s + state + u".in"_s));
     }
-    return applied(picture, patches);
+    return recognised(applied(picture, patches));
 }
 
 VerdictState fencingIn(const QString &state)

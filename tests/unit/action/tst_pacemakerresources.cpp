@@ -3,7 +3,7 @@
 #include "core/model/clusterkind.h"
 #include "core/model/health.h"
 #include "core/parse/pacemaker.h"
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
@@ -47,7 +47,7 @@ ClusterSnapshot clusterOf(const PacemakerStatus &told)
         tell(u"corosync-quorum"_s, goldenText(u"corosync-quorum/3.1/healthy.in"_s));
         tell(u"crm-mon"_s, goldenText(u"crm-mon/2.1/containers.in"_s));
     }
-    ClusterSnapshot now = applied(picture, patches);
+    ClusterSnapshot now = recognised(applied(picture, patches));
     for (Machine &machine : now.machines)
         machine.pacemaker.value = told;
     return now;
@@ -77,6 +77,7 @@ private slots:
     void whatAMoveLeftIsToldAndTakenAway();
     void aBrokenDeviceAmongOthersLeavesADoubt();
     void aQuorumServerDecidesNothingAboutTheKind();
+    void corosyncWithoutAManagerIsNoProxmoxVe3();
     void aNameThatTheConsoleHasNotIsNoOutage();
     void eachReleaseTellsWhenItFenced_data();
     void eachReleaseTellsWhenItFenced();
@@ -179,7 +180,16 @@ void TstPacemakerResources::aQuorumServerDecidesNothingAboutTheKind()
     server.kind = MachineKind::QuorumServer;
     server.providers = {u"corosync"_s, u"proxmoxve"_s};
     now.machines.insert(server.name, server);
-    QCOMPARE(kindOf(now).words().haManager, u"Pacemaker"_s);
+    QCOMPARE(stackOf(now).words().haManager, u"Pacemaker"_s);
+}
+
+void TstPacemakerResources::corosyncWithoutAManagerIsNoProxmoxVe3()
+{
+    ClusterSnapshot now = clusterOf(sample());
+    for (Machine &machine : now.machines)
+        machine.providers = {u"corosync"_s};
+    QCOMPARE(stackOf(now).words().configuration, u"corosync.conf"_s);
+    QCOMPARE(stackOf(now).words().membership, u"corosync"_s);
 }
 
 void TstPacemakerResources::aNameThatTheConsoleHasNotIsNoOutage()

@@ -3,7 +3,7 @@
 #include "core/model/failuremodel.h"
 #include "core/model/incident.h"
 #include "core/model/votes.h"
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
 

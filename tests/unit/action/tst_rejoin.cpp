@@ -3,7 +3,7 @@
 #include "core/action/node/resyncstep.h"
 #include "core/action/verbs/aftermath.h"
 #include "core/plan/verbjson.h"
-#include "core/stack/planverb.h"
+#include "core/stack/stacks.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/drbdsample.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/planactivation.h"
 #include "core/stack/pve3/rescueplan.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 
 #include <QCryptographicHash>
@@ -41,7 +41,7 @@ QByteArray conf(int version)
 // node1 answers and its cman runs without quorum; node2 was switched off.
 ClusterSnapshot survivor()
 {
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     snapshot.clusterName = u"pve"_s;
     Machine one;
     one.name = node1;
@@ -237,12 +237,12 @@ void TstRescueplan::activationWithoutQuorumIsRefusedAndARescueOffered()
     QCOMPARE(rescueFor(survivor()), std::optional(RescueWay::PeersOff));
     QCOMPARE(rescueFor(stopped()), std::optional(RescueWay::LocalMode));
     QCOMPARE(rescueFor({}), std::nullopt);
-    const std::optional<Planner> planner = rescueOf(conf(6), {}, survivor());
-    QVERIFY(planner && rescueIn(*planner));
-    QCOMPARE(rescueIn(*planner)->text, conf(6));
-    QCOMPARE(rescueIn(*planner)->node, node1);
+    const std::optional<Planner> planner = rescueOf({.text = conf(6)}, survivor());
+    QVERIFY(planner && configurationIn(*planner));
+    QCOMPARE(*configurationIn(*planner), conf(6));
+    QCOMPARE(rescueNode(survivor()), node1);
     QVERIFY(!(*planner)(survivor()).blocked());
-    QVERIFY(!rescueIn([](const ClusterSnapshot &) { return ActionPlan(); }));
+    QVERIFY(!configurationIn([](const ClusterSnapshot &) { return ActionPlan(); }));
 }
 
 void TstRescueplan::quorumSomewhereForbidsIt()
@@ -250,7 +250,7 @@ void TstRescueplan::quorumSomewhereForbidsIt()
     ClusterSnapshot picture = survivor();
     picture.machines[node1].quorum.value->quorate = true;
     QCOMPARE(rescueFor(picture), std::nullopt);
-    QVERIFY(!rescueOf(conf(6), {}, picture));
+    QVERIFY(!rescueOf({.text = conf(6)}, picture));
     const ActionPlan plan = planRescue(RescueWay::PeersOff, wish(), picture);
     QVERIFY(blockersOf(plan).contains(u"rescue.quorate"_s));
     QVERIFY(plan.steps.empty());

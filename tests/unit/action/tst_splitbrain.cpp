@@ -4,6 +4,7 @@
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"
 
+#include "core/stack/pacemaker/pacemakerstack.h"
 #include <QTest>
 
 using namespace Core;
@@ -51,8 +52,7 @@ QList<Case> notKnownEnough()
         {"StandAlone proves nothing", saving(2),
          [](ClusterSnapshot &s) { s.machines[node(1)].drbdLog = {}; }, blocker, "splitbrain.kind"},
         {"another kind of cluster", saving(2),
-         [](ClusterSnapshot &s) { s.machines[node(1)].providers << QStringLiteral("pacemaker"); },
-         blocker, "cluster.kind"},
+         [](ClusterSnapshot &s) { s.kind = &pacemakerStack(); }, blocker, "cluster.kind"},
         {"the kept side is silent", saving(2), [](ClusterSnapshot &s) { silence(s, 1); }, blocker,
          "splitbrain.unknown"},
         {"the victim is silent", saving(2), [](ClusterSnapshot &s) { silence(s, 2); }, blocker,

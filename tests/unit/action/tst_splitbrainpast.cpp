@@ -5,6 +5,7 @@
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"
 
+#include "core/stack/pve3/clusvcadm.h"
 #include <QTest>
 
 using namespace Core;
@@ -45,7 +46,7 @@ struct Half {
 
     SplitBrainPast past(const QString &cluster = u"pve-ha"_s) const
     {
-        return splitBrainPast({story}, cluster, r1);
+        return splitBrainPast({story}, cluster, r1, &clusvcadm());
     }
 
     FakeShell shell;
@@ -187,7 +188,8 @@ void TstSplitBrainPast::togetherAgainTheRestIsStillDone()
     const Half second(again(half), {}, now);
     QVERIFY2(second.run.done(),
              qPrintable(logText(second.run.error ? second.run.error->what : Message())));
-    QVERIFY(splitBrainPast({second.story, half.story}, u"pve-ha"_s, r1).leftNothing());
+    QVERIFY(
+        splitBrainPast({second.story, half.story}, u"pve-ha"_s, r1, &clusvcadm()).leftNothing());
 }
 
 // The kept side had written nothing, so that nothing of it had to be saved; then the guest ran
@@ -229,7 +231,7 @@ void TstSplitBrainPast::aCopyIsWrittenBackWhereItLies()
     stopGuests(apart, 2);
     const Half second(other, u"vgchange"_s, apart);
     const QList<VolumeReturn> returns
-        = splitBrainPast({second.story, half.story}, u"pve-ha"_s, r1).returns;
+        = splitBrainPast({second.story, half.story}, u"pve-ha"_s, r1, &clusvcadm()).returns;
     QCOMPARE(returns.size(), 1);
     QCOMPARE(returns.first().on, node(2));
 }
@@ -268,7 +270,7 @@ void TstSplitBrainPast::aGuestStartsOnlyWhereItsResourceIsPrimary()
     QCOMPARE(half.past().stopped.size(), 1);
     const Half rest(wish, {}, now);
     QVERIFY2(rest.run.done(), why(rest.run).constData());
-    QVERIFY(splitBrainPast({rest.story, half.story}, u"pve-ha"_s, r1).leftNothing());
+    QVERIFY(splitBrainPast({rest.story, half.story}, u"pve-ha"_s, r1, &clusvcadm()).leftNothing());
 }
 
 void TstSplitBrainPast::aRestThatOnlyMadeASidePrimaryForgetsNoGuest()
@@ -280,7 +282,8 @@ void TstSplitBrainPast::aRestThatOnlyMadeASidePrimaryForgetsNoGuest()
         now.machines[node(id)].logicalVolumes.value->clear();
     const Half first(again(half), {}, now);
     QVERIFY2(first.run.done(), why(first.run).constData());
-    const SplitBrainPast past = splitBrainPast({first.story, half.story}, u"pve-ha"_s, r1);
+    const SplitBrainPast past
+        = splitBrainPast({first.story, half.story}, u"pve-ha"_s, r1, &clusvcadm());
     QCOMPARE(past.stopped, half.past().stopped);
     QCOMPARE(past.returns.size(), 1);
 }
@@ -295,7 +298,7 @@ void TstSplitBrainPast::aRepairOfBlocksForgetsNoGuest()
     for (const QString &line :
          {u"drbdadm disconnect r1"_s, u"drbdadm connect r1"_s, u"cat /proc/drbd"_s})
         blocks.steps << JournalStep{{}, line, false};
-    QCOMPARE(splitBrainPast({blocks, half.story}, u"pve-ha"_s, r1), half.past());
+    QCOMPARE(splitBrainPast({blocks, half.story}, u"pve-ha"_s, r1, &clusvcadm()), half.past());
 }
 
 void TstSplitBrainPast::whatAPersonDidSinceStays()
@@ -309,7 +312,7 @@ void TstSplitBrainPast::whatAPersonDidSinceStays()
     began.event = JournalEvent::StepBegan;
     began.step = 0;
     start.lines = {began};
-    const SplitBrainPast past = splitBrainPast({start, half.story}, u"pve-ha"_s, r1);
+    const SplitBrainPast past = splitBrainPast({start, half.story}, u"pve-ha"_s, r1, &clusvcadm());
     QVERIFY(past.stopped.isEmpty());
     QVERIFY(past.returns.isEmpty()); // it went on with what the volume held
     QCOMPARE(past.lowered, QList<NodeName>{node(2)});

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/provider/hatool.h"
+#include "core/stack/pve3/clusvcadm.h"
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"
 
@@ -26,7 +26,7 @@ void setOwner(ClusterSnapshot &s, int guest, int owner)
 {
     for (const int id : {1, 2}) {
         for (HaService &service : s.machines[node(id)].ha.value->services) {
-            if (vmidOf(service.name) == guest)
+            if (service.guest == guest)
                 service.owner = node(owner);
         }
     }
@@ -36,7 +36,7 @@ void takeOutOfHa(ClusterSnapshot &s, int guest, int home)
 {
     for (const int id : {1, 2}) {
         s.machines[node(id)].ha.value->services.removeIf(
-            [guest](const HaService &one) { return vmidOf(one.name) == guest; });
+            [guest](const HaService &one) { return one.guest == guest; });
         for (VmPlacement &placement : *s.machines[node(id)].placements.value) {
             if (placement.id == guest)
                 placement.node = node(home);
@@ -154,8 +154,7 @@ void TstSplitBrainRun::rgmanagersWordIsUnderstood()
         if (obeyed || line != disable)
             return;
         obeyed = true;
-        static_cast<void>(
-            to.run(node(2), haToolOf({})->command(ServiceOrder::Disable, 101, {}, {})));
+        static_cast<void>(to.run(node(2), clusvcadm().command(ServiceOrder::Disable, 101, {}, {})));
         to.answers[line].exitCode = 237;
     };
     const FakeRun run = runPlan(plan, shell);
@@ -167,7 +166,7 @@ void TstSplitBrainRun::aGuestOutsideHaIsShutDown()
     ClusterSnapshot s = bothWrote();
     for (const int id : {1, 2})
         s.machines[node(id)].ha.value->services.removeIf(
-            [](const HaService &one) { return vmidOf(one.name) == 101; });
+            [](const HaService &one) { return one.guest == 101; });
     s.configuration->haGuests.removeIf([](const HaGuest &one) { return one.vmid == 101; });
     const QStringList steps = previews(planSplitBrain(saving(2), s));
     QVERIFY(steps.contains(QStringLiteral("qm shutdown 101 -timeout 120 -forceStop 1")));

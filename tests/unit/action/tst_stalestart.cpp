@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/planverb.h"
 #include "core/stack/pve3/fenceplan.h"
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/nodeplan.h"
+#include "core/stack/stacks.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/drbdsample.h"
@@ -53,7 +53,7 @@ void disable(ClusterSnapshot &s, int vmid)
             machine.running.value->ids.removeAll(vmid);
         for (qsizetype i = 0; machine.ha.value && i < machine.ha.value->services.size(); ++i) {
             HaService &service = machine.ha.value->services[i];
-            if (vmidOf(service.name) == vmid)
+            if (service.guest == vmid)
                 service.state = ServiceState::Disabled;
         }
     }
@@ -282,7 +282,7 @@ void TstStaleStart::eachManagerKeepsAGuestOffInItsOwnWay()
     QFETCH(QByteArray, how);
     ClusterSnapshot s = cut();
     s.machines[node(2)].providers << provider;
-    const ActionPlan fence = planVerb(verb(VerbKind::Fence), s);
+    const ActionPlan fence = planVerb(verb(VerbKind::Fence), recognised(s));
     QVERIFY2(has(fence, Severity::Note, "services.disable"), words(fence).constData());
     QVERIFY2(words(fence).contains(how), words(fence).constData());
     QCOMPARE(words(fence).contains("clusvcadm"), how.startsWith("clusvcadm"));

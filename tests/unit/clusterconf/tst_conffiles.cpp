@@ -4,6 +4,7 @@
 #include "core/clusterconf/conftext.h"
 #include "tests/testmain.h"
 
+#include "core/stack/stacks.h"
 #include <QDir>
 #include <QFile>
 #include <QProcess>
@@ -42,7 +43,7 @@ void TstConfFiles::theFilesArriveByteForByte()
     };
     put(u"etc/pve/cluster.conf"_s, "<a/>\n-\n.\n");
     put(u"etc/cluster/cluster.conf"_s, QByteArray("\0no end\xE9", 9));
-    const Command command = confFilesCommand(root.path(), kindOf(ClusterSnapshot()).files());
+    const Command command = confFilesCommand(root.path(), stackOf({}).files());
     QProcess shell;
     shell.start(command.program, command.arguments);
     QVERIFY(shell.waitForFinished());

@@ -8,6 +8,7 @@
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
+#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace Core;
@@ -191,7 +192,7 @@ void TstConfrollback::highestNumberPassesOverWhatNeverRan()
 
 void TstConfrollback::pictureFeedsTheChecks()
 {
-    ClusterSnapshot picture;
+    ClusterSnapshot picture = recognised({});
     for (const int id : {1, 2}) {
         Machine machine = Sample::machine(id);
         machine.members.value->prepend(
@@ -236,7 +237,7 @@ void TstConfrollback::nodesThatBootedApartAreNoGap()
     QFETCH(int, second);
     QFETCH(QString, joined);
     QFETCH(int, gap);
-    ClusterSnapshot picture;
+    ClusterSnapshot picture = recognised({});
     for (const int id : {1, 2}) {
         Machine machine = Sample::machine(id);
         machine.members.value->first().joined = u"2013-10-22 09:59:55"_s;
@@ -250,7 +251,7 @@ void TstConfrollback::nodesThatBootedApartAreNoGap()
 
 void TstConfrollback::jointimesOfOneNodeAreNoGap()
 {
-    ClusterSnapshot picture;
+    ClusterSnapshot picture = recognised({});
     Machine machine = Sample::machine(1);
     machine.members.value->last().state = MemberState::Dead;
     picture.machines.insert(machine.name, machine);

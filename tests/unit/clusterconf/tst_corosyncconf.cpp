@@ -7,7 +7,7 @@
 #include "core/clusterconf/redactedconf.h"
 #include "core/clusterconf/rollback.h"
 #include "core/parse/corosync.h"
-#include "core/stack/planactivation.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
 

@@ -4,6 +4,7 @@
 #include "tests/testmain.h"
 #include "tests/unit/collectrig.h"
 
+#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace CollectTests;

@@ -6,6 +6,7 @@
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
+#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace Core;
@@ -61,7 +62,7 @@ public:
         return all.size() == 1 ? all.first() : Apart();
     }
 
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
 
 private:
     void add(int id, DrbdConnection connection)

@@ -5,6 +5,7 @@
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
+#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace Core;
@@ -19,7 +20,7 @@ DrbdConfig config(const QByteArray &text)
 // Two nodes with one file each; node1 runs guest 100, node2 guest 101.
 ClusterSnapshot cluster(const QByteArray &first, const QByteArray &second)
 {
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     for (const int id : {1, 2}) {
         Machine machine = Sample::machine(id);
         machine.drbdConfig

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/model/clusterfindings.h"
 #include "core/parse/corosynclinks.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
@@ -50,7 +49,7 @@ ClusterSnapshot after(const QByteArrayList &answers)
 QStringList toldOf(const ClusterSnapshot &snapshot)
 {
     QStringList told;
-    for (const Finding &finding : clusterFindings(snapshot)) {
+    for (const Finding &finding : kindOf(snapshot).findings(snapshot)) {
         if (finding.id == u"corosync.flapping")
             told << rendered(finding.text, QLocale::c()) + u" <- "_s
                     + finding.evidence.value(0).probe.text();

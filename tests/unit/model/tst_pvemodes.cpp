@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/model/clusterfindings.h"
 #include "core/parse/proxmoxve.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
@@ -68,7 +67,7 @@ void TstPveModes::aFindingSaysItWhenAllNodesWereAsked()
     pair.disarmed = true;
     ClusterSnapshot snapshot = pair.snapshot();
     const auto since = [&snapshot] {
-        const QList<Finding> findings = clusterFindings(snapshot);
+        const QList<Finding> findings = kindOf(snapshot).findings(snapshot);
         return findings.isEmpty() || findings[0].id != u"pve.disarmed"_s ? std::nullopt
                                                                          : findings[0].since;
     };

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/model/corosyncfindings.h"
-#include "core/model/pacemakerfindings.h"
 #include "core/parse/corosync.h"
 #include "core/parse/corosynclinks.h"
 #include "core/parse/pacemaker.h"
+#include "core/stack/corosync/corosyncfindings.h"
+#include "core/stack/pacemaker/pacemakerfindings.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 

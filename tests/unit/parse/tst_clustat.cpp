@@ -115,9 +115,9 @@ void TstClustat::tableGivesTheServices()
     QVERIFY(status->managerAnswers);
     const auto name = [](const char *text) { return ServiceName(QString::fromLatin1(text)); };
     const QList<HaService> wanted{
-        {name("pvevm:100"), ServiceState::Started, node("hautbois"), {}, false, false, {}},
-        {name("pvevm:101"), ServiceState::Stopped, {}, node("basson"), true, false, {}},
-        {name("pvevm:102"), ServiceState::Disabled, {}, {}, false, false, {}},
+        {name("pvevm:100"), ServiceState::Started, node("hautbois"), {}, false, false, {}, 100},
+        {name("pvevm:101"), ServiceState::Stopped, {}, node("basson"), true, false, {}, 101},
+        {name("pvevm:102"), ServiceState::Disabled, {}, {}, false, false, {}, 102},
         {name("service:two words"), ServiceState::Recoverable, node("cor"), {}, true, false, {}},
         {name("vm:x"), ServiceState::Migrating, {}, {}, true, true, {}},
     };
@@ -232,8 +232,8 @@ void TstClustat::xmlGivesTheServices()
     const auto name = [](const char *text) { return ServiceName(QString::fromLatin1(text)); };
     const QList<HaService> wanted{
         {name("pvevm:100"), ServiceState::Started, node("hautbois"), node("basson"), false, false,
-         since},
-        {name("pvevm:101"), ServiceState::Disabled, {}, {}, true, true, {}},
+         since, 100},
+        {name("pvevm:101"), ServiceState::Disabled, {}, {}, true, true, {}, 101},
     };
     QVERIFY(status->services == wanted);
 }

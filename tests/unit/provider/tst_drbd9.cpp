@@ -5,6 +5,7 @@
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
 
+#include "core/stack/stacks.h"
 #include <QRegularExpression>
 
 using namespace Core;
@@ -26,7 +27,7 @@ QByteArray stateOfN1(const QString &state)
 // The answer of a pair's DRBD 9, of which n1's was captured: both ends see the same there.
 ClusterSnapshot pairOf(const QByteArray &status)
 {
-    ClusterSnapshot picture;
+    ClusterSnapshot picture = recognised({});
     QList<Patch> patches;
     for (const NodeName &name : {one, two}) {
         Machine machine;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/provider/hatool.h"
+#include "core/stack/pve3/clusvcadm.h"
 #include "tests/testmain.h"
 
 #include <QTest>
@@ -20,8 +20,8 @@ private slots:
               ServiceOrder::Migrate, ServiceOrder::Restart, ServiceOrder::Freeze,
               ServiceOrder::Thaw}) {
             const Command command
-                = haToolOf({})->command(order, 100, NodeName(u"node2"_s), std::chrono::seconds(1));
-            QCOMPARE(orderIn(QStringList{command.program} + command.arguments), order);
+                = clusvcadm().command(order, 100, NodeName(u"node2"_s), std::chrono::seconds(1));
+            QCOMPARE(clusvcadm().orderIn(QStringList{command.program} + command.arguments), order);
         }
     }
 
@@ -36,7 +36,7 @@ private slots:
     void otherCommandsAreNoOrder()
     {
         QFETCH(QStringList, words);
-        QVERIFY(!orderIn(words));
+        QVERIFY(!clusvcadm().orderIn(words));
     }
 };
 

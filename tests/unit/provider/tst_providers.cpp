@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
 
@@ -101,17 +102,17 @@ void TstProviders::nodeOfProxmox3HasEverything()
     const MachineFacts facts{
         list("cman_tool mkqdisk fence_tool clustat drbdadm vgs pvs iscsiadm qm"),
         list("/sys/class/net /proc/drbd /etc/pve/.vmlist /etc/pve/cluster.conf"), 0};
-    QCOMPARE(found(facts), list("net cman qdisk fenced rgmanager drbd8 lvm iscsi qm clusterconf"));
+    QCOMPARE(found(facts), list("cman qdisk fenced rgmanager clusterconf net drbd8 lvm iscsi qm"));
 }
 
 void TstProviders::machineOfAnotherStackHasOnlyItsOwn()
 {
     const MachineFacts facts{list("corosync-quorumtool crm_mon drbdadm vgs pvs iscsiadm"),
                              list("/sys/class/net /proc/drbd"), 0};
-    QCOMPARE(found(facts), list("net drbd8 lvm iscsi corosync pacemaker"));
+    QCOMPARE(found(facts), list("corosync pacemaker net drbd8 lvm iscsi"));
     const MachineFacts proxmoxVe{list("corosync-quorumtool ha-manager qm"),
                                  list("/sys/class/net /etc/pve/.vmlist"), 0};
-    QCOMPARE(found(proxmoxVe), list("net qm corosync proxmoxve"));
+    QCOMPARE(found(proxmoxVe), list("corosync proxmoxve net qm"));
     QCOMPARE(found({}), QStringList());
 }
 
@@ -122,7 +123,7 @@ void TstProviders::quorumServerIsAskedNothingOfANode()
         for (const Probe &probe : each->probes({machine, MachineKind::QuorumServer, {}}))
             probes << probe.id.text();
     }
-    QCOMPARE(probes, list("net uptime iscsi-targets qnetd"));
+    QCOMPARE(probes, list("qnetd net uptime iscsi-targets"));
 }
 
 void TstProviders::scriptsAreOfTheRightChannel()

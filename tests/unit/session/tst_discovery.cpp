@@ -14,6 +14,7 @@ class TstDiscovery : public QObject
 {
     Q_OBJECT
 private slots:
+    void init() { m_tools.clear(); }
     void oneNodeTellsTheWholeCluster();
     void theTrainingClusterIsFoundByAddress();
     void passwordsAreInNothingThatIsProposed();
@@ -29,6 +30,8 @@ private slots:
 private:
     CommandOutput answer(const QByteArray &conf, const QByteArray &members,
                          const QByteArray &corosyncConf = {}, bool inLab = false);
+
+    QMap<QByteArray, QByteArray> m_tools; // of the node, with what each prints
 };
 
 constexpr auto conf = R"(<?xml version="1.0"?>
@@ -61,7 +64,7 @@ CommandOutput TstDiscovery::answer(const QByteArray &confText, const QByteArray 
     QTemporaryDir root;
     QDir(root.path()).mkpath(QStringLiteral("etc/pve"));
     QDir(root.path()).mkpath(QStringLiteral("etc/corosync"));
-    const auto put = [&root](const char *name, const QByteArray &bytes) {
+    const auto put = [&root](const QByteArray &name, const QByteArray &bytes) {
         QFile file(root.filePath(QString::fromLatin1(name)));
         if (!bytes.isEmpty() && file.open(QIODevice::WriteOnly))
             file.write(bytes);
@@ -71,14 +74,22 @@ CommandOutput TstDiscovery::answer(const QByteArray &confText, const QByteArray 
     put("etc/corosync/corosync.conf", corosyncConf);
     ProfileMachine machine = first();
     QProcess shell;
+    QDir(root.path()).mkpath(QStringLiteral("bin"));
+    for (auto tool = m_tools.cbegin(); tool != m_tools.cend(); ++tool) {
+        put("bin/" + tool.key(), "#!/bin/sh\necho '" + tool.value() + "'\n");
+        QFile::setPermissions(root.filePath(QString::fromLatin1("bin/" + tool.key())),
+                              QFile::ReadOwner | QFile::ExeOwner);
+    }
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("PATH"),
+                       root.filePath(QStringLiteral("bin:")) + qEnvironmentVariable("PATH"));
     if (inLab) {
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(QStringLiteral("BINOME_LAB_NODE"), QStringLiteral("alpha"));
         environment.insert(QStringLiteral("HOME"), root.path());
-        shell.setProcessEnvironment(environment);
     } else {
         machine.rootPrefix = root.path();
     }
+    shell.setProcessEnvironment(environment);
     shell.start(QStringLiteral("sh"),
                 {QStringLiteral("-c"), QString::fromUtf8(shellLine(discoveryCommand(machine)))});
     if (!shell.waitForFinished())
@@ -88,11 +99,9 @@ CommandOutput TstDiscovery::answer(const QByteArray &confText, const QByteArray 
 
 void TstDiscovery::oneNodeTellsTheWholeCluster()
 {
-    Expected<NodeKnowledge> knowledge = readDiscovery(answer(conf, members));
+    m_tools = {{"uname", "alpha"}, {"iscsiadm", "tcp: [1] 192.0.2.9:3260,1 iqn.q"}};
+    const Expected<NodeKnowledge> knowledge = readDiscovery(answer(conf, members));
     QVERIFY(knowledge.has_value());
-    knowledge->self = NodeName(QStringLiteral("alpha"));
-    knowledge->iscsiSessions = {
-        {QStringLiteral("tcp"), 1, QStringLiteral("192.0.2.9:3260"), 1, QStringLiteral("iqn.q")}};
     const Discovery found = proposedDiscovery(first(), *knowledge);
     QCOMPARE(found.profile.name, QStringLiteral("shop"));
     QCOMPARE(found.profile.machines.size(), 3);
@@ -175,6 +184,12 @@ void TstDiscovery::aClusterOfTodayIsFoundByCorosyncConf()
     QCOMPARE(found.profile.machines[1].address, QStringLiteral("192.0.2.2"));
     QCOMPARE(found.profile.machines[2].address, QStringLiteral("192.0.2.9"));
     QCOMPARE(found.profile.machines[2].kind, ProfileMachineKind::QuorumServer);
+    QVERIFY(rendered(found.notes.value(0)).contains(u"BMC")); // no file names one
+    // Proxmox VE knows on which address each node is managed.
+    QCOMPARE(readDiscovery(answer({}, QByteArray(members).replace(".2\"", ".22\""), text))
+                 ->addresses.value(NodeName(QStringLiteral("beta"))),
+             QStringLiteral("192.0.2.22"));
+
     const Expected<NodeKnowledge> broken = readDiscovery(answer({}, {}, "totem {\n"));
     QVERIFY(!broken);
     QCOMPARE(broken.error().kind, ErrorKind::ParseFailed);
@@ -186,10 +201,8 @@ void TstDiscovery::nodesWithoutANameAreCalledAsByPacemaker()
     const QByteArray text = "totem {\n cluster_name: duo\n}\nnodelist {\n node {\n  ring0_addr: "
                             "192.0.2.1\n  nodeid: 1\n }\n node {\n  ring0_addr: 192.0.2.2\n  "
                             "nodeid: 2\n }\n}\n";
-    CommandOutput output = answer({}, {}, text);
-    const QByteArray mark = "\n--binome-end-of-pacemaker--";
-    QVERIFY(output.out.contains(mark));
-    output.out.replace(mark, "2 Beta member\n1 alpha.example.org member\n" + mark);
+    m_tools = {{"crm_node", "2 Beta member\n1 alpha.example.org member"}};
+    const CommandOutput output = answer({}, {}, text);
     const Expected<NodeKnowledge> knowledge = readDiscovery(output);
     QVERIFY(knowledge.has_value());
     const Discovery found = proposedDiscovery(first(), *knowledge);
@@ -214,13 +227,11 @@ void TstDiscovery::aNodeKnowsItselfByItsHostName()
 {
     QFETCH(QByteArray, hostName);
     QFETCH(QString, self);
-    CommandOutput output = answer(
+    m_tools = {{"uname", hostName}};
+    const CommandOutput output = answer(
         {}, {},
         "totem {\n cluster_name: duo\n}\nnodelist {\n node {\n  name: Alpha.example.org\n }\n "
         "node {\n  name: beta\n }\n}\n");
-    const QByteArray here = QSysInfo::machineHostName().toUtf8() + "\n\n--binome-end-of-name--";
-    QVERIFY(output.out.contains(here));
-    output.out.replace(here, hostName + "\n\n--binome-end-of-name--");
     const Expected<NodeKnowledge> knowledge = readDiscovery(output);
     QVERIFY(knowledge.has_value());
     QCOMPARE(knowledge->self.text(), self);

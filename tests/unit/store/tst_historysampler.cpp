@@ -4,6 +4,7 @@
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
+#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace Core;
@@ -38,7 +39,7 @@ public:
             snapshot, [this](const EvidenceRef &) { return m_answered; }, m_now);
     }
 
-    ClusterSnapshot snapshot;
+    ClusterSnapshot snapshot = recognised({});
     bool answers = true;
 
 private:

@@ -1,0 +1,138 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/provider/drbd8questions.h"
+
+#include "core/parse/drbdadm.h"
+#include "core/parse/drbdconf.h"
+#include "core/parse/drbdlog.h"
+#include "core/parse/procdrbd.h"
+#include "core/provider/answers.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// A line "NAME MINOR ADDRESS" for each volume. The names are printed on one line by 8.3 and 8.4; a
+// resource may have several volumes, and sh-ip fails for one without a connection.
+constexpr auto namesScript = R"(set -f
+n=$(drbdadm sh-resources) || exit
+for r in $n; do
+ m=$(drbdadm sh-minor "$r") || exit
+ set -- $(drbdadm sh-ip "$r" 2>/dev/null)
+ for i in $m; do echo "$r $i $1"; done
+done
+)";
+
+// A line "NAME GENERATIONS" for each volume; of a resource that is not there now, none. DRBD 9
+// tells each volume once for each peer: the first one counts.
+constexpr auto generationsScript = R"(set -f
+n=$(drbdadm sh-resources) || exit
+for r in $n; do
+ set --
+ for g in $(drbdadm get-gi "$r" 2>/dev/null); do
+  case $g in *:*:*:*:*) set -- "$@" "$g";; esac
+ done
+ v=$# p=1
+ [ $# -lt 2 ] || v=$(drbdadm sh-minor "$r" 2>/dev/null | wc -w)
+ [ "$v" -lt 1 ] || [ $# -le "$v" ] || p=$(($# / v))
+ while [ $# -ge "$p" ] && [ $# -gt 0 ]; do echo "$r $1"; shift "$p"; done
+done
+:
+)";
+
+// The files, each behind a line with its name. What follows "shared-secret" never leaves the
+// machine, up to its semicolon, also over several lines; in a comment up to its end. mawk of
+// Debian 7 knows no [[:space:]].
+constexpr auto withoutSecret = R"('
+FNR==1 { print "#binome-file " substr(FILENAME, cut + 1); hide = 0 }
+{
+ s = $0; o = ""
+ while (s != "") {
+  if (hide) {
+   if (match(s, /^([^";]|"[^"]*")*;/)) { s = substr(s, RLENGTH); hide = 0 } else s = ""
+  } else if (match(s, /shared-secret/)) {
+   o = o substr(s, 1, RSTART + RLENGTH - 1) " \"***\""
+   hide = o !~ /^[ \t]*#/
+   s = hide ? substr(s, RSTART + RLENGTH) : ""
+  } else { o = o s; s = "" }
+ }
+ print o
+}' )";
+
+QByteArray configScript(const MachineContext &context)
+{
+    const QByteArray folder = rooted(context, QStringLiteral("/etc"));
+    return "c=" + folder + R"(
+[ -r "$c/drbd.conf" ] || { echo "cannot read $c/drbd.conf" >&2; exit 1; }
+set -- "$c/drbd.conf"
+for f in "$c"/drbd.d/*; do [ -f "$f" ] && set -- "$@" "$f"; done
+awk -v cut=)"
+        + QByteArray::number(context.rootPrefix.toUtf8().size()) + ' ' + withoutSecret + "\"$@\"\n";
+}
+
+// The newest lines are enough: a split brain is looked for since the sides parted. What rotated
+// away is gone, dmesg may still have it.
+QByteArray logScript(const MachineContext &context)
+{
+    return "l=" + rooted(context, QStringLiteral("/var/log/kern.log"))
+        + "; u=" + rooted(context, QStringLiteral("/proc/uptime")) + R"(
+read -r up rest <"$u" || exit
+echo "now $(date '+%s %z') $up"
+if [ -r "$l" ]; then tail -c 1048576 "$l"; else dmesg; fi | grep -E 'drbd|d-con' | tail -n 500
+:
+)";
+}
+
+QList<Fact> stateFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    const auto told = observedBy(result, failure, parseDrbdStatus);
+    // Of release 9 the file has the version alone: see drbd9Questions().
+    return told.value && told.value->stub ? QList<Fact>() : QList<Fact>{told};
+}
+
+// Asked once a minute, where slowness delays nothing else.
+template <auto parse>
+Probe rareProbe(const QString &id, const QString &source, QByteArray script, const char *refusal)
+{
+    Probe probe;
+    probe.id = ProbeId(id);
+    probe.source = source;
+    probe.script = std::move(script);
+    probe.period = 60s;
+    probe.timeout = 15s;
+    probe.channel = ProbeChannel::Heavy;
+    probe.facts = factsBy<parse>;
+    probe.refusal = refusal;
+    return probe;
+}
+} // namespace
+
+QList<Probe> drbd8Questions(const MachineContext &context)
+{
+    Probe state;
+    state.id = ProbeId(u"drbd"_s);
+    state.source = u"/proc/drbd"_s;
+    state.file = context.rootPrefix + u"/proc/drbd"_s;
+    state.traces = ownLog(context, u"/dev/kmsg"_s, // its counters never rest
+                          tracesIn(context, {u"/var/log/kern.log"_s}, 0s));
+    state.facts = stateFacts;
+    state.refusal = QT_TRANSLATE_NOOP("Core", "DRBD is not loaded on %1");
+    return {
+        state,
+        rareProbe<parseDrbdNames>(
+            u"drbd-names"_s, u"drbdadm sh-resources"_s, namesScript,
+            QT_TRANSLATE_NOOP("Core", "drbdadm cannot tell the resources of %1")),
+        rareProbe<parseDrbdConf>(
+            u"drbd-config"_s, u"/etc/drbd.d"_s, configScript(context),
+            QT_TRANSLATE_NOOP("Core", "The configuration of DRBD cannot be read on %1")),
+        rareProbe<parseDrbdGenerations>(
+            u"drbd-generations"_s, u"drbdsetup show-gi"_s, generationsScript,
+            QT_TRANSLATE_NOOP("Core", "drbdadm cannot tell the data generations of %1")),
+        rareProbe<parseDrbdLog>(u"drbd-log"_s, u"dmesg"_s, logScript(context),
+                                QT_TRANSLATE_NOOP("Core", "The kernel log of %1 cannot be read")),
+    };
+}
+} // namespace Core

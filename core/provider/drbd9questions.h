@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/provider/provider.h"
+
+namespace Core
+{
+// DRBD 9, whose /proc/drbd tells nothing but its version.
+QList<Probe> drbd9Questions(const MachineContext &context);
+} // namespace Core

@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/provider/provider.h"
+
+namespace Core
+{
+// The path of a quorum disk: sessions on a node (open-iscsi), targets on a quorum server (tgt).
+QList<Probe> iscsiQuestions(const MachineContext &context);
+} // namespace Core

@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/provider/lvmquestions.h"
+
+#include "core/parse/lvm.h"
+
+#include "core/provider/answers.h"
+
+namespace Core
+{
+namespace
+{
+template <auto parse> Probe report(const QByteArray &command, const QByteArray &fields)
+{
+    Probe probe;
+    probe.id = ProbeId(QString::fromLatin1(command));
+    probe.source = probe.id.text();
+    probe.script = command + " --noheadings --nosuffix --units b --separator '|' -o " + fields;
+    probe.period = std::chrono::seconds(60);
+    probe.timeout = std::chrono::seconds(15);
+    probe.channel = ProbeChannel::Heavy;
+    probe.opensDevices = true;
+    probe.facts = factsBy<parse>;
+    probe.refusal = QT_TRANSLATE_NOOP("Core", "LVM cannot read its volumes on %1");
+    return probe;
+}
+} // namespace
+
+QList<Probe> lvmQuestions(const MachineContext &)
+{
+    return {report<parseVgs>("vgs", "vg_name,vg_size,vg_free,vg_attr,vg_seqno"),
+            report<parsePvs>("pvs", "pv_name,vg_name,pv_size,pv_free,pv_attr"),
+            report<parseLvs>("lvs", "lv_name,vg_name,lv_size,lv_attr,vg_seqno")};
+}
+} // namespace Core

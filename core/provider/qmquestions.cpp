@@ -1,0 +1,191 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/provider/qmquestions.h"
+
+#include "core/parse/qm.h"
+
+#include "core/parse/guestfiles.h"
+#include "core/parse/gueststorage.h"
+#include "core/provider/answers.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// Each guest whose pid file names a live process, without a process of its own for each, and each
+// container: one of LXC has a control group while it runs, and those of OpenVZ the kernel lists
+// itself, where Proxmox VE 3 looks, too (PVE/OpenVZ.pm, check_running). What may
+// not be read is a failure, never "no guest". The number of a QEMU that died may belong to
+// something else by now, so the process must have QEMU's name where the kernel tells one.
+QByteArray runningScript(const MachineContext &context)
+{
+    return "R=" + rooted(context, QStringLiteral("/proc"))
+        + "; D=" + rooted(context, QStringLiteral("/var/run/qemu-server"))
+        + "; G=" + rooted(context, QStringLiteral("/sys/fs/cgroup")) + R"(
+lost() { echo "cannot read $1" >&2; exit 1; }
+[ -d "$R" ] || lost "$R"
+if [ -d "$D" ]; then [ -r "$D" ] && [ -x "$D" ] || lost "$D"; fi
+for f in "$D"/*.pid; do
+ p=; c=; i=${f##*/}; i=${i%.pid}
+ case $i in ''|*[!0-9]*) continue;; esac
+ if [ -e "$f" ] && ! [ -r "$f" ]; then lost "$f"; fi
+ { read -r p <"$f"; } 2>/dev/null
+ case $p in ''|*[!0-9]*) continue;; esac
+ [ -d "$R/$p" ] || continue
+ { read -r c <"$R/$p/comm"; } 2>/dev/null
+ case $c in ''|*kvm*|*qemu*) echo "$i";; esac
+done
+for d in "$G"/lxc/[0-9]* "$G"/systemd/lxc/[0-9]*; do
+ if [ -d "$d" ]; then echo "${d##*/}"; fi
+done
+v=$R/vz/vestat
+if [ -e "$v" ]; then
+ [ -r "$v" ] || lost "$v"
+ while read -r i c; do
+  case $i in ''|*[!0-9]*) ;; *) echo "$i";; esac
+ done <"$v"
+fi
+:
+)";
+}
+
+// qm of Proxmox VE 3 says "running" of a guest that stands still in its process. What QEMU itself
+// says is asked by pvestatd every 10 s, and pmxcfs keeps it for the whole cluster in lines
+// "pve2.3-vm/ID:UPTIME:NAME:STATE:TEMPLATE:TIME:..." (pvestatd, update_qemu_status), from release 9
+// on "pve-vm-9.0/ID:...". It tells of its node first, "pve2-node/NAME:UPTIME:LEVEL:TIME:...": when
+// that is older than a minute, pvestatd waits for a storage, and nobody tells of the guests.
+QByteArray statesScript(const MachineContext &context)
+{
+    return "f=" + rooted(context, QStringLiteral("/etc/pve/.rrd"))
+        + "; node=" + quoted(context.name.text()) + R"(
+[ -r "$f" ] || { echo "cannot read $f" >&2; exit 1; }
+since=$((${BINOME_NOW:-$(date +%s)} - 60))
+told=
+while IFS=: read -r key up name word template at rest; do
+ case $key in
+ pve2-node/"$node"|pve-node-*/"$node") at=$word; word=;;
+ pve2.3-vm/*|pve-vm-*) ;;
+ *) continue;;
+ esac
+ case $at in ''|*[!0-9]*) continue;; esac
+ [ "$at" -ge "$since" ] || continue
+ case $word in '') told=1;; stopped) ;; *) echo "${key##*/} qmpstatus: $word";; esac
+done <"$f"
+[ "$told" ] || { echo "pvestatd is silent" >&2; exit 1; }
+)";
+}
+
+// One grep over the few files of all guests; folders without a guest are none to be told of.
+QByteArray bootScript(const MachineContext &context)
+{
+    return "cd " + rooted(context, QStringLiteral("/etc/pve/nodes")) + R"( || exit 1
+set --
+for f in */qemu-server/*.conf */openvz/*.conf */lxc/*.conf; do [ -f "$f" ] && set -- "$@" "$f"; done
+[ $# -gt 0 ] || exit 0
+grep -H -E '^(onboot:|ONBOOT=|\[)' -- "$@"
+[ $? -lt 2 ]
+)";
+}
+
+// Where the guests' disks lie, and what else decides whether they can be moved. A cluster without
+// storage.cfg has the local folder alone.
+QByteArray storageScript(const MachineContext &context)
+{
+    return "cd " + rooted(context, QStringLiteral("/etc/pve")) + R"( || exit 1
+set --
+for f in storage.cfg replication.cfg; do [ -e $f ] && set -- "$@" $f; done
+if [ $# -gt 0 ]; then
+ grep -H -E '^([a-z]+:|[[:blank:]]+((vgname|nodes|target)[[:blank:]]|(shared|disable)([[:blank:]]|$)))' "$@"
+ [ $? -lt 2 ] || exit 1
+fi
+set --
+for f in nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf; do [ -f "$f" ] && set -- "$@" "$f"; done
+[ $# -gt 0 ] || exit 0
+grep -H -E '^((ide|sata|scsi|virtio|hostpci|usb|serial|parallel|unused|net|mp)[0-9]+:|rootfs:|(memory|cpu|lock|vmstate):|\[)' -- "$@"
+[ $? -lt 2 ]
+)";
+}
+
+// The few lines of it, for cpuinfo has pages of a big machine: five are all that meminfo has of
+// them.
+QByteArray capacityScript(const MachineContext &context)
+{
+    return "cd " + rooted(context, QStringLiteral("/proc")) + R"( || exit 1
+exec grep -h -m 5 -E '^(MemTotal|MemFree|MemAvailable|Buffers|Cached|model name)' meminfo cpuinfo
+)";
+}
+} // namespace
+
+QList<Probe> qmQuestions(const MachineContext &context)
+{
+    Probe placements;
+    placements.id = ProbeId(u"vmlist"_s);
+    placements.source = u"/etc/pve/.vmlist"_s;
+    placements.script = "exec cat " + rooted(context, u"/etc/pve/.vmlist"_s);
+    placements.period = 2s;
+    placements.channel = ProbeChannel::Slow;
+    placements.traces = clusterFiles(context);
+    placements.facts = factsBy<parseVmlist>;
+    placements.refusal = QT_TRANSLATE_NOOP("Core", "/etc/pve/.vmlist cannot be read on %1");
+    Probe running = placements;
+    running.id = ProbeId(u"running-guests"_s);
+    running.source = u"/var/run/qemu-server"_s;
+    running.script = runningScript(context);
+    running.traces = tracesIn(context,
+                              {u"/var/run/qemu-server"_s, u"/sys/fs/cgroup/lxc"_s,
+                               u"/sys/fs/cgroup/systemd/lxc"_s, u"/proc/vz/fairsched"_s},
+                              10s);
+    running.facts = factsBy<parseRunningGuests>;
+    running.refusal = nullptr;
+    Probe boot = placements;
+    boot.id = ProbeId(u"boot-guests"_s);
+    boot.source = u"/etc/pve/nodes"_s;
+    boot.script = bootScript(context);
+    boot.period = 10s;
+    boot.setting = true;
+    boot.facts = factsBy<parseBootGuests>;
+    boot.refusal = QT_TRANSLATE_NOOP("Core", "The guests' files cannot be read on %1");
+    Probe storage = boot;
+    storage.id = ProbeId(u"guest-storage"_s);
+    storage.source = u"/etc/pve"_s;
+    storage.script = storageScript(context);
+    storage.facts = factsBy<parseGuestStorage>;
+    Probe list;
+    list.id = ProbeId(u"qm-list"_s);
+    list.source = u"qm list"_s;
+    list.script = "exec qm list";
+    list.period = 60s;
+    list.timeout = 30s;
+    list.channel = ProbeChannel::Heavy;
+    list.facts = factsBy<parseQmList>;
+    list.refusal = QT_TRANSLATE_NOOP("Core", "qm cannot list the guests of %1");
+    Probe states;
+    states.id = ProbeId(u"qemu-states"_s);
+    states.source = u"/etc/pve/.rrd"_s;
+    states.script = statesScript(context);
+    states.period = boot.period;
+    states.channel = boot.channel;
+    states.facts = factsBy<parseQemuStates>;
+    states.refusal
+        = QT_TRANSLATE_NOOP("Core", "pmxcfs does not tell the state of the guests of %1");
+    return {placements, running, boot, storage, capacityProbe(ProbeId(u"capacity"_s), context),
+            list,       states};
+}
+
+Probe capacityProbe(const ProbeId &id, const MachineContext &context)
+{
+    Probe probe;
+    probe.id = id;
+    probe.source = u"/proc/meminfo"_s;
+    probe.script = capacityScript(context);
+    probe.period = 30s;
+    probe.channel = ProbeChannel::Slow;
+    probe.setting = true;
+    probe.facts = factsBy<parseCapacity>;
+    probe.refusal = QT_TRANSLATE_NOOP("Core", "/proc/meminfo cannot be read on %1");
+    return probe;
+}
+} // namespace Core

@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/corosyncfindings.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+const char *whyNoThirdVote(const QdeviceFlags &node)
+{
+    if (!node.registered)
+        return QT_TRANSLATE_NOOP(
+            "Core", "corosync-qdevice does not run on %1: the third vote does not count for it");
+    if (!node.alive)
+        return QT_TRANSLATE_NOOP(
+            "Core", "corosync-qdevice on %1 does not answer: the third vote does not count for it");
+    return QT_TRANSLATE_NOOP("Core", "%1 does not get the vote of the quorum server");
+}
+
+// What the links to a node lost together was lost by that node, as in a restart.
+quint32 lostTogether(const LinkStats &link, const CorosyncLinkStats &stats)
+{
+    std::optional<quint32> together;
+    for (const LinkStats &other : stats.links) {
+        if (other.peer == link.peer && other.number != link.number)
+            together = std::min(together.value_or(link.lately.count), other.lately.count);
+    }
+    return together.value_or(0);
+}
+} // namespace
+
+QList<Finding> quorumFindings(const CorosyncQuorum &quorum, const EvidenceRef &evidence)
+{
+    AnswerFindings findings{evidence};
+    for (const CorosyncNode &node : quorum.nodes) {
+        const QdeviceFlags told = node.qdevice.value_or(QdeviceFlags());
+        const bool gets = told.registered && told.alive && told.votes && quorum.qdevice
+            && quorum.qdevice->votes > 0;
+        if (node.qdevice && !gets)
+            findings.add("corosync.thirdvote", Severity::Warning, whyNoThirdVote(told),
+                         {node.name.text()});
+    }
+    return findings.all;
+}
+
+QList<Finding> linkFindings(const CorosyncLinks &links, const EvidenceRef &evidence)
+{
+    AnswerFindings findings{evidence};
+    for (const CorosyncPeer &peer : links.peers) {
+        for (const CorosyncLink &link : peer.links) {
+            if (!link.enabled || link.connected)
+                continue;
+            findings.add("corosync.link", Severity::Warning,
+                         link.to.isEmpty()
+                             ? QT_TRANSLATE_NOOP("Core",
+                                                 "Link %1 of the cluster network is cut at %2: the "
+                                                 "cluster goes on over the others")
+                             : QT_TRANSLATE_NOOP("Core",
+                                                 "Link %1 of the cluster network is cut, from %2 "
+                                                 "to %3: the cluster goes on over the others"),
+                         {QString::number(link.number), link.from, link.to});
+        }
+    }
+    return findings.all;
+}
+
+QList<Finding> lostLinkFindings(const CorosyncLinkStats &stats, const EvidenceRef &evidence)
+{
+    constexpr quint32 often = 3; // a cable that is plugged in elsewhere is lost once or twice
+    AnswerFindings findings{evidence};
+    for (const LinkStats &link : stats.links) {
+        const quint32 lost = link.lately.count - lostTogether(link, stats);
+        const std::chrono::milliseconds within(link.lately.since.msecsTo(link.lately.last));
+        if (link.connected && lost >= often)
+            findings.add(
+                "corosync.flapping", Severity::Warning,
+                QT_TRANSLATE_NOOP(
+                    "Core",
+                    "Link %1 of the cluster network comes and goes: lost %2 times within %3"),
+                {QString::number(link.number), qint64(lost), within});
+    }
+    return findings.all;
+}
+} // namespace Core

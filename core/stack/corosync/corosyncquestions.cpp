@@ -1,0 +1,185 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/corosyncquestions.h"
+
+#include "core/parse/corosync.h"
+
+#include "core/parse/corosyncconf.h"
+#include "core/parse/corosynclinks.h"
+#include "core/provider/answers.h"
+
+#include <QCryptographicHash>
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// 2 says that there is no quorum, and the whole answer stands there all the same.
+constexpr auto quorumScript = "corosync-quorumtool -s; s=$?; [ $s = 2 ] || exit $s";
+// Before 3.1 there is no -n, and it prints nothing.
+constexpr auto linksScript = R"(t=$(corosync-cfgtool -n)
+[ "$t" ] || exec corosync-cfgtool -s
+printf '%s\n' "$t")";
+// corosync 2 has no such map, and says so.
+constexpr auto linkStatsScript = "exec corosync-cmapctl -m stats stats.knet.node";
+// The second one is the name that corosync 2 has for it.
+constexpr auto versionsScript = R"(t=$(corosync-cmapctl runtime.members)
+[ "$t" ] || exec corosync-cmapctl runtime.totem.pg.mrp.srp.members
+printf '%s\n' "$t")";
+
+// Proxmox VE keeps the file in /etc/pve and copies it to where corosync reads it.
+QByteArray confScript(const MachineContext &context)
+{
+    return "f=" + rooted(context, QStringLiteral("/etc/pve/corosync.conf"))
+        + "\n[ -e \"$f\" ] || f=" + rooted(context, QStringLiteral("/etc/corosync/corosync.conf"))
+        + "\nexec cat \"$f\"";
+}
+
+// corosync logs each link that comes or goes, and that it reads its file. Each question costs it
+// more than the tool that asks: 10 ms for each of the tool's connections, of which quorumtool has
+// four.
+Traces ownWords(const MachineContext &context)
+{
+    Traces traces = ownLog(
+        context, QStringLiteral("/var/log/corosync/corosync.log"),
+        ownLog(context, QStringLiteral("/var/log/cluster/corosync.log"), clusterLogs(context)));
+    traces.stands = 60s;
+    traces.whole.clear();
+    return traces;
+}
+
+// The third vote as this node has it: none where no node knows of one.
+std::optional<int> thirdVote(const CorosyncQuorum &told)
+{
+    const bool known = told.qdevice
+        || std::any_of(told.nodes.cbegin(), told.nodes.cend(),
+                       [](const CorosyncNode &node) { return node.qdevice.has_value(); });
+    return known ? std::optional(told.qdevice ? int(told.qdevice->given) : 0) : std::nullopt;
+}
+
+QuorumState quorumOf(const CorosyncQuorum &told, const NodeName &self)
+{
+    QuorumState quorum;
+    quorum.membership = MemberState::Member;
+    quorum.nodeId = int(told.nodeId);
+    quorum.nodeName = self;
+    quorum.quorate = told.quorate;
+    quorum.memberCount = int(told.nodes.size());
+    quorum.quorumDeviceVotes = thirdVote(told);
+    if (told.votes) {
+        quorum.expectedVotes = int(told.votes->expected);
+        quorum.totalVotes = int(told.votes->total);
+        quorum.quorum = int(told.votes->quorum);
+        quorum.flags = told.votes->flags;
+    }
+    for (const CorosyncNode &node : told.nodes) {
+        if (node.local && node.votes)
+            quorum.nodeVotes = int(*node.votes);
+    }
+    return quorum;
+}
+
+QList<Fact> quorumFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    const auto told = observedBy(result, failure, parseQuorumtool);
+    return {told, derived(told, [&](const CorosyncQuorum &quorum) {
+                return quorumOf(quorum, result.machine);
+            })};
+}
+
+QList<Fact> linkStatsFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    Observed<CorosyncLinkStats> stats = observedBy(result, failure, parseLinkStats);
+    if (stats.value)
+        stats.value->at = result.at;
+    return {stats};
+}
+
+// The file is there to be compared although it cannot be read.
+QList<Fact> confFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    const auto told = observedBy(result, failure, parseCorosyncConf);
+    Observed<ConfigFile> file{{}, failure, told.evidence};
+    if (!failure)
+        file.value = ConfigFile{
+            QCryptographicHash::hash(result.output, QCryptographicHash::Sha256).toHex()};
+    return {told, file};
+}
+
+QList<Probe> corosyncQuestions(const MachineContext &context)
+{
+    Probe quorum;
+    quorum.id = ProbeId(u"corosync-quorum"_s);
+    quorum.source = u"corosync-quorumtool -s"_s;
+    quorum.script = quorumScript;
+    quorum.traces = clusterLogs(context);
+    quorum.facts = quorumFacts;
+    quorum.refusal = QT_TRANSLATE_NOOP("Core", "corosync does not answer on %1");
+    Probe links = quorum;
+    links.id = ProbeId(u"corosync-links"_s);
+    links.source = u"corosync-cfgtool -n"_s;
+    links.script = linksScript;
+    links.period = 2s;
+    links.channel = ProbeChannel::Slow;
+    links.traces = ownWords(context);
+    links.facts = factsBy<parseCfgtool>;
+    Probe linkStats;
+    linkStats.id = ProbeId(u"corosync-link-stats"_s);
+    linkStats.source = u"corosync-cmapctl -m stats"_s;
+    linkStats.script = linkStatsScript;
+    linkStats.period = 5min;
+    linkStats.channel = links.channel;
+    linkStats.follows = links.id;
+    linkStats.facts = linkStatsFacts;
+    Probe conf = links;
+    conf.id = ProbeId(u"corosync-conf"_s);
+    conf.source = u"/etc/corosync/corosync.conf"_s;
+    conf.configuration = ConfPlace::Committed;
+    conf.script = confScript(context);
+    conf.period = 10s;
+    conf.traces = clusterFiles(context);
+    conf.traces.files.prepend(context.rootPrefix + u"/etc/corosync/corosync.conf"_s);
+    conf.facts = confFacts;
+    conf.refusal = QT_TRANSLATE_NOOP("Core", "corosync.conf of %1 cannot be read");
+    Probe versions = links;
+    versions.id = ProbeId(u"corosync-versions"_s);
+    versions.source = u"corosync-cmapctl runtime.members"_s;
+    versions.script = versionsScript;
+    versions.period = conf.period;
+    versions.traces.stands = 5min;
+    versions.facts = factsBy<parseCorosyncVersions>;
+    return {quorum, links, linkStats, conf, versions};
+}
+
+// reads the file that an edit begins from
+// The daemon of the quorum server that gives the third vote of corosync, to many clusters if need
+// be. What each node gets of it the nodes tell themselves.
+QList<Probe> qnetdQuestions(const MachineContext &)
+{
+    Probe clusters;
+    clusters.id = ProbeId(u"qnetd"_s);
+    clusters.source = u"corosync-qnetd-tool -l"_s;
+    clusters.script = "exec corosync-qnetd-tool -l";
+    clusters.period = 10s;
+    clusters.channel = ProbeChannel::Slow;
+    clusters.facts = factsBy<parseQnetdClusters>;
+    clusters.refusal = QT_TRANSLATE_NOOP("Core", "corosync-qnetd does not answer on %1");
+    return {clusters};
+}
+} // namespace
+
+QList<Provider> withCorosync(Provider manager)
+{
+    manager.otherwise = {u"cman_tool"_s}; // has a corosync of its own below it
+    return {
+        {u"corosync"_s, {u"corosync-quorumtool"_s}, {}, manager.otherwise, corosyncQuestions},
+        {u"qnetd"_s, {u"corosync-qnetd-tool"_s}, {}, {}, qnetdQuestions, MachineKind::QuorumServer},
+        manager,
+    };
+}
+} // namespace Core

@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/corosyncstack.h"
+
+#include "core/model/firstof.h"
+#include "core/parse/corosyncconf.h"
+#include "core/stack/corosync/corosyncactivation.h"
+#include "core/stack/corosync/corosyncfindings.h"
+
+namespace Core
+{
+namespace
+{
+
+// Both ends tell of a link, and each node of the other one's votes: once is enough.
+void addVotesAndLinks(QList<Finding> &findings, const Machine &node)
+{
+    QList<Finding> own;
+    if (const CorosyncQuorum *quorum = freshFact(node, node.corosync))
+        own = quorumFindings(*quorum, node.corosync.evidence);
+    const auto isTold
+        = [&findings](QStringView id) { return firstWith(findings, &Finding::id, id); };
+    const CorosyncLinks *links = freshFact(node, node.corosyncLinks);
+    if (links && !isTold(u"corosync.link"))
+        own << linkFindings(*links, node.corosyncLinks.evidence);
+    const CorosyncLinkStats *stats = freshFact(node, node.corosyncLinkStats);
+    if (stats && !isTold(u"corosync.flapping"))
+        own << lostLinkFindings(*stats, node.corosyncLinkStats.evidence);
+    for (const Finding &one : std::as_const(own)) {
+        if (!firstWith(findings, &Finding::text, one.text))
+            findings << one;
+    }
+}
+
+// Why nodes get no third vote, by the word of who has it to give.
+void addQuorumServer(QList<Finding> &findings, const Machine &server,
+                     const ClusterSnapshot &snapshot)
+{
+    const bool missed = firstWith(findings, &Finding::id, u"corosync.thirdvote");
+    if (!missed || server.kind != MachineKind::QuorumServer || !answers(server))
+        return;
+    const std::optional<Error> &error = server.qnetd.error;
+    if (error && error->kind == ErrorKind::CommandFailed)
+        findings << findingOf("corosync.qnetd", Severity::Warning, error->what.source,
+                              error->what.args, server.qnetd.evidence);
+    const QnetdClusters *told = freshFact(server, server.qnetd);
+    if (told && !snapshot.clusterName.isEmpty() && !told->names.contains(snapshot.clusterName))
+        findings << findingOf(
+            "corosync.qnetd", Severity::Warning,
+            QT_TRANSLATE_NOOP("Core",
+                              "No node of the cluster %1 is connected to corosync-qnetd on %2"),
+            {snapshot.clusterName, server.name.text()}, server.qnetd.evidence);
+}
+
+// What corosync refused is noticed by nobody until it starts the next time.
+void addDrift(QList<Finding> &findings, const Machine &node)
+{
+    const QuorumState *quorum = freshFact(node, node.quorum);
+    const ClusterConfig *file = freshFact(node, node.configuration);
+    if (answers(node) && node.configuration.error
+        && node.configuration.error->kind == ErrorKind::ParseFailed)
+        findings << findingOf(
+            "corosync.broken", Severity::Error,
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "corosync.conf of %1 is broken: corosync runs on, and its next start fails"),
+            {node.name.text()}, node.configuration.evidence);
+    else if (quorum && file && quorum->configVersion > 0 && file->version
+             && *file->version != quint32(quorum->configVersion))
+        findings << findingOf(
+            "corosync.version", Severity::Warning,
+            QT_TRANSLATE_NOOP("Core",
+                              "%1 runs version %2 of corosync.conf, and its file is version %3"),
+            {node.name.text(), qint64(quorum->configVersion), qint64(*file->version)},
+            node.configuration.evidence);
+}
+} // namespace
+
+QList<Finding> CorosyncStack::findings(const ClusterSnapshot &snapshot) const
+{
+    QList<Finding> findings;
+    for (const Machine &machine : snapshot.machines) {
+        addVotesAndLinks(findings, machine);
+        if (machine.providers.contains(QStringLiteral("corosync")))
+            addDrift(findings, machine);
+    }
+    for (const Machine &machine : snapshot.machines)
+        addQuorumServer(findings, machine, snapshot);
+    return findings;
+}
+
+ActionPlan CorosyncStack::planActivation(const ActivationWish &wish,
+                                         const ClusterSnapshot &snapshot) const
+{
+    return planCorosyncActivation(wish, snapshot);
+}
+
+Expected<Peers> CorosyncStack::peersByConf(const QByteArray &conf)
+{
+    return parseCorosyncConf(conf).map([](const ClusterConfig &config) {
+        return Peers{
+            config,
+            {},
+            config.quorumServer ? config.quorumServer->host : QString(),
+            {Message::tr("No file of this cluster names a BMC. To see and switch the power "
+                         "of its nodes, write login@address into the line BMC.")}};
+    });
+}
+} // namespace Core

@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerfindings.h"
+
+#include "core/model/firstof.h"
+#include "core/model/vm.h"
+
+#include <QSet>
+
+namespace Core
+{
+namespace
+{
+// Of a clone this stands in no other view; of a guest, crm_mon goes on saying that it is started.
+void judgeFailed(AnswerFindings &findings, const PacemakerStatus &status)
+{
+    for (const PacemakerResource &one : status.resources) {
+        if (isFenceDevice(one) || !(one.failed || one.blocked))
+            continue;
+        const bool alone = one.within.isEmpty() || one.within == one.id;
+        const bool somewhere = !one.nodes.isEmpty();
+        Finding &finding = findings.add(
+            "pacemaker.failed", Severity::Warning,
+            somewhere ? QT_TRANSLATE_NOOP("Core", "%1 has failed on %2")
+                      : QT_TRANSLATE_NOOP("Core", "%1 has failed"),
+            {alone ? one.id : one.within + u'/' + one.id, one.nodes.value(0).text()});
+        if (isGuest(one))
+            finding.guest = numberOfName(one.id);
+    }
+}
+
+void judgeFencing(AnswerFindings &findings, const PacemakerStatus &status)
+{
+    if (status.options.fencing == false)
+        findings.add("pacemaker.fencing", Severity::Error,
+                     QT_TRANSLATE_NOOP("Core",
+                                       "Fencing is switched off (stonith-enabled=false): when the "
+                                       "nodes lose each other, both may run the same guest"));
+    for (const PacemakerFailure &failure : status.failures) {
+        const PacemakerResource *device
+            = firstWith(status.resources, &PacemakerResource::id, failure.resource);
+        if (device && isFenceDevice(*device))
+            findings.add("pacemaker.fencedevice", Severity::Error,
+                         QT_TRANSLATE_NOOP("Core",
+                                           "The fence device %1 failed on %2: the node that it "
+                                           "cuts may not be fenced when it must be"),
+                         {failure.resource, failure.node.text()});
+    }
+}
+
+void judgeModes(AnswerFindings &findings, const PacemakerStatus &status,
+                const CibVersions &versions)
+{
+    if (status.options.maintenance == true) {
+        findings.add(
+            "pacemaker.disarmed", Severity::Warning,
+            QT_TRANSLATE_NOOP("Core",
+                              "Pacemaker is in maintenance mode: no guest is watched or started "
+                              "elsewhere, and no node fenced, until HA is armed again"));
+        findings.all.last().since
+            = setSince(QStringLiteral("cib-bootstrap-options-maintenance-mode"), versions);
+    }
+    if (status.options.stopsAll)
+        findings.add(
+            "pacemaker.stopped", Severity::Warning,
+            QT_TRANSLATE_NOOP("Core",
+                              "Pacemaker keeps every resource stopped (stop-all-resources=true)"));
+    for (const PacemakerNode &node : status.nodes) {
+        const auto find = [&](const char *text, const char *mode) {
+            Finding &finding = findings.add("pacemaker.maintenance", Severity::Warning, text,
+                                            {node.name.text()});
+            finding.about = node.name;
+            finding.since = setSince(
+                QStringLiteral("nodes-%1-%2").arg(node.id.value_or(0)).arg(QLatin1StringView(mode)),
+                versions);
+        };
+        if (node.standby)
+            find(QT_TRANSLATE_NOOP("Core",
+                                   "%1 is in maintenance, also after a restart: no HA guest starts "
+                                   "there until somebody ends it"),
+                 "standby");
+        if (node.maintenance)
+            find(QT_TRANSLATE_NOOP("Core",
+                                   "What runs on %1 is not watched, and nothing starts there, "
+                                   "until somebody ends its maintenance"),
+                 "maintenance");
+    }
+}
+
+// The newest proof of each node counts.
+void judgeProofs(AnswerFindings &findings, const PacemakerStatus &status)
+{
+    QSet<NodeName> proven;
+    for (const FenceEvent &event : status.fencing) {
+        if (event.proof == FenceProof::None || proven.contains(event.target))
+            continue;
+        proven.insert(event.target);
+        if (event.proof == FenceProof::Person)
+            findings.add(
+                "pacemaker.proof", Severity::Note,
+                QT_TRANSLATE_NOOP("Core", "That %1 was off is a person's word: no device saw it"),
+                {event.target.text()});
+    }
+}
+} // namespace
+
+QList<Finding> pacemakerFindings(const PacemakerStatus &status, const EvidenceRef &evidence,
+                                 const CibVersions &versions)
+{
+    AnswerFindings findings{evidence};
+    judgeFencing(findings, status);
+    judgeModes(findings, status, versions);
+    judgeProofs(findings, status);
+    judgeFailed(findings, status);
+    for (const PacemakerBan &ban : status.bans) {
+        if (!ban.id.startsWith(u"cli-ban-"))
+            continue;
+        Finding &finding = findings.add(
+            "pacemaker.ban", Severity::Warning,
+            QT_TRANSLATE_NOOP("Core",
+                              "%1 may not run on %2 since a command banned it there: it is not "
+                              "taken over when the other node fails"),
+            {ban.resource, ban.node.text()});
+        finding.since = setSince(ban.id, versions);
+        const PacemakerResource *guest
+            = firstOf(status.resources, [&](const PacemakerResource &one) {
+                  return isGuest(one) && isBanned(one, ban.node, ban);
+              });
+        if (guest)
+            finding.guest = numberOfName(guest->id);
+    }
+    return findings.all;
+}
+
+QList<Finding> pinFindings(const PacemakerPins &pins, const EvidenceRef &evidence,
+                           const CibVersions &versions)
+{
+    AnswerFindings findings{evidence};
+    for (const PacemakerPin &pin : pins) {
+        Finding &finding = findings.add(
+            "pacemaker.pin", Severity::Warning,
+            pin.node.isEmpty()
+                ? QT_TRANSLATE_NOOP("Core",
+                                    "A command that moved %1 left a rule that holds it to a node")
+                : QT_TRANSLATE_NOOP(
+                    "Core", "%1 goes back to %2 whenever it can, since a command moved it there"),
+            {pin.resource, pin.node.text()});
+        finding.guest = numberOfName(pin.resource);
+        finding.since = setSince(QStringLiteral("cli-prefer-") + pin.resource, versions);
+    }
+    return findings.all;
+}
+} // namespace Core

@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerquestions.h"
+
+#include "core/parse/pacemaker.h"
+
+#include "core/provider/answers.h"
+#include "core/provider/qmquestions.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+const QString cib = QStringLiteral("/var/lib/pacemaker/cib/cib.xml");
+
+// 102 (CRM_EX_DISCONNECT) says in the same words that Pacemaker does not run here. Before 2.0.3
+// there is another option for it, and an unknown one gives help, with 0 as its exit status.
+constexpr auto monitorScript = R"(t=$(crm_mon --output-as=xml -1); s=$?
+case $t in *'<pacemaker-result'*) ;; *) exec crm_mon --as-xml;; esac
+printf '%s\n' "$t"
+[ $s = 102 ] || exit $s
+)";
+
+// Pacemaker writes an element a line; of this file no more is taken than that, as it has passwords.
+// A rule with an end has other elements in it, which are left out.
+QByteArray pinsScript(const MachineContext &context)
+{
+    const QByteArray file = rooted(context, cib);
+    return "[ -e " + file + " ] || exit 0\n"
+        + R"(sed -n 's,^ *\(<rsc_location [^>]*id="cli-prefer-[^>/]*\)/*> *$,\1/>,p' )" + file;
+}
+
+// Each write puts the file before aside as cib-N.raw, with its time. Where nothing is set now, the
+// others are not read. The lines that are taken hold no password.
+QByteArray cibVersionsScript(const MachineContext &context)
+{
+    return "cd " + rooted(context, QStringLiteral("/var/lib/pacemaker/cib")) + R"sh( || exit 0
+p='name="(standby|maintenance|maintenance-mode)"|<rsc_location .*id="cli-(ban|prefer)-'
+grep -qsE "$p" cib.xml || exit 0
+set -- cib.xml
+for f in cib-*.raw; do [ ! -f "$f" ] || set -- "$@" "$f"; done
+stat -c 'at %Y %n' "$@"
+grep -HsE "$p" "$@"
+:)sh";
+}
+
+Members membersIn(const PacemakerStatus &told)
+{
+    Members members;
+    for (const PacemakerNode &node : told.nodes) {
+        if (node.remote)
+            continue;
+        Member member;
+        member.name = node.name;
+        member.id = int(members.size()) + 1;
+        member.state = node.online ? MemberState::Member
+            : node.pending         ? MemberState::Joining
+                                   : MemberState::Dead;
+        member.incarnation = -1;
+        members << member;
+    }
+    return members;
+}
+
+// As this node has it: where the agent of the resource last found it running.
+RunningGuests runningOn(const NodeName &node, const PacemakerStatus &told)
+{
+    RunningGuests running;
+    for (const PacemakerResource &resource : told.resources) {
+        if (isGuest(resource) && resource.nodes.contains(node))
+            running.ids << numberOfName(resource.id);
+    }
+    std::sort(running.ids.begin(), running.ids.end());
+    return running;
+}
+
+QList<Vm> namedGuests(const NodeName &node, const PacemakerStatus &told)
+{
+    QList<Vm> guests;
+    for (const PacemakerResource &resource : told.resources) {
+        if (!isGuest(resource))
+            continue;
+        Vm guest;
+        guest.id = numberOfName(resource.id);
+        guest.name = VmName(resource.id);
+        guest.state = resource.nodes.contains(node) ? GuestState::Running : GuestState::Stopped;
+        guests << guest;
+    }
+    return guests;
+}
+
+// What holds of every kind of cluster. A Pacemaker that does not run tells none of it.
+QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    const Observed<PacemakerStatus> told = observedBy(result, failure, parseCrmMon);
+    Observed<PacemakerStatus> running = told;
+    if (told.value && told.value->answer.code != 0)
+        running = {{},
+                   Error{ErrorKind::CommandFailed,
+                         Message::tr("Pacemaker does not run on %1", {result.machine.text()}),
+                         told.value->answer.message},
+                   told.evidence};
+    const auto here = [&](auto facts) {
+        return [&result, facts](const PacemakerStatus &status) {
+            return facts(result.machine, status);
+        };
+    };
+    return {told, derived(running, membersIn),
+            derived(running, [](const PacemakerStatus &status) { return haStatusOf(status); }),
+            derived(running, here(runningOn)), derived(running, here(namedGuests))};
+}
+} // namespace
+
+QList<Probe> pacemakerQuestions(const MachineContext &context)
+{
+    Probe monitor;
+    monitor.id = ProbeId(u"crm-mon"_s);
+    monitor.source = u"crm_mon --output-as=xml -1"_s;
+    monitor.script = monitorScript;
+    monitor.traces = ownLog(context, u"/var/log/pacemaker/pacemaker.log"_s, clusterLogs(context));
+    monitor.traces.whole = u"/pacemaker[.]log"_s; // each change of the CIB is in it
+    monitor.traces.underWay = u"pending=\"[^f]"_s; // of a node it is "false"
+    monitor.facts = monitorFacts;
+    monitor.refusal = QT_TRANSLATE_NOOP("Core", "Pacemaker does not answer on %1");
+    Probe pins;
+    pins.id = ProbeId(u"pacemaker-pins"_s);
+    pins.source = u"/var/lib/pacemaker/cib/cib.xml"_s;
+    pins.script = pinsScript(context);
+    pins.period = 10s;
+    pins.channel = ProbeChannel::Slow;
+    pins.traces = tracesIn(context, {cib}, 60s);
+    pins.facts = factsBy<parsePacemakerPins>;
+    pins.refusal = QT_TRANSLATE_NOOP("Core", "Pacemaker's rules cannot be read on %1");
+    Probe versions = pins;
+    versions.id = ProbeId(u"pacemaker-versions"_s);
+    versions.source = u"/var/lib/pacemaker/cib"_s;
+    versions.script = cibVersionsScript(context);
+    versions.traces.stands = 1h;
+    versions.facts = factsBy<parseCibVersions>;
+    versions.refusal = nullptr;
+    return {monitor, pins, versions, capacityProbe(ProbeId(u"pacemaker-capacity"_s), context)};
+}
+} // namespace Core

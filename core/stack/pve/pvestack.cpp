@@ -1,0 +1,266 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/pvestack.h"
+
+#include "core/model/firstof.h"
+
+#include "core/parse/proxmoxve.h"
+#include "core/stack/corosync/corosyncquestions.h"
+#include "core/stack/corosync/corosyncstack.h"
+#include "core/stack/pve/pveplan.h"
+#include "core/stack/pve/pvequestions.h"
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+// PVE::HA::NodeStatus waits a minute before it gives a node up, and its lock runs out two minutes
+// after the node renewed it last; a new manager has to be found first where the old one died.
+constexpr TimeRange givenUp{60s, 75s};
+constexpr TimeRange lockRunsOut{60s, 95s};
+constexpr TimeRange guestBoots{10s, 44s};
+constexpr int watchdogSeconds = 67; // measured on a pair of release 9
+
+bool runsServices(const NodeName &node, const HaStatus &ha)
+{
+    return std::ranges::any_of(ha.services, [&node](const HaService &service) {
+        return service.owner == node && service.state != ServiceState::Disabled;
+    });
+}
+
+// What every node wrote down; nothing where one of them was never asked, since it may know of a
+// later turn.
+PveModeTurns turnsIn(const ClusterSnapshot &snapshot)
+{
+    PveModeTurns turns;
+    for (const NodeName &name : nodesOf(snapshot)) {
+        const auto &told = snapshot.machines.constFind(name)->pveModes.value;
+        if (!told)
+            return {};
+        turns.list << told->list;
+    }
+    return turns;
+}
+
+// The manager's word is the same on each node.
+QList<Finding> modesIn(const ClusterSnapshot &snapshot)
+{
+    const PveModeTurns turns = turnsIn(snapshot);
+    for (const Teller<PveHaStatus> &node : tellersOf(snapshot, &Machine::pveHa)) {
+        AnswerFindings findings{node.evidence};
+        if (!node.told.old && node.told.disarmed) {
+            findings.add("pve.disarmed", Severity::Warning,
+                         QT_TRANSLATE_NOOP("Core",
+                                           "HA is disarmed: no guest is watched or started "
+                                           "elsewhere until it is armed again"));
+            findings.all.last().since = modeSince({}, turns);
+        }
+        for (const PveHaNode &one : node.told.old ? QList<PveHaNode>() : node.told.nodes) {
+            if (one.state != PveNodeState::Maintenance && !one.maintenanceAsked)
+                continue;
+            Finding &finding
+                = findings.add("pve.maintenance", Severity::Warning,
+                               QT_TRANSLATE_NOOP("Core",
+                                                 "%1 is in maintenance, also after a restart: no "
+                                                 "HA guest starts there until somebody ends it"),
+                               {one.name.text()});
+            finding.about = one.name;
+            finding.since = modeSince(one.name, turns);
+        }
+        if (!findings.all.isEmpty())
+            return findings.all;
+    }
+    return {};
+}
+
+class PveStack : public CorosyncStack
+{
+public:
+    PveStack();
+    std::optional<FailoverTimes> times(const ClusterSnapshot &snapshot) const override;
+    bool stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const override;
+    std::optional<QDateTime> resetsAt(const NodeName &node,
+                                      const ClusterSnapshot &snapshot) const override;
+    Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
+                        const ClusterSnapshot &snapshot) const override;
+    GuestFate recovery(const GuestView &guest, const NodeName &to,
+                       const ClusterSnapshot &snapshot) const override;
+    QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
+    bool isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const override;
+
+    QList<Provider> providers() const override
+    {
+        return withCorosync(
+            {QStringLiteral("proxmoxve"), {QStringLiteral("ha-manager")}, {}, {}, pveQuestions});
+    }
+    bool runsWith(const QStringList &providers) const override
+    {
+        return providers.contains(u"proxmoxve");
+    }
+    QByteArrayList peerQuestions() const override;
+    Expected<Peers> peersIn(const QByteArrayList &answers) const override;
+    PlanOfVerb planOf(VerbKind verb) const override { return planOnPve(verb); }
+};
+} // namespace
+
+std::optional<PveHaNode> haNodeOf(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    for (const Machine &machine : snapshot.machines) {
+        const PveHaStatus *ha = freshFact(machine, machine.pveHa);
+        for (const PveHaNode &one : ha && !ha->old ? ha->nodes : QList<PveHaNode>()) {
+            if (one.name == node)
+                return one;
+        }
+    }
+    return std::nullopt;
+}
+
+const PveHaRule *ruleAgainst(const ServiceName &service, const NodeName &to,
+                             const PveHaStatus &status)
+{
+    const auto runsThere = [&](const ServiceName &other) {
+        return other != service
+            && std::ranges::any_of(status.services, [&](const PveHaService &one) {
+                   return one.name == other && (one.node == to || one.target == to);
+               });
+    };
+    for (const PveHaRule &rule : status.rules) {
+        const bool kept = rule.nodes.isEmpty() ? std::ranges::any_of(rule.services, runsThere)
+                                               : !rule.nodes.contains(to);
+        if (kept && rule.services.contains(service))
+            return &rule;
+    }
+    return nullptr;
+}
+
+// To keep a guest off is a wish that is kept in /etc/pve/ha/resources.cfg.
+PveStack::PveStack()
+    : CorosyncStack(
+        {{QStringLiteral("ha-manager"), QStringLiteral("corosync.conf"), QStringLiteral("corosync"),
+          Message::tr(
+              "a node that has HA guests resets itself after a minute, and /etc/pve is read-only")},
+         {QStringLiteral("/etc/pve/corosync.conf"), QStringLiteral("/etc/pve/corosync.conf.new"),
+          QStringLiteral("/etc/corosync/corosync.conf")},
+         false,
+         false,
+         Message::tr("To keep an HA guest off, let ha-manager stop it first (--state stopped). "
+                     "That lasts until somebody starts it"),
+         QT_TRANSLATE_NOOP("Core",
+                           "without quorum %1 resets itself after a minute if it has HA guests"),
+         {},
+         nullptr,
+         QStringLiteral("vm:"),
+         QStringLiteral("pct"),
+         true})
+{
+}
+
+std::optional<FailoverTimes> PveStack::times(const ClusterSnapshot &) const
+{
+    return FailoverTimes{givenUp, lockRunsOut, guestBoots};
+}
+
+// The reset takes what is not under HA with it.
+bool PveStack::stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const
+{
+    const HaStatus *ha = haView(snapshot);
+    return guest.service
+        || (ha && !guest.hosts.isEmpty() && runsServices(guest.hosts.first(), *ha));
+}
+
+// The manager's file is written every ten seconds, with quorum alone: its last time is that of the
+// loss. The watchdog of a node with HA guests runs out a minute later.
+std::optional<QDateTime> PveStack::resetsAt(const NodeName &node,
+                                            const ClusterSnapshot &snapshot) const
+{
+    const PveHaStatus *told = freshFact(snapshot, node, &Machine::pveHa);
+    const bool armed = told && !told->disarmed
+        && std::ranges::any_of(told->services, [&node](const PveHaService &one) {
+                           return one.node == node && one.running;
+                       });
+    return armed && told->at.isValid() ? std::optional(told->at.addSecs(watchdogSeconds))
+                                       : std::nullopt;
+}
+
+Consequence PveStack::fencing(const NodeName &victim, bool, const NodeName &by,
+                              const ClusterSnapshot &snapshot) const
+{
+    const auto line = [&](VerdictState state, const char *text, const QList<Argument> &words = {}) {
+        return fencingIs(state, text, words, machineOf(snapshot, by).pveHa.evidence);
+    };
+    const PveHaStatus *told = freshFact(snapshot, by, &Machine::pveHa);
+    if (!told || told->old)
+        return line(VerdictState::Unknown,
+                    QT_TRANSLATE_NOOP("Core", "whether the HA manager works"));
+    if (told->disarmed)
+        return line(VerdictState::Warning,
+                    QT_TRANSLATE_NOOP("Core", "HA is disarmed: nothing is started elsewhere"));
+    return line(VerdictState::Ok,
+                QT_TRANSLATE_NOOP("Core", "%1 waits until the watchdog of %2 has surely reset it"),
+                {by.text(), victim.text()});
+}
+
+GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
+                             const ClusterSnapshot &snapshot) const
+{
+    const auto is = [&guest](Fate fate, const char *why, const QList<Argument> &words = {}) {
+        return fateIs(fate, why, words, guest.evidence);
+    };
+    const PveHaStatus *told = freshFact(snapshot, to, &Machine::pveHa);
+    if (!told || told->old)
+        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "whether the HA manager works"));
+    if (!guest.service)
+        return is(Fate::Unprotected,
+                  QT_TRANSLATE_NOOP("Core", "not under HA, down until its node is back"));
+    if (guest.service->frozen)
+        return is(Fate::StaysDown,
+                  QT_TRANSLATE_NOOP("Core", "frozen, so that %1 starts it nowhere"),
+                  {words().haManager});
+    if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
+        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 does with it while it is %2"),
+                  {words().haManager, word(*guest.service)});
+    const PveHaNode *node = firstWith(told->nodes, &PveHaNode::name, to);
+    if (node && node->state == PveNodeState::Maintenance)
+        return is(Fate::StaysDown,
+                  QT_TRANSLATE_NOOP("Core", "%1 is in maintenance: nothing starts there"),
+                  {to.text()});
+    if (const PveHaRule *rule = ruleAgainst(guest.service->name, to, *told))
+        return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "a rule bans it from %1: %2"),
+                  {to.text(), rule->name});
+    return is(Fate::Restarts, "");
+}
+
+QList<Finding> PveStack::findings(const ClusterSnapshot &snapshot) const
+{
+    return modesIn(snapshot) + CorosyncStack::findings(snapshot);
+}
+
+bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const
+{
+    const std::optional<PveHaNode> told = haNodeOf(node, snapshot);
+    return told && (told->state == PveNodeState::Maintenance || told->maintenanceAsked);
+}
+
+QByteArrayList PveStack::peerQuestions() const
+{
+    return {R"sh([ ! -f "$R/etc/pve/.members" ] || { )sh" + QByteArray(confQuestion) + "; }",
+            pveMembersQuestion};
+}
+
+Expected<Peers> PveStack::peersIn(const QByteArrayList &answers) const
+{
+    Expected<Peers> peers = peersByConf(answers.at(0));
+    if (peers)
+        peers->addresses = pveMemberAddresses(answers.at(1));
+    return peers;
+}
+
+const Stack &pveStack()
+{
+    static const PveStack stack;
+    return stack;
+}
+} // namespace Core

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/clusvcadm.h"
+
+namespace Core
+{
+namespace
+{
+constexpr QLatin1StringView clusvcadmProgram("clusvcadm");
+constexpr QStringView letters = u"edrMRZU"; // its options, in the order of ServiceOrder
+
+struct Answer {
+    int exit;
+    const char *words;
+};
+
+// The manager's error as a byte (rgmanager/include/resgroup.h).
+constexpr Answer refusals[] = {
+    {254, QT_TRANSLATE_NOOP("Core", "rgmanager gave up: the service has failed")},
+    {252, QT_TRANSLATE_NOOP("Core", "rgmanager knows no such service")},
+    {251, QT_TRANSLATE_NOOP("Core", "rgmanager would wait for itself")},
+    {250, QT_TRANSLATE_NOOP("Core", "rgmanager is busy or locked: try again later")},
+    // Of a migration: a restricted failover domain, or a service that must be alone (rg_state.c).
+    {249, QT_TRANSLATE_NOOP("Core", "its failover domain or another service forbids it")},
+    {248, QT_TRANSLATE_NOOP("Core", "the service is in no state for it")},
+    {247, QT_TRANSLATE_NOOP("Core", "rgmanager has no quorum")},
+    {245, QT_TRANSLATE_NOOP("Core", "the service is frozen")},
+    {244, QT_TRANSLATE_NOOP("Core", "rgmanager does not run on the target")},
+    {243, QT_TRANSLATE_NOOP("Core", "a fencing is not ended yet")},
+    {241, QT_TRANSLATE_NOOP("Core", "its failover domain forbids that node")},
+    {240, QT_TRANSLATE_NOOP("Core", "it must be alone on its node")},
+    {239, QT_TRANSLATE_NOOP("Core", "it did not work there; it runs where it was")},
+    {238, QT_TRANSLATE_NOOP("Core", "rgmanager permits it to root only")},
+};
+// RG_EWARNING: a service that had failed, or was disabled, is marked as disabled although its stop
+// did not end well.
+constexpr int disabledWithRest = 237;
+
+class Clusvcadm : public HaTool
+{
+    Command command(ServiceOrder order, int vmid, const NodeName &to,
+                    std::chrono::seconds time) const override;
+    OrderAnswer answer(const CommandOutput &output) const override;
+    std::optional<ServiceOrder> orderIn(const QStringList &words) const override;
+};
+} // namespace
+
+const HaTool &clusvcadm()
+{
+    static const Clusvcadm tool;
+    return tool;
+}
+
+// rgmanager's has no time-out of its own: a start can take minutes, and one that waits for a
+// fencing waits with it.
+Command Clusvcadm::command(ServiceOrder order, int vmid, const NodeName &to,
+                           std::chrono::seconds time) const
+{
+    QStringList words{QStringLiteral("-") + letters[qsizetype(order)],
+                      pvevm + QString::number(vmid)};
+    if (!to.isEmpty())
+        words << QStringLiteral("-m") << to.text();
+    return {.program = clusvcadmProgram, .arguments = words, .timeout = time};
+}
+
+OrderAnswer Clusvcadm::answer(const CommandOutput &output) const
+{
+    if (output.exitCode == 0)
+        return {true, {}};
+    if (output.exitCode == disabledWithRest)
+        return {
+            true,
+            Message::tr(
+                "rgmanager has disabled it, but could not stop all of it: a process may be left")};
+    for (const Answer &refusal : refusals) {
+        if (refusal.exit == output.exitCode)
+            return {false, message(refusal.words)};
+    }
+    const QString words = QString::fromUtf8(output.err.isEmpty() ? output.out : output.err);
+    return {false,
+            Message::tr("rgmanager says: %1",
+                        {words.trimmed().section(u'\n', -1).section(QStringLiteral("..."), -1)})};
+}
+
+std::optional<ServiceOrder> Clusvcadm::orderIn(const QStringList &words) const
+{
+    const QString option = words.value(1);
+    const qsizetype order = option.size() == 2 ? letters.indexOf(option.back()) : -1;
+    return words.value(0) == clusvcadmProgram && order >= 0 ? std::optional(ServiceOrder(order))
+                                                            : std::nullopt;
+}
+} // namespace Core

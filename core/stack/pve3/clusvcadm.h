@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/hatool.h"
+
+namespace Core
+{
+constexpr QLatin1StringView pvevm("pvevm:"); // before a guest's number, in the name of its service
+
+const HaTool &clusvcadm(); // rgmanager's
+} // namespace Core

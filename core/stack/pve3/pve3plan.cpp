@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/pve3plan.h"
+
+#include "core/action/drbd/drbdplan.h"
+#include "core/action/guest/guestverbs.h"
+#include "core/action/guest/migrateplan.h"
+#include "core/action/node/overrideplan.h"
+#include "core/stack/pve3/ackplan.h"
+#include "core/stack/pve3/bothnodesplan.h"
+#include "core/stack/pve3/drillplan.h"
+#include "core/stack/pve3/fenceplan.h"
+#include "core/stack/pve3/haplan.h"
+#include "core/stack/pve3/nodeplan.h"
+#include "core/stack/pve3/powerplan.h"
+
+namespace Core
+{
+PlanOfVerb planOnPve3(VerbKind kind)
+{
+    using enum VerbKind;
+    static const QList<VerbPlans> plans{
+        {planFence, {Fence}},
+        {planPower, {PowerOn, PowerOff, PowerCycle, PowerReset, PowerSoft, Identify}},
+        {planMigrate, {Migrate}},
+        {planEmptyNode, {EmptyNode}},
+        {planNode,
+         {Maintenance, EndMaintenance, StopHa, StartHa, LeaveCluster, JoinCluster, RebootNode,
+          ShutDownNode}},
+        {planBothNodes, {StopBoth, ColdStart}},
+        {planGuest, {StartGuest, ShutdownGuest, StopGuest, ResetGuest}},
+        {planService,
+         {EnableService, DisableService, Relocate, RestartService, FreezeService, ThawService,
+          RecoverService}},
+        {planAckFence, {AckFence}},
+        {planLowerVotes, {LowerVotes}},
+        {planDrill, {DrillPowerLoss, DrillNetworkLoss}},
+    };
+    return hasForDrbd(kind) ? planDrbd : planOf(kind, plans);
+}
+} // namespace Core

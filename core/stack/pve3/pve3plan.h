@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/steps/verbtable.h"
+
+// Proxmox VE 2 and 3: cman counts, fenced cuts, rgmanager has the guests under HA, qm the others.
+namespace Core
+{
+PlanOfVerb planOnPve3(VerbKind kind); // null: it has no such action
+} // namespace Core

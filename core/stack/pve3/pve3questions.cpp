@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/pve3questions.h"
+
+#include "core/clusterconf/reader.h"
+#include "core/parse/clustat.h"
+#include "core/parse/cmantool.h"
+#include "core/parse/cursor.h"
+#include "core/parse/fencetool.h"
+#include "core/provider/answers.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+Traces daemonLogs(const MachineContext &context)
+{
+    Traces traces = clusterLogs(context);
+    for (const QString &daemon : {u"fenced"_s, u"qdiskd"_s, u"rgmanager"_s})
+        traces.files << context.rootPrefix + u"/var/log/cluster/%1.log"_s.arg(daemon);
+    return traces;
+}
+
+// Membership and quorum as cman counts them on that machine (cluster 3.0 to 3.2).
+QList<Probe> cmanQuestions(const MachineContext &context)
+{
+    Probe status;
+    status.id = ProbeId(u"cman-status"_s);
+    status.source = u"cman_tool status"_s;
+    status.script = "exec cman_tool status";
+    status.traces = daemonLogs(context);
+    status.facts = factsBy<parseCmanStatus>;
+    // "cman_tool: Cannot open connection to cman, is it running ?", exit status 1.
+    status.refusal = QT_TRANSLATE_NOOP("Core", "cman does not answer on %1");
+    Probe nodes = status;
+    nodes.id = ProbeId(u"cman-nodes"_s);
+    nodes.source = u"cman_tool nodes"_s;
+    nodes.script = "exec cman_tool nodes";
+    nodes.follows = status.id; // which counts every change of the membership
+    nodes.period = 10s;
+    nodes.facts = factsBy<parseCmanNodes>;
+    return {status, nodes};
+}
+
+// The fence domain as fenced of that machine sees it.
+QList<Probe> fencedQuestions(const MachineContext &context)
+{
+    Probe domain;
+    domain.id = ProbeId(u"fence-domain"_s);
+    domain.source = u"fence_tool ls"_s;
+    domain.script = "exec fence_tool ls";
+    domain.traces = daemonLogs(context);
+    domain.facts = factsBy<parseFenceToolLs>;
+    // Exit status 1 without a word: fenced is not there or has left, which is no empty domain.
+    domain.refusal
+        = QT_TRANSLATE_NOOP("Core", "%1 is not in the fence domain, or fenced is not running");
+    return {domain};
+}
+
+// The HA services. `clustat -f` asks rgmanager without its locks and without cluster.conf; even so
+// it waits 10 s for a daemon that does not answer.
+QList<Probe> rgmanagerQuestions(const MachineContext &context)
+{
+    Probe services;
+    services.id = ProbeId(u"clustat"_s);
+    services.source = u"clustat"_s;
+    services.script = "exec clustat -f -x";
+    services.period = 2s;
+    services.timeout = 15s; // past its own 10 s, after which it tells the nodes
+    services.channel = ProbeChannel::Slow;
+    services.traces = daemonLogs(context);
+    services.traces.stands = 0s; // not all that it does is logged
+    services.facts = factsBy<parseClustat>;
+    // "Could not connect to CMAN: Connection refused"
+    services.refusal = QT_TRANSLATE_NOOP("Core", "clustat cannot ask cman on %1");
+    return {services};
+}
+
+// "HEX  PATH"; a backslash in front tells that the path was escaped (coreutils).
+Expected<ConfigFile> parseSum(QByteArrayView text)
+{
+    constexpr qsizetype hexDigits = 64;
+    Lines lines(text);
+    lines.next();
+    Cursor cursor = lines.cursor();
+    cursor.skip('\\');
+    const QByteArrayView sum = cursor.word();
+    const bool hex = std::all_of(sum.begin(), sum.end(),
+                                 [](char c) { return isDigit(c) || (c >= 'a' && c <= 'f'); });
+    if (sum.size() != hexDigits || !hex)
+        return lines.failure(1, Message::tr("a SHA-256 checksum"));
+    return ConfigFile{sum.toByteArray()};
+}
+
+// cluster.conf as pmxcfs shows it: its checksum often, the whole file now and then, and so the copy
+// that cman reads and the change that waits. An answer that did not change costs a line. The last
+// two are no facts of a picture; the history takes them, see ConfFeed.
+QList<Probe> clusterConfQuestions(const MachineContext &context)
+{
+    const QByteArray committed = rooted(context, u"/etc/pve/cluster.conf"_s);
+    const QString local = u"/etc/cluster/cluster.conf"_s;
+    const QByteArray pending = rooted(context, u"/etc/pve/cluster.conf.new"_s);
+    Probe sum;
+    sum.id = ProbeId(u"clusterconf-sum"_s);
+    sum.source = u"sha256sum /etc/pve/cluster.conf"_s;
+    sum.script = "exec sha256sum " + committed;
+    sum.period = 2s;
+    sum.channel = ProbeChannel::Slow;
+    sum.traces = clusterFiles(context);
+    sum.facts = factsBy<parseSum>;
+    sum.refusal = QT_TRANSLATE_NOOP("Core", "cluster.conf of %1 cannot be read");
+    Probe file = sum;
+    file.id = ProbeId(u"clusterconf"_s);
+    file.source = u"/etc/pve/cluster.conf"_s;
+    file.configuration = ConfPlace::Committed;
+    file.script = "exec cat " + committed;
+    file.period = 10s;
+    file.facts = factsBy<readClusterConfig>;
+    Probe copy = file;
+    copy.id = ProbeId(u"clusterconf-local"_s);
+    copy.source = u"/etc/cluster/cluster.conf"_s;
+    copy.configuration = ConfPlace::Local;
+    copy.script = "exec cat " + rooted(context, local);
+    copy.traces = tracesIn(context, {local}, 60s);
+    copy.facts = nullptr;
+    Probe waiting = file;
+    waiting.id = ProbeId(u"clusterconf-pending"_s);
+    waiting.source = u"/etc/pve/cluster.conf.new"_s;
+    waiting.configuration = ConfPlace::Pending;
+    waiting.script = "[ ! -e " + pending + " ] || exec cat " + pending;
+    waiting.facts = nullptr;
+    return {sum, file, copy, waiting};
+}
+
+} // namespace
+
+QList<Provider> pve3Providers()
+{
+    return {
+        {u"cman"_s, {u"cman_tool"_s}, {}, {}, cmanQuestions},
+        // The quorum disk is a fact of cman, its votes and its row as node 0: `mkqdisk -L` opens
+        // every block device of the machine, and prints nothing that the daemon does not tell.
+        {u"qdisk"_s, {u"mkqdisk"_s}, {}, {}, {}},
+        {u"fenced"_s, {u"fence_tool"_s}, {}, {}, fencedQuestions},
+        {u"rgmanager"_s, {u"clustat"_s}, {}, {}, rgmanagerQuestions},
+        {u"clusterconf"_s,
+         {},
+         {u"/etc/pve/cluster.conf"_s, u"/etc/cluster/cluster.conf"_s},
+         {},
+         clusterConfQuestions},
+    };
+}
+} // namespace Core

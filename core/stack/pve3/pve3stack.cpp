@@ -1,0 +1,303 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/pve3stack.h"
+
+#include "core/clusterconf/reader.h"
+#include "core/model/firstof.h"
+#include "core/model/membership.h"
+#include "core/parse/iscsi.h"
+#include "core/parse/proxmoxve.h"
+#include "core/stack/pve3/activateplan.h"
+#include "core/stack/pve3/clusvcadm.h"
+#include "core/stack/pve3/pve3plan.h"
+#include "core/stack/pve3/pve3questions.h"
+#include "core/stack/pve3/rescueplan.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+// The figures of rule 10.
+constexpr TimeRange consensus{0s, 2s};
+constexpr TimeRange agent{3s, 20s};
+constexpr TimeRange boot{13s, 44s}; // what is left of the 70 to 120 s
+constexpr auto usualToken = 10s; // cman's, where cluster.conf says nothing
+
+const ConfiguredNode *configuredNode(const ClusterSnapshot &snapshot, const NodeName &node)
+{
+    return snapshot.configuration
+        ? firstWith(snapshot.configuration->nodes, &ConfiguredNode::name, node)
+        : nullptr;
+}
+
+// A node is fenced by those of its domain, and only if it was in it; what an answer of the BMC
+// proves is one method with one device.
+std::optional<Consequence> fencingTrouble(const Machine &victim, const Machine &by,
+                                          const ClusterSnapshot &snapshot)
+{
+    const auto line = [&](VerdictState state, const char *text, const EvidenceRef &evidence) {
+        return fencingIs(state, text, {by.name.text(), victim.name.text()}, evidence);
+    };
+    const EvidenceRef &domainSeen = by.fenceDomain.evidence;
+    const FenceDomain *domain = freshFact(by, by.fenceDomain);
+    if (isOutsideFenceDomain(by))
+        return line(VerdictState::Warning,
+                    QT_TRANSLATE_NOOP("Core", "%1 is not in the fence domain: it fences nobody"),
+                    domainSeen);
+    if (!domain)
+        return line(VerdictState::Unknown,
+                    QT_TRANSLATE_NOOP("Core", "whether %1 is in the fence domain"), domainSeen);
+    if (domain->victimCount > 0 || domain->victimNow != 0)
+        return line(VerdictState::Unknown,
+                    QT_TRANSLATE_NOOP("Core", "how the fencing ends that %1 waits for now"),
+                    domainSeen);
+    if (isOutsideFenceDomain(victim))
+        return line(VerdictState::Warning,
+                    QT_TRANSLATE_NOOP("Core", "%2 is not in the fence domain: nobody fences it"),
+                    victim.fenceDomain.evidence);
+    const ConfiguredNode *configured = configuredNode(snapshot, victim.name);
+    const EvidenceRef &fileSeen = by.configuration.evidence;
+    if (!configured)
+        return line(VerdictState::Unknown,
+                    QT_TRANSLATE_NOOP("Core", "how cluster.conf has %2 fenced"), fileSeen);
+    if (configured->methods.isEmpty() || configured->methods.first().devices.isEmpty())
+        return line(VerdictState::Warning,
+                    QT_TRANSLATE_NOOP("Core", "cluster.conf has no fence device for %2"), fileSeen);
+    if (configured->methods.first().devices.size() > 1)
+        return line(VerdictState::Unknown,
+                    QT_TRANSLATE_NOOP("Core", "whether all fence devices of %2 work"), fileSeen);
+    return std::nullopt;
+}
+
+const HaGuest *configuredGuest(const ClusterSnapshot &snapshot, std::optional<int> vmid)
+{
+    return snapshot.configuration && vmid
+        ? firstWith(snapshot.configuration->haGuests, &HaGuest::vmid, *vmid)
+        : nullptr;
+}
+
+bool isExclusive(const HaGuest *configured)
+{
+    return configured && configured->exclusive;
+}
+
+struct Veto {
+    Fate fate = Fate::Unknown;
+    const char *why = nullptr; // null: nothing is against it
+    QString name;
+};
+
+// What cluster.conf forbids rgmanager when it takes over from a dead node (consider_start in its
+// groups.c). `recovery` is not asked there: it is for a guest that fails while its node lives.
+Veto vetoOf(const GuestView &guest, const NodeName &to, const ClusterSnapshot &snapshot,
+            const HaStatus &ha)
+{
+    const HaGuest *configured = configuredGuest(snapshot, guest.id);
+    if (configured && configured->onlyOn && !configured->onlyOn->contains(to))
+        return {Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "its failover domain keeps it off %1"),
+                to.text()};
+    Veto race;
+    for (const HaService &other : ha.services) {
+        if (other.state != ServiceState::Started || other.guest == guest.id
+            || !(isExclusive(configuredGuest(snapshot, other.guest)) || isExclusive(configured)))
+            continue;
+        if (other.owner == to)
+            return {Fate::StaysDown,
+                    QT_TRANSLATE_NOOP("Core", "exclusive: it cannot run beside %1"),
+                    other.name.text()};
+        race
+            = {Fate::Unknown,
+               QT_TRANSLATE_NOOP("Core", "which starts first: it cannot run beside %1 (exclusive)"),
+               other.name.text()};
+    }
+    return race;
+}
+
+Message noteOnFenceDevices(const ClusterConfig &config)
+{
+    QStringList bmcs;
+    for (const FenceDevice &device : config.fenceDevices) {
+        if (!device.address.isEmpty())
+            bmcs << QStringLiteral("%1 (%2)").arg(device.name, device.address);
+    }
+    return bmcs.isEmpty() ? Message::tr("cluster.conf names no fence device with an address.")
+                          : Message::tr("Fence devices: %1. Their passwords are read from "
+                                        "cluster.conf and kept in memory only.",
+                                        {bmcs.join(QStringLiteral(", "))});
+}
+
+class Pve3Stack : public Stack
+{
+public:
+    Pve3Stack();
+    std::optional<FailoverTimes> times(const ClusterSnapshot &snapshot) const override;
+    bool stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const override;
+    Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
+                        const ClusterSnapshot &snapshot) const override;
+    bool awaitsFencing(const NodeName &victim, const NodeName &by,
+                       const ClusterSnapshot &snapshot) const override;
+    GuestFate recovery(const GuestView &guest, const NodeName &to,
+                       const ClusterSnapshot &snapshot) const override;
+
+    QList<Provider> providers() const override { return pve3Providers(); }
+    bool runsWith(const QStringList &providers) const override
+    {
+        return providers.contains(u"cman");
+    }
+    QByteArrayList peerQuestions() const override;
+    Expected<Peers> peersIn(const QByteArrayList &answers) const override;
+    PlanOfVerb planOf(VerbKind verb) const override { return planOnPve3(verb); }
+    ActionPlan planActivation(const ActivationWish &wish,
+                              const ClusterSnapshot &snapshot) const override
+    {
+        return planClusterConf(wish, snapshot);
+    }
+    Planner rescue(const ActivationWish &wish, const ClusterSnapshot &snapshot) const override;
+};
+} // namespace
+
+// The state `disabled` lives in rgmanager's memory alone (rgmanager/src/daemons/main.c).
+Pve3Stack::Pve3Stack()
+    : Stack(
+        {{QStringLiteral("rgmanager"), QStringLiteral("cluster.conf"), QStringLiteral("cman"),
+          Message::tr("HA guests are stopped there and /etc/pve is read-only")},
+         {QStringLiteral("/etc/pve/cluster.conf"), QStringLiteral("/etc/pve/cluster.conf.new"),
+          QStringLiteral("/etc/cluster/cluster.conf")},
+         true,
+         true,
+         Message::tr("To keep an HA guest off, disable its service first (clusvcadm -d). That "
+                     "lasts until the cluster loses its quorum or the last rgmanager stops; for "
+                     "longer, set autostart=\"0\" for it in cluster.conf, too"),
+         QT_TRANSLATE_NOOP("Core", "without quorum %1 fences nobody and stops its HA guests"),
+         {VerdictState::Warning,
+          Message::tr("rgmanager kills a guest that has not shut itself down after 75 s: what it "
+                      "had not written is lost"),
+          QStringLiteral("pvevm"),
+          {}},
+         &clusvcadm(),
+         pvevm,
+         QStringLiteral("pvectl")})
+{
+}
+
+std::optional<FailoverTimes> Pve3Stack::times(const ClusterSnapshot &snapshot) const
+{
+    if (!snapshot.configuration)
+        return std::nullopt;
+    const std::chrono::milliseconds token = snapshot.configuration->totemToken.value_or(usualToken);
+    return FailoverTimes{TimeRange{token, token} + consensus, agent, boot};
+}
+
+bool Pve3Stack::stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &) const
+{
+    return guest.highlyAvailable || guest.service.has_value();
+}
+
+Consequence Pve3Stack::fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
+                               const ClusterSnapshot &snapshot) const
+{
+    const Machine &lost = machineOf(snapshot, victim);
+    if (const auto trouble = fencingTrouble(lost, machineOf(snapshot, by), snapshot))
+        return *trouble;
+    const Observed<BmcState> path = lost.bmc.value(by);
+    const auto line = [&](VerdictState state, const char *text) {
+        return fencingIs(state, text, {by.text(), victim.text()}, path.evidence);
+    };
+    if (!bmcDied && path.known() && path.value->power != PowerState::Unknown)
+        return line(VerdictState::Ok,
+                    QT_TRANSLATE_NOOP("Core", "%1 fences %2 by its BMC, which answers it"));
+    if (!bmcDied && !path.error)
+        return line(VerdictState::Unknown,
+                    QT_TRANSLATE_NOOP("Core", "whether %1 reaches the BMC of %2"));
+    if (configuredNode(snapshot, victim)->methods.size() > 1)
+        return line(VerdictState::Unknown,
+                    QT_TRANSLATE_NOOP("Core", "whether the second fence method of %2 works"));
+    return line(VerdictState::Warning,
+                QT_TRANSLATE_NOOP("Core",
+                                  "%1 cannot fence %2, whose BMC does not answer: it waits until "
+                                  "somebody acknowledges that %2 is off"));
+}
+
+bool Pve3Stack::awaitsFencing(const NodeName &victim, const NodeName &by,
+                              const ClusterSnapshot &snapshot) const
+{
+    const FenceDomain *domain = freshFact(snapshot, by, &Machine::fenceDomain);
+    const Members *members = freshFact(snapshot, by, &Machine::members);
+    if (!domain || !members)
+        return false;
+    const Member *member = firstWith(*members, &Member::name, victim);
+    return domain->victimCount > 0
+        && (domain->victimNow == 0 || (member && domain->victimNow == member->id));
+}
+
+GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
+                              const ClusterSnapshot &snapshot) const
+{
+    QList<EvidenceRef> evidence = guest.evidence;
+    const auto is = [&evidence](Fate fate, const char *why, const QList<Argument> &words = {}) {
+        return fateIs(fate, why, words, evidence);
+    };
+    const QString &manager = words().haManager;
+    if (!guest.service && !guest.highlyAvailable)
+        return is(Fate::Unprotected,
+                  QT_TRANSLATE_NOOP("Core", "not under HA, down until its node is back"));
+    if (!guest.service)
+        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 knows of it"), {manager});
+    if (guest.service->frozen)
+        return is(Fate::StaysDown,
+                  QT_TRANSLATE_NOOP("Core", "frozen, so that %1 starts it nowhere"), {manager});
+    if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
+        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 does with it while it is %2"),
+                  {manager, word(*guest.service)});
+    const HaStatus *ha = freshFact(snapshot, to, &Machine::ha);
+    if (!ha)
+        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "whether rgmanager runs on %1"),
+                  {to.text()});
+    evidence << machineOf(snapshot, to).ha.evidence;
+    if (!ha->managerAnswers)
+        return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "rgmanager does not run on %1"),
+                  {to.text()});
+    if (const Veto veto = vetoOf(guest, to, snapshot, *ha); veto.why)
+        return is(veto.fate, veto.why, {veto.name});
+    return is(Fate::Restarts, "");
+}
+
+QByteArrayList Pve3Stack::peerQuestions() const
+{
+    return {R"sh(f=$R/etc/pve/cluster.conf; [ ! -f "$f" ] || cat "$f")sh", pveMembersQuestion,
+            "timeout 10 iscsiadm -m session 2>/dev/null"};
+}
+
+Expected<Peers> Pve3Stack::peersIn(const QByteArrayList &answers) const
+{
+    return readClusterConfig(answers.at(0)).map([&answers](const ClusterConfig &config) {
+        Peers peers{config, pveMemberAddresses(answers.at(1))};
+        const IscsiSessions sessions = parseIscsiSessions(answers.at(2)).value_or(IscsiSessions());
+        if (config.quorumDisk && sessions.isEmpty())
+            peers.notes << Message::tr(
+                "There is a quorum disk, but no iSCSI session tells where its server is.");
+        else if (config.quorumDisk)
+            peers.quorumServer
+                = sessions.first().portal.section(u':', 0, -2).remove(u'[').remove(u']');
+        peers.notes << noteOnFenceDevices(config);
+        return peers;
+    });
+}
+
+Planner Pve3Stack::rescue(const ActivationWish &wish, const ClusterSnapshot &snapshot) const
+{
+    const std::optional<RescueWay> way = rescueFor(snapshot);
+    const RescueWish rescue{rescueNode(snapshot), wish.text, wish.rootPrefixes};
+    if (!way)
+        return {};
+    return [way, rescue](const ClusterSnapshot &now) { return planRescue(*way, rescue, now); };
+}
+
+const Stack &pve3Stack()
+{
+    static const Pve3Stack stack;
+    return stack;
+}
+} // namespace Core

@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/stack/stack.h"
+
+namespace Core
+{
+// Proxmox VE 3: cman counts, fenced cuts, rgmanager starts.
+const Stack &pve3Stack();
+} // namespace Core

@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/stacks.h"
+
+#include "core/action/steps/steps.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
+#include "core/stack/pve/pvestack.h"
+#include "core/stack/pve3/pve3stack.h"
+
+namespace Core
+{
+const QList<const Stack *> &allStacks()
+{
+    static const QList<const Stack *> all{&pve3Stack(), &pveStack(), &pacemakerStack()};
+    return all;
+}
+
+const Stack &stackOf(const ClusterSnapshot &snapshot)
+{
+    for (const Stack *stack : allStacks()) {
+        for (const Machine &machine : snapshot.machines) {
+            // A quorum server may be a node elsewhere.
+            if (machine.kind == MachineKind::Node && stack->runsWith(machine.providers))
+                return *stack;
+        }
+    }
+    return *allStacks().first();
+}
+
+ClusterSnapshot recognised(ClusterSnapshot snapshot)
+{
+    snapshot.kind = &stackOf(snapshot);
+    return snapshot;
+}
+
+Providers allProviders()
+{
+    QList<Provider> all;
+    for (const Stack *stack : allStacks())
+        all << stack->providers();
+    all << machineProviders();
+    Providers shared;
+    for (const Provider &provider : std::as_const(all)) {
+        if (!firstOf(shared, [&provider](const auto &one) { return one->id == provider.id; }))
+            shared << std::make_shared<const Provider>(provider);
+    }
+    return shared;
+}
+
+const Probe *probeOf(const ProbeId &id)
+{
+    static const QHash<ProbeId, Probe> all = [] {
+        QHash<ProbeId, Probe> probes;
+        for (const auto &provider : allProviders()) {
+            for (const MachineKind kind : {MachineKind::Node, MachineKind::QuorumServer}) {
+                for (const Probe &probe : provider->probes({NodeName(), kind, {}}))
+                    probes.insert(probe.id, probe);
+            }
+        }
+        return probes;
+    }();
+    const auto found = all.constFind(id);
+    return found == all.cend() ? nullptr : &*found;
+}
+
+ActionPlan planVerb(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const Stack &stack = stackOf(snapshot);
+    if (const PlanOfVerb plan = stack.planOf(verb.kind))
+        return plan(verb, snapshot);
+    ActionPlan plan = planFor(verb, snapshot, Message::tr("Not on this kind of cluster"));
+    plan.confirmation = {};
+    block(plan, "cluster.kind",
+          Message::tr("A cluster of %1 has no such action", {stack.words().haManager}));
+    return plan;
+}
+
+bool hasVerb(VerbKind kind, const ClusterSnapshot &snapshot)
+{
+    return stackOf(snapshot).planOf(kind);
+}
+
+ActionPlan planActivation(const ActivationWish &wish, const ClusterSnapshot &snapshot)
+{
+    return stackOf(snapshot).planActivation(wish, snapshot);
+}
+
+namespace
+{
+// A type of its own, so that a planner can be asked what it writes.
+struct ConfigurationPlanner {
+    QByteArray text;
+    Planner plan;
+    ActionPlan operator()(const ClusterSnapshot &now) const { return plan(now); }
+};
+} // namespace
+
+Planner activationOf(const ActivationWish &wish)
+{
+    return ConfigurationPlanner{
+        wish.text, [wish](const ClusterSnapshot &now) { return planActivation(wish, now); }};
+}
+
+std::optional<Planner> rescueOf(const ActivationWish &wish, const ClusterSnapshot &snapshot)
+{
+    const Planner rescue = stackOf(snapshot).rescue(wish, snapshot);
+    return rescue ? std::optional<Planner>(ConfigurationPlanner{wish.text, rescue}) : std::nullopt;
+}
+
+const QByteArray *configurationIn(const Planner &planner)
+{
+    const auto *writes = planner.target<ConfigurationPlanner>();
+    return writes ? &writes->text : nullptr;
+}
+} // namespace Core
