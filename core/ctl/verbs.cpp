@@ -11,56 +11,10 @@ using namespace Core;
 
 namespace
 {
-struct VerbWord {
-    const char *word;
-    VerbKind kind;
-};
-
-constexpr VerbWord powerOrders[] = {
-    {"on", VerbKind::PowerOn},       {"off", VerbKind::PowerOff},
-    {"cycle", VerbKind::PowerCycle}, {"reset", VerbKind::PowerReset},
-    {"soft", VerbKind::PowerSoft},   {"identify", VerbKind::Identify},
-};
-constexpr VerbWord nodeOrders[] = {
-    {"maintenance", VerbKind::Maintenance},
-    {"end-maintenance", VerbKind::EndMaintenance},
-    {"leave", VerbKind::LeaveCluster},
-    {"join", VerbKind::JoinCluster},
-    {"stop-rgmanager", VerbKind::StopHa},
-    {"start-rgmanager", VerbKind::StartHa},
-    {"reboot", VerbKind::RebootNode},
-    {"shutdown", VerbKind::ShutDownNode},
-    {"quorum-alone", VerbKind::LowerVotes},
-    {"stop-both", VerbKind::StopBoth},
-    {"cold-start", VerbKind::ColdStart},
-    {"test-power-loss", VerbKind::DrillPowerLoss},
-    {"test-network-loss", VerbKind::DrillNetworkLoss},
-    {"disarm-ha", VerbKind::DisarmHa},
-    {"arm-ha", VerbKind::ArmHa},
-};
-constexpr VerbWord guestOrders[] = {
-    {"enable", VerbKind::EnableService},   {"disable", VerbKind::DisableService},
-    {"relocate", VerbKind::Relocate},      {"restart", VerbKind::RestartService},
-    {"freeze", VerbKind::FreezeService},   {"thaw", VerbKind::ThawService},
-    {"recover", VerbKind::RecoverService}, {"start", VerbKind::StartGuest},
-    {"shutdown", VerbKind::ShutdownGuest}, {"stop", VerbKind::StopGuest},
-    {"reset", VerbKind::ResetGuest},       {"add", VerbKind::ManageGuest},
-    {"remove", VerbKind::ReleaseGuest},    {"clear", VerbKind::ClearBans},
-};
-constexpr VerbWord drbdOrders[] = {
-    {"connect", VerbKind::Connect},       {"disconnect", VerbKind::Disconnect},
-    {"pause-sync", VerbKind::PauseSync},  {"resume-sync", VerbKind::ResumeSync},
-    {"verify", VerbKind::Verify},         {"repair", VerbKind::Repair},
-    {"invalidate", VerbKind::Invalidate}, {"primary", VerbKind::Primary},
-    {"secondary", VerbKind::Secondary},   {"attach", VerbKind::Attach},
-    {"detach", VerbKind::Detach},         {"adjust", VerbKind::Adjust},
-    {"rate", VerbKind::SetRate},
-};
-
-std::optional<VerbKind> kindIn(std::span<const VerbWord> words, const QString &asked)
+std::optional<VerbKind> kindIn(const char *command, const QString &action)
 {
-    for (const VerbWord &one : words) {
-        if (asked == QLatin1StringView(one.word))
+    for (const VerbEntry &one : allVerbs()) {
+        if (QLatin1StringView(command) + u' ' + action == QLatin1StringView(one.command))
             return one.kind;
     }
     return std::nullopt;
@@ -121,7 +75,7 @@ int runPower(const QStringList &given)
     if (arguments.size() == 3 && arguments.at(2) == QStringLiteral("status"))
         return tellPower(arguments.at(0), NodeName(arguments.at(1)), json);
     const auto order = [](const QStringList &words) -> Order {
-        const std::optional<VerbKind> kind = kindIn(powerOrders, words.value(2));
+        const std::optional<VerbKind> kind = kindIn("power", words.value(2));
         if (words.size() != 3 || !kind)
             return Message::tr("one CLUSTER, one NODE, and status, on, off, cycle, reset, soft or "
                                "identify are needed");
@@ -133,7 +87,7 @@ int runPower(const QStringList &given)
 int runNode(const QStringList &arguments)
 {
     return runOrder("node", arguments, [](const QStringList &words) -> Order {
-        const std::optional<VerbKind> kind = kindIn(nodeOrders, words.value(1));
+        const std::optional<VerbKind> kind = kindIn("node", words.value(1));
         if (words.size() != 3 || !kind)
             return Message::tr("one CLUSTER, an ACTION and one NODE are needed");
         return Verb{.kind = *kind, .node = NodeName(words.at(2))};
@@ -160,7 +114,7 @@ int runMigrate(const QStringList &given)
 int runHa(const QStringList &arguments)
 {
     return runOrder("ha", arguments, [](const QStringList &words) -> Order {
-        const std::optional<VerbKind> kind = kindIn(guestOrders, words.value(1));
+        const std::optional<VerbKind> kind = kindIn("ha", words.value(1));
         const int guest = guestIn(words.value(2));
         if (words.size() < 3 || words.size() > 4 || !kind || guest == 0)
             return Message::tr("one CLUSTER, an ACTION and a guest's number are needed");
@@ -171,7 +125,7 @@ int runHa(const QStringList &arguments)
 int runDrbd(const QStringList &arguments)
 {
     return runOrder("drbd", arguments, [](const QStringList &words) -> Order {
-        const std::optional<VerbKind> kind = kindIn(drbdOrders, words.value(1));
+        const std::optional<VerbKind> kind = kindIn("drbd", words.value(1));
         const bool rated = words.size() == 5 && kind == VerbKind::SetRate;
         if ((words.size() != 4 && !rated) || !kind)
             return Message::tr("one CLUSTER, an ACTION, one RESOURCE and one NODE are needed");

@@ -8,6 +8,7 @@
 #include "core/model/finding.h"
 #include "core/plan/userrole.h"
 
+#include "core/plan/verbs.h"
 #include <functional>
 #include <vector>
 
@@ -15,83 +16,6 @@
 // that runs on the action's own thread against Shell.
 namespace Core
 {
-enum class VerbKind : quint8 {
-    Fence,
-    PowerOn,
-    PowerOff,
-    PowerCycle, // off for a moment, then on
-    PowerReset, // hard, without cutting the power
-    PowerSoft, // its system shuts itself down, asked by the BMC
-    Identify, // the lamp on its case
-    Migrate, // a guest that runs, to `target`, without stopping it
-    EmptyNode, // every guest that runs on `node`, one after another
-    // of a node's cluster services, and of the node from within
-    Maintenance, // emptied, and out of the cluster
-    EndMaintenance, // and all the way back
-    StopHa, // its HA manager
-    StartHa,
-    LeaveCluster, // its HA manager first
-    JoinCluster, // without its HA manager, where that is started by itself
-    RebootNode,
-    ShutDownNode,
-    StopBoth, // `node` first, then the other
-    ColdStart, // `node` first: the one that was stopped last
-    // of a guest
-    StartGuest,
-    ShutdownGuest, // its own system stops it
-    StopGuest, // its power is cut
-    ResetGuest,
-    // of a guest under HA
-    EnableService,
-    DisableService,
-    Relocate, // stopped here, started on `target`
-    RestartService,
-    FreezeService,
-    ThawService,
-    RecoverService, // out of `failed`
-    ActivateConfig,
-    // in the cluster's place
-    AckFence, // `node` is dead: its fencing is acknowledged by hand
-    LowerVotes, // `node` has quorum alone
-    // of one DRBD resource, on `node`
-    Connect,
-    Disconnect,
-    PauseSync,
-    ResumeSync,
-    Verify,
-    Repair, // after a verify: disconnect and connect, which copies the differing blocks
-    Invalidate, // `node`'s copy is thrown away and copied again
-    Primary,
-    Secondary,
-    Attach,
-    Detach,
-    Adjust, // back to what the files say
-    SetRate, // of the resync, until the next adjust
-    // on the clusters of today
-    ManageGuest, // put under HA
-    ReleaseGuest, // and out of it; it goes on running
-    DisarmHa, // nobody is fenced and nothing recovered, on the whole cluster
-    ArmHa,
-    ClearBans, // on Pacemaker: the rules by which commands keep a guest off a node
-    // of a healthy cluster, to see that it survives it
-    DrillPowerLoss, // the power of `node` is cut, and comes back
-    DrillNetworkLoss, // its network is, likewise
-};
-constexpr VerbKind lastVerb = VerbKind::DrillNetworkLoss;
-constexpr bool isDrill(VerbKind kind)
-{
-    return kind == VerbKind::DrillPowerLoss || kind == VerbKind::DrillNetworkLoss;
-}
-struct Verb {
-    VerbKind kind = VerbKind::Fence;
-    NodeName node; // what it acts on, or the source
-    NodeName target;
-    int vmid = 0;
-    ResourceName resource;
-    Rate rate; // SetRate
-    friend bool operator==(const Verb &, const Verb &) = default;
-};
-
 // How far a step is, by what the machines say.
 struct StepProgress {
     Message text; // "12.0 MiB of 64.0 MiB, 3.1 MiB/s"

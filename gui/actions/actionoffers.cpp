@@ -6,56 +6,31 @@
 #include "gui/actions/actiontext.h"
 #include "gui/base/languages.h"
 
-#include <algorithm>
-#include <span>
-
 namespace Gui
 {
 namespace
 {
 using Core::VerbKind;
 
-// In the order of the menu: what is done often, what throws something away, the rate.
-constexpr VerbKind verbs[]
-    = {VerbKind::Connect, VerbKind::Disconnect, VerbKind::PauseSync, VerbKind::ResumeSync,
-       VerbKind::Verify,  VerbKind::Repair,     VerbKind::Primary,   VerbKind::Secondary,
-       VerbKind::Attach,  VerbKind::Detach,     VerbKind::Adjust,    VerbKind::Invalidate};
+using Core::VerbPlace;
+
 constexpr double mebibyte = 1024 * 1024;
 // Of a temporary resync, in MiB/s; 0 goes back to what is configured.
 constexpr double rates[] = {0, 10, 50, 100};
 
-// In the order of the menu: what is done to a node as a whole. What a person does in the cluster's
-// place stands behind the verb whose place it takes.
-constexpr VerbKind nodeVerbs[]
-    = {VerbKind::EmptyNode,    VerbKind::Maintenance,    VerbKind::EndMaintenance,
-       VerbKind::RebootNode,   VerbKind::ShutDownNode,   VerbKind::Fence,
-       VerbKind::AckFence,     VerbKind::StopHa,         VerbKind::StartHa,
-       VerbKind::LeaveCluster, VerbKind::JoinCluster,    VerbKind::LowerVotes,
-       VerbKind::StopBoth,     VerbKind::ColdStart,      VerbKind::PowerOn,
-       VerbKind::PowerOff,     VerbKind::PowerCycle,     VerbKind::PowerReset,
-       VerbKind::PowerSoft,    VerbKind::Identify,       VerbKind::DisarmHa,
-       VerbKind::ArmHa,        VerbKind::DrillPowerLoss, VerbKind::DrillNetworkLoss};
-// What is done to a guest: by qm, or through its service when it is under HA.
-constexpr VerbKind plainVerbs[]
-    = {VerbKind::Migrate,   VerbKind::StartGuest, VerbKind::ShutdownGuest,
-       VerbKind::StopGuest, VerbKind::ResetGuest, VerbKind::ManageGuest};
-constexpr VerbKind serviceVerbs[]
-    = {VerbKind::Migrate,     VerbKind::EnableService,  VerbKind::DisableService,
-       VerbKind::Relocate,    VerbKind::RestartService, VerbKind::FreezeService,
-       VerbKind::ThawService, VerbKind::RecoverService, VerbKind::StopGuest,
-       VerbKind::ResetGuest,  VerbKind::ClearBans,      VerbKind::ReleaseGuest};
-
 // What is done to the thing as a whole; nothing to a quorum server, or a guest that nobody knows.
-std::span<const VerbKind> verbsOf(const Subject &subject, const ClusterView &view)
+QList<VerbPlace> placesOf(const Subject &subject, const ClusterView &view)
 {
     if (subject.kind == SubjectKind::Machine
         && Core::nodesOf(*view.snapshot).contains(Core::NodeName(subject.id)))
-        return nodeVerbs;
+        return {VerbPlace::Node, VerbPlace::NodeServices, VerbPlace::WholeCluster,
+                VerbPlace::Power};
     const Core::GuestView *guest
         = subject.kind == SubjectKind::Guest ? guestOf(view, subject.id.toInt()) : nullptr;
     if (!guest)
         return {};
-    return guest->highlyAvailable ? std::span<const VerbKind>(serviceVerbs) : plainVerbs;
+    return {VerbPlace::AnyGuest,
+            guest->highlyAvailable ? VerbPlace::HaGuest : VerbPlace::PlainGuest};
 }
 
 Core::Verb verbOn(const Subject &subject, VerbKind kind)
@@ -75,15 +50,20 @@ void addOffer(QList<ActionOffer> &offers, const Core::Verb &verb, const ClusterV
 
 void addWhole(QList<ActionOffer> &offers, const Subject &subject, const ClusterView &view)
 {
-    for (const VerbKind kind : verbsOf(subject, view))
-        addOffer(offers, verbOn(subject, kind), view);
+    const QList<VerbPlace> places = placesOf(subject, view);
+    for (const Core::VerbEntry &verb : Core::allVerbs()) {
+        if (places.contains(verb.place))
+            addOffer(offers, verbOn(subject, verb.kind), view);
+    }
 }
 
 void addSide(QList<ActionOffer> &offers, const Core::ResourceName &resource,
              const Core::NodeName &node, const ClusterView &view)
 {
-    for (const VerbKind kind : verbs)
-        addOffer(offers, {kind, node, {}, 0, resource, {}}, view);
+    for (const Core::VerbEntry &verb : Core::allVerbs()) {
+        if (verb.place == VerbPlace::DrbdSide && verb.kind != VerbKind::SetRate)
+            addOffer(offers, {verb.kind, node, {}, 0, resource, {}}, view);
+    }
     for (const double rate : rates)
         addOffer(offers, {VerbKind::SetRate, node, {}, 0, resource, {rate * mebibyte}}, view);
 }
@@ -118,8 +98,7 @@ QList<ActionOffer> allOffers(const ClusterView &view)
 std::optional<ActionOffer> offerOf(Core::VerbKind kind, const Subject &subject,
                                    const ClusterView &view)
 {
-    const std::span<const VerbKind> all = verbsOf(subject, view);
-    const bool has = std::find(all.begin(), all.end(), kind) != all.end()
+    const bool has = placesOf(subject, view).contains(Core::entryOf(kind).place)
         && Core::hasVerb(kind, *view.snapshot);
     return has ? std::optional(offerOf(verbOn(subject, kind), view)) : std::nullopt;
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/journalnotice.h"
 
-#include "core/plan/verbjson.h"
+#include "core/plan/verbs.h"
 #include "gui/actions/journaltext.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/widgets.h"

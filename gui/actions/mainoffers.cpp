@@ -17,43 +17,16 @@ struct MainText {
 };
 using Core::VerbKind;
 
-QString shortName(VerbKind kind)
-{
-    switch (kind) {
-    case VerbKind::Fence:
-        return MainText::tr("Fence…");
-    case VerbKind::AckFence:
-        return MainText::tr("Acknowledge…");
-    case VerbKind::PowerOn:
-        return MainText::tr("Power on…");
-    case VerbKind::ShutDownNode:
-    case VerbKind::ShutdownGuest:
-    case VerbKind::DisableService:
-        return MainText::tr("Shut down…");
-    case VerbKind::Migrate:
-        return MainText::tr("Migrate…");
-    case VerbKind::StartGuest:
-    case VerbKind::EnableService:
-        return MainText::tr("Start…");
-    case VerbKind::Connect:
-        return MainText::tr("Connect…");
-    case VerbKind::Verify:
-        return MainText::tr("Verify…");
-    default:
-        return {};
-    }
-}
-
 bool canRun(const MainOffer &offer)
 {
     return whyNot(offer.offer).isEmpty();
 }
 
-void addVerb(QList<MainOffer> &offers, VerbKind kind, const Subject &subject,
+void addVerb(QList<MainOffer> &offers, const QString &name, VerbKind kind, const Subject &subject,
              const ClusterView &view)
 {
     if (const auto offer = offerOf(kind, subject, view)) // a quorum server has none
-        offers << MainOffer{shortName(kind), *offer};
+        offers << MainOffer{name, *offer};
 }
 
 // Of a dead node's fencing that nobody could do, the word of a person is what all wait for.
@@ -62,11 +35,12 @@ void addMachineVerbs(QList<MainOffer> &offers, const Subject &subject, const Clu
     const Core::Machine machine = view.snapshot->machines.value(Core::NodeName(subject.id));
     const bool silent = !Core::answers(machine);
     if (silent)
-        addVerb(offers, VerbKind::AckFence, subject, view);
+        addVerb(offers, MainText::tr("Acknowledge…"), VerbKind::AckFence, subject, view);
     offers.removeIf([](const MainOffer &offer) { return !canRun(offer); });
-    addVerb(offers, silent ? VerbKind::PowerOn : VerbKind::ShutDownNode, subject, view);
+    addVerb(offers, silent ? MainText::tr("Power on…") : MainText::tr("Shut down…"),
+            silent ? VerbKind::PowerOn : VerbKind::ShutDownNode, subject, view);
     if (offers.size() < 2)
-        addVerb(offers, VerbKind::Fence, subject, view);
+        addVerb(offers, MainText::tr("Fence…"), VerbKind::Fence, subject, view);
 }
 
 void addGuestVerbs(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view)
@@ -76,11 +50,13 @@ void addGuestVerbs(QList<MainOffer> &offers, const Subject &subject, const Clust
         return;
     const bool ha = guest->highlyAvailable;
     if (guest->state == Core::GuestState::Stopped)
-        return addVerb(offers, ha ? VerbKind::EnableService : VerbKind::StartGuest, subject, view);
-    addVerb(offers, VerbKind::Migrate, subject, view);
+        return addVerb(offers, MainText::tr("Start…"),
+                       ha ? VerbKind::EnableService : VerbKind::StartGuest, subject, view);
+    addVerb(offers, MainText::tr("Migrate…"), VerbKind::Migrate, subject, view);
     if (const Core::GuestHome *home = awayOf(view, *guest); home && !offers.isEmpty())
         offers.last().name = MainText::tr("Back to %1…").arg(home->node.text());
-    addVerb(offers, ha ? VerbKind::DisableService : VerbKind::ShutdownGuest, subject, view);
+    addVerb(offers, MainText::tr("Shut down…"),
+            ha ? VerbKind::DisableService : VerbKind::ShutdownGuest, subject, view);
 }
 
 // Every verb of DRBD is of one side: the first where nothing speaks against it.
@@ -92,7 +68,8 @@ void addResourceVerb(QList<MainOffer> &offers, const Subject &subject, const Clu
     for (const VerbKind kind : {VerbKind::Connect, VerbKind::Verify}) {
         for (const Core::NodeName &node :
              resource ? resource->sides.keys() : QList<Core::NodeName>())
-            sides << MainOffer{shortName(kind),
+            sides << MainOffer{kind == VerbKind::Connect ? MainText::tr("Connect…")
+                                                         : MainText::tr("Verify…"),
                                offerOf(Core::Verb{kind, node, {}, 0, name, {}}, view)};
     }
     const auto open = std::find_if(sides.cbegin(), sides.cend(), canRun);

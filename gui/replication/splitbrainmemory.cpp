@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/splitbrainmemory.h"
 
-#include "core/plan/verbjson.h"
+#include "core/plan/verbs.h"
 
 #include "core/model/clusterkind.h"
 #include <algorithm>

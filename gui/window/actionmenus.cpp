@@ -32,44 +32,22 @@ bool isData(const Subject &subject)
 // The submenu that the verb stands in; empty: none.
 QString partOf(const Core::Verb &verb)
 {
-    if (!verb.resource.isEmpty())
-        return ActionMenus::tr("%1 on %2").arg(verb.resource.text(), verb.node.text());
-    switch (verb.kind) {
-    case VerbKind::StopHa:
-    case VerbKind::StartHa:
-    case VerbKind::LeaveCluster:
-    case VerbKind::JoinCluster:
-        return ActionMenus::tr("Cluster services");
-    case VerbKind::StopBoth:
-    case VerbKind::ColdStart:
-    case VerbKind::DrillPowerLoss:
-    case VerbKind::DrillNetworkLoss:
-        return ActionMenus::tr("Whole cluster");
-    case VerbKind::PowerOn:
-    case VerbKind::PowerOff:
-    case VerbKind::PowerCycle:
-    case VerbKind::PowerReset:
-    case VerbKind::PowerSoft:
-    case VerbKind::Identify:
-        return ActionMenus::tr("Power (BMC)");
-    default:
-        return {};
-    }
+    using enum Core::VerbPlace;
+    const Core::VerbPlace place = Core::entryOf(verb.kind).place;
+    return place == DrbdSide
+        ? ActionMenus::tr("%1 on %2").arg(verb.resource.text(), verb.node.text())
+        : place == NodeServices ? ActionMenus::tr("Cluster services")
+        : place == WholeCluster ? ActionMenus::tr("Whole cluster")
+        : place == Power        ? ActionMenus::tr("Power (BMC)")
+                                : QString();
 }
 
 // A line stands above it: another kind of action begins.
 bool beginsGroup(const ActionOffer &offer)
 {
-    static constexpr VerbKind first[]
-        = {VerbKind::Verify,         VerbKind::Primary,     VerbKind::Invalidate,
-           VerbKind::Fence,          VerbKind::PowerOn,     VerbKind::StartGuest,
-           VerbKind::EnableService,  VerbKind::StopGuest,   VerbKind::FreezeService,
-           VerbKind::RecoverService, VerbKind::ManageGuest, VerbKind::ReleaseGuest,
-           VerbKind::DisarmHa};
-    const VerbKind kind = offer.verb.kind;
-    const bool newKind = std::find(std::begin(first), std::end(first), kind) != std::end(first);
-    return (newKind && offer.plan.verb) // an override stands behind its verb
-        || (kind == VerbKind::SetRate && offer.verb.rate == Core::Rate{});
+    return Core::entryOf(offer.verb.kind).beginsGroup
+        && offer.verb.rate == Core::Rate{} // the first of several
+    && offer.plan.verb; // an override stands behind its verb
 }
 
 VerbKind verbOf(Core::Remedy remedy)

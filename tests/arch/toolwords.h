@@ -26,7 +26,7 @@ inline const QList<Room> toolRooms{
     {u"gui/training"_s, u"exercises, with what is typed on the training cluster"_s},
     // Written out, because other programs and older journals have them.
     {u"core/ctl"_s, u"arguments and keys of binomectl"_s},
-    {u"core/plan/verbjson"_s, u"the actions in a journal"_s},
+    {u"core/plan/verbs"_s, u"the actions in a journal, and on the command line"_s},
 };
 
 // Names of findings that plans of every kind have had since they were released.

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/histories/repairhistory.h"
 
-#include "core/plan/verbjson.h"
+#include "core/plan/verbs.h"
 
 #include "core/stack/pve3/clusvcadm.h"
 #include <algorithm>

@@ -3,7 +3,7 @@
 #include "core/action/engine/actionrecord.h"
 
 #include "core/base/log.h"
-#include "core/plan/verbjson.h"
+#include "core/plan/verbs.h"
 
 #include <QFuture>
 

@@ -5,7 +5,7 @@
 #include "core/action/engine/actionwork.h"
 #include "core/action/verbs/aftermath.h"
 #include "core/base/whendone.h"
-#include "core/plan/verbjson.h"
+#include "core/plan/verbs.h"
 
 #include <QTimer>
 

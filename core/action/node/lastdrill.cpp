@@ -3,7 +3,7 @@
 #include "core/action/node/lastdrill.h"
 
 #include "core/model/drill.h"
-#include "core/plan/verbjson.h"
+#include "core/plan/verbs.h"
 
 namespace Core
 {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/powerorders.h"
 
-#include "core/plan/verbjson.h"
+#include "core/plan/verbs.h"
 
 #include <QSet>
 

@@ -207,38 +207,41 @@ Message armed(const Verb &, const ClusterSnapshot &snapshot)
                         : Message::tr("HA is armed");
 }
 
-// What is looked at after each verb.
 QList<Look> looksAfter(VerbKind kind)
 {
-    using enum VerbKind;
-    struct Wish {
-        QList<VerbKind> verbs;
-        QList<Look> looks;
-    };
-    static const QList<Wish> wishes{
-        {{Fence, PowerReset, ShutDownNode, DrillPowerLoss, DrillNetworkLoss}, {member, power}},
-        {{PowerOn, PowerOff, PowerCycle, PowerSoft, Identify}, {power}},
-        {{StopBoth, ColdStart}, {power, ofPeer<power>}},
-        {{LeaveCluster, JoinCluster, RebootNode}, {member}},
-        {{Maintenance}, {member, guestsLeft}},
-        {{EndMaintenance}, {member, haManagerBack}},
-        {{EmptyNode}, {guestsLeft}},
-        {{StopHa, StartHa}, {haManager}},
-        {{Migrate, StartGuest, ShutdownGuest, StopGuest, ResetGuest, EnableService, DisableService,
-          Relocate, RestartService, RecoverService, ManageGuest, ReleaseGuest, ClearBans},
-         {guest}},
-        {{FreezeService, ThawService}, {guest, frozen}},
-        {{ActivateConfig}, {versions}},
-        {{AckFence}, {fencing}},
-        {{LowerVotes}, {votes}},
-        {{Connect, Disconnect, PauseSync, ResumeSync, Verify, Repair, Invalidate, Primary,
-          Secondary, Attach, Detach, Adjust, SetRate},
-         {copy, ofPeer<copy>}},
-        {{DisarmHa, ArmHa}, {armed}},
-    };
-    const Wish *wish
-        = firstOf(wishes, [kind](const Wish &one) { return one.verbs.contains(kind); });
-    return wish ? wish->looks : QList<Look>();
+    switch (entryOf(kind).afterwards) {
+    case Afterwards::MemberAndPower:
+        return {member, power};
+    case Afterwards::Power:
+        return {power};
+    case Afterwards::BothPowers:
+        return {power, ofPeer<power>};
+    case Afterwards::Member:
+        return {member};
+    case Afterwards::MemberAndGuests:
+        return {member, guestsLeft};
+    case Afterwards::MemberAndManager:
+        return {member, haManagerBack};
+    case Afterwards::Guests:
+        return {guestsLeft};
+    case Afterwards::Manager:
+        return {haManager};
+    case Afterwards::Guest:
+        return {guest};
+    case Afterwards::GuestAndFrozen:
+        return {guest, frozen};
+    case Afterwards::Versions:
+        return {versions};
+    case Afterwards::Fencing:
+        return {fencing};
+    case Afterwards::Votes:
+        return {votes};
+    case Afterwards::Copies:
+        return {copy, ofPeer<copy>};
+    case Afterwards::Armed:
+        return {armed};
+    }
+    return {};
 }
 } // namespace
 

@@ -3,7 +3,7 @@
 #include "core/action/node/powerorders.h"
 #include "core/model/health.h"
 #include "core/model/powerproof.h"
-#include "core/plan/verbjson.h"
+#include "core/plan/verbs.h"
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 

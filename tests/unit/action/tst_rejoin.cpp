@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/resyncstep.h"
 #include "core/action/verbs/aftermath.h"
-#include "core/plan/verbjson.h"
+#include "core/plan/verbs.h"
 #include "core/stack/stacks.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actionjson.h"
 #include "core/ctl/actionoptions.h"
+#include "core/ctl/commandtable.h"
 #include "tests/testmain.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Core;
@@ -25,6 +27,7 @@ private slots:
     void anOptionWithoutItsTextIsWrongUsage();
     void aPlanIsOneDocument();
     void anOutcomeIsInTheDocument();
+    void theHelpOfACommandNamesEachOfItsVerbs();
 };
 
 namespace
@@ -132,6 +135,18 @@ void TstActionOptions::anOutcomeIsInTheDocument()
     outcome.result = message("down for 12 s");
     const QJsonObject more = object(actionDocument(u"pair"_s, acknowledging(), {}, outcome));
     QCOMPARE(more[u"outcome"_s][u"message"_s].toString(), u"down for 12 s"_s);
+}
+
+void TstActionOptions::theHelpOfACommandNamesEachOfItsVerbs()
+{
+    QMap<QString, QString> help;
+    for (const Subcommand &command : subcommands())
+        help.insert(QString::fromLatin1(command.name), helpText(command));
+    for (const VerbEntry &verb : allVerbs()) {
+        const QStringList words = QString::fromLatin1(verb.command).split(u' ');
+        const QRegularExpression action(u"[ |]%1[ ,.:;|]"_s.arg(words.last()));
+        QVERIFY2(words.size() == 1 || help.value(words.first()).contains(action), verb.command);
+    }
 }
 
 BINOME_TEST(TstActionOptions)
