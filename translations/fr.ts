@@ -8418,16 +8418,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Le plan</translation>
     </message>
     <message>
-        <source>Why? The journal keeps the reason</source>
-        <translation>Pourquoi&#xa0;? Le journal garde la raison</translation>
-    </message>
-    <message>
         <source>Copy as text</source>
         <translation>Copier en texte</translation>
-    </message>
-    <message>
-        <source>Cancel the action</source>
-        <translation>Annuler l’action</translation>
     </message>
     <message>
         <source>Close</source>
@@ -8450,52 +8442,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Regarder ce qui est marqué comme nouveau ou disparu, puis confirmer de nouveau.</translation>
     </message>
     <message>
-        <source>It is being cancelled.</source>
-        <translation>Annulation en cours.</translation>
-    </message>
-    <message>
         <source>This window may be closed: the action goes on, the status bar brings it back.</source>
         <translation>Cette fenêtre peut être fermée&#xa0;: l’action continue, la barre d’état la ramène.</translation>
     </message>
     <message>
         <source>Plan again</source>
         <translation>Refaire le plan</translation>
-    </message>
-    <message>
-        <source>It stops as soon as the step that runs has ended.</source>
-        <translation>Elle s’arrête dès que l’étape en cours est terminée.</translation>
-    </message>
-    <message>
-        <source>A cancel now lets the step that runs end, and begins no other.</source>
-        <translation>Annuler maintenant laisse finir l’étape en cours et n’en commence pas d’autre.</translation>
-    </message>
-    <message>
-        <source>Call it back</source>
-        <translation>Annuler la migration</translation>
-    </message>
-    <message>
-        <source>A guest that moves can still be called back.</source>
-        <translation>La migration peut encore être annulée.</translation>
-    </message>
-    <message>
-        <source>It cannot be called back: %1.</source>
-        <translation>Elle ne peut pas être annulée&#xa0;: %1.</translation>
-    </message>
-    <message>
-        <source>Past the point of no return: it can no longer be cancelled.</source>
-        <translation>Le point de non-retour est passé&#xa0;: l’annulation n’est plus possible.</translation>
-    </message>
-    <message>
-        <source>Nothing more is sent: Binôme only waits for the result. You may stop waiting, so that the cluster is free for other actions.</source>
-        <translation>Plus rien n’est envoyé&#xa0;: Binôme attend seulement le résultat. On peut cesser d’attendre, pour libérer le cluster pour d’autres actions.</translation>
-    </message>
-    <message>
-        <source>Stop waiting</source>
-        <translation>Ne plus attendre</translation>
-    </message>
-    <message>
-        <source>To confirm, type “%1”</source>
-        <translation>Pour confirmer, saisir «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>Stopped since this action: %1.</source>
@@ -8508,10 +8460,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>The same action would take other steps now.</source>
         <translation>La même action suivrait maintenant d’autres étapes.</translation>
-    </message>
-    <message>
-        <source>It is being called back as soon as QEMU copies; then it is checked where the guest runs.</source>
-        <translation>Rappel en cours, dès que QEMU copie&#xa0;; l’endroit où tourne la VM est vérifié ensuite.</translation>
     </message>
 </context>
 <context>
@@ -8789,6 +8737,17 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>Binôme is open already: its window comes to the front.</source>
         <translation>Binôme est déjà ouvert&#xa0;: sa fenêtre passe au premier plan.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ApprovalFields</name>
+    <message>
+        <source>Why? The journal keeps the reason</source>
+        <translation>Pourquoi&#xa0;? Le journal garde la raison</translation>
+    </message>
+    <message>
+        <source>To confirm, type “%1”</source>
+        <translation>Pour confirmer, saisir «&#xa0;%1&#xa0;»</translation>
     </message>
 </context>
 <context>
@@ -12478,6 +12437,53 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>&amp;Administrator: may also override a safety block, with a reason</source>
         <translation>&amp;Administrateur&#xa0;: peut aussi lever un blocage de sécurité, avec un motif</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::RunButtons</name>
+    <message>
+        <source>Call it back</source>
+        <translation>Annuler la migration</translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation>Ne plus attendre</translation>
+    </message>
+    <message>
+        <source>Cancel the action</source>
+        <translation>Annuler l’action</translation>
+    </message>
+    <message>
+        <source>It stops as soon as the step that runs has ended.</source>
+        <translation>Elle s’arrête dès que l’étape en cours est terminée.</translation>
+    </message>
+    <message>
+        <source>It is being cancelled.</source>
+        <translation>Annulation en cours.</translation>
+    </message>
+    <message>
+        <source>Past the point of no return: it can no longer be cancelled.</source>
+        <translation>Le point de non-retour est passé&#xa0;: l’annulation n’est plus possible.</translation>
+    </message>
+    <message>
+        <source>Nothing more is sent: Binôme only waits for the result. You may stop waiting, so that the cluster is free for other actions.</source>
+        <translation>Plus rien n’est envoyé&#xa0;: Binôme attend seulement le résultat. On peut cesser d’attendre, pour libérer le cluster pour d’autres actions.</translation>
+    </message>
+    <message>
+        <source>A cancel now lets the step that runs end, and begins no other.</source>
+        <translation>Annuler maintenant laisse finir l’étape en cours et n’en commence pas d’autre.</translation>
+    </message>
+    <message>
+        <source>It is being called back as soon as QEMU copies; then it is checked where the guest runs.</source>
+        <translation>Rappel en cours, dès que QEMU copie&#xa0;; l’endroit où tourne la VM est vérifié ensuite.</translation>
+    </message>
+    <message>
+        <source>A guest that moves can still be called back.</source>
+        <translation>La migration peut encore être annulée.</translation>
+    </message>
+    <message>
+        <source>It cannot be called back: %1.</source>
+        <translation>Elle ne peut pas être annulée&#xa0;: %1.</translation>
     </message>
 </context>
 <context>

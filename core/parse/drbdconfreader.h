@@ -35,7 +35,7 @@ struct DrbdConfDraft {
 class DrbdConfReader
 {
 public:
-    explicit DrbdConfReader(QByteArrayView text);
+    explicit DrbdConfReader(QList<DrbdConfFile> files) : m_files(std::move(files)) { }
     DrbdConfig read(); // throws a failure
 
 private:

@@ -36,7 +36,7 @@ public:
     // The chunks of a tier that touch [from, to], by their start. Damaged ones are left out.
     Expected<QMap<qint64, HistoryChunk>> chunks(const SeriesKey &key, int tier, qint64 from,
                                                 qint64 to);
-    // gui's timeline and events (core/store/historypastfile.cpp); all or nothing.
+    // The window's timeline and events; all or nothing.
     Expected<void> keep(const QList<PastNote> &notes);
     Expected<void> keep(const Watched &watched); // grows the stretch that began then
     Expected<Past> past(qint64 from); // s since the epoch

@@ -5,9 +5,15 @@
 #include "gui/actions/actionfindings.h"
 #include "gui/actions/actionsteps.h"
 #include "gui/actions/actiontext.h"
+#include "gui/actions/approvalfields.h"
+#include "gui/actions/runbuttons.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languagechange.h"
+#include "gui/base/widgets.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -42,7 +48,7 @@ void ActionDialog::ask(const Core::ActionPlan &plan, std::optional<Core::ActionP
     m_startOffer.reset();
     m_following = false;
     m_second.stop();
-    m_typed->clear();
+    m_fields->forgetName();
     m_output->clear();
     m_outputStep = -1;
     pointOut(nullptr);
@@ -84,11 +90,6 @@ void ActionDialog::planAgain()
     emit planWanted();
 }
 
-Core::Approval ActionDialog::approval() const
-{
-    return {m_typed->text(), m_reason->text().trimmed()};
-}
-
 QString ActionDialog::whyNot() const
 {
     if (!asking())
@@ -97,13 +98,13 @@ QString ActionDialog::whyNot() const
         return m_whyNever;
     if (m_newer)
         return tr("The plan has changed: read it before you confirm.");
-    return ActionText::whyNot(m_plan, approval());
+    return ActionText::whyNot(m_plan, m_fields->approval());
 }
 
 void ActionDialog::confirm()
 {
     if (whyNot().isEmpty())
-        emit confirmed(m_plan, approval());
+        emit confirmed(m_plan, m_fields->approval());
     else if (QLineEdit *field = missing())
         pointOut(field);
 }
@@ -176,7 +177,6 @@ void ActionDialog::retranslate()
     m_summary->setText(ActionText::summary(m_plan));
     m_output->setAccessibleName(tr("What the commands print"));
     m_scroll->setAccessibleName(tr("The plan"));
-    m_typedLabel->setText(tr("To confirm, type “%1”").arg(m_plan.confirmation.expected));
     m_confirm->setText(title);
     update();
 }
@@ -184,29 +184,23 @@ void ActionDialog::retranslate()
 void ActionDialog::update()
 {
     const bool ask = asking();
-    const bool running = m_record && m_record->running();
     m_findings->setVisible(ask);
     m_findingsLabel->setVisible(ask);
     m_output->setVisible(!ask);
     m_outputLabel->setVisible(!ask);
     m_confirm->setVisible(ask);
-    m_stop->setVisible(running);
-    m_recall->setVisible(false); // unless what runs can be
+    const QString ofButtons = m_runButtons->follow(m_record);
     m_start->setVisible(m_startOffer.has_value());
-    const bool types = ask && !m_plan.blocked();
-    const Core::Confirmation &wanted = m_plan.confirmation;
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_typed, m_typedLabel})
-        widget->setVisible(types && wanted.kind == Core::ConfirmationKind::TypeName);
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_reason, m_reasonLabel})
-        widget->setVisible(types && wanted.reason);
+    m_fields->ask(ask && !m_plan.blocked() ? m_plan.confirmation
+                                           : Core::Confirmation{Core::ConfirmationKind::OneClick});
     if (m_record) {
         m_steps->show(*m_record);
         lookAtStep();
     }
     if (ask)
         updateAsking();
-    else if (running)
-        updateRunning();
+    else if (m_record && m_record->running())
+        updateRunning(ofButtons);
     else if (m_record)
         updateEnded();
 }
@@ -244,59 +238,13 @@ void ActionDialog::updateAsking()
         m_notice->clear();
 }
 
-// Shown while the step that runs can be called back, or was; where one would look for it and it
-// cannot, why not.
-QString ActionDialog::updateRecall()
-{
-    const int step = m_record->step();
-    const bool runs = step >= 0 && step < int(m_plan.steps.size());
-    const Core::StepInfo info = runs ? m_plan.steps[size_t(step)].info : Core::StepInfo();
-    m_recall->setVisible(!info.recall.isEmpty());
-    m_recall->setEnabled(m_record->recallable());
-    m_recall->setToolTip(info.recall);
-    if (m_record->recallAsked())
-        return tr("It is being called back as soon as QEMU copies; then it is checked where the "
-                  "guest runs.");
-    if (!info.recall.isEmpty())
-        return tr("A guest that moves can still be called back.");
-    return info.noRecall.isEmpty()
-        ? QString()
-        : tr("It cannot be called back: %1.").arg(Core::rendered(info.noRecall));
-}
-
-// What a cancel does now, or why there is none; empty: what one expects.
-QString ActionDialog::stopWords() const
-{
-    const int step = m_record->step();
-    const int noReturn = ActionText::pointOfNoReturn(m_plan);
-    const bool between = noReturn >= 0 && step >= noReturn;
-    if (m_record->cancelAsked())
-        return between ? tr("It stops as soon as the step that runs has ended.")
-                       : tr("It is being cancelled.");
-    if (!m_record->cancellable())
-        return tr("Past the point of no return: it can no longer be cancelled.");
-    if (m_plan.watches(step))
-        return tr(
-            "Nothing more is sent: Binôme only waits for the result. You may stop waiting, so "
-            "that the cluster is free for other actions.");
-    return between ? tr("A cancel now lets the step that runs end, and begins no other.")
-                   : QString();
-}
-
-void ActionDialog::updateRunning()
+void ActionDialog::updateRunning(const QString &ofButtons)
 {
     m_notice->clear();
     m_again->hide();
-    m_stop->setText(m_plan.watches(m_record->step()) ? tr("Stop waiting")
-                                                     : tr("Cancel the action"));
-    m_stop->setEnabled(m_record->cancellable());
-    QString reason = stopWords();
-    m_stop->setToolTip(reason);
-    if (const QString recall = updateRecall(); !recall.isEmpty())
-        reason = reason.isEmpty() ? recall : reason + u' ' + recall;
     const QString goesOn
         = tr("This window may be closed: the action goes on, the status bar brings it back.");
-    m_why->setText(reason.isEmpty() ? goesOn : reason + u' ' + goesOn);
+    m_why->setText((ofButtons + u' ' + goesOn).trimmed());
     m_why->show();
 }
 
@@ -316,5 +264,132 @@ void ActionDialog::updateEnded()
     m_again->setText(tr("Plan again"));
     m_again->setVisible(outcome.kind != Core::OutcomeKind::Done);
     m_why->hide();
+}
+
+// ---- where the keys go
+
+// Enter does what has the focus: it runs what is harmless, it goes from field to field where
+// something has to be typed, and it never closes a dialog that somebody types in.
+bool ActionDialog::mayRun() const
+{
+    return asking() && m_whyNever.isEmpty() && !m_newer && !m_plan.blocked()
+        && !m_plan.steps.empty();
+}
+
+bool ActionDialog::isHarmless() const
+{
+    return m_plan.confirmation.kind == Core::ConfirmationKind::OneClick;
+}
+
+QLineEdit *ActionDialog::missing() const
+{
+    return mayRun() ? m_fields->missing() : nullptr;
+}
+
+void ActionDialog::focusFirst()
+{
+    const bool runs = mayRun();
+    m_close->setDefault(!runs);
+    m_confirm->setDefault(runs && isHarmless()); // what is dangerous never is
+    QWidget *first = missing();
+    if (!first)
+        first = runs ? m_confirm : m_close;
+    first->setFocus();
+}
+
+void ActionDialog::goOn()
+{
+    QLineEdit *field = missing();
+    if (field && field != focusWidget())
+        field->setFocus();
+    else if (field || isHarmless())
+        confirm();
+    else
+        m_confirm->setFocus();
+}
+
+void ActionDialog::keyPressEvent(QKeyEvent *event)
+{
+    const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (enter && mayRun()) // not on a button
+        return goOn();
+    QDialog::keyPressEvent(event);
+}
+
+void ActionDialog::pointOut(QLineEdit *field)
+{
+    m_fields->pointOut(field);
+    setStyleProperty(*m_why, "wanted", field != nullptr);
+}
+
+// ---- what stands where
+
+void ActionDialog::build()
+{
+    m_title = textLabel({}, "title");
+    m_summary = textLabel({}, "muted");
+    m_notice = new ActionNotice(m_theme);
+    m_outputLabel = worded(textLabel({}, "section"), [] { return tr("OUTPUT"); });
+    m_output = quotedText(m_theme);
+    m_output->setMaximumBlockCount(2000);
+    m_output->setMinimumHeight(96);
+    m_fields = new ApprovalFields;
+    connect(m_fields, &ApprovalFields::typed, this, [this] {
+        pointOut(nullptr);
+        update();
+    });
+    m_why = textLabel();
+    m_why->setObjectName(QStringLiteral("whyNot"));
+    setLayout(inColumn({m_title,
+                        m_summary,
+                        m_notice,
+                        {buildPlan(), 3},
+                        m_outputLabel,
+                        {m_output, 2},
+                        m_fields,
+                        m_why,
+                        buildButtons()},
+                       8, {24, 20, 24, 16}));
+    resize(720, 640);
+    setMinimumSize(480, 400);
+}
+
+QWidget *ActionDialog::buildPlan()
+{
+    m_findingsLabel = worded(textLabel({}, "section"), [] { return tr("FINDINGS"); });
+    m_findings = new ActionFindings(m_theme);
+    m_findings->setContentsMargins(0, 0, 0, 8); // goes with it when it is hidden
+    auto *steps = worded(textLabel({}, "section"), [] { return tr("STEPS"); });
+    m_steps = new ActionSteps(m_theme);
+    auto *content = new QWidget;
+    content->setObjectName(QStringLiteral("panelText"));
+    content->setLayout(
+        inColumn({m_findingsLabel, m_findings, steps, m_steps, space}, 8, {12, 12, 12, 12}));
+    m_scroll = scrolled(content);
+    m_scroll->setObjectName(QStringLiteral("plan"));
+    m_scroll->setFrameShape(QFrame::StyledPanel);
+    return m_scroll;
+}
+
+QLayout *ActionDialog::buildButtons()
+{
+    const auto button = [this](const char *name, const auto &clicked) {
+        auto *made = new QPushButton;
+        made->setObjectName(QString::fromLatin1(name));
+        made->setAutoDefault(false); // EnterKey presses what has the focus
+        connect(made, &QPushButton::clicked, this, clicked);
+        return made;
+    };
+    QPushButton *copy = button("copy", [this] {
+        QGuiApplication::clipboard()->setText(m_record ? ActionText::asText(*m_record, m_facts)
+                                                       : ActionText::asText(m_plan, m_facts));
+    });
+    worded(copy, [] { return tr("Copy as text"); });
+    m_start = button("start", [this] { emit startWanted(m_startOffer->planner); });
+    m_again = button("again", [this] { planAgain(); });
+    m_runButtons = new RunButtons;
+    m_close = worded(button("close", [this] { close(); }), [] { return tr("Close"); });
+    m_confirm = button("confirm", [this] { confirm(); });
+    return inRow({copy, space, m_start, m_again, m_runButtons, m_close, m_confirm});
 }
 } // namespace Gui

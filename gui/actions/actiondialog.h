@@ -22,6 +22,8 @@ namespace Gui
 class ActionFindings;
 class ActionNotice;
 class ActionSteps;
+class ApprovalFields;
+class RunButtons;
 
 // One action from its plan to its end: shown, confirmed, followed. Not modal, and closing it does
 // not end what runs. Knows no engine: what a person confirms leaves by a signal.
@@ -62,32 +64,25 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    // actiondialogfocus.cpp
     bool mayRun() const; // nothing but what is typed stands between the person and the action
     bool isHarmless() const; // one click: nothing can be lost
     QLineEdit *missing() const; // the field that keeps it from being confirmed; null: none does
     void focusFirst();
     void goOn();
     void pointOut(QLineEdit *field); // null: nothing any more
-    // actiondialog.cpp
     void ask(const Core::ActionPlan &plan, std::optional<Core::ActionPlan> before = {});
     void refill(); // everything that depends on plan, language and theme
     void retranslate();
     void update();
     void lookAtStep();
     void updateAsking();
-    void updateRunning();
-    QString stopWords() const;
-    QString updateRecall(); // what is to be said of it
+    void updateRunning(const QString &ofButtons);
     void updateEnded();
     void planAgain();
     void takeEnd();
     void append(const OutputLine &line);
-    Core::Approval approval() const;
-    // actiondialogparts.cpp
     void build();
     QWidget *buildPlan();
-    QLayout *buildConfirmation();
     QLayout *buildButtons();
 
     const Theme &m_theme;
@@ -103,7 +98,6 @@ private:
     bool m_changedInBetween = false;
     int m_outputStep = -1; // of the last line shown
     int m_stepSeen = -1; // brought into view last
-    QLineEdit *m_pointedOut = nullptr;
     QTimer m_second;
 
     QLabel *m_title = nullptr;
@@ -115,15 +109,11 @@ private:
     ActionSteps *m_steps = nullptr;
     QLabel *m_outputLabel = nullptr;
     QPlainTextEdit *m_output = nullptr;
-    QLabel *m_typedLabel = nullptr;
-    QLineEdit *m_typed = nullptr;
-    QLabel *m_reasonLabel = nullptr;
-    QLineEdit *m_reason = nullptr;
+    ApprovalFields *m_fields = nullptr;
     QLabel *m_why = nullptr;
     QPushButton *m_start = nullptr;
     QPushButton *m_again = nullptr;
-    QPushButton *m_stop = nullptr;
-    QPushButton *m_recall = nullptr;
+    RunButtons *m_runButtons = nullptr;
     QPushButton *m_close = nullptr;
     QPushButton *m_confirm = nullptr;
 };
