@@ -3,6 +3,7 @@
 #include "core/collect/conffeed.h"
 
 #include "core/clusterconf/redactedconf.h"
+#include "core/provider/answers.h"
 #include "core/stack/stacks.h"
 
 namespace Core

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/collect/probescript.h"
+#include "core/collect/nodereader.h"
 
 namespace Core
 {
@@ -8,8 +8,7 @@ namespace
 {
 // Each Proxmox VE and each Debian has Perl, and there a question costs one process, and none where
 // its files say that the last answer still stands: see Traces. A file of the kernel's memory costs
-// none either. Arguments: NONCE MARKER HOLDS, then for each question SECONDS CAP ID FILE SCRIPT
-// STANDS TRACES UNDERWAY WHOLE. Modules of Perl may be missing.
+// none either. Modules of Perl may be missing.
 constexpr auto reader = R"(my ($nonce, $marker, $holds, @questions) = @ARGV;
 my ($input, $held, $child, $ended, $now, $owed, $free) = ('', '', 0, 0, 0, 0, 0);
 my (@last, @told, @calm, @until);

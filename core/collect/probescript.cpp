@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/probescript.h"
 
+#include "core/collect/nodereader.h"
+
 #include <QRandomGenerator>
 
 namespace Core

@@ -28,9 +28,6 @@ struct ChannelScript {
     ProbeChannel kind = ProbeChannel::Fast;
 };
 QByteArray scriptText(const ChannelScript &channel);
-// The Perl program in it. Arguments: NONCE MARKER HOLDS, then for each question SECONDS CAP ID FILE
-// SCRIPT STANDS TRACES UNDERWAY WHOLE, where TRACES has a name a line.
-const char *nodeReader(); // core/collect/nodereader.cpp
 // Often asked, and quickly answered. While one hangs there, those before it in the line may seem
 // to, until livingScript() tells.
 bool mayHold(ProbeChannel kind);

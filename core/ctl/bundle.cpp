@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/bundle.h"
+
 #include "core/base/whendone.h"
-#include "core/ctl/commandtable.h"
 #include "core/ctl/onecluster.h"
 #include "core/diagnostics/machinetools.h"
 #include "core/diagnostics/programlog.h"

@@ -3,7 +3,15 @@
 #include "core/ctl/commandtable.h"
 
 #include "core/base/terminal.h"
+#include "core/ctl/bundle.h"
+#include "core/ctl/conf.h"
 #include "core/ctl/formats.h"
+#include "core/ctl/journal.h"
+#include "core/ctl/lint.h"
+#include "core/ctl/parse.h"
+#include "core/ctl/splitbrain.h"
+#include "core/ctl/status.h"
+#include "core/ctl/verbs.h"
 
 #include <array>
 

@@ -31,24 +31,6 @@ struct Subcommand {
 };
 std::span<const Subcommand> subcommands(); // commandtable.cpp: a line each
 
-// A file a command.
-int runParse(const QStringList &arguments);
-int runStatus(const QStringList &arguments);
-int runLint(const QStringList &arguments);
-int runConf(const QStringList &arguments);
-int diffConf(const QStringList &arguments); // behind "conf diff"
-int historyOfConf(const QStringList &arguments); // behind "conf history"
-int runFence(const QStringList &arguments);
-int runPower(const QStringList &arguments);
-int tellPower(const QString &cluster, const Core::NodeName &node, bool json); // "power ... status"
-int runNode(const QStringList &arguments);
-int runMigrate(const QStringList &arguments);
-int runHa(const QStringList &arguments);
-int runDrbd(const QStringList &arguments);
-int runSplitBrain(const QStringList &arguments);
-int runJournal(const QStringList &arguments);
-int runBundle(const QStringList &arguments);
-
 QString helpText(const Subcommand &command); // translated, with a line break at the end
 void say(const QString &text); // to stdout, as UTF-8
 void sayLine(const Core::Message &text);

@@ -1,10 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/conf.h"
+
 #include "core/base/wideencoding.h"
 #include "core/clusterconf/rollback.h"
 #include "core/collect/conffeed.h"
 #include "core/ctl/actioncall.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/confdiff.h"
+#include "core/ctl/confhistory.h"
 #include "core/stack/stacks.h"
 
 #include <QFile>

@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/confdiff.h"
+
 #include "core/base/terminal.h"
 #include "core/clusterconf/maskedlines.h"
 #include "core/clusterconf/meaning.h"
 #include "core/ctl/commandtable.h"
-#include "core/ctl/confsides.h"
+#include "core/ctl/confversions.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/jsonwriter.h"
 

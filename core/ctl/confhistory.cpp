@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/confhistory.h"
+
 #include "core/store/confhistory.h"
 
 #include "core/base/terminal.h"
 #include "core/collect/conffeed.h"
-#include "core/ctl/commandtable.h"
 #include "core/ctl/jsonwriter.h"
 #include "core/ctl/onecluster.h"
 

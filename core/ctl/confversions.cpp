@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/confversions.h"
+
 #include "core/clusterconf/redactedconf.h"
 #include "core/collect/conffeed.h"
 #include "core/ctl/commandtable.h"
-#include "core/ctl/confsides.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/onecluster.h"
 #include "core/store/confhistory.h"

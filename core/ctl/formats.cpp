@@ -3,7 +3,10 @@
 #include "core/ctl/formats.h"
 
 #include "core/clusterconf/reader.h"
-#include "core/ctl/parsejson.h"
+#include "core/ctl/parsejsoncman.h"
+#include "core/ctl/parsejsoncorosync.h"
+#include "core/ctl/parsejsondrbd.h"
+#include "core/ctl/parsejsonmachine.h"
 #include "core/parse/clustat.h"
 #include "core/parse/cmantool.h"
 #include "core/parse/corosync.h"

@@ -1,11 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/journal.h"
+
 #include "core/store/journal.h"
 
 #include "core/base/terminal.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/actionjson.h"
-#include "core/ctl/commandtable.h"
 
 #include <limits>
 

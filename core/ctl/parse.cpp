@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/parse.h"
+
 #include "core/base/terminal.h"
-#include "core/ctl/commandtable.h"
 #include "core/ctl/formats.h"
 #include "core/ctl/inputfile.h"
 

@@ -30,39 +30,4 @@ inline std::optional<qint64> kib(const std::optional<Core::Bytes> &bytes)
     return bytes ? std::optional<qint64>(bytes->value / 1024) : std::nullopt;
 }
 
-void write(JsonWriter &json, const Core::ProcDrbd &file);
-void write(JsonWriter &json, const Core::HaStatus &status);
-void write(JsonWriter &json, const Core::QuorumState &state);
-void write(JsonWriter &json, const Core::Members &members);
-void write(JsonWriter &json, const QList<Core::Vm> &guests);
-void write(JsonWriter &json, const Core::QmStatus &status);
-void write(JsonWriter &json, const Core::Migration &migration);
-void write(JsonWriter &json, const Core::VmPlacements &placements);
-void write(JsonWriter &json, const Core::BootGuests &guests);
-void write(JsonWriter &json, const Core::RunningGuests &guests);
-void write(JsonWriter &json, const Core::QemuStates &guests);
-void write(JsonWriter &json, const Core::ClusterConfig &config);
-void write(JsonWriter &json, const Core::FenceDomain &domain);
-void write(JsonWriter &json, const Core::NetInterfaces &interfaces);
-void write(JsonWriter &json, const Core::Uptime &uptime);
-void write(JsonWriter &json, const Core::DrbdNames &names);
-void write(JsonWriter &json, const Core::DrbdConfig &config);
-void write(JsonWriter &json, const Core::DrbdGenerations &generations);
-void write(JsonWriter &json, const Core::DrbdLog &log);
-void write(JsonWriter &json, const Core::VolumeGroups &groups);
-void write(JsonWriter &json, const Core::PhysicalVolumes &volumes);
-void write(JsonWriter &json, const Core::LogicalVolumes &volumes);
-void write(JsonWriter &json, const Core::GuestStorage &storage);
-void write(JsonWriter &json, const Core::Capacity &capacity);
-void write(JsonWriter &json, const Core::IscsiSessions &sessions);
-void write(JsonWriter &json, const Core::IscsiTargets &targets);
-void write(JsonWriter &json, const CorosyncConf &file);
-void write(JsonWriter &json, const Core::CorosyncQuorum &quorum);
-void write(JsonWriter &json, const Core::CorosyncLinks &links);
-void write(JsonWriter &json, const Core::QdeviceTool &answer);
-void write(JsonWriter &json, const Core::PacemakerStatus &status);
-void write(JsonWriter &json, const Core::FenceHistory &history);
-void write(JsonWriter &json, const Core::PveMembers &members);
-void write(JsonWriter &json, const Core::PveHaStatus &status);
-void write(JsonWriter &json, const Core::Drbd9Status &status);
 } // namespace Ctl

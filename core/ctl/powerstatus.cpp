@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/powerstatus.h"
+
 #include "core/base/terminal.h"
 #include "core/base/whendone.h"
-#include "core/ctl/commandtable.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/statusjson.h"
 #include "core/ctl/statustext.h"

@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/splitbrain.h"
+
 #include "core/action/drbd/splitbrain.h"
+#include "core/action/drbd/splitbrainplan.h"
 
 #include "core/base/terminal.h"
 #include "core/ctl/actioncall.h"
-#include "core/ctl/commandtable.h"
 #include "core/ctl/splitsides.h"
 #include "core/store/journal.h"
 

@@ -1,7 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/ctl/parsejson.h"
-#include "core/ctl/statusjson.h"
+#include "core/ctl/statusfacts.h"
+
+#include "core/ctl/parsejsoncman.h"
+#include "core/ctl/parsejsoncorosync.h"
+#include "core/ctl/parsejsondrbd.h"
+#include "core/ctl/parsejsonmachine.h"
 
 namespace Ctl
 {

@@ -4,6 +4,7 @@
 
 #include "core/model/freshfacts.h"
 #include "core/model/incident.h"
+#include "core/model/nextfailure.h"
 #include "core/model/verdicts.h"
 
 namespace Ctl

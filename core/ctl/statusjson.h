@@ -16,9 +16,6 @@ QByteArray statusDocument(const Core::SnapshotStore &store, const QDateTime &at,
 inline constexpr std::array verdictWords{"unknown", "ok", "warning", "bad"};
 inline constexpr std::array powerWords{"unknown", "off", "on", "cycling"};
 
-// statusfacts.cpp: what one machine says, a member a fact.
-void writeMachine(JsonWriter &json, const Core::Machine &machine, const Core::SnapshotStore &store);
-
 QString observerWord(const Core::Observer &observer); // a machine's name, or "workstation"
 void writeError(JsonWriter &json, const Core::Error &error);
 void writeFinding(JsonWriter &json, const Core::Finding &finding);

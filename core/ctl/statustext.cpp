@@ -3,6 +3,7 @@
 #include "core/ctl/statustext.h"
 
 #include "core/model/incident.h"
+#include "core/model/nextfailure.h"
 #include "core/model/verdicts.h"
 
 namespace Ctl

@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/verbs.h"
+
 #include "core/ctl/actioncall.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/powerstatus.h"
 #include "core/stack/stacks.h"
 
 // The commands that order one thing: what stands behind their options becomes a verb.

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/diagnostics/sensorrecord.h"
 
+#include "core/diagnostics/sensorwords.h"
+
 #include <cmath>
 
 namespace Core

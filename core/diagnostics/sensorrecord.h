@@ -75,13 +75,4 @@ struct SelRecord {
 // The 16 bytes of an entry of the system event log (32.1). ParseFailed: another length.
 Expected<SelRecord> selRecord(QByteArrayView record);
 
-// Words for them; English sources, translated when shown.
-Message sensorTypeWord(quint8 type);
-QString
-sensorUnitText(const SensorRecord &sensor); // "°C", "rpm"; empty: none, or one we do not name
-Message selMeaning(const SelRecord &record); // what happened
-// What the states of a discrete sensor say; empty: none is set.
-QList<Message> stateWords(const SensorRecord &sensor, quint16 states);
-// A state of a power supply, of a fan or of a machine that needs somebody (table 42-3).
-SensorHealth healthOfStates(const SensorRecord &sensor, quint16 states);
 } // namespace Core

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/diagnostics/sensorrecord.h"
+#include "core/diagnostics/sensorwords.h"
 
 // The words for numbers of IPMI 2.0: tables 42-2, 42-3 and 43-15.
 namespace Core

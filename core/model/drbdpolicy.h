@@ -24,9 +24,4 @@ QList<DrbdPolicy> policiesOf(const DrbdResourceConfig &resource);
 std::optional<Rate> configuredRate(const DrbdResourceConfig &resource);
 std::optional<Rate> minimumRate(const DrbdResourceConfig &resource);
 
-// C20 dual-primary without fencing, C21 dual-primary without protocol C, C22 a split brain of two
-// Primaries resolved by discarding, C23 a boot that waits for ever, C24 one resource under the
-// guests of both nodes; "drbd.differs": the nodes are configured differently. Of the machines that
-// answer, each once, worst first.
-QList<Finding> drbdFindings(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -3,8 +3,10 @@
 #include "core/model/health.h"
 
 #include "core/model/clusterkind.h"
+#include "core/model/drbdfindings.h"
 #include "core/model/drbdpolicy.h"
 #include "core/model/firstof.h"
+#include "core/model/nextfailure.h"
 #include "core/model/verdicts.h"
 
 #include <algorithm>

@@ -25,7 +25,4 @@ struct Health {
 // Without ages no proof is fresh, so that `nextFailure` is never good.
 Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age = {});
 
-// "Yes" when the cluster would survive each of the failures, all proofs of it are fresh, and with
-// the age of the oldest one. It changes by the mere passing of time.
-Verdict nextFailureVerdict(const QList<Foretold> &failures, const AgeOf &age);
 } // namespace Core

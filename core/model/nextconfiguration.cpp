@@ -4,6 +4,7 @@
 
 #include "core/model/failuremodel.h"
 #include "core/model/firstof.h"
+#include "core/model/nextfailure.h"
 #include "core/model/verdicts.h"
 #include "core/model/votes.h"
 

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/nextfailure.h"
+
 #include "core/model/clusterkind.h"
 #include "core/model/failuremodel.h"
 #include "core/model/firstof.h"
@@ -7,7 +9,6 @@
 #include "core/model/membership.h"
 #include "core/model/powerprobe.h"
 #include "core/model/sharedparts.h"
-#include "core/model/verdicts.h"
 
 #include <algorithm>
 

@@ -3,6 +3,7 @@
 #include "core/model/outlook.h"
 
 #include "core/model/firstof.h"
+#include "core/model/nextfailure.h"
 #include "core/model/verdicts.h"
 
 #include <utility>

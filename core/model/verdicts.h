@@ -29,14 +29,4 @@ void addDataFindings(QList<Finding> &findings, const QList<ReplicationView> &vie
 // answer now: what it said is old, and no proof either way.
 QList<Finding> fencePathFindings(const ClusterSnapshot &snapshot);
 
-// What would keep the cluster from surviving the next failure, a verdict each; worth a finding
-// each.
-QList<Verdict> weaknessesOf(const ClusterSnapshot &snapshot);
-// What each single failure would do, and the worst of it.
-QList<Foretold> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies);
-// Two failures, one after the other, that hurt while the cluster survives each of them alone; the
-// worst first. Not both nodes: nothing outlives that. `single`: what each does alone. Twice the
-// work of all of those, so for whoever looks at them, and not for each change of the picture.
-QList<Foretold> hurtingPairs(const QList<Foretold> &single, const ClusterSnapshot &snapshot,
-                             const QList<ReplicationView> &copies);
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/clustat.h"
 
+#include "core/parse/clustatxml.h"
 #include "core/parse/cursor.h"
 
 namespace Core

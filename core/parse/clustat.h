@@ -16,9 +16,8 @@ namespace Core
 // rgmanager lists none, and so does a cluster that has none.
 Expected<HaStatus> parseClustat(QByteArrayView text);
 
-// The two, where the caller knows which it is.
-Expected<HaStatus> parseClustatText(QByteArrayView text); // core/parse/clustat.cpp
-Expected<HaStatus> parseClustatXml(QByteArrayView text); // core/parse/clustatxml.cpp
+// The table, where the caller knows that it is one.
+Expected<HaStatus> parseClustatText(QByteArrayView text);
 
 // None for "none" and "unknown", which both print in the place of a node.
 std::optional<NodeName> clustatOwner(const QString &name);

@@ -7,6 +7,9 @@
 // What the providers share in wording their probes and in reading the answers.
 namespace Core
 {
+// Why an answer tells nothing; `refusal` as in Probe.
+std::optional<Error> failureOf(const ProbeResult &result, const char *refusal = nullptr);
+
 // An absolute path of that machine as one shell word.
 QByteArray rooted(const MachineContext &context, const QString &path);
 

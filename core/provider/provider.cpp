@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/provider/provider.h"
 
+#include "core/provider/answers.h"
 #include "core/provider/drbd8questions.h"
 #include "core/provider/drbd9questions.h"
 #include "core/provider/iscsiquestions.h"

@@ -106,7 +106,4 @@ struct Provider {
 
 using Providers = QList<std::shared_ptr<const Provider>>;
 QList<Provider> machineProviders(); // whatever the kind of the cluster: a line each
-
-// Why an answer tells nothing; `refusal` as in Probe.
-std::optional<Error> failureOf(const ProbeResult &result, const char *refusal = nullptr);
 } // namespace Core

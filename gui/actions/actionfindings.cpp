@@ -4,6 +4,7 @@
 
 #include "gui/actions/actiontext.h"
 #include "gui/base/widgets.h"
+#include "gui/inspector/evidence.h"
 #include "gui/inspector/inspectorfacts.h"
 
 #include <QLabel>

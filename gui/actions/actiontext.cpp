@@ -4,6 +4,7 @@
 
 #include "core/model/drill.h"
 #include "gui/base/words.h"
+#include "gui/inspector/evidence.h"
 #include "gui/inspector/inspectorfacts.h"
 
 #include <QCoreApplication>

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/clusterview.h"
 
+#include "core/model/nextfailure.h"
+
 #include <algorithm>
 
 namespace Gui

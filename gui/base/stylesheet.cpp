@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/base/theme.h"
+#include "gui/base/stylesheet.h"
 
 namespace Gui
 {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/theme.h"
 
+#include "gui/base/stylesheet.h"
+
 #include <QApplication>
 #include <QDialogButtonBox>
 #include <QFontDatabase>

@@ -57,6 +57,4 @@ private:
     QFont m_fixed;
 };
 
-// The application's style sheet from one theme's colours (gui/base/stylesheet.cpp).
-QString styleSheet(const Tokens &tokens);
 } // namespace Gui

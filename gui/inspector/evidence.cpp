@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/inspector/evidence.h"
+
 #include "core/model/powerprobe.h"
 #include "gui/base/words.h"
-#include "gui/inspector/inspectorfacts.h"
 
 #include "core/stack/stacks.h"
 #include <QCoreApplication>

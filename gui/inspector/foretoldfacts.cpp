@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/inspector/foretoldfacts.h"
 
+#include "core/model/nextfailure.h"
 #include "core/model/verdicts.h"
 #include "gui/base/words.h"
 

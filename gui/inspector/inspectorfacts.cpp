@@ -6,6 +6,7 @@
 #include "core/model/freshfacts.h"
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
+#include "gui/inspector/evidence.h"
 #include "gui/inspector/foretoldfacts.h"
 #include "gui/inspector/linkfacts.h"
 #include "gui/inspector/linkstatsfacts.h"

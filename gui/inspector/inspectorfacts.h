@@ -29,9 +29,4 @@ struct InspectorFacts {
 InspectorFacts inspect(const Subject &subject, const ClusterView &view,
                        const ClusterSource &source);
 
-// What a probe asks, in the words of the one who would type it.
-QString probeName(const Core::ProbeId &probe);
-// The quoted lines and their source line, of one piece of evidence.
-QString quotedLines(const Core::EvidenceRef &ref, const ClusterSource &source);
-QString sourceLine(const Core::EvidenceRef &ref, const ClusterSource &source);
 } // namespace Gui

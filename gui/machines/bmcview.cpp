@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/machines/bmcview.h"
 
+#include "core/diagnostics/sensorwords.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/statusstyle.h"
 #include "gui/base/widgets.h"

@@ -5,6 +5,7 @@
 #include "gui/base/clusterview.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
+#include "gui/inspector/evidence.h"
 #include "gui/inspector/inspectorfacts.h"
 #include "gui/replication/splitbraincard.h"
 #include "gui/replication/splitbrainwords.h"

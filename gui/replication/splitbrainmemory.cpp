@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/splitbrainmemory.h"
 
+#include "core/action/drbd/splitbrainfinish.h"
+#include "core/action/drbd/splitbrainplan.h"
 #include "core/plan/verbs.h"
 
 #include "core/model/clusterkind.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/topology/topologyview.h"
+#include "gui/topology/exportpicture.h"
 
 #include "core/base/wholefile.h"
 #include "gui/base/svgdrawing.h"

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/topologylayout.h"
 
+#include "gui/topology/linkrouting.h"
+
 #include <algorithm>
 #include <cmath>
 

@@ -46,7 +46,4 @@ qreal cardHeight(const CardFacts &card); // what its words need
 // `moved` are the distances by which a person dragged a card.
 TopologyLayout topologyLayout(const QList<CardFacts> &cards, const QList<LinkFacts> &links,
                               const QSizeF &room, const QMap<Core::NodeName, QPointF> &moved = {});
-// Links between cards that already stand (gui/topology/linkrouting.cpp).
-QMap<QString, LinkPlace> routedLinks(const QMap<Core::NodeName, QRectF> &cards,
-                                     const QList<LinkFacts> &links);
 } // namespace Gui

@@ -3,6 +3,7 @@
 #include "gui/topology/topologyscene.h"
 
 #include "gui/base/words.h"
+#include "gui/topology/linkrouting.h"
 
 #include <QGraphicsSimpleTextItem>
 #include <QPainter>

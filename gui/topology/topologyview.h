@@ -37,6 +37,4 @@ private:
     bool m_fitted = true;
 };
 
-// The picture as a file; the format follows the ending (png, svg, pdf). Storage on failure.
-Core::Expected<void> exportPicture(TopologyScene &scene, const Tokens &tokens, const QString &path);
 } // namespace Gui

@@ -48,7 +48,6 @@ struct Exercise {
     QList<const char *> answers = {}; // sources
     int right = -1; // of answers
 };
-const QList<Exercise> &exercises();
 QString exerciseText(const char *source); // in the language of now
 // A line for a shell of this workstation that does what the hint says.
 QString commandLine(const Hint &hint, const LabTruth &truth);

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "gui/base/theme.h"
-#include "gui/training/exercise.h"
+#include "gui/training/exercisetable.h"
 
 #include <QWidget>
 

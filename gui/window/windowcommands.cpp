@@ -12,6 +12,7 @@
 #include "gui/help/manual.h"
 #include "gui/help/programlogview.h"
 #include "gui/inspector/inspector.h"
+#include "gui/topology/exportpicture.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/training.h"
 #include "gui/window/actionmenus.h"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "gui/topology/exportpicture.h"
 #include "gui/window/windowactions.h"
 
 namespace Gui

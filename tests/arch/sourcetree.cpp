@@ -132,6 +132,22 @@ QList<QString> checkSource(const QString &file, const QString &text)
     return complaints;
 }
 
+QList<QString> checkHeader(const QString &file, const QString &text, const QString &header)
+{
+    static const QRegularExpression member(u"^(?=\\w)[^(\\n=]*?\\b(\\w+)::~?\\w+\\([^;{]*\\n\\{"_s,
+                                           QRegularExpression::MultilineOption);
+    if (header.isEmpty())
+        return {u"%1: no header of its name says what is in it"_s.arg(file)};
+    for (const QRegularExpressionMatch &found : member.globalMatch(text)) {
+        const QRegularExpression declared(
+            u"\\b(class|struct|namespace) (\\w+::)*%1\\b[^;]*\\{"_s.arg(found.captured(1)));
+        if (!header.contains(declared) && !text.contains(declared))
+            return {
+                u"%1: %2 belongs in the source of its own header"_s.arg(file, found.captured(1))};
+    }
+    return {};
+}
+
 QList<QString> checkPaths(const QString &file, const QString &text)
 {
     // Written in pieces, so that this file passes its own test. "/root/.ssh" is a place on a node.

@@ -3,6 +3,7 @@
 #include "tests/arch/sourcetree.h"
 #include "tests/testmain.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -23,6 +24,30 @@ private slots:
         for (const QString &file : Arch::cppSources())
             complaints += Arch::checkSource(file, Arch::contents(file));
         QVERIFY2(complaints.isEmpty(), qPrintable(complaints.join(u'\n')));
+    }
+
+    void everySourceImplementsItsOwnHeader()
+    {
+        // What the linker wraps on Windows has no declaration.
+        const QRegularExpression product(
+            u"^((?:core|gui)/.*/(?!main\\.|regexp_)[a-z0-9]+)(_\\w+)?\\.cpp$"_s);
+        QList<QString> complaints;
+        for (const QString &file : Arch::cppSources()) {
+            if (const QString stem = product.match(file).captured(1); !stem.isEmpty())
+                complaints += Arch::checkHeader(file, Arch::contents(file),
+                                                Arch::contents(stem + u".h"_s));
+        }
+        QVERIFY2(complaints.isEmpty(), qPrintable(complaints.join(u'\n')));
+    }
+
+    void aClassThatIsCutIntoFilesIsRefused()
+    {
+        const QString part = u"bool Dialog::mayRun() const\n{\n}\n"_s;
+        QCOMPARE(Arch::checkHeader(u"x.cpp"_s, part, u"class Dialog\n{\n};\n"_s).size(), 0);
+        QCOMPARE(
+            Arch::checkHeader(u"x.cpp"_s, part, u"class Dialog;\nstruct Other {\n};\n"_s).size(),
+            1);
+        QCOMPARE(Arch::checkHeader(u"x.cpp"_s, u"void free()\n{\n}\n"_s, {}).size(), 1);
     }
 
     void everyFileOfCodeSaysItsLicence()

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/nextfailure.h"
 #include "core/model/verdicts.h"
 #include "tests/unit/provensample.h"
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/bmc/ipmiclient.h"
 #include "core/diagnostics/bmcreader.h"
+#include "core/diagnostics/sensorwords.h"
 #include "tests/bmc/ipmisim.h"
 #include "tests/testmain.h"
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/histories/repairhistory.h"
 
+#include "core/action/drbd/splitbrainfinish.h"
+#include "core/action/drbd/splitbrainplan.h"
 #include "core/plan/verbs.h"
 
 #include "core/stack/pve3/clusvcadm.h"

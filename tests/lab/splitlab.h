@@ -4,6 +4,7 @@
 
 #include "core/action/drbd/drbdplan.h"
 #include "core/action/drbd/splitbrain.h"
+#include "core/action/drbd/splitbrainplan.h"
 #include "tests/lab/openlab.h"
 
 #include <QJsonArray>

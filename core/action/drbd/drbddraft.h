@@ -34,24 +34,6 @@ struct DrbdDraft : PlanDraft {
     bool configured(const char *key, const char *older, QString *value = nullptr) const;
 };
 
-void planConnect(DrbdDraft &draft);
-void planDisconnect(DrbdDraft &draft);
-void planPaused(DrbdDraft &draft); // or not any more
-void planVerify(DrbdDraft &draft);
-void planRepair(DrbdDraft &draft);
-void planInvalidate(DrbdDraft &draft);
-void planPrimary(DrbdDraft &draft);
-void planSecondary(DrbdDraft &draft);
-void planAttach(DrbdDraft &draft);
-void planDetach(DrbdDraft &draft);
-void planAdjust(DrbdDraft &draft);
-void planSetRate(DrbdDraft &draft);
-
-// Blocks where adjusting would connect copies that nobody has looked at.
-void judgeAdjust(DrbdDraft &draft, const DrbdSide &side);
-// Refuses when adjusting would take the connection or the disk away (rule 14).
-Step dryAdjustStep(const DrbdDraft &draft, const NodeName &on);
-
 // By how much the copies of all these volumes differ; none: not told.
 std::optional<Bytes> outOfSync(const QList<DrbdResource> &volumes);
 } // namespace Core

@@ -3,6 +3,11 @@
 #include "core/action/drbd/drbdplan.h"
 
 #include "core/action/drbd/drbddraft.h"
+#include "core/action/drbd/drbdplandisk.h"
+#include "core/action/drbd/drbdplanlink.h"
+#include "core/action/drbd/drbdplanrate.h"
+#include "core/action/drbd/drbdplanrole.h"
+#include "core/action/drbd/drbdplansync.h"
 #include "core/action/steps/outageestimate.h"
 #include "core/action/steps/verbtable.h"
 
@@ -82,88 +87,4 @@ ActionPlan planDrbd(const Verb &verb, const ClusterSnapshot &snapshot)
     return draft.plan;
 }
 
-void DrbdDraft::feelSlow()
-{
-    plan.feels(Harm::None,
-               Message::tr("No guest stops, but those with a disk on %1 may be slower meanwhile",
-                           {name().text()}));
-}
-
-bool DrbdDraft::has(const ResourceName &volume) const
-{
-    return std::ranges::any_of(
-        pair.volumes, [&volume](const DrbdResource &one) { return nameOf(one) == volume; });
-}
-
-QString DrbdDraft::look() const
-{
-    return isDrbd9() ? QStringLiteral("drbdsetup status ") + withoutVolume(name()).text()
-                     : QStringLiteral("cat /proc/drbd");
-}
-
-void DrbdDraft::order(const char *title, const char *drbdVerb, Condition condition,
-                      const ResourceName &what)
-{
-    add(commandStep(
-        message(title, {node().text()}), node(),
-        drbdadm(syntax(), QString::fromLatin1(drbdVerb), what.isEmpty() ? name() : what),
-        std::move(condition)));
-}
-
-void DrbdDraft::blockNothing(const QString &state)
-{
-    block("drbd.nothing",
-          Message::tr("Nothing to do: %1 on %2 is %3", {name().text(), node().text(), state}));
-}
-
-void DrbdDraft::blockNoConfig(const NodeName &on)
-{
-    block("drbd.config",
-          Message::tr("not known: the configuration of %1 on %2", {name().text(), on.text()}));
-}
-
-bool DrbdDraft::blockedWhileBothPrimary(const char *id)
-{
-    const std::optional<bool> both = pair.bothPrimary();
-    if (!both)
-        block(id,
-              Message::tr("not known: whether %1 is Primary on %2, too. While both sides are "
-                          "Primary this would make a split brain",
-                          {name().text(), peer().text()}),
-              "rule 14");
-    else if (*both)
-        block(id,
-              Message::tr("Both sides of %1 are Primary: this would make a split brain, even if "
-                          "nothing is written. First move the guests of one side away, deactivate "
-                          "its volumes (vgchange -an) and make that side Secondary",
-                          {name().text()}),
-              "rule 14");
-    return !both || *both;
-}
-
-// An option by its names since 8.4 and before.
-bool DrbdDraft::configured(const char *key, const char *older, QString *value) const
-{
-    const DrbdResourceConfig *config = configOf(snapshot, node(), name());
-    for (const char *one : {key, older}) {
-        const DrbdSetting *setting
-            = config ? settingOf(*config, QString::fromLatin1(one)) : nullptr;
-        if (setting && value)
-            *value = setting->value;
-        if (setting)
-            return true;
-    }
-    return false;
-}
-
-std::optional<Bytes> outOfSync(const QList<DrbdResource> &volumes)
-{
-    Bytes all;
-    for (const DrbdResource &volume : volumes) {
-        if (!volume.counters.outOfSync)
-            return std::nullopt;
-        all.value += volume.counters.outOfSync->value;
-    }
-    return volumes.isEmpty() ? std::nullopt : std::optional(all);
-}
 } // namespace Core

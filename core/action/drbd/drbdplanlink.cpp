@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/drbddraft.h"
+#include "core/action/drbd/drbdplanlink.h"
+
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/model/clusterkind.h"

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/drbddraft.h"
+#include "core/action/drbd/drbdplanrate.h"
+
+#include "core/action/drbd/drbdplandisk.h"
 #include "core/model/drbdpolicy.h"
 #include "core/model/forecast.h"
 #include "core/parse/drbdadm.h"

@@ -90,9 +90,4 @@ struct SplitBrainWish {
 // Nobody is known to use the volume on the kept side now, and it is as large there, or is not there
 // at all. Who runs there must be known for the plan to be free.
 bool mayPutBack(const SplitBrain &brain, const NodeName &victim, const SplitVolume &volume);
-// Of what earlier repairs left behind, what is still so.
-SplitBrainPast stillLeft(const SplitBrainPast &past, const ClusterSnapshot &snapshot,
-                         const ResourceName &resource);
-// The repair; where the sides are together again, the rest of one that stopped half way.
-ActionPlan planSplitBrain(const SplitBrainWish &wish, const ClusterSnapshot &snapshot);
 } // namespace Core

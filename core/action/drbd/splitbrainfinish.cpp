@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/splitbrainrepair.h"
+#include "core/action/drbd/splitbrainfinish.h"
 
+#include "core/action/drbd/splitbrainfolder.h"
+#include "core/action/drbd/splitbrainsaving.h"
+#include "core/action/drbd/splitbrainsteps.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/outageestimate.h"
 

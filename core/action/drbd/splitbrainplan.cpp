@@ -1,6 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/drbd/splitbrainplan.h"
+
+#include "core/action/drbd/splitbrainfinish.h"
 #include "core/action/drbd/splitbrainrepair.h"
+#include "core/action/drbd/splitbrainsaving.h"
+#include "core/action/drbd/splitbrainsteps.h"
 
 #include "core/action/steps/outageestimate.h"
 #include "core/action/steps/plandraft.h"

@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/splitbrainrepair.h"
+#include "core/action/drbd/splitbrainsaving.h"
+
+#include "core/action/drbd/splitbrainfinish.h"
+#include "core/action/drbd/splitbrainvolumes.h"
 
 // What a repair would throw away, copied into files before and written back afterwards.
 namespace Core

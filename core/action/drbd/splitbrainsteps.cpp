@@ -1,6 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/splitbrainrepair.h"
+#include "core/action/drbd/splitbrainsteps.h"
+
+#include "core/action/drbd/splitbrainfolder.h"
+#include "core/action/drbd/splitbrainsaving.h"
+#include "core/action/drbd/splitbrainvolumes.h"
 #include "core/model/clusterkind.h"
 
 // The order of rule 15: nothing is thrown away before guests, volumes and roles allow it.

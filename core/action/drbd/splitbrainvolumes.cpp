@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/splitbrainrepair.h"
+#include "core/action/drbd/splitbrainvolumes.h"
 
 #include "core/action/steps/nodetask.h"
 #include "core/action/steps/serviceorder.h"

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/guest/migratedraft.h"
+#include "core/action/guest/migratecheck.h"
+
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/model/resourceuse.h"

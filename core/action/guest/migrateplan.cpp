@@ -3,7 +3,10 @@
 #include "core/action/guest/migrateplan.h"
 
 #include "core/action/guest/guestdraft.h"
+#include "core/action/guest/migratecheck.h"
 #include "core/action/guest/migratedraft.h"
+#include "core/action/guest/migrateroom.h"
+#include "core/action/guest/migratesteps.h"
 #include "core/action/steps/outageestimate.h"
 #include "core/model/clusterkind.h"
 

@@ -1,12 +1,131 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/guest/migratedraft.h"
+#include "core/action/guest/migrateroom.h"
+
 #include "core/parse/guestfiles.h"
 
-// What only the nodes themselves can say of a guest and of the room for it, asked right before it
-// moves.
+// What the last answers say of a guest's settings and of the room for it, before anybody confirms.
 namespace Core
 {
+const GuestSettings *settingsOf(const Move &move, const ClusterSnapshot &snapshot)
+{
+    const GuestStorage *files = freshFact(snapshot, move.source, &Machine::guestStorage);
+    return files && files->settings.contains(move.vmid) ? &*files->settings.constFind(move.vmid)
+                                                        : nullptr;
+}
+
+bool usesHostProcessor(const GuestSettings &guest)
+{
+    return guest.cpu.section(u',', 0, 0).section(u'=', -1) == QStringLiteral("host");
+}
+
+namespace
+{
+constexpr const char *rule = "P29";
+
+void checkSettings(ActionPlan &plan, const Move &move, const GuestSettings &guest,
+                   const Machine &source)
+{
+    if (!guest.lock.isEmpty())
+        block(plan, "migrate.locked",
+              Message::tr("%1 is locked: %2. The lock goes with the task that took it; only when "
+                          "no such task runs any more, on either node: qm unlock %3",
+                          {move.name, guest.lock, QString::number(move.vmid)}),
+              rule, {lineOf(source.guestStorage, guest.lockLine)});
+    if (!guest.devices.isEmpty())
+        block(
+            plan, "migrate.devices",
+            Message::tr("%1 uses devices of %2: %3. Take them out of its hardware; what it cannot "
+                        "do without keeps it there",
+                        {move.name, move.source.text(), guest.devices.join(QStringLiteral(", "))}),
+            rule, {lineOf(source.guestStorage, guest.deviceLine)});
+}
+
+// Types that every processor which runs KVM can be.
+bool isCommonType(const GuestSettings &guest)
+{
+    static const QStringList common{QString(), QStringLiteral("kvm64"), QStringLiteral("kvm32"),
+                                    QStringLiteral("qemu64"), QStringLiteral("qemu32")};
+    return common.contains(guest.cpu.section(u',', 0, 0).section(u'=', -1));
+}
+
+void checkProcessors(ActionPlan &plan, const Move &move, const GuestSettings &guest,
+                     const Machine &source, const Machine &target)
+{
+    const QString here = source.capacity.value.value_or(Capacity()).processor;
+    const QString there = target.capacity.value.value_or(Capacity()).processor;
+    if (isCommonType(guest) || here.isEmpty() || there.isEmpty() || here == there)
+        return;
+    const QList<Argument> words{move.name, guest.cpu, here, there};
+    const QList<EvidenceRef> evidence{lineOf(source.guestStorage, guest.cpuLine),
+                                      source.capacity.evidence, target.capacity.evidence};
+    if (usesHostProcessor(guest))
+        block(plan, "migrate.processor",
+              Message::tr("%1 uses the processor as it is (cpu: %2), and the nodes have different "
+                          "ones: %3, %4. Give it the type kvm64, which counts from its next start; "
+                          "or shut it down and start it there",
+                          words),
+              rule, evidence);
+    else
+        warn(plan, "migrate.processor",
+             Message::tr("%1 is given a processor of the type %2, and the nodes have different "
+                         "ones: %3, %4. It breaks if the second lacks what that type has",
+                         words),
+             rule, evidence);
+}
+
+void checkMemory(ActionPlan &plan, const Machine &target, Bytes needed)
+{
+    const Bytes free = target.capacity.value->freeMemory;
+    const QList<Argument> words{target.name.text(), free, needed};
+    const QList<EvidenceRef> evidence{target.capacity.evidence};
+    if (free < needed)
+        block(plan, "migrate.memory",
+              Message::tr(
+                  "%1 has %2 of memory free, %3 are needed: move fewer guests, or stop one there",
+                  words),
+              rule, evidence);
+    else
+        note(plan, "migrate.memory", Message::tr("%1 has %2 of memory free, %3 are needed", words),
+             rule, evidence);
+}
+} // namespace
+
+void checkRoom(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot)
+{
+    const Machine source = snapshot.machines.value(moves.constFirst().source);
+    const Machine target = snapshot.machines.value(moves.constFirst().target);
+    const bool sourceTold = freshFact(source, source.capacity);
+    const bool targetTold = freshFact(target, target.capacity);
+    bool guestsTold = true;
+    Bytes needed;
+    for (const Move &move : moves) {
+        const GuestSettings *guest = settingsOf(move, snapshot);
+        guestsTold = guestsTold && guest;
+        if (!guest)
+            continue;
+        checkSettings(plan, move, *guest, source);
+        if (sourceTold && targetTold)
+            checkProcessors(plan, move, *guest, source, target);
+        needed.value += guest->memory.value_or(defaultMemory).value;
+    }
+    if (targetTold && guestsTold)
+        checkMemory(plan, target, needed);
+    // The picture may be ten seconds old.
+    if (sourceTold && targetTold && guestsTold)
+        note(plan, "migrate.asked",
+             Message::tr("The first step asks once more for locks, devices, processors and memory. "
+                         "Nothing moves if one of them speaks against it by then"),
+             rule);
+    else
+        note(plan, "migrate.asked",
+             Message::tr(
+                 "Not known before the first step asks: locks, devices and processors, and whether "
+                 "%1 has enough memory free. Nothing moves if one of them speaks against it",
+                 {target.name.text()}),
+             rule);
+}
+
 using namespace std::chrono_literals;
 
 namespace

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/guest/migratedraft.h"
+#include "core/action/guest/migratesteps.h"
+
+#include "core/action/guest/migrateroom.h"
 #include "core/action/guest/migrationwatch.h"
 #include "core/action/steps/nodetask.h"
 

@@ -3,6 +3,7 @@
 #include "core/stack/pve/containermove.h"
 
 #include "core/action/guest/guestdraft.h"
+#include "core/action/guest/migratesteps.h"
 #include "core/action/steps/nodetask.h"
 #include "core/action/steps/outageestimate.h"
 #include "core/stack/pve/preflightstep.h"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pveguests.h"
 
+#include "core/action/guest/migratecheck.h"
 #include "core/action/steps/verbtable.h"
 #include "core/model/takeover.h"
 #include "core/stack/corosync/managedguest.h"

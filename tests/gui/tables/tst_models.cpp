@@ -3,6 +3,7 @@
 #include "core/provider/provider.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pve/pvestack.h"
+#include "gui/inspector/evidence.h"
 #include "gui/inspector/inspectorfacts.h"
 #include "gui/replication/drbdmodel.h"
 #include "gui/replication/policymodel.h"

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/training/exercisepanel.h"
+#include "gui/training/exercisetable.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 

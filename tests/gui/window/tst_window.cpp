@@ -3,6 +3,7 @@
 #include "gui/base/svgdrawing.h"
 #include "gui/help/manual.h"
 #include "gui/inspector/inspector.h"
+#include "gui/topology/exportpicture.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/samplecluster.h"

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/guest/migratedraft.h"
+#include "core/action/guest/migratesteps.h"
 #include "core/stack/pve3/clusvcadm.h"
 #include "tests/testmain.h"
 #include "tests/unit/foldernode.h"

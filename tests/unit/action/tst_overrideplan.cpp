@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/overrideplan.h"
+#include "core/ctl/powerstatus.h"
 #include "core/stack/pve3/ackplan.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"

@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commandtable.h"
+#include "core/ctl/splitbrain.h"
 #include "core/ctl/splitsides.h"
+#include "core/ctl/verbs.h"
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"
 

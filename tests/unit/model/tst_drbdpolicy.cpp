@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/drbdfindings.h"
 #include "core/model/drbdpolicy.h"
 #include "core/parse/drbdconf.h"
 #include "tests/testmain.h"

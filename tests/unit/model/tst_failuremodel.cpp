@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/failuremodel.h"
+#include "core/model/nextfailure.h"
 #include "core/model/powerprobe.h"
 #include "core/model/verdicts.h"
 #include "tests/testmain.h"

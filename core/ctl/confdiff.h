@@ -19,6 +19,5 @@ ConfSide confSide(const QString &name, const QByteArray &bytes);
 // reason to stderr, when one of both is not well-formed (their lines were compared).
 int compareSides(const ConfSide &before, const ConfSide &after, bool json);
 
-// Of versions that are kept and those on the nodes of a cluster now.
-int diffVersions(const QString &cluster, const QString &before, const QString &after, bool json);
+int diffConf(const QStringList &arguments); // behind "conf diff"
 } // namespace Ctl

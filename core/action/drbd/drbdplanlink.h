@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/drbd/drbddraft.h"
+
+namespace Core
+{
+void planConnect(DrbdDraft &draft);
+void planDisconnect(DrbdDraft &draft);
+} // namespace Core

@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/drbd/drbddraft.h"
+
+namespace Core
+{
+void planPaused(DrbdDraft &draft); // or not any more
+void planVerify(DrbdDraft &draft);
+void planRepair(DrbdDraft &draft);
+} // namespace Core

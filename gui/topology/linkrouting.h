@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/topology/topologylayout.h"
+
+namespace Gui
+{
+// Links between cards that already stand.
+QMap<QString, LinkPlace> routedLinks(const QMap<Core::NodeName, QRectF> &cards,
+                                     const QList<LinkFacts> &links);
+} // namespace Gui
