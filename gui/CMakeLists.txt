@@ -20,39 +20,48 @@ if(WIN32)
 else()
     list(FILTER gui_sources EXCLUDE REGEX "_windows\\.cpp$")
 endif()
-if(gui_sources)
-    add_library(binome_gui STATIC ${gui_sources})
-    binome_automoc(binome_gui)
-    binome_together(binome_gui)
-    binome_precompile(binome_gui ${precompiled_gui})
-    target_include_directories(binome_gui PUBLIC ${CMAKE_SOURCE_DIR})
-    target_link_libraries(binome_gui PUBLIC binome_core Qt6::Gui Qt6::Widgets ${svg} Qt6::PrintSupport Qt6::Network QCustomPlotQt6::QCustomPlotQt6 QScintillaQt6::QScintillaQt6
-        PRIVATE project_qt_options)
-    # :/icons/NAME.svg are black masks that the window colours; :/binome.svg is the program's own.
-    file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
-    if(WIN32)
-        binome_painted_svg(binome_gui / 256 ${CMAKE_SOURCE_DIR}/resources/binome.svg)
-        binome_painted_svg(binome_gui /icons 48 ${icons})
-    else()
-        qt_add_resources(binome_gui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
-            FILES ${CMAKE_SOURCE_DIR}/resources/binome.svg ${icons})
-    endif()
-    # :/training/NAME.binrec: what the training cluster shows where it cannot run.
-    file(GLOB recordings CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/training/*.binrec)
-    qt_add_resources(binome_gui training PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${recordings})
-    # :/licences/NAME.txt: of the libraries, beside the program's own.
-    file(GLOB licences CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/licences/*.txt)
-    set_source_files_properties(${CMAKE_SOURCE_DIR}/LICENSE PROPERTIES QT_RESOURCE_ALIAS licences/GPL-3.0.txt)
-    qt_add_resources(binome_gui licences PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
-        FILES ${licences} ${CMAKE_SOURCE_DIR}/LICENSE)
-    # :/manual/LANGUAGE/CHAPTER.md and its pictures/CHAPTER.png, which gui_pictures paints
-    file(GLOB manual CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/manual/*/*.md ${CMAKE_SOURCE_DIR}/docs/manual/*/pictures/*.png)
-    qt_add_resources(binome_gui manual PREFIX / BASE ${CMAKE_SOURCE_DIR}/docs FILES ${manual})
+# The window; what starts it, and the tour that walks through it, are a library of their own.
+set(app_sources ${gui_sources})
+list(FILTER app_sources INCLUDE REGEX "/gui/(app|tour)/[^/]+$")
+list(REMOVE_ITEM gui_sources ${app_sources})
+
+add_library(binome_gui STATIC ${gui_sources})
+binome_automoc(binome_gui)
+binome_together(binome_gui)
+binome_precompile(binome_gui ${precompiled_gui})
+target_include_directories(binome_gui PUBLIC ${CMAKE_SOURCE_DIR})
+target_link_libraries(binome_gui PUBLIC binome_core Qt6::Gui Qt6::Widgets ${svg} Qt6::PrintSupport Qt6::Network QCustomPlotQt6::QCustomPlotQt6 QScintillaQt6::QScintillaQt6
+    PRIVATE project_qt_options)
+# :/icons/NAME.svg are black masks that the window colours; :/binome.svg is the program's own.
+file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
+if(WIN32)
+    binome_painted_svg(binome_gui / 256 ${CMAKE_SOURCE_DIR}/resources/binome.svg)
+    binome_painted_svg(binome_gui /icons 48 ${icons})
+else()
+    qt_add_resources(binome_gui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
+        FILES ${CMAKE_SOURCE_DIR}/resources/binome.svg ${icons})
 endif()
+# :/training/NAME.binrec: what the training cluster shows where it cannot run.
+file(GLOB recordings CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/training/*.binrec)
+qt_add_resources(binome_gui training PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${recordings})
+# :/licences/NAME.txt: of the libraries, beside the program's own.
+file(GLOB licences CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/licences/*.txt)
+set_source_files_properties(${CMAKE_SOURCE_DIR}/LICENSE PROPERTIES QT_RESOURCE_ALIAS licences/GPL-3.0.txt)
+qt_add_resources(binome_gui licences PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
+    FILES ${licences} ${CMAKE_SOURCE_DIR}/LICENSE)
+# :/manual/LANGUAGE/CHAPTER.md and its pictures/CHAPTER.png, which gui_pictures paints
+file(GLOB manual CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/manual/*/*.md ${CMAKE_SOURCE_DIR}/docs/manual/*/pictures/*.png)
+qt_add_resources(binome_gui manual PREFIX / BASE ${CMAKE_SOURCE_DIR}/docs FILES ${manual})
+
+add_library(binome_app STATIC ${app_sources})
+binome_automoc(binome_app)
+binome_together(binome_app)
+target_precompile_headers(binome_app REUSE_FROM binome_gui)
+target_link_libraries(binome_app PUBLIC binome_gui PRIVATE project_qt_options)
 
 add_executable(binome WIN32 app/main.cpp)
 target_compile_definitions(binome PRIVATE BINOME_VERSION="${PROJECT_VERSION}")
-target_link_libraries(binome PRIVATE project_qt_options binome_gui binome_translations)
+target_link_libraries(binome PRIVATE project_qt_options binome_app binome_translations)
 if(WIN32)
     binome_windows_program(binome "Binôme, console for two-node clusters")
 endif()

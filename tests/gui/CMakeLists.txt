@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-binome_test_folder(gui PRECOMPILED binome_gui LIBS binome_gui binome_translations SOURCES samplecluster.cpp
+binome_test_folder(gui PRECOMPILED binome_gui LIBS binome_app binome_translations SOURCES samplecluster.cpp
     ENVIRONMENT QT_QPA_PLATFORM=offscreen POSIX_ONLY tst_desktop tst_updatetls)
 target_compile_definitions(gui_tests PRIVATE BINOME_TEST_WIDGETS)
 add_dependencies(gui_tests binome)
