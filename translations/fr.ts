@@ -9107,22 +9107,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Largeur de l’axe des temps</translation>
     </message>
     <message>
-        <source>No guest was seen yet.</source>
-        <translation>Aucune VM n’a encore été vue.</translation>
-    </message>
-    <message>
-        <source>No BMC was asked yet: their addresses come from cluster.conf, or from the list of machines.</source>
-        <translation>Aucune carte IPMI n’a encore été interrogée&#xa0;: leurs adresses viennent de cluster.conf, ou de la liste des machines.</translation>
-    </message>
-    <message>
-        <source>Nothing to report.</source>
-        <translation>Rien à signaler.</translation>
-    </message>
-    <message>
-        <source>Nothing has happened yet.</source>
-        <translation>Rien ne s’est encore passé.</translation>
-    </message>
-    <message>
         <source>Last test, %1: %2</source>
         <translation>Dernier test, %1&#xa0;: %2</translation>
     </message>
@@ -12062,6 +12046,62 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <source>Exercises</source>
         <translation>Exercices</translation>
     </message>
+    <message>
+        <source>&amp;Topology</source>
+        <translation>&amp;Topologie</translation>
+    </message>
+    <message>
+        <source>&amp;Replication</source>
+        <translation>&amp;Réplication</translation>
+    </message>
+    <message>
+        <source>&amp;Guests</source>
+        <translation>&amp;VM</translation>
+    </message>
+    <message>
+        <source>No guest was seen yet.</source>
+        <translation>Aucune VM n’a encore été vue.</translation>
+    </message>
+    <message>
+        <source>&amp;Machines</source>
+        <translation>&amp;Machines</translation>
+    </message>
+    <message>
+        <source>&amp;Power and fencing</source>
+        <translation>A&amp;limentation, fencing</translation>
+    </message>
+    <message>
+        <source>No BMC was asked yet: their addresses come from cluster.conf, or from the list of machines.</source>
+        <translation>Aucune carte IPMI n’a encore été interrogée&#xa0;: leurs adresses viennent de cluster.conf, ou de la liste des machines.</translation>
+    </message>
+    <message>
+        <source>C&amp;onfiguration</source>
+        <translation>C&amp;onfiguration</translation>
+    </message>
+    <message>
+        <source>&amp;Diagnosis</source>
+        <translation>&amp;Diagnostic</translation>
+    </message>
+    <message>
+        <source>Nothing to report.</source>
+        <translation>Rien à signaler.</translation>
+    </message>
+    <message>
+        <source>&amp;Events</source>
+        <translation>&amp;Événements</translation>
+    </message>
+    <message>
+        <source>Nothing has happened yet.</source>
+        <translation>Rien ne s’est encore passé.</translation>
+    </message>
+    <message>
+        <source>&amp;Journal</source>
+        <translation>&amp;Journal</translation>
+    </message>
+    <message>
+        <source>&amp;Exercises</source>
+        <translation>&amp;Exercices</translation>
+    </message>
 </context>
 <context>
     <name>Gui::PanelArea</name>
@@ -13417,34 +13457,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>&amp;Plein écran</translation>
     </message>
     <message>
-        <source>&amp;Topology</source>
-        <translation>&amp;Topologie</translation>
-    </message>
-    <message>
-        <source>&amp;Replication</source>
-        <translation>&amp;Réplication</translation>
-    </message>
-    <message>
-        <source>&amp;Guests</source>
-        <translation>&amp;VM</translation>
-    </message>
-    <message>
-        <source>&amp;Machines</source>
-        <translation>&amp;Machines</translation>
-    </message>
-    <message>
-        <source>&amp;Power and fencing</source>
-        <translation>A&amp;limentation, fencing</translation>
-    </message>
-    <message>
-        <source>&amp;Diagnosis</source>
-        <translation>&amp;Diagnostic</translation>
-    </message>
-    <message>
-        <source>&amp;Events</source>
-        <translation>&amp;Événements</translation>
-    </message>
-    <message>
         <source>&amp;Next cluster</source>
         <translation>Cluster &amp;suivant</translation>
     </message>
@@ -13461,10 +13473,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>&amp;À propos de Binôme</translation>
     </message>
     <message>
-        <source>&amp;Exercises</source>
-        <translation>&amp;Exercices</translation>
-    </message>
-    <message>
         <source>Actions of this &amp;session…</source>
         <translation>Actions de cette &amp;session…</translation>
     </message>
@@ -13475,10 +13483,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>Repair a split &amp;brain…</source>
         <translation>Réparer un split-&amp;brain…</translation>
-    </message>
-    <message>
-        <source>&amp;Journal</source>
-        <translation>&amp;Journal</translation>
     </message>
     <message>
         <source>&amp;Fence the selected node…</source>
@@ -13495,10 +13499,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>&amp;Manual</source>
         <translation>&amp;Manuel</translation>
-    </message>
-    <message>
-        <source>C&amp;onfiguration</source>
-        <translation>C&amp;onfiguration</translation>
     </message>
     <message>
         <source>&amp;Migrate the selected guest…</source>

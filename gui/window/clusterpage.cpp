@@ -16,10 +16,6 @@
 #include "gui/replication/curvepanel.h"
 #include "gui/replication/replicationpanel.h"
 #include "gui/tables/eventmodel.h"
-#include "gui/tables/findingmodel.h"
-#include "gui/tables/guestmodel.h"
-#include "gui/tables/nodemodel.h"
-#include "gui/tables/powermodel.h"
 #include "gui/timeline/replaybar.h"
 #include "gui/timeline/timeline.h"
 #include "gui/topology/topologypanel.h"
@@ -50,7 +46,7 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_area(new PanelArea(theme, selection, this)), m_picture(m_area->picture()),
       m_inspector(new Inspector(theme, this)), m_timeline(new Timeline(theme, this)),
       m_range(linkButton(this)), m_replication(new ReplicationPanel(theme, selection, this)),
-      m_events(new EventModel(this)), m_journal(new JournalPanel(theme, this)),
+      m_journal(new JournalPanel(theme, this)),
       m_configurations(new Configurations(theme, center, window)),
       m_exercises(new ExercisePanel(theme, this)), m_trial(new Trial(this))
 {
@@ -68,25 +64,27 @@ void ClusterPage::fillArea()
     m_area->add(QStringLiteral("timeline"), m_timeline).addToTitle(m_range);
     m_area->add(QStringLiteral("replication"), m_replication)
         .addToTitle(&m_replication->switcher());
-    addTable(QStringLiteral("guests"), new GuestModel(this)).setFillingColumn(GuestModel::state);
-    addTable(QStringLiteral("nodes"), new NodeModel(this));
-    addTable(QStringLiteral("power"), new PowerModel(this));
-    addTable(QStringLiteral("diagnosis"), new FindingModel(this))
-        .setSentenceColumn(FindingModel::sentence);
-    TablePanel &events = addTable(QStringLiteral("events"), m_events);
-    events.setFillingColumn(EventModel::sentence);
+    for (const Panel &panel : Panel::all()) {
+        if (panel.table.rows)
+            addTable(panel);
+    }
+    TablePanel &events = *m_tables[QStringLiteral("events")];
     events.setOpensAtTop();
+    m_events = static_cast<EventModel *>(&events.rows());
     m_area->add(QStringLiteral("journal"), m_journal).addToTitle(m_journal->checkButton());
     m_area->add(QStringLiteral("configuration"), m_configurations);
     m_area->add(QStringLiteral("training"), m_exercises);
 }
 
-TablePanel &ClusterPage::addTable(const QString &id, RowModel *model)
+void ClusterPage::addTable(const Panel &panel)
 {
-    auto *table = new TablePanel(m_theme, *model, m_selection, this);
-    m_tables.insert(id, table);
-    m_area->add(id, table);
-    return *table;
+    auto *table = new TablePanel(m_theme, *panel.table.rows(this), m_selection, this);
+    if (panel.table.sentences)
+        table->setSentenceColumn(panel.table.filling);
+    else
+        table->setFillingColumn(panel.table.filling);
+    m_tables.insert(panel.id, table);
+    m_area->add(panel.id, table);
 }
 
 void ClusterPage::connectParts()
@@ -296,15 +294,12 @@ void ClusterPage::retranslate()
 
 void ClusterPage::nameTables()
 {
-    for (auto table = m_tables.cbegin(); table != m_tables.cend(); ++table) {
-        table.value()->setAccessibleName(m_area->dock(table.key())->windowTitle());
-        table.value()->rows().retranslate();
+    for (const Panel &panel : Panel::all()) {
+        if (TablePanel *table = m_tables.value(panel.id)) {
+            table->setAccessibleName(Panel::tr(panel.title));
+            table->setEmptyText(Panel::tr(panel.table.whenEmpty));
+            table->rows().retranslate();
+        }
     }
-    m_tables[QStringLiteral("guests")]->setEmptyText(tr("No guest was seen yet."));
-    m_tables[QStringLiteral("power")]->setEmptyText(
-        tr("No BMC was asked yet: their addresses come from cluster.conf, or from the list of "
-           "machines."));
-    m_tables[QStringLiteral("diagnosis")]->setEmptyText(tr("Nothing to report."));
-    m_tables[QStringLiteral("events")]->setEmptyText(tr("Nothing has happened yet."));
 }
 } // namespace Gui

@@ -21,10 +21,10 @@ class JournalPanel;
 class OpenClusters;
 class ReplayBar;
 class ReplicationPanel;
-class RowModel;
 class TablePanel;
 class Timeline;
 class Trial;
+struct Panel;
 
 // The page of the current cluster: verdicts above, picture in the middle, panels around. Ages move
 // while somebody looks.
@@ -58,7 +58,7 @@ protected:
 
 private:
     void fillArea();
-    TablePanel &addTable(const QString &id, RowModel *model);
+    void addTable(const Panel &panel);
     void connectParts();
     void nameTables();
     void showVerdicts();
@@ -83,7 +83,7 @@ private:
     Timeline *m_timeline;
     QToolButton *m_range; // of the timeline
     ReplicationPanel *m_replication;
-    EventModel *m_events;
+    EventModel *m_events = nullptr;
     QMap<QString, TablePanel *> m_tables;
     JournalPanel *m_journal;
     Configurations *m_configurations;

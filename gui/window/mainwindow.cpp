@@ -235,7 +235,7 @@ void MainWindow::refreshSidebar()
     QList<SidebarEntry> panels;
     for (const Panel &panel : cluster ? Panel::all() : QList<Panel>()) {
         const PanelBadge badge = panel.badge ? panel.badge(*cluster) : PanelBadge();
-        if (panel.action != ActionId::PanelTraining || m_clusters.isTraining())
+        if (!panel.isTraining() || m_clusters.isTraining())
             panels << SidebarEntry{panel.id, Panel::tr(panel.title), badge.tone, false, badge.text};
     }
     m_sidebar->setPanels(panels, currentPanel());

@@ -3,6 +3,7 @@
 #include "gui/window/windowactions.h"
 
 #include "gui/base/languages.h"
+#include "gui/window/panel.h"
 
 #include <QCoreApplication>
 #include <QMenu>
@@ -19,6 +20,7 @@ struct Spec {
     const char *text; // source
     const char *keys; // portable
     bool group = false; // a line stands above it
+    const char *context = "Gui::WindowActions"; // of the text
 };
 class Table
 {
@@ -62,16 +64,6 @@ public:
         {ActionId::PowerOff, 2, QT_TR_NOOP("Switch the selected node &off…"), "Ctrl+Shift+D"},
         {ActionId::SplitBrain, 2, QT_TR_NOOP("Repair a split &brain…"), "Ctrl+B", true},
         {ActionId::ActionList, 2, QT_TR_NOOP("Actions of this &session…"), "Ctrl+J", true},
-        {ActionId::PanelTopology, 3, QT_TR_NOOP("&Topology"), "Ctrl+1"},
-        {ActionId::PanelReplication, 3, QT_TR_NOOP("&Replication"), "Ctrl+2"},
-        {ActionId::PanelGuests, 3, QT_TR_NOOP("&Guests"), "Ctrl+3"},
-        {ActionId::PanelNodes, 3, QT_TR_NOOP("&Machines"), "Ctrl+4"},
-        {ActionId::PanelPower, 3, QT_TR_NOOP("&Power and fencing"), "Ctrl+5"},
-        {ActionId::PanelConfiguration, 3, QT_TR_NOOP("C&onfiguration"), "Ctrl+Shift+E"},
-        {ActionId::PanelDiagnosis, 3, QT_TR_NOOP("&Diagnosis"), "Ctrl+6"},
-        {ActionId::PanelEvents, 3, QT_TR_NOOP("&Events"), "Ctrl+7"},
-        {ActionId::PanelJournal, 3, QT_TR_NOOP("&Journal"), "Ctrl+9"},
-        {ActionId::PanelTraining, 3, QT_TR_NOOP("&Exercises"), "Ctrl+8"},
         {ActionId::NextCluster, 3, QT_TR_NOOP("&Next cluster"), "Ctrl+Tab", true},
         {ActionId::Palette, 4, QT_TR_NOOP("&Find a command…"), "Ctrl+K"},
         {ActionId::Manual, 4, QT_TR_NOOP("&Manual"), "F1"},
@@ -82,15 +74,33 @@ public:
     };
 };
 
+QList<Spec> allSpecs()
+{
+    QList<Spec> all;
+    for (const Panel &panel : Panel::all())
+        all << Spec{actionOfPanel(panel.id), 3, panel.inMenu, panel.keys, false, "Gui::Panel"};
+    all << QList<Spec>(std::begin(Table::specs), std::end(Table::specs));
+    std::stable_sort(all.begin(), all.end(),
+                     [](const Spec &a, const Spec &b) { return a.menu < b.menu; });
+    return all;
+}
+
 QString withoutAmpersand(QString text)
 {
     return text.remove(u'&');
 }
 } // namespace
 
+ActionId actionOfPanel(const QString &id)
+{
+    const QList<Panel> &all = Panel::all();
+    return ActionId(int(ActionId::FirstPanel)
+                    + (std::ranges::find(all, id, &Panel::id) - all.begin()));
+}
+
 WindowActions::WindowActions(QWidget *window) : QObject(window)
 {
-    for (const Spec &spec : Table::specs) {
+    for (const Spec &spec : allSpecs()) {
         auto *action = new QAction(this);
         action->setShortcut(QKeySequence(QString::fromLatin1(spec.keys)));
         action->setShortcutContext(Qt::WindowShortcut);
@@ -121,7 +131,7 @@ void WindowActions::fill(QMenuBar &bar)
         m_menus << bar.addMenu(tr(name));
         m_menus.last()->setToolTipsVisible(true);
     }
-    for (const Spec &spec : Table::specs) {
+    for (const Spec &spec : allSpecs()) {
         QMenu *menu = m_menus[spec.menu];
         if (spec.group)
             menu->addSeparator();
@@ -152,8 +162,8 @@ QString WindowActions::toolTip(ActionId id) const
 
 void WindowActions::retranslate()
 {
-    for (const Spec &spec : Table::specs) {
-        action(spec.id)->setText(tr(spec.text));
+    for (const Spec &spec : allSpecs()) {
+        action(spec.id)->setText(QCoreApplication::translate(spec.context, spec.text));
         action(spec.id)->setToolTip(toolTip(spec.id));
     }
     for (qsizetype i = 0; i < m_menus.size(); ++i)
@@ -163,9 +173,9 @@ void WindowActions::retranslate()
 QList<PaletteEntry> WindowActions::paletteEntries() const
 {
     QList<PaletteEntry> entries;
-    for (const Spec &spec : Table::specs) {
+    for (const Spec &spec : allSpecs()) {
         QStringList names;
-        for (const QString &name : namesInAllLanguages(staticMetaObject.className(), spec.text))
+        for (const QString &name : namesInAllLanguages(spec.context, spec.text))
             names << withoutAmpersand(name);
         entries << PaletteEntry{action(spec.id), names};
     }

@@ -47,23 +47,15 @@ enum class ActionId : quint8 {
     SplitBrain,
     ActionList,
     NextCluster,
-    PanelTopology,
-    PanelReplication,
-    PanelGuests,
-    PanelNodes,
-    PanelPower,
-    PanelConfiguration,
-    PanelDiagnosis,
-    PanelEvents,
-    PanelJournal,
-    PanelTraining,
     Palette,
     Manual,
     Help,
     ProgramLog,
     NewerVersion,
     About,
+    FirstPanel, // the others follow: see actionOfPanel()
 };
+ActionId actionOfPanel(const QString &id); // brings it
 
 // Every action of the window, from one table: menus, keys and the command palette cannot differ.
 class WindowActions : public QObject

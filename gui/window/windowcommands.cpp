@@ -113,7 +113,8 @@ void WindowCommands::connectPicture()
     connect(&picture.view(), &QWidget::customContextMenuRequested, this,
             &WindowCommands::openPictureMenu);
     for (const Panel &panel : Panel::all())
-        m_actions.on(panel.action, m_window, [this, id = panel.id] { m_window.showPanel(id); });
+        m_actions.on(actionOfPanel(panel.id), m_window,
+                     [this, id = panel.id] { m_window.showPanel(id); });
     m_actions.on(ActionId::ResetPanels, m_window.page().area(), &PanelArea::place);
     m_actions.on(ActionId::FullScreen, m_window,
                  [this](bool full) { full ? m_window.showFullScreen() : m_window.showNormal(); });
@@ -186,8 +187,8 @@ void WindowCommands::updateReasons() const
     const OpenCluster *cluster = m_window.clusters().current();
     const QString noCluster = cluster ? QString() : OpenClusters::whyNone();
     for (const Panel &panel : Panel::all())
-        m_actions.setReason(panel.action,
-                            panel.action == ActionId::PanelTraining ? whyNoExercise() : noCluster);
+        m_actions.setReason(actionOfPanel(panel.id),
+                            panel.isTraining() ? whyNoExercise() : noCluster);
     for (const ActionId id : {ActionId::CloseCluster, ActionId::ResetPanels, ActionId::WhatIf})
         m_actions.setReason(id, noCluster);
     updatePictureReasons();

@@ -132,11 +132,7 @@ void TstPanelPlaces::aPanelThatIsWantedHasTheFocus()
     SmallDesk desk;
     desk.window.setFocus();
     const qsizetype at = MainWindow::panelIds().indexOf(panel);
-    const ActionId ids[]
-        = {ActionId::PanelTopology,  ActionId::PanelReplication, ActionId::PanelGuests,
-           ActionId::PanelNodes,     ActionId::PanelPower,       ActionId::PanelConfiguration,
-           ActionId::PanelDiagnosis, ActionId::PanelEvents,      ActionId::PanelJournal};
-    desk.window.actions().action(ids[at])->trigger();
+    desk.window.actions().action(actionOfPanel(panel))->trigger();
     const QWidget *place = at == 0 ? static_cast<QWidget *>(&desk.window.topology())
                                    : desk.window.findChild<QDockWidget *>(panel);
     QVERIFY(place->isAncestorOf(desk.window.focusWidget()));

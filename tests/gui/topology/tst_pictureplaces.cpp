@@ -58,7 +58,7 @@ void TstPicturePlaces::aMenuOnACardLetsGoOfIt()
     QVERIFY(menu);
     menu->close();
     QVERIFY(!desk.scene().mouseGrabberItem());
-    desk.window.actions().action(ActionId::PanelConfiguration)->trigger();
+    desk.window.actions().action(actionOfPanel(QStringLiteral("configuration")))->trigger();
     desk.window.resize(1600, 1000);
     desk.source.publish(SampleCluster::fencedNode2());
     QVERIFY(desk.scene().moved().isEmpty());

@@ -115,7 +115,7 @@ private slots:
     void theManualOpensAtThePanelThatIsShown()
     {
         Desk desk(SampleCluster::healthy());
-        desk.window.actions().action(ActionId::PanelReplication)->trigger();
+        desk.window.actions().action(actionOfPanel(QStringLiteral("replication")))->trigger();
         desk.window.actions().action(ActionId::Manual)->trigger();
         auto *manual = desk.window.findChild<Manual *>();
         QVERIFY(manual && manual->isVisible());
@@ -344,7 +344,8 @@ private slots:
     {
         Desk desk(SampleCluster::healthy());
         const auto *panels = desk.window.findChild<QListWidget *>(QStringLiteral("panelList"));
-        const QAction *action = desk.window.actions().action(ActionId::PanelTraining);
+        const QAction *action
+            = desk.window.actions().action(actionOfPanel(QStringLiteral("training")));
         const int without = panels->count();
         QVERIFY(!action->isEnabled());
         desk.window.setTrainingCluster(cluster);
