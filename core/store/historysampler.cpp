@@ -13,6 +13,7 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto longestHeld = 3s; // the fast probes come every 750 ms
+constexpr auto interfacesHeld = 15s; // they are asked every ten seconds
 constexpr auto namesTake = 10s; // drbdadm is asked once a machine is connected
 // Nothing that these clusters have moves or counts more in a second; a counter that seems to was
 // reset.
@@ -30,6 +31,7 @@ struct HistorySampler::Sampling {
     QList<SeriesValue> &values;
     NodeName node;
     std::chrono::milliseconds at; // of the answer
+    std::chrono::milliseconds held; // an older one, or a longer way to the one before, is a gap
     QString subject;
 
     template <typename T> void add(Quantity quantity, const std::optional<T> &value)
@@ -52,7 +54,7 @@ void HistorySampler::addRate(Sampling &to, Quantity quantity, const std::optiona
     Counter &counter = m_counters[{to.node, to.subject, quantity}];
     const CounterReading now{to.at, *value};
     if (now.at != counter.reading.at) {
-        const bool first = counter.reading.at == 0ms || now.at - counter.reading.at > longestHeld;
+        const bool first = counter.reading.at == 0ms || now.at - counter.reading.at > to.held;
         counter.rate
             = first ? std::nullopt : counterRate(counter.reading, now, wrap, fastest / unit);
         counter.reading = now;
@@ -103,25 +105,25 @@ QList<SeriesValue> HistorySampler::sample(const ClusterSnapshot &snapshot,
                                           const AnsweredAt &answeredAt, const QDateTime &now)
 {
     QList<SeriesValue> values;
-    const auto begin
-        = [&](const Machine &machine, const EvidenceRef &evidence) -> std::optional<Sampling> {
+    const auto begin = [&](const Machine &machine, const EvidenceRef &evidence,
+                           std::chrono::milliseconds held) -> std::optional<Sampling> {
         const QDateTime at = answeredAt(evidence);
-        if (!at.isValid()
-            || std::abs(at.msecsTo(now)) > std::chrono::milliseconds(longestHeld).count())
+        if (!at.isValid() || std::abs(at.msecsTo(now)) > held.count())
             return std::nullopt;
         return Sampling{
-            values, machine.name, std::chrono::milliseconds(at.toMSecsSinceEpoch()), {}};
+            values, machine.name, std::chrono::milliseconds(at.toMSecsSinceEpoch()), held, {}};
     };
     for (const Machine &machine : snapshot.machines) {
         const DrbdStatus *drbd = freshFact(machine, machine.drbd);
-        if (auto to = drbd ? begin(machine, machine.drbd.evidence) : std::nullopt) {
+        if (auto to = drbd ? begin(machine, machine.drbd.evidence, longestHeld) : std::nullopt) {
             for (const DrbdResource &resource : drbd->resources) {
                 if (!resource.name.isEmpty() || !awaitsNames(machine, to->at))
                     addResource(*to, resource);
             }
         }
         const NetInterfaces *interfaces = freshFact(machine, machine.interfaces);
-        if (auto to = interfaces ? begin(machine, machine.interfaces.evidence) : std::nullopt) {
+        if (auto to = interfaces ? begin(machine, machine.interfaces.evidence, interfacesHeld)
+                                 : std::nullopt) {
             for (const NetInterface &interface : *interfaces)
                 addInterface(*to, interface);
         }

@@ -17,7 +17,7 @@ using AnsweredAt = std::function<QDateTime(const EvidenceRef &evidence)>;
 
 // One snapshot after another to the values of a second: amounts as they are, counters as rates
 // since the answer before. A machine that does not answer, a fact that could not be read again and
-// an answer older than three seconds give nothing, which is a gap. A resource whose name was not
+// an answer that is overdue by seconds give nothing, which is a gap. A resource whose name was not
 // told yet is waited for some seconds, so that its series does not begin under its minor's number.
 class HistorySampler
 {

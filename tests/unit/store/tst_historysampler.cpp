@@ -182,6 +182,22 @@ private slots:
         QCOMPARE(watched.after(1000).first().key.subject, QStringLiteral("drbd1"));
     }
 
+    void anInterfaceHasACurveAtThePaceAtWhichItIsAsked()
+    {
+        const int period = int(probeOf(ProbeId(QStringLiteral("net")))->period.count());
+        Watched watched;
+        NetInterface interface;
+        interface.name = QStringLiteral("eth4");
+        watched.machine().interfaces = Sample::told(node, "net", NetInterfaces{interface});
+        watched.after(0);
+        interface.rxBytes = quint64(period);
+        watched.machine().interfaces = Sample::told(node, "net", NetInterfaces{interface});
+        QCOMPARE(value(watched.after(period), Quantity::InterfaceReceived), std::optional(1000.0));
+        watched.answers = false;
+        QCOMPARE(value(watched.after(period), Quantity::InterfaceReceived), std::optional(1000.0));
+        QCOMPARE(value(watched.after(period), Quantity::InterfaceReceived), std::nullopt);
+    }
+
     void interfacesAreCounted()
     {
         Watched watched;
