@@ -28,9 +28,15 @@ std::optional<SyncProgress> progressOf(const Drbd9PeerVolume &volume)
     sync.kind = verifies ? SyncKind::Verify : SyncKind::Resync;
     sync.percent = *volume.percentDone;
     sync.left = volume.outOfSync.value_or(Bytes());
-    const double rest = 1 - sync.percent / 100;
-    sync.total = rest > 0 ? Bytes{qint64(double(sync.left.value) / rest)} : sync.left;
+    const double rest = std::clamp(1 - sync.percent / 100, 0.0, 1.0);
+    sync.total = volume.total.value_or(rest > 0 ? Bytes{qint64(double(sync.left.value) / rest)}
+                                                : sync.left);
+    if (verifies) // out of sync is what it has found
+        sync.left = Bytes{qint64(double(sync.total.value) * rest)};
     sync.finish = volume.finish;
+    sync.speed = volume.speed;
+    sync.average = volume.average;
+    sync.wanted = volume.wanted;
     return sync;
 }
 
@@ -42,6 +48,21 @@ QString flagsOf(const Drbd9Resource &told, const std::optional<Drbd9Pause> &paus
     const auto flag = [](bool is, char16_t letter) { return QChar(is ? letter : u'-'); };
     return QString(QChar(told.suspended ? u's' : u'r')) + flag(paused->others, u'a')
         + flag(paused->there, u'p') + flag(paused->here, u'u') + QStringLiteral("--");
+}
+
+// Where all is calm an answer stands for a while, and the rates between two would be wrong.
+DrbdCounters countersOf(const Drbd9Volume &own, const Drbd9PeerVolume &peer)
+{
+    if (peer.replication == Drbd9Replication::Established)
+        return {.outOfSync = peer.outOfSync};
+    return {.ns = peer.sent,
+            .nr = peer.received,
+            .dw = own.written,
+            .dr = own.read,
+            .al = own.logWrites,
+            .pe = peer.pending,
+            .ua = peer.unacknowledged,
+            .outOfSync = peer.outOfSync};
 }
 
 bool holdsACopy(const DrbdPeer &peer)
@@ -66,7 +87,7 @@ DrbdResource sideOf(const Drbd9Resource &told, const Drbd9Volume &own)
             if (!holdsACopy(side.peers.last()))
                 continue; // of it the whole volume is counted
             if (!side.counters.outOfSync)
-                side.counters.outOfSync = volume.outOfSync;
+                side.counters = countersOf(own, volume);
             if (side.flags.isEmpty())
                 side.flags = flagsOf(told, volume.paused);
         }

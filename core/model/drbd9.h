@@ -73,6 +73,9 @@ struct Drbd9PeerVolume {
     std::optional<Bytes> outOfSync;
     std::optional<double> percentDone; // of the resync or verify that runs; none: none does
     std::optional<std::chrono::seconds> finish;
+    std::optional<Bytes> total; // of that run
+    std::optional<Bytes> speed, average, wanted; // of it, per second
+    std::optional<quint64> sent, received, pending, unacknowledged; // as in DrbdCounters
     friend bool operator==(const Drbd9PeerVolume &, const Drbd9PeerVolume &) = default;
 };
 
@@ -92,6 +95,7 @@ struct Drbd9Volume {
     bool client = false; // diskless on purpose
     std::optional<bool> quorum; // of this volume alone; none: not told
     std::optional<Bytes> size;
+    std::optional<quint64> read, written, logWrites; // as in DrbdCounters
     friend bool operator==(const Drbd9Volume &, const Drbd9Volume &) = default;
 };
 

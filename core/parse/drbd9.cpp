@@ -31,6 +31,19 @@ std::optional<Bytes> kibOf(const QJsonObject &object, const char *key)
     return kib >= 0 && kib <= largest ? std::optional(fromKiB(kib)) : std::nullopt;
 }
 
+std::optional<quint64> countOf(const QJsonObject &object, const char *key)
+{
+    const qint64 count = object[QLatin1StringView(key)].toInteger(-1);
+    return count >= 0 ? std::optional(quint64(count)) : std::nullopt;
+}
+
+// Told in MiB a second.
+std::optional<Bytes> speedOf(const QJsonObject &object, const char *key)
+{
+    const double mib = object[QLatin1StringView(key)].toDouble(-1);
+    return mib >= 0 && mib < 1e9 ? std::optional(Bytes{qint64(mib * 1024 * 1024)}) : std::nullopt;
+}
+
 std::optional<std::chrono::seconds> finishOf(const QJsonObject &object)
 {
     constexpr qint64 never = 987654321; // drbdsetup's word for "nothing moves"
@@ -63,6 +76,16 @@ Drbd9PeerVolume peerVolumeOf(const QJsonObject &told)
     volume.outOfSync = kibOf(told, "out-of-sync");
     volume.percentDone = done.isDouble() ? std::optional(done.toDouble()) : std::nullopt;
     volume.finish = finishOf(told);
+    if (const std::optional<Bytes> twice = kibOf(told, "rs-total")) // in sectors
+        volume.total = Bytes{twice->value / 2};
+    volume.speed = speedOf(told, "db1/dt1 [MiB/s]"); // what its own estimate rests on
+    volume.average = speedOf(told, "db/dt [MiB/s]");
+    if (const std::optional<Bytes> wanted = speedOf(told, "want"); wanted && wanted->value > 0)
+        volume.wanted = wanted;
+    volume.sent = countOf(told, "sent");
+    volume.received = countOf(told, "received");
+    volume.pending = countOf(told, "pending");
+    volume.unacknowledged = countOf(told, "unacked");
     return volume;
 }
 
@@ -76,6 +99,9 @@ Drbd9Volume volumeOf(const QJsonObject &told)
     volume.client = isTrue(told, "client");
     volume.quorum = quorum.isBool() ? std::optional(quorum.toBool()) : std::nullopt;
     volume.size = kibOf(told, "size");
+    volume.read = countOf(told, "read");
+    volume.written = countOf(told, "written");
+    volume.logWrites = countOf(told, "al-writes");
     return volume;
 }
 

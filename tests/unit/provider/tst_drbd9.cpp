@@ -54,6 +54,7 @@ private slots:
     void eachVolumeIsAResourceWithItsPeers();
     void aSplitBrainIsRed();
     void aResyncHasItsProgress();
+    void aRunHasItsSpeedAndItsCounters();
     void aPauseHasItsFlag();
     void theEmptyFileOfTheModuleHidesNothing();
     void onlyWhatCountsIsAskedEachTime_data();
@@ -88,6 +89,22 @@ void TstDrbd9::aResyncHasItsProgress()
     const std::optional<SyncProgress> &sync = syncing->peers.first().sync;
     QVERIFY(sync && sync->percent > 0 && sync->total.value >= sync->left.value);
     QVERIFY(healthOf(now).data.state != VerdictState::Ok);
+}
+
+void TstDrbd9::aRunHasItsSpeedAndItsCounters()
+{
+    const auto side = [](const QString &state) {
+        return pairOf(stateOfN1(state)).machines[one].drbd.value->resources.first();
+    };
+    const Bytes volume = fromKiB(131'028);
+    const SyncProgress resync = side(u"syncing"_s).peers.first().sync.value();
+    QCOMPARE(resync.total, volume);
+    QCOMPARE(resync.speed.value().value >> 20, 29);
+    QCOMPARE(side(u"syncing"_s).counters.ns, 99'328);
+    const SyncProgress verify = side(u"verifying"_s).peers.first().sync.value();
+    QCOMPARE(verify.total, volume);
+    QCOMPARE(verify.left.value >> 20, 157'968 / 2048); // its "ov-left", in sectors
+    QCOMPARE(side(u"healthy"_s).counters.ns, std::nullopt);
 }
 
 // Of its two volumes the first alone was paused.
