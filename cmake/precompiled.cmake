@@ -16,6 +16,8 @@ set(precompiled_gui ${precompiled_core} <QApplication> <QCheckBox> <QClipboard> 
 # the sum beside it says what is in it. CMake's own way to use it names the folder on each command line, too.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
+    # An update of the system gives its headers another time, and the cache still has this one for them.
+    list(APPEND CMAKE_CXX_COMPILE_OPTIONS_CREATE_PCH -Xclang -fno-pch-timestamp)
 endif()
 function(binome_precompile target)
     target_precompile_headers(${target} PRIVATE ${ARGN})
