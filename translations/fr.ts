@@ -8213,10 +8213,6 @@
         <translation>Tous les volumes de %1 ont cela en commun&#xa0;: le faire sur %1</translation>
     </message>
     <message>
-        <source>%1 runs DRBD 9, where this program repairs no split brain</source>
-        <translation>%1 a DRBD 9, sur lequel ce programme ne répare pas de split-brain</translation>
-    </message>
-    <message>
         <source>%1 has several peers on %2, and the first of them is not the other node of this cluster</source>
         <translation>%1 a plusieurs pairs sur %2, et le premier n’est pas l’autre nœud de ce cluster</translation>
     </message>
@@ -8271,6 +8267,38 @@
     <message>
         <source>a time like %1</source>
         <translation>une durée comme %1</translation>
+    </message>
+    <message>
+        <source>%1 is Primary on %2: first stop what uses it there, or move that to the other node, until it is Secondary</source>
+        <translation>%1 est Primary sur %2&#xa0;: arrêtez d’abord ce qui l’y utilise, ou déplacez-le sur l’autre nœud, pour qu’elle passe Secondary</translation>
+    </message>
+    <message>
+        <source>%2 may have a third copy of %1: this repair is for two</source>
+        <translation>%2 détient peut-être une troisième copie de %1&#xa0;: cette réparation n’en gère que deux</translation>
+    </message>
+    <message>
+        <source>%1 on %2 may hold what was written there alone: choose a folder of %2 to which it is copied before</source>
+        <translation>%1 sur %2 peut contenir des données écrites là seulement&#xa0;: choisissez un dossier de %2 où les copier d’abord</translation>
+    </message>
+    <message>
+        <source>The whole disks below %1 are copied to %2 on %3 before. Nothing is written back</source>
+        <translation>Les disques entiers sous %1 sont d’abord copiés dans %2 sur %3. Rien n’est réécrit ensuite</translation>
+    </message>
+    <message>
+        <source>Find the DISK below %1 on %2</source>
+        <translation>Trouver le disque (DISK) sous %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 does not tell which disk lies below %2</source>
+        <translation>%1 n’indique pas quel disque se trouve sous %2</translation>
+    </message>
+    <message>
+        <source>Copy the DISK below %1 to %2</source>
+        <translation>Copier le disque (DISK) sous %1 vers %2</translation>
+    </message>
+    <message>
+        <source>copied before: %1</source>
+        <translation>copié avant&#xa0;: %1</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,7 @@
 
 #include "core/action/drbd/splitbrain.h"
 #include "core/action/drbd/splitbrainplan.h"
+#include "core/model/clusterkind.h"
 
 #include "core/base/terminal.h"
 #include "core/ctl/actioncall.h"
@@ -12,7 +13,6 @@
 
 #include <QCoreApplication>
 
-#include "core/model/clusterkind.h"
 #include <limits>
 
 namespace Ctl

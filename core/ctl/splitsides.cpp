@@ -43,7 +43,10 @@ QString sideText(const SplitSide &side)
         + rendered(Message::tr("guests that run there: %1", {idsIn(side.guests)})) + u'\n';
     for (const SplitVolume &volume : side.mustSave.value_or(QList<SplitVolume>()))
         text += QStringLiteral("    ")
-            + rendered(Message::tr("copied before: %1 (%2)", {volume.path(), volume.size})) + u'\n';
+            + rendered(volume.size.value > 0
+                           ? Message::tr("copied before: %1 (%2)", {volume.path(), volume.size})
+                           : Message::tr("copied before: %1", {volume.path()}))
+            + u'\n';
     return text;
 }
 
@@ -56,7 +59,7 @@ void writeSide(JsonWriter &json, const SplitSide &side)
     };
     const auto writeVolume = [&side](JsonWriter &to, const SplitVolume &volume) {
         to.object({{"path", volume.path()},
-                   {"bytes", volume.size},
+                   {"bytes", volume.size.value > 0 ? std::optional(volume.size) : std::nullopt},
                    {"onlyHere", volume.onlyHere},
                    {"mustSave", mustBeSaved(side, volume)}});
     };

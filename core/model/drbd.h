@@ -123,6 +123,7 @@ struct DrbdResource {
     DrbdCounters counters;
     QList<DrbdPeer> peers; // 8.x: exactly one
     LineRange lines; // of /proc/drbd
+    Bytes size; // 0: not told, as by /proc/drbd
     friend bool operator==(const DrbdResource &, const DrbdResource &) = default;
 };
 

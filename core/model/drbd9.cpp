@@ -78,6 +78,7 @@ DrbdResource sideOf(const Drbd9Resource &told, const Drbd9Volume &own)
     side.minor = own.minor;
     side.role = told.role;
     side.disk = own.disk;
+    side.size = own.size.value_or(Bytes());
     for (const Drbd9Peer &peer : told.peers) {
         for (const Drbd9PeerVolume &volume : peer.volumes) {
             if (volume.volume != own.volume)

@@ -91,4 +91,18 @@ std::optional<Rate> runningRate(QByteArrayView text)
     }
     return text.contains('{') ? std::optional(defaultRate) : std::nullopt;
 }
+
+QString diskBelow(int minor, QByteArrayView text)
+{
+    const QByteArray ownDevice = "minor " + QByteArray::number(minor) + ';';
+    bool own = false;
+    for (Lines lines(text); lines.next();) {
+        const QByteArray line = lines.line().toByteArray().simplified();
+        if (line.startsWith("device ") || line.startsWith("volume "))
+            own = line.endsWith(' ' + ownDevice);
+        else if (own && line.startsWith("disk \"/dev/") && line.endsWith("\";"))
+            return QString::fromUtf8(line.split('"').at(1));
+    }
+    return {};
+}
 } // namespace Core

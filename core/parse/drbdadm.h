@@ -22,4 +22,8 @@ Expected<DrbdGenerations> parseDrbdGenerations(QByteArrayView text);
 // The resync rate that runs now, from `drbdsetup show`: "rate 307200k;" of 8.3, "resync-rate" of
 // 8.4, which leaves it out while the default holds. None: the text is something else.
 std::optional<Rate> runningRate(QByteArrayView text);
+
+// The disk below that minor, from `drbdsetup show RESOURCE` of 8.4 and 9: as the kernel has it,
+// whatever the files say. Empty: it has none, or the text is something else.
+QString diskBelow(int minor, QByteArrayView text);
 } // namespace Core

@@ -27,15 +27,18 @@ struct Line {
 QList<Line> comparison(const Core::SplitBrain &split)
 {
     namespace W = SplitBrainWords;
-    return {{SplitBrainCard::tr("Changed since they parted"), W::changed},
-            {SplitBrainCard::tr("State"), W::state},
-            {SplitBrainCard::tr("Guests running there"), W::guests},
-            {SplitBrainCard::tr("Volume groups"),
-             [split](const Core::SplitSide &side) { return W::groups(split, side); }},
-            {SplitBrainCard::tr("Volumes only there"), W::onlyHere},
-            {SplitBrainCard::tr("Last write seen"), W::lastWrite},
-            {SplitBrainCard::tr("Lost if discarded"),
-             [](const Core::SplitSide &side) { return Core::rendered(side.loss); }}};
+    QList<Line> lines{{SplitBrainCard::tr("Changed since they parted"), W::changed},
+                      {SplitBrainCard::tr("State"), W::state},
+                      {SplitBrainCard::tr("Guests running there"), W::guests},
+                      {SplitBrainCard::tr("Volume groups"),
+                       [split](const Core::SplitSide &side) { return W::groups(split, side); }},
+                      {SplitBrainCard::tr("Volumes only there"), W::onlyHere},
+                      {SplitBrainCard::tr("Last write seen"), W::lastWrite},
+                      {SplitBrainCard::tr("Lost if discarded"),
+                       [](const Core::SplitSide &side) { return Core::rendered(side.loss); }}};
+    if (split.whole) // LVM has no part in it
+        lines.remove(3, 2);
+    return lines;
 }
 } // namespace
 

@@ -37,7 +37,8 @@ QList<SplitBrainSaving::Offer> SplitBrainSaving::offersOf(const Core::SplitBrain
         offers << Offer{volume, must.contains(volume),
                         Core::mayPutBack(split, victim.node, volume)};
     const bool wrote = !victim.lost || victim.lost->value > 0;
-    if (split.use.groupsKnown && split.use.groups.isEmpty() && wrote) // the device itself
+    if (!split.whole && split.use.groupsKnown && split.use.groups.isEmpty()
+        && wrote) // the device itself
         offers << Offer{{{}, Core::deviceOn(victim.node, split), {}, {}}, true, false};
     return offers;
 }

@@ -19,12 +19,6 @@ bool DrbdDraft::has(const ResourceName &volume) const
         pair.volumes, [&volume](const DrbdResource &one) { return nameOf(one) == volume; });
 }
 
-QString DrbdDraft::look() const
-{
-    return isDrbd9() ? QStringLiteral("drbdsetup status ") + withoutVolume(name()).text()
-                     : QStringLiteral("cat /proc/drbd");
-}
-
 void DrbdDraft::order(const char *title, const char *drbdVerb, Condition condition,
                       const ResourceName &what)
 {
@@ -89,5 +83,16 @@ std::optional<Bytes> outOfSync(const QList<DrbdResource> &volumes)
         all.value += volume.counters.outOfSync->value;
     }
     return volumes.isEmpty() ? std::nullopt : std::optional(all);
+}
+
+std::optional<quint64> writtenTo(const QList<DrbdResource> &volumes)
+{
+    quint64 all = 0;
+    for (const DrbdResource &volume : volumes) {
+        if (!volume.counters.dw)
+            return std::nullopt;
+        all += *volume.counters.dw;
+    }
+    return all;
 }
 } // namespace Core

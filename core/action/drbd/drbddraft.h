@@ -19,8 +19,6 @@ struct DrbdDraft : PlanDraft {
     DrbdSyntax syntax() const { return *pair.own.syntax; }
     bool isDrbd9() const { return syntax() == DrbdSyntax::Since9; }
     bool has(const ResourceName &volume) const; // "r1", "r1/1"
-    // What a person types to see what a step waits for.
-    QString look() const;
 
     // What can be lost asks for more than a click.
     void askName(const QString &expected) { PlanDraft::askName(expected, true); }
@@ -36,4 +34,6 @@ struct DrbdDraft : PlanDraft {
 
 // By how much the copies of all these volumes differ; none: not told.
 std::optional<Bytes> outOfSync(const QList<DrbdResource> &volumes);
+// KiB that were written to their disks; none: not told.
+std::optional<quint64> writtenTo(const QList<DrbdResource> &volumes);
 } // namespace Core

@@ -100,14 +100,11 @@ bool isFirstPeer(const DrbdSide &side, const NodeName &other)
         || host(side.state->peers.first().node) == host(other);
 }
 
-Message troubleWith9(const DrbdPair &pair, DrbdReleases releases)
+Message troubleWith9(const DrbdPair &pair)
 {
     for (const DrbdSide *side : {&pair.own, &pair.peer}) {
         if (side->syntax != DrbdSyntax::Since9)
             continue;
-        if (releases == DrbdReleases::Before9)
-            return Message::tr("%1 runs DRBD 9, where this program repairs no split brain",
-                               {side->node.text()});
         if (!isFirstPeer(*side, side == &pair.own ? pair.peer.node : pair.own.node))
             return Message::tr("%1 has several peers on %2, and the first of them is not the other "
                                "node of this cluster",
@@ -173,6 +170,13 @@ QList<EvidenceRef> DrbdPair::evidence() const
     return all;
 }
 
+QString DrbdPair::look() const
+{
+    return own.syntax == DrbdSyntax::Since9
+        ? QStringLiteral("drbdsetup status ") + withoutVolume(name).text()
+        : QStringLiteral("cat /proc/drbd");
+}
+
 QList<DrbdResource> volumesOf(const ClusterSnapshot &snapshot, const NodeName &node,
                               const ResourceName &resource)
 {
@@ -188,8 +192,7 @@ std::optional<DrbdResource> sideOf(const ClusterSnapshot &snapshot, const NodeNa
     return worstOf(volumesOf(snapshot, node, resource));
 }
 
-DrbdPair pairOf(const ClusterSnapshot &snapshot, const NodeName &node, const ResourceName &resource,
-                DrbdReleases releases)
+DrbdPair pairOf(const ClusterSnapshot &snapshot, const NodeName &node, const ResourceName &resource)
 {
     DrbdPair pair;
     pair.name = resource;
@@ -199,7 +202,7 @@ DrbdPair pairOf(const ClusterSnapshot &snapshot, const NodeName &node, const Res
     pair.volumes = volumesOf(snapshot, node, resource);
     pair.trouble = troubleOf(snapshot, pair.own, resource);
     if (pair.trouble.isEmpty())
-        pair.trouble = troubleWith9(pair, releases);
+        pair.trouble = troubleWith9(pair);
     return pair;
 }
 

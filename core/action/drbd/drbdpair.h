@@ -16,9 +16,6 @@ enum class DrbdSyntax : quint8 {
     Since9, // "drbdadm connect r0:node2", where there are several peers
 };
 
-// What a plan knows how to deal with.
-enum class DrbdReleases : quint8 { Before9, Any };
-
 struct DrbdSide {
     NodeName node;
     // None: the machine does not answer or does not tell. Of several volumes, the one that is worst
@@ -44,9 +41,10 @@ struct DrbdPair {
     // Both Primary, as far as anybody tells; none: not known.
     std::optional<bool> bothPrimary() const;
     QList<EvidenceRef> evidence() const;
+    QString look() const; // what a person types to see what a step waits for
 };
-DrbdPair pairOf(const ClusterSnapshot &snapshot, const NodeName &node, const ResourceName &resource,
-                DrbdReleases releases = DrbdReleases::Before9);
+DrbdPair pairOf(const ClusterSnapshot &snapshot, const NodeName &node,
+                const ResourceName &resource);
 // Who lives on any of its volumes.
 ResourceUse useOf(const ClusterSnapshot &snapshot, const DrbdPair &pair);
 // Its volumes on that node, told now.

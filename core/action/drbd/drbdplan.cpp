@@ -58,7 +58,7 @@ bool hasForDrbd(VerbKind kind)
 ActionPlan planDrbd(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     DrbdDraft draft{{verb, snapshot, planFor(verb, snapshot)},
-                    pairOf(snapshot, verb.node, verb.resource, DrbdReleases::Any)};
+                    pairOf(snapshot, verb.node, verb.resource)};
     draft.evidence = draft.pair.evidence();
     draft.plan.touches = {verb.node};
     if (!draft.peer().isEmpty())

@@ -277,8 +277,7 @@ void planInvalidate(DrbdDraft &draft)
     tellSize(draft);
     draft.askName(draft.node().text());
     draft.add(invalidateStep(draft));
-    draft.add(syncStep(Message::tr("Follow the copying until both are the same"), draft.name(),
-                       draft.node(), draft.peer()));
-    draft.plan.steps.back().info.preview = draft.look();
+    draft.add(syncStep(Message::tr("Follow the copying until both are the same"), draft.pair));
+    draft.plan.steps.back().info.preview = draft.pair.look();
 }
 } // namespace Core

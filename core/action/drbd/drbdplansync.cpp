@@ -164,7 +164,7 @@ Step resultStep(const DrbdDraft &draft)
     const VerifyHistory before = verifyHistory(draft.snapshot, draft.name(), draft.pair.minor);
     return watchStep(
         {.title = Message::tr("Follow it and read what it found"),
-         .preview = draft.look(),
+         .preview = draft.pair.look(),
          .timeout = verificationTakes,
          .mayStopWatching = true},
         [node = draft.node(), resource = draft.name(), minor = draft.pair.minor,
@@ -297,7 +297,6 @@ void planRepair(DrbdDraft &draft)
     draft.order(QT_TRANSLATE_NOOP("Core", "Disconnect on %1"), "disconnect",
                 seesStandAlone(draft.node(), draft.name()));
     draft.add(reconnectStep(draft));
-    draft.add(syncStep(Message::tr("Follow the copying until both are the same"), draft.name(),
-                       draft.node(), draft.peer()));
+    draft.add(syncStep(Message::tr("Follow the copying until both are the same"), draft.pair));
 }
 } // namespace Core

@@ -97,13 +97,15 @@ StepProgress progressOf(const SyncProgress &sync)
     return progress;
 }
 
-Step syncStep(Message title, const ResourceName &resource, const NodeName &a, const NodeName &b)
+Step syncStep(Message title, const DrbdPair &pair)
 {
     return watchStep({.title = std::move(title),
-                      .preview = QStringLiteral("cat /proc/drbd"),
+                      .preview = pair.look(),
                       .timeout = resyncTakes,
                       .mayStopWatching = true},
-                     [=](Shell &shell) { return followSync(shell, resource, a, b); });
+                     [pair](Shell &shell) {
+                         return followSync(shell, pair.name, pair.own.node, pair.peer.node);
+                     });
 }
 
 Condition sees(const NodeName &node, const ResourceName &resource, const Message &wanted,

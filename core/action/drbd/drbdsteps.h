@@ -11,7 +11,7 @@ namespace Core
 {
 // Until both sides are Connected, UpToDate and without a difference; tells how far it is. An error
 // as soon as a side drops the connection.
-Step syncStep(Message title, const ResourceName &resource, const NodeName &a, const NodeName &b);
+Step syncStep(Message title, const DrbdPair &pair);
 
 // Of each volume of the resource.
 Condition sees(const NodeName &node, const ResourceName &resource, const Message &wanted,

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/drbd/splitbrain.h"
 
+#include "core/action/drbd/drbdpair.h"
+#include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
 #include "core/model/health.h"
@@ -56,6 +58,16 @@ std::optional<QList<SplitVolume>> volumesOf(const Machine &machine, const Resour
         volumes << volume;
     }
     return volumes;
+}
+
+// Nobody writes to a Secondary.
+void takeWhole(SplitSide &side, const QList<DrbdResource> &volumes)
+{
+    if (side.state.role == Role::Secondary)
+        side.guests.emplace();
+    side.volumes.emplace();
+    for (const DrbdResource &volume : volumes)
+        *side.volumes << SplitVolume{{}, QStringLiteral("drbd%1").arg(volume.minor), volume.size};
 }
 
 SplitSide sideOn(const Machine &machine, const SplitBrain &brain, const QList<GuestView> &guests)
@@ -119,7 +131,7 @@ struct Weight {
     const SplitSide &side;
     bool good() const { return side.state.disk == DiskState::UpToDate; }
     bool unchanged() const { return side.lost && side.lost->value == 0; }
-    bool hasGuests() const { return side.guests && !side.guests->isEmpty(); }
+    bool hasGuests() const { return !side.guests || !side.guests->isEmpty(); }
 };
 
 void propose(SplitBrain &brain, const Weight &victim, Message why)
@@ -144,7 +156,7 @@ Message missingFact(const SplitBrain &brain)
         if (isConnected(side.state.connection))
             return Message::tr("not known: %1 still says %2",
                                {side.node.text(), word(side.state.connection)});
-        if (!side.guests)
+        if (!side.guests && !brain.whole)
             return Message::tr("not known: which guests on %1 have their disks on %2",
                                {side.node.text(), brain.resource.text()});
     }
@@ -198,6 +210,38 @@ void recommend(SplitBrain &brain)
                              MessageList{b.side.loss}});
 }
 
+// DRBD discards all volumes of a resource at once: what each side wrote alone is that of all of
+// them.
+QList<Apart> apartWholes(const ClusterSnapshot &snapshot)
+{
+    QList<Apart> all;
+    for (Apart one : apartResources(snapshot)) {
+        const auto known = std::ranges::find(all, one.resource, &Apart::resource);
+        if (known == all.end()) {
+            all << one;
+            continue;
+        }
+        if (one.kind == ApartKind::SplitBrain && known->kind != ApartKind::SplitBrain)
+            std::swap(*known, one);
+        for (auto side = known->sides.begin(); side != known->sides.end(); ++side) {
+            const ApartSide more = one.sides.value(side.key());
+            side->changed = side->changed && more.changed
+                ? std::optional(Bytes{side->changed->value + more.changed->value})
+                : std::nullopt;
+        }
+    }
+    return all;
+}
+
+bool isSavedWhole(const ResourceName &resource, const ClusterSnapshot &snapshot)
+{
+    return !kindOf(snapshot).haTool()
+        || std::ranges::any_of(nodesOf(snapshot), [&](const NodeName &node) {
+               const DrbdPair pair = pairOf(snapshot, node, resource);
+               return pair.volumes.size() > 1 || pair.own.syntax == DrbdSyntax::Since9;
+           });
+}
+
 SplitBrain brainOf(const ClusterSnapshot &snapshot, const Apart &apart,
                    const QList<GuestView> &guests)
 {
@@ -205,10 +249,16 @@ SplitBrain brainOf(const ClusterSnapshot &snapshot, const Apart &apart,
     brain.resource = apart.resource;
     brain.minor = apart.minor;
     brain.apart = apart;
-    brain.use = useOf(snapshot, apart.resource, apart.minor);
-    for (const NodeName &node : nodesOf(snapshot))
+    brain.whole = isSavedWhole(apart.resource, snapshot);
+    brain.use = brain.whole
+        ? useOf(snapshot, pairOf(snapshot, apart.sides.firstKey(), apart.resource))
+        : useOf(snapshot, apart.resource, apart.minor);
+    for (const NodeName &node : nodesOf(snapshot)) {
         brain.sides << sideOn(*snapshot.machines.constFind(node), brain, guests);
-    if (brain.sides.size() == 2) {
+        if (brain.whole && brain.sides.last().answers)
+            takeWhole(brain.sides.last(), volumesOf(snapshot, node, apart.resource));
+    }
+    if (brain.sides.size() == 2 && !brain.whole) {
         markAlone(brain.sides[0], brain.sides[1]);
         markAlone(brain.sides[1], brain.sides[0]);
     }
@@ -233,7 +283,7 @@ QList<SplitBrain> splitBrains(const ClusterSnapshot &snapshot)
 {
     const QList<GuestView> guests = guestsOf(snapshot);
     QList<SplitBrain> all;
-    for (const Apart &apart : apartResources(snapshot))
+    for (const Apart &apart : apartWholes(snapshot))
         all << brainOf(snapshot, apart, guests);
     return all;
 }
@@ -241,7 +291,7 @@ QList<SplitBrain> splitBrains(const ClusterSnapshot &snapshot)
 std::optional<SplitBrain> splitBrainOf(const ClusterSnapshot &snapshot,
                                        const ResourceName &resource)
 {
-    const QList<Apart> all = apartResources(snapshot);
+    const QList<Apart> all = apartWholes(snapshot);
     const Apart *found = firstWith(all, &Apart::resource, resource);
     return found ? std::optional(brainOf(snapshot, *found, guestsOf(snapshot))) : std::nullopt;
 }
@@ -251,7 +301,7 @@ bool mayPutBack(const SplitBrain &brain, const NodeName &victim, const SplitVolu
     const auto another = [&volume](const SplitVolume &there) {
         return there.path() == volume.path() && there.size != volume.size;
     };
-    return std::ranges::none_of(brain.sides, [&](const SplitSide &side) {
+    return !brain.whole && std::ranges::none_of(brain.sides, [&](const SplitSide &side) {
         if (side.node == victim)
             return false;
         const QList<SplitVolume> there = side.volumes.value_or(QList<SplitVolume>());

@@ -22,11 +22,11 @@ struct SplitGuest {
     bool managedElsewhere = false;
     friend bool operator==(const SplitGuest &, const SplitGuest &) = default;
 };
-// A logical volume as the side has it.
+// A logical volume as the side has it; without a group a whole volume of DRBD: "drbd1".
 struct SplitVolume {
     QString group;
     QString name;
-    Bytes size;
+    Bytes size; // 0: not known
     QList<int> guests; // whose disk it is
     bool active = false;
     bool onlyHere = false; // the other side's volume list does not have it
@@ -60,6 +60,9 @@ struct SplitBrain {
     int minor = -1;
     Apart apart; // kind says whether it is one; refused unless SplitBrain
     ResourceUse use;
+    // It is saved as whole disks, from a Secondary, and no guest is stopped for it: with several
+    // volumes, on DRBD 9, and where the HA manager takes no orders from a repair.
+    bool whole = false;
     QList<SplitSide> sides; // both nodes, by name; fewer when there are no two
     std::optional<NodeName> proposed; // the victim; none: no recommendation
     Message why; // of the proposal, or why there is none

@@ -275,7 +275,10 @@ ActionPlan planRest(const SplitBrainWish &wish, const ClusterSnapshot &snapshot,
     if (!repair.returns.isEmpty())
         plan.confirmation = {ConfirmationKind::TypeName, wish.resource.text(), true};
     feelNothing(plan);
-    checkTool(plan, snapshot);
+    if (!kindOf(snapshot).haTool())
+        block(plan, "cluster.kind",
+              Message::tr("A cluster of %1 has no such action",
+                          {kindOf(snapshot).words().haManager}));
     const DrbdPair &pair = repair.pair;
     if (!pair.trouble.isEmpty() || !pair.peer.state || !pair.peer.syntax)
         addFinding(plan, Severity::Blocker, "splitbrain.unknown",
@@ -307,9 +310,10 @@ bool nobodyCanRead(const SplitBrainRepair &repair)
 {
     const DrbdPair &pair = repair.pair;
     return repair.brain.apart.kind == ApartKind::SplitBrain && !repair.brain.use.groupsKnown
-        && pair.trouble.isEmpty() && pair.peer.state && pair.own.role() == Role::Secondary
-        && pair.peer.role() == Role::Secondary && pair.own.disk() == DiskState::UpToDate
-        && !isConnected(pair.own.connection()) && !isConnected(pair.peer.connection());
+        && !repair.brain.whole && pair.trouble.isEmpty() && pair.peer.state
+        && pair.own.role() == Role::Secondary && pair.peer.role() == Role::Secondary
+        && pair.own.disk() == DiskState::UpToDate && !isConnected(pair.own.connection())
+        && !isConnected(pair.peer.connection());
 }
 
 ActionPlan planReading(ActionPlan plan, const SplitBrainRepair &repair)

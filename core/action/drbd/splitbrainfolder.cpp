@@ -47,6 +47,8 @@ struct FolderNeed {
     QStringList files;
     Bytes room;
     SplitBrain brain;
+    std::shared_ptr<const QMap<QString, DiskBelow>>
+        disks; // that were found by then: they come on top
 };
 
 QList<FolderNeed> needsOf(const SplitBrainRepair &repair)
@@ -58,12 +60,13 @@ QList<FolderNeed> needsOf(const SplitBrainRepair &repair)
             return one.on == on && one.folder == folder;
         });
         if (need == needs.end())
-            need = needs.insert(needs.end(), {on, folder, {}, {}, repair.brain});
+            need = needs.insert(needs.end(), {on, folder, {}, {}, repair.brain, repair.disks});
         need->files << file;
         need->room.value += size.value;
     };
     for (const SplitVolume &volume : repair.saved)
-        add(repair.victim.node, copyFile(repair, repair.victim.node, volume), volume.size);
+        add(repair.victim.node, copyFile(repair, repair.victim.node, volume),
+            repair.brain.whole ? Bytes() : volume.size);
     for (const VolumeReturn &one : repair.returns) {
         if (!one.aside.isEmpty())
             add(one.on, one.aside, one.size);
@@ -78,9 +81,12 @@ Expected<void> takes(const FolderNeed &need, const QByteArray &df)
         return refused(Message::tr("%1 on %2 lies on %3 itself, whose changes are overwritten: "
                                    "choose a folder on another disk",
                                    {need.folder, need.on.text(), need.brain.resource.text()}));
-    if (!disk || disk->free < need.room.value)
+    Bytes room = need.room;
+    for (const DiskBelow &below : *need.disks)
+        room.value += below.size.value;
+    if (!disk || disk->free < room.value)
         return refused(Message::tr("Not enough room there: %1 are needed, %2 are free",
-                                   {need.room, Bytes{disk ? disk->free : 0}}),
+                                   {room, Bytes{disk ? disk->free : 0}}),
                        QString::fromUtf8(df));
     return {};
 }

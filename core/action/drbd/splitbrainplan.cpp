@@ -226,6 +226,28 @@ void judgeVolumes(SplitDraft &draft)
         judgeDifference(draft);
 }
 
+// Whatever runs on it is its manager's to stop, or a person's.
+void judgeWhole(SplitDraft &draft)
+{
+    const DrbdPair &pair = draft.repair.pair;
+    const QList<Argument> words{draft.repair.resource().text(), draft.victim.node.text()};
+    if (pair.own.role() == Role::Primary)
+        draft.block("splitbrain.primary",
+                    Message::tr("%1 is Primary on %2: first stop what uses it there, or move that "
+                                "to the other node, until it is Secondary",
+                                words));
+    for (const DrbdSide *side : {&pair.own, &pair.peer}) {
+        for (const DrbdPeer &third : side->state ? side->state->peers.mid(1) : QList<DrbdPeer>()) {
+            if (third.disk != DiskState::Diskless)
+                return draft.block(
+                    "splitbrain.third",
+                    Message::tr("%2 may have a third copy of %1: this repair is for two",
+                                {words.first(), third.node.text()}));
+        }
+    }
+    feelNothing(draft.plan);
+}
+
 void judgeSaving(SplitDraft &draft)
 {
     if (draft.repair.saved.isEmpty())
@@ -234,21 +256,30 @@ void judgeSaving(SplitDraft &draft)
     for (const SplitVolume &volume : draft.repair.saved)
         size += volume.size.value;
     const QString &folder = draft.repair.wish.saveFolder;
+    const QString names = listOf(draft.repair.saved, &SplitVolume::path);
+    if (folder.isEmpty() && size == 0) // DRBD 8 does not tell it
+        return draft.block("splitbrain.save",
+                           Message::tr("%1 on %2 may hold what was written there alone: choose a "
+                                       "folder of %2 to which it is copied before",
+                                       {names, draft.victim.node.text()}));
     if (folder.isEmpty())
         return draft.block(
             "splitbrain.save",
             Message::tr("%1 on %2 may hold what was written there alone: choose a folder of %2, on "
                         "a disk of its own with %3 free, to which it is copied before",
-                        {listOf(draft.repair.saved, &SplitVolume::path), draft.victim.node.text(),
-                         Bytes{size}}));
+                        {names, draft.victim.node.text(), Bytes{size}}));
     const bool plain = folder.startsWith(u'/') && !folder.contains(u'\n')
         && !folder.contains(QStringLiteral("/../")) && !folder.startsWith(QStringLiteral("/dev"));
     if (!plain)
         return draft.block("splitbrain.save", Message::tr("“%1” is no absolute folder", {folder}));
-    draft.note("splitbrain.saves",
-               Message::tr("%1 (%2) are copied to %3 on %4 before",
-                           {listOf(draft.repair.saved, &SplitVolume::path), Bytes{size}, folder,
-                            draft.victim.node.text()}));
+    const QString &node = draft.victim.node.text();
+    draft.note(
+        "splitbrain.saves",
+        draft.repair.brain.whole ? Message::tr(
+            "The whole disks below %1 are copied to %2 on %3 before. Nothing is written back",
+            {names, folder, node})
+                                 : Message::tr("%1 (%2) are copied to %3 on %4 before",
+                                               {names, Bytes{size}, folder, node}));
 }
 
 void tellGivenUp(SplitDraft &draft)
@@ -299,8 +330,12 @@ void judge(SplitDraft &draft)
 {
     judgeKind(draft);
     judgeSides(draft);
-    judgeGuests(draft);
-    judgeVolumes(draft);
+    if (draft.repair.brain.whole) {
+        judgeWhole(draft);
+    } else {
+        judgeGuests(draft);
+        judgeVolumes(draft);
+    }
     judgeSaving(draft);
     tellGivenUp(draft);
     tellLoss(draft);
@@ -320,8 +355,6 @@ ActionPlan planSplitBrain(const SplitBrainWish &wish, const ClusterSnapshot &sna
         return planRest(wish, snapshot, left);
     const DrbdPair pair = pairOf(snapshot, wish.victim, wish.resource);
     ActionPlan plan = begunRepair(wish, pair.peer.node, snapshot);
-    if (plan.blocked())
-        return plan;
     SplitBrainRepair repair{wish, snapshot, brain.value_or(SplitBrain()), pair, {}, {}};
     for (const SplitSide &side : std::as_const(repair.brain.sides))
         (side.node == wish.victim ? repair.victim : repair.kept) = side;
@@ -335,12 +368,13 @@ ActionPlan planSplitBrain(const SplitBrainWish &wish, const ClusterSnapshot &sna
     if (nobodyCanRead(repair))
         return planReading(std::move(plan), repair);
     repair.saved = savedOf(repair.victim, wish);
-    addHomecoming(repair, left);
+    if (!repair.brain.whole)
+        addHomecoming(repair, left);
     SplitDraft draft{{*plan.verb, snapshot, plan, repair.brain.apart.evidence, "rule 15"}, repair};
     judge(draft);
     tellHomecoming(draft.plan, repair, left);
     if (pair.trouble.isEmpty() && pair.peer.state && pair.peer.syntax)
-        draft.add(repairSteps(repair));
+        draft.add(repair.brain.whole ? wholeRepairSteps(repair) : repairSteps(repair));
     return draft.plan;
 }
 } // namespace Core

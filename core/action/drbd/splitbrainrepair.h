@@ -16,6 +16,12 @@ struct WrittenMark {
     std::optional<quint64> kib;
 };
 
+// The disk below a volume of DRBD, as a step finds it for those behind it.
+struct DiskBelow {
+    QString device;
+    Bytes size;
+};
+
 struct SplitBrainRepair {
     const SplitBrainWish &wish;
     const ClusterSnapshot &snapshot;
@@ -31,15 +37,22 @@ struct SplitBrainRepair {
     QList<StoppedGuest> notStarted = {}; // their node stays Secondary: a person is told what to do
     std::shared_ptr<WrittenMark> mark = std::make_shared<WrittenMark>();
 
+    std::shared_ptr<QMap<QString, DiskBelow>> disks
+        = std::make_shared<QMap<QString, DiskBelow>>(); // by volume
+
     const ResourceName &resource() const { return wish.resource; }
     // Stops and starts guests under HA; where there is none, the plan is blocked and has no steps.
     const HaTool &tool() const { return *kindOf(snapshot).haTool(); }
     // LVM reads no Secondary: it is Primary for as long as its volumes are copied.
-    bool raisesToRead() const { return pair.own.role() == Role::Secondary && !saved.isEmpty(); }
+    bool raisesToRead() const
+    {
+        return !brain.whole && pair.own.role() == Role::Secondary && !saved.isEmpty();
+    }
     // LVM can read the victim's device, and has to leave it.
     bool usesVolumes() const
     {
-        return (pair.own.role() == Role::Primary || raisesToRead()) && !brain.use.groups.isEmpty();
+        return !brain.whole && (pair.own.role() == Role::Primary || raisesToRead())
+            && !brain.use.groups.isEmpty();
     }
     // DRBD counts nothing, and nobody runs there who writes still.
     bool proveUnwritten() const

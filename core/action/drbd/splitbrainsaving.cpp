@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/drbd/splitbrainsaving.h"
 
+#include "core/action/drbd/drbddraft.h"
 #include "core/action/drbd/splitbrainfinish.h"
 #include "core/action/drbd/splitbrainvolumes.h"
+#include "core/parse/drbdadm.h"
 
 // What a repair would throw away, copied into files before and written back afterwards.
 namespace Core
@@ -13,6 +15,7 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto copyTakes = 24h; // of one volume, at most
+const QString anyDisk = QStringLiteral("DISK"); // in a plan, which is made before it is known
 constexpr qint64 gibibytes = 1LL << 30; // one
 
 struct CopyJob {
@@ -20,6 +23,8 @@ struct CopyJob {
     QString volume; // "GROUP/VOLUME"
     Bytes size;
     QString file;
+    QString below = {}; // the disk that is read in the place of a volume of DRBD
+
     QString device() const { return QStringLiteral("/dev/") + volume; }
 };
 
@@ -39,8 +44,12 @@ Command copyPart(const QString &from, const QString &to, qint64 gibibyte, const 
 // The first part makes the file: never one that is there already.
 Command savePart(const CopyJob &job, qint64 gibibyte)
 {
-    return copyPart(job.device(), job.file, gibibyte,
-                    gibibyte == 0 ? QStringLiteral("excl") : QStringLiteral("notrunc"));
+    const bool below = !job.below.isEmpty();
+    Command copy = copyPart(below ? job.below : job.device(), job.file, gibibyte,
+                            gibibyte == 0 ? QStringLiteral("excl") : QStringLiteral("notrunc"));
+    if (below) // DRBD writes past the cache of that disk
+        copy.arguments << QStringLiteral("iflag=direct");
+    return copy;
 }
 
 Command writePart(const CopyJob &job, qint64 gibibyte)
@@ -112,8 +121,7 @@ void takeMark(Shell &shell, const NodeName &on, const ResourceName &resource, Wr
 {
     if (std::exchange(mark.taken, true))
         return;
-    const std::optional<DrbdResource> side = sideOf(*shell.freshSnapshot(), on, resource);
-    mark.kib = side ? side->counters.dw : std::nullopt;
+    mark.kib = writtenTo(volumesOf(*shell.freshSnapshot(), on, resource));
 }
 
 // As Proxmox VE makes it: its storage knows a guest's volumes by their tag.
@@ -160,10 +168,57 @@ QString unusedFile(const QString &file, const QStringList &used)
 QString copyFile(const SplitBrainRepair &repair, const NodeName &node, const SplitVolume &volume)
 {
     const QString &chosen = repair.wish.saveFolder;
-    return unusedFile(QStringLiteral("%1/%2-%3-%4-%5.raw")
+    return unusedFile(QStringLiteral("%1/%2-%3-%4.raw")
                           .arg(chosen.endsWith(u'/') ? chosen.chopped(1) : chosen,
-                               repair.resource().text(), node.text(), volume.group, volume.name),
+                               repair.resource().text(), node.text(),
+                               volume.path().replace(u'/', u'-')),
                       repair.wish.past.files);
+}
+
+Step findDiskStep(const SplitBrainRepair &repair, const SplitVolume &volume)
+{
+    const NodeName on = repair.victim.node;
+    const Command show
+        = repairCommand("drbdsetup", {QStringLiteral("show"), repair.resource().text()});
+    const auto sizeOf = [](const QString &device) {
+        return repairCommand("blockdev", {QStringLiteral("--getsize64"), device});
+    };
+    const StepInfo info{Message::tr("Find the DISK below %1 on %2", {volume.name, on.text()}),
+                        previewOf(show) + u'\n' + previewOf(sizeOf(anyDisk))};
+    return lookStep(info, [=, disks = repair.disks](Shell &shell) -> Expected<void> {
+        const Expected<CommandOutput> shown = ran(shell, on, show);
+        const QString device
+            = shown ? diskBelow(volume.name.sliced(4).toInt(), shown->out) : QString();
+        const Expected<CommandOutput> size
+            = device.isEmpty() ? shown : ran(shell, on, sizeOf(device));
+        if (!size)
+            return tl::unexpected(size.error());
+        const Bytes bytes{size->out.trimmed().toLongLong()};
+        if (device.isEmpty() || bytes.value <= 0)
+            return refused(
+                Message::tr("%1 does not tell which disk lies below %2", {on.text(), volume.name}),
+                QString::fromUtf8(size->out));
+        disks->insert(volume.path(), {device, bytes});
+        return {};
+    });
+}
+
+// A Secondary cannot be opened, but nobody writes to its disk while it is not connected.
+Step saveDiskStep(const SplitBrainRepair &repair, const SplitVolume &volume)
+{
+    const CopyJob planned{repair.victim.node, volume.path(), volume.size,
+                          copyFile(repair, repair.victim.node, volume), anyDisk};
+    const auto found = [planned, disks = repair.disks] {
+        const DiskBelow disk = disks->value(planned.volume);
+        return CopyJob{planned.on, planned.volume, disk.size, planned.file, disk.device};
+    };
+    return {{Message::tr("Copy the DISK below %1 to %2", {planned.volume, planned.file}),
+             previewOfAll(planned, savePart), copyTakes},
+            [found, resource = repair.resource(), mark = repair.mark](Shell &shell) {
+                takeMark(shell, found().on, resource, *mark);
+                return copyAll(shell, found(), savePart);
+            },
+            [found](Shell &shell) { return seesCopySize(shell, found()); }};
 }
 
 std::vector<Step> saveSteps(const SplitBrainRepair &repair, const SplitVolume &volume)

@@ -14,5 +14,8 @@ QString copyFile(const SplitBrainRepair &repair, const NodeName &node, const Spl
 QList<SplitVolume> savedOf(const SplitSide &victim, const SplitBrainWish &wish);
 // Of copies: a volume is activated for its copy.
 std::vector<Step> saveSteps(const SplitBrainRepair &repair, const SplitVolume &volume);
+// Of a repair that saves whole disks: the first one comes before the folder is looked at.
+Step findDiskStep(const SplitBrainRepair &repair, const SplitVolume &volume);
+Step saveDiskStep(const SplitBrainRepair &repair, const SplitVolume &volume);
 std::vector<Step> writeBackSteps(const SplitBrainRepair &repair, const VolumeReturn &wanted);
 } // namespace Core

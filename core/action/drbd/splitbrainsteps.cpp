@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/drbd/splitbrainsteps.h"
 
+#include "core/action/drbd/drbddraft.h"
 #include "core/action/drbd/splitbrainfolder.h"
 #include "core/action/drbd/splitbrainsaving.h"
 #include "core/action/drbd/splitbrainvolumes.h"
-#include "core/model/clusterkind.h"
 
 // The order of rule 15: nothing is thrown away before guests, volumes and roles allow it.
 namespace Core
@@ -27,6 +27,7 @@ struct Ends {
     ResourceUse use;
     std::shared_ptr<const WrittenMark> mark;
     bool unwritten = false; // that is why nothing of it is saved
+    bool whole = false; // then no guest is known: that it is Secondary is the proof
 };
 
 Ends endsOf(const SplitBrainRepair &repair)
@@ -38,14 +39,15 @@ Ends endsOf(const SplitBrainRepair &repair)
             repair.pair.peer.connection() != DrbdConnection::StandAlone,
             repair.brain.use,
             repair.mark,
-            repair.proveUnwritten()};
+            repair.proveUnwritten(),
+            repair.brain.whole};
 }
 
 // What was written behind the copies' back would be gone without a word.
-Expected<void> stillSaved(const DrbdResource &side, const Ends &ends)
+Expected<void> stillSaved(const QList<DrbdResource> &volumes, const Ends &ends)
 {
-    const bool later = ends.mark->taken && side.counters.dw != ends.mark->kib;
-    const bool first = ends.unwritten && side.counters.outOfSync.value_or(Bytes()).value > 0;
+    const bool later = ends.mark->taken && writtenTo(volumes) != ends.mark->kib;
+    const bool first = ends.unwritten && outOfSync(volumes).value_or(Bytes()).value > 0;
     if (!later && !first)
         return {};
     return unseen(Message::tr("Somebody wrote to %1 on %2 meanwhile, and no copy has it: nothing "
@@ -90,10 +92,10 @@ Expected<void> stillStands(const ClusterSnapshot &now, const Ends &ends)
         good)(now);
     if (!own || !other)
         return own ? other : own;
-    const Expected<void> free = nobodyRuns(now, ends);
+    const Expected<void> free = ends.whole ? Expected<void>() : nobodyRuns(now, ends);
     if (!free)
         return free;
-    return stillSaved(*sideOf(now, ends.victim, ends.resource), ends);
+    return stillSaved(volumesOf(now, ends.victim, ends.resource), ends);
 }
 
 Condition seesStanding(const SplitBrainRepair &repair)
@@ -105,8 +107,11 @@ Condition seesStanding(const SplitBrainRepair &repair)
 Step sideStep(const SplitBrainRepair &repair, const DrbdSide &side, const char *title,
               const QString &verb, Condition condition, const QStringList &options = {})
 {
+    const bool ofLink = verb == connectVerb || verb == disconnectVerb; // a third peer stays
     return commandStep(message(title, {side.node.text()}), side.node,
-                       drbdadm(*side.syntax, verb, repair.resource(), options),
+                       drbdadm(*side.syntax, verb,
+                               ofLink ? linkOf(side, repair.resource()) : repair.resource(),
+                               options),
                        std::move(condition));
 }
 
@@ -118,11 +123,11 @@ Step disconnectStep(const SplitBrainRepair &repair)
 
 Step readAgainStep(const SplitBrainRepair &repair)
 {
-    return lookStep({Message::tr("Read the roles of both sides again"),
-                     QStringLiteral("cat /proc/drbd"), answersTake},
-                    [condition = seesStanding(repair)](Shell &shell) {
-                        return confirmCondition(shell, condition);
-                    });
+    return lookStep(
+        {Message::tr("Read the roles of both sides again"), repair.pair.look(), answersTake},
+        [condition = seesStanding(repair)](Shell &shell) {
+            return confirmCondition(shell, condition);
+        });
 }
 
 // Read once more in the same breath: what is sent here cannot be taken back.
@@ -159,7 +164,7 @@ Step primaryStep(const SplitBrainRepair &repair, const DrbdSide &side)
 Step togetherStep(const SplitBrainRepair &repair)
 {
     return watchStep(
-        {Message::tr("See both sides connected at the end"), QStringLiteral("cat /proc/drbd")},
+        {Message::tr("See both sides connected at the end"), repair.pair.look()},
         [condition = seesTogether(repair.victim.node, repair.kept.node, repair.resource())](
             Shell &shell) { return confirmCondition(shell, condition); });
 }
@@ -205,8 +210,8 @@ std::vector<Step> readingSteps(const SplitBrainRepair &repair)
 
 void addReturn(std::vector<Step> &steps, const SplitBrainRepair &repair)
 {
-    steps.push_back(syncStep(Message::tr("Follow the resync until both are UpToDate"),
-                             repair.resource(), repair.victim.node, repair.kept.node));
+    steps.push_back(
+        syncStep(Message::tr("Follow the resync until both are UpToDate"), repair.pair));
     const bool volumes = !repair.brain.use.groups.isEmpty();
     for (const DrbdSide *side : {&repair.pair.own, &repair.pair.peer}) {
         if (!repair.raised.contains(side->node))
@@ -227,6 +232,18 @@ void addReturn(std::vector<Step> &steps, const SplitBrainRepair &repair)
     steps.push_back(togetherStep(repair));
 }
 
+namespace
+{
+void addDiscarding(std::vector<Step> &steps, const SplitBrainRepair &repair)
+{
+    steps.push_back(readAgainStep(repair));
+    steps.push_back(discardStep(repair));
+    if (standsAlone(repair.pair.peer))
+        steps.push_back(connectKeptStep(repair));
+    addReturn(steps, repair);
+}
+} // namespace
+
 std::vector<Step> repairSteps(const SplitBrainRepair &repair)
 {
     std::vector<Step> steps = folderSteps(repair);
@@ -241,20 +258,23 @@ std::vector<Step> repairSteps(const SplitBrainRepair &repair)
                                  QT_TRANSLATE_NOOP("Core", "Make it Secondary on %1"),
                                  QStringLiteral("secondary"),
                                  seesRole(repair.victim.node, repair.resource(), Role::Secondary)));
-    steps.push_back(readAgainStep(repair));
-    steps.push_back(discardStep(repair));
-    if (standsAlone(repair.pair.peer))
-        steps.push_back(connectKeptStep(repair));
-    addReturn(steps, repair);
+    addDiscarding(steps, repair);
     return steps;
 }
 
-void checkTool(ActionPlan &plan, const ClusterSnapshot &snapshot)
+std::vector<Step> wholeRepairSteps(const SplitBrainRepair &repair)
 {
-    if (!kindOf(snapshot).haTool())
-        block(plan, "cluster.kind",
-              Message::tr("A cluster of %1 has no such action",
-                          {kindOf(snapshot).words().haManager}));
+    std::vector<Step> steps;
+    for (const SplitVolume &volume : repair.saved)
+        steps.push_back(findDiskStep(repair, volume));
+    append(steps, folderSteps(repair));
+    if (!standsAlone(repair.pair.own))
+        steps.push_back(disconnectStep(repair));
+    for (const SplitVolume &volume : repair.saved)
+        steps.push_back(onlyIf(seesRole(repair.victim.node, repair.resource(), Role::Secondary),
+                               saveDiskStep(repair, volume)));
+    addDiscarding(steps, repair);
+    return steps;
 }
 
 ActionPlan begunRepair(const SplitBrainWish &wish, const NodeName &kept,
@@ -265,7 +285,6 @@ ActionPlan begunRepair(const SplitBrainWish &wish, const NodeName &kept,
                                           {wish.resource.text(), kept.text(), wish.victim.text()}));
     plan.touches = nodesOf(snapshot);
     plan.confirmation = {ConfirmationKind::TypeName, wish.victim.text(), true};
-    checkTool(plan, snapshot);
     return plan;
 }
 } // namespace Core

@@ -58,6 +58,15 @@ ClusterSnapshot pair(const QString &state, const QByteArray &log = {})
     return recognised(applied(picture, patches));
 }
 
+// Both were Primary: n1 wrote 3 MiB alone, n2 5 MiB.
+ClusterSnapshot split()
+{
+    return pair(u"split_brain"_s,
+                "now 1766304000 +0000 90.0\n"
+                "[   81.767671] drbd r1/0 drbd0 n2: Split-Brain detected but unresolved, dropping "
+                "connection!\n");
+}
+
 Verb wish(VerbKind kind, const NodeName &node, const QString &resource = u"r1"_s)
 {
     Verb verb;
@@ -82,7 +91,9 @@ private slots:
     void whatIsAdjustedForOneVolumeIsLookedAtWhole();
     void whatPacemakerPromotesIsLeftToIt();
     void aThirdCopyThatComesFirstIsRefused();
-    void noSplitBrainIsRepaired();
+    void aSplitBrainIsOneOfAllVolumes();
+    void aSecondaryIsSavedWholeAndTheWitnessStays();
+    void aThirdCopyForbidsTheRepair();
 };
 
 void TstDrbd9Plan::thePeerIsNamed_data()
@@ -168,11 +179,7 @@ void TstDrbd9Plan::whatSpeaksAgainstIt()
 // The second volume has nothing against it, and would connect with the first.
 void TstDrbd9Plan::aSplitBrainOfOneVolumeIsNotConnected()
 {
-    const ClusterSnapshot now
-        = pair(u"split_brain"_s,
-               "now 1766304000 +0000 90.0\n"
-               "[   81.767671] drbd r1/0 drbd0 n2: Split-Brain detected but unresolved, dropping "
-               "connection!\n");
+    const ClusterSnapshot now = split();
     const ActionPlan plan = planVerb(wish(VerbKind::Connect, n1), now);
     QVERIFY2(Sample::has(plan, Severity::Blocker, "drbd.splitbrain"),
              Sample::words(plan).constData());
@@ -215,14 +222,42 @@ void TstDrbd9Plan::aThirdCopyThatComesFirstIsRefused()
     QVERIFY(planVerb(wish(VerbKind::Verify, n2), now).blocked());
 }
 
-void TstDrbd9Plan::noSplitBrainIsRepaired()
+void TstDrbd9Plan::aSplitBrainIsOneOfAllVolumes()
 {
-    ClusterSnapshot now = Sample::split();
-    now.machines[Sample::node(1)].drbd.value->version = u"9"_s; // one side is enough
-    for (const int victim : {1, 2}) {
-        const ActionPlan plan = planSplitBrain(Sample::wish(victim), now);
-        QVERIFY2(plan.blocked() && plan.steps.empty(), Sample::words(plan).constData());
-    }
+    ClusterSnapshot now = split();
+    now.machines[n2].drbd.value->resources[1].counters.outOfSync = fromKiB(1024);
+    const QList<SplitBrain> all = splitBrains(now);
+    QCOMPARE(all.size(), 1);
+    QCOMPARE(all.first().sides.first().lost, fromKiB(3072));
+    QCOMPARE(all.first().sides.last().lost, fromKiB(5120 + 1024));
+    QVERIFY(!all.first().proposed);
+}
+
+void TstDrbd9Plan::aSecondaryIsSavedWholeAndTheWitnessStays()
+{
+    const SplitBrainWish saving{Sample::r1, n2, u"/var/saved"_s, {}};
+    ClusterSnapshot now = split();
+    QVERIFY(Sample::has(planSplitBrain(saving, now), Severity::Blocker, "splitbrain.primary"));
+
+    for (DrbdResource &volume : now.machines[n2].drbd.value->resources)
+        volume.role = Role::Secondary;
+    const ActionPlan plan = planSplitBrain(saving, now);
+    QVERIFY2(!plan.blocked(), Sample::words(plan).constData());
+    QCOMPARE(Sample::previews(plan).filter(u"of=/var/saved/r1-n2-drbd"_s).size(), 2);
+    QCOMPARE(
+        Sample::previews(plan).filter(u"drbdadm"_s),
+        QStringList({u"drbdadm connect --discard-my-data r1:n1"_s, u"drbdadm connect r1:n2"_s}));
+    QCOMPARE(Sample::previews(plan).last(), u"drbdsetup status r1"_s);
+}
+
+// A peer that is away may have one, too.
+void TstDrbd9Plan::aThirdCopyForbidsTheRepair()
+{
+    ClusterSnapshot now = split();
+    for (DrbdResource &volume : now.machines[n1].drbd.value->resources)
+        volume.peers.last().disk = DiskState::Unknown;
+    QVERIFY(Sample::has(planSplitBrain({Sample::r1, n2, u"/var/saved"_s, {}}, now),
+                        Severity::Blocker, "splitbrain.third"));
 }
 
 BINOME_TEST(TstDrbd9Plan)

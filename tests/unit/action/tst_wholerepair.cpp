@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/drbd/splitbrainplan.h"
+#include "core/parse/drbdadm.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
+#include "tests/testmain.h"
+#include "tests/unit/splitsample.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Sample;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// As 8.4 prints it; 9 has the same lines.
+constexpr auto shown = R"(resource r1 {
+    _this_host {
+        volume 0 {
+            device			minor 11;
+            disk			"/dev/other";
+        }
+        volume 1 {
+            device			minor 1;
+            disk			"/dev/vdb";
+            meta-disk			"/dev/vdc" [ 0 ];
+            disk {
+                resync-rate     	20480k; # bytes/second
+            }
+        }
+        volume 2 {
+            device			minor 2;
+        }
+        volume 3 {
+            device			minor 3;
+            disk			"/dev/vdd";
+        }
+    }
+}
+)";
+
+// Under Pacemaker, which has made node2 Secondary since it wrote 3 MiB alone.
+ClusterSnapshot demoted()
+{
+    ClusterSnapshot s = bothWrote();
+    s.kind = &pacemakerStack();
+    drbd(s, 2, 1).role = Role::Secondary;
+    drbd(s, 2, 1).counters.dw = 3072;
+    return s;
+}
+
+struct Pair : FakeShell {
+    Pair() : FakeShell(demoted())
+    {
+        giveRoom(*this);
+        answers[u"drbdsetup show r1"_s] = {0, shown, {}, {}};
+        setSize(3LL << 29);
+    }
+    void setSize(qint64 bytes)
+    {
+        answers[u"blockdev --getsize64 /dev/vdb"_s]
+            = answers[u"stat -c %s -- /var/saved/r1-node2-drbd1.raw"_s]
+            = {0, QByteArray::number(bytes) + '\n', {}, {}};
+    }
+    FakeRun repair(const SplitBrainWish &wish = saving(2))
+    {
+        return runPlan(planSplitBrain(wish, picture), *this);
+    }
+};
+} // namespace
+
+// The repair of a split brain that knows neither guests nor LVM.
+class TstWholeRepair : public QObject
+{
+    Q_OBJECT
+private slots:
+    void theDiskBelowAMinorIsFound()
+    {
+        QCOMPARE(diskBelow(1, shown), u"/dev/vdb"_s);
+        QCOMPARE(diskBelow(2, shown), QString()); // it has none
+        QCOMPARE(diskBelow(4, shown), QString());
+    }
+
+    void theWholeDiskIsCopiedBeforeItIsOverwritten()
+    {
+        Pair pair;
+        QVERIFY(!planSplitBrain(saving(2), pair.picture).blocked());
+        const FakeRun run = pair.repair();
+        QVERIFY2(run.done(), why(run).constData());
+        const QStringList copies
+            = pair.sent.filter(u"node2# dd 'if=/dev/vdb' 'of=/var/saved/r1-node2-drbd1.raw'"_s);
+        QCOMPARE(copies.size(), 2); // a GiB each
+        QCOMPARE(copies.filter(u"iflag=direct"_s), copies);
+        QVERIFY(pair.sent.indexOf(copies.last()) < pair.sent.indexOf(discard));
+        QCOMPARE(pair.sent.filter(u"drbdadm"_s),
+                 QStringList({discard, u"node1# drbdadm connect r1"_s}));
+    }
+
+    void withoutAFolderOnlyWhatIsGivenUpByNameIsLost()
+    {
+        QVERIFY(has(planSplitBrain(wish(2), demoted()), Severity::Blocker, "splitbrain.save"));
+        SplitBrainWish givenUp = wish(2);
+        givenUp.giveUp = {u"drbd1"_s};
+        const ActionPlan plan = planSplitBrain(givenUp, demoted());
+        QVERIFY2(!plan.blocked() && has(plan, Severity::Warning, "splitbrain.givenup"),
+                 words(plan).constData());
+    }
+
+    void nothingIsDiscardedWithoutItsCopy_data()
+    {
+        QTest::addColumn<QString>("trouble");
+        QTest::addColumn<QByteArray>("said");
+        QTest::newRow("too large") << u"room"_s << QByteArray("Not enough room");
+        QTest::newRow("no disk is told") << u"disk"_s << QByteArray("which disk");
+        QTest::newRow("Primary for a moment") << u"written"_s << QByteArray("Somebody wrote");
+        QTest::newRow("Primary again") << u"promoted"_s << QByteArray("Primary");
+    }
+    void nothingIsDiscardedWithoutItsCopy()
+    {
+        QFETCH(QString, trouble);
+        QFETCH(QByteArray, said);
+        Pair pair;
+        if (trouble == u"room")
+            pair.setSize(1LL << 40);
+        if (trouble == u"disk")
+            pair.answers[u"drbdsetup show r1"_s].out.clear();
+        pair.beforeCommand = [&trouble](FakeShell &shell, const QString &line) {
+            DrbdResource &victim = drbd(shell.picture, 2, 1);
+            if (line.startsWith(u"dd ") && trouble == u"written")
+                *victim.counters.dw += 4;
+            if (line.startsWith(u"dd ") && trouble == u"promoted")
+                victim.role = Role::Primary;
+        };
+        const FakeRun run = pair.repair();
+        QVERIFY2(why(run).contains(said), why(run).constData());
+        QVERIFY(!pair.sent.contains(discard));
+    }
+
+    // DRBD would discard both; the first one alone says that nothing is lost.
+    void whatWasWrittenToAFurtherVolumeCounts()
+    {
+        ClusterSnapshot s = split();
+        for (const int id : {1, 2}) {
+            drbd(s, id, 2).name = r1;
+            drbd(s, id, 2).volume = 1;
+            drbd(s, id, 1).role = drbd(s, id, 2).role = id == 1 ? Role::Primary : Role::Secondary;
+        }
+        const SplitBrain brain = splitBrainOf(s, r1).value();
+        QCOMPARE(brain.sides.last().lost, Bytes{40 * mib});
+        QVERIFY(!brain.proposed);
+        QVERIFY(has(planSplitBrain(wish(2), s), Severity::Blocker, "splitbrain.save"));
+    }
+};
+
+BINOME_TEST(TstWholeRepair)
+#include "tst_wholerepair.moc"
