@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/resourceuse.h"
 
+#include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
 
@@ -79,6 +80,7 @@ void takeDisks(ResourceUse &use, const GuestStorage &files, const ResourceName &
         if (!storage && !disk.storage.isEmpty() && disk.storage != QStringLiteral("local"))
             use.guestsKnown = false;
         const bool below = storage ? use.groups.contains(storage->volumeGroup)
+                || (!resource.isEmpty() && linstorResourceOf(disk, *storage) == resource)
                                    : isDevice(disk.volume, resource, minor);
         if (!below)
             continue;
@@ -101,6 +103,19 @@ ResourceUse useOf(const ClusterSnapshot &snapshot, const ResourceName &resource,
     use.evidence << files.front().evidence;
     takeDisks(use, files.front().told, resource, minor);
     return use;
+}
+
+bool becomesPrimary(const ClusterSnapshot &snapshot, const NodeName &node,
+                    const ResourceName &resource)
+{
+    if (!kindOf(snapshot).keepsDrbdRole(node, snapshot).isEmpty())
+        return true;
+    const DrbdStatus *status = freshFact(snapshot, node, &Machine::drbd);
+    const DrbdConfig *files = freshFact(snapshot, node, &Machine::drbdConfig);
+    const DrbdResourceConfig *own = files ? resourceNamed(*files, resource) : nullptr;
+    const DrbdSetting *promotes
+        = own ? settingOf(*own, QStringLiteral("options/auto-promote")) : nullptr;
+    return status && status->version.startsWith(u'9') && (!promotes || promotes->value != u"no");
 }
 
 std::optional<QList<int>> runningOn(const Machine &machine, const ResourceUse &use)

@@ -24,4 +24,9 @@ std::optional<QList<int>> runningOn(const Machine &machine, const ResourceUse &u
 std::optional<LogicalVolumes> volumesOn(const Machine &machine, const ResourceUse &use);
 // The volume group's number of changes there.
 std::optional<quint64> seqnoOn(const Machine &machine, const QString &group);
+
+// A Secondary there is made Primary for what starts on it: by the cluster's manager, or by DRBD 9
+// itself (auto-promote).
+bool becomesPrimary(const ClusterSnapshot &snapshot, const NodeName &node,
+                    const ResourceName &resource);
 } // namespace Core

@@ -6,12 +6,21 @@ namespace Core
 {
 bool isShared(const Storage &storage)
 {
-    static const QStringList types{QStringLiteral("nfs"),         QStringLiteral("glusterfs"),
-                                   QStringLiteral("rbd"),         QStringLiteral("iscsi"),
-                                   QStringLiteral("sheepdog"),    QStringLiteral("cifs"),
-                                   QStringLiteral("iscsidirect"), QStringLiteral("cephfs"),
-                                   QStringLiteral("pbs"),         QStringLiteral("zfs")};
+    static const QStringList types{
+        QStringLiteral("nfs"),         QStringLiteral("glusterfs"), QStringLiteral("rbd"),
+        QStringLiteral("iscsi"),       QStringLiteral("sheepdog"),  QStringLiteral("cifs"),
+        QStringLiteral("iscsidirect"), QStringLiteral("cephfs"),    QStringLiteral("pbs"),
+        QStringLiteral("zfs"),         QStringLiteral("drbd")};
     return storage.shared || types.contains(storage.type);
+}
+
+// "vm-100-disk-1" is its name; of "pm-12cf742a_100" what stands before the guest (linstor-proxmox).
+ResourceName linstorResourceOf(const GuestDisk &disk, const Storage &storage)
+{
+    if (storage.type != u"drbd")
+        return {};
+    return ResourceName(disk.volume.startsWith(u"pm-") ? disk.volume.section(u'_', 0, 0)
+                                                       : disk.volume);
 }
 
 bool isOn(const Storage &storage, const NodeName &node)

@@ -13,7 +13,7 @@
 // Where the disks of the guests lie: storage, volume group, logical volume.
 namespace Core
 {
-// One storage of /etc/pve/storage.cfg. Of the kinds that lie on DRBD only LVM matters here.
+// One storage of /etc/pve/storage.cfg. On DRBD lie LVM's, and "drbd", which is LINSTOR's.
 struct Storage {
     QString id;
     QString type; // "lvm", "dir", "nfs", ...
@@ -36,6 +36,8 @@ struct GuestDisk {
     int line = 0; // of the answer that told it, from 1; 0: not known
     friend bool operator==(const GuestDisk &, const GuestDisk &) = default;
 };
+// LINSTOR makes a resource of each disk; empty: this one is on another storage.
+ResourceName linstorResourceOf(const GuestDisk &disk, const Storage &storage);
 // What a guest's file says about moving it (qm.conf(5)).
 struct GuestSettings {
     std::optional<Bytes> memory; // configured; none: not in the file

@@ -4,6 +4,7 @@
 
 #include "core/model/divergence.h"
 #include "core/model/firstof.h"
+#include "core/model/resourceuse.h"
 
 #include <algorithm>
 
@@ -75,6 +76,9 @@ void Takeover::takeGroups(const Teller<PhysicalVolumes> &by)
 
 const ReplicationView *Takeover::below(const GuestDisk &disk) const
 {
+    if (const ResourceName own = linstorResourceOf(disk, m_storages.value(disk.storage));
+        !own.isEmpty())
+        return firstWith(m_copies, &ReplicationView::name, own);
     const qsizetype at = disk.storage.isEmpty()
         ? m_devices.value(disk.volume, -1)
         : m_groups.value(m_storages.value(disk.storage).volumeGroup, -1);
@@ -110,7 +114,7 @@ void Takeover::seeCopy(GuestFate &fate, const ReplicationView &copy, const NodeN
         return worsen(fate, Fate::StaysDown, "rule 8",
                       QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: nothing can start from it"),
                       {name, word(side->disk), to.text()});
-    if (side->role != Role::Primary)
+    if (side->role != Role::Primary && !becomesPrimary(m_snapshot, to, side->name))
         return worsen(fate, Fate::StaysDown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: nothing can start from it"),
                       {name, word(side->role), to.text()});
@@ -169,6 +173,9 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
         fate.evidence << m_groupsSeen.value(storage.volumeGroup);
     if (const ReplicationView *copy = below(disk))
         return seeCopy(fate, *copy, to, apart);
+    if (const ResourceName own = linstorResourceOf(disk, storage); !own.isEmpty())
+        return worsen(fate, Fate::Unknown, "rule 13",
+                      QT_TRANSLATE_NOOP("Core", "the state of %1 on %2"), {own.text(), to.text()});
     if (!storage.volumeGroup.isEmpty() && !m_groups.contains(storage.volumeGroup))
         return worsen(fate, Fate::Unknown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "on which device the volume group %1 lies"),

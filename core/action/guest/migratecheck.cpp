@@ -69,7 +69,9 @@ void checkRoles(const Draft &draft, const ReplicationView &view, const DrbdResou
     if (here.protocol && *here.protocol != 'C')
         draft.block("migrate.protocol",
                     Message::tr("%1 does not use protocol C", {view.name.text()}), "P28");
-    if (here.role != Role::Primary || there.role != Role::Primary)
+    const bool opens = there.role == Role::Primary
+        || becomesPrimary(draft.snapshot, draft.move.target, there.name);
+    if (here.role != Role::Primary || !opens)
         draft.block("migrate.primary",
                     Message::tr("%1 is not Primary on both nodes: a migration opens it on both",
                                 {view.name.text()}),

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/takeover.h"
+#include "core/stack/stacks.h"
+#include "tests/place.h"
+#include "tests/testmain.h"
+#include "tests/unit/drbdsample.h"
+#include "tests/unit/pvepair.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// One resource, Primary on the first node alone.
+void addDrbd(ClusterSnapshot &now, const QString &release, const QString &name)
+{
+    const QList<NodeName> nodes = nodesOf(now);
+    for (const NodeName &node : nodes) {
+        DrbdResource side = Sample::resource("r1", 1);
+        side.name = ResourceName(name);
+        side.role = node == nodes.first() ? Role::Primary : Role::Secondary;
+        side.peers.first().role = node == nodes.first() ? Role::Secondary : Role::Primary;
+        now.machines[node].drbd = Sample::told(node, "drbd9", DrbdStatus{release, false, {side}});
+    }
+}
+
+// Guest 100 of pve1 has its disk on LINSTOR.
+ClusterSnapshot withLinstor(const QByteArray &volume, const QString &resource)
+{
+    PvePair pair;
+    pair.storage = "storage.cfg:drbd: linstor\nnodes/pve1/qemu-server/100.conf:scsi0: linstor:"
+        + volume + ",size=8G\n";
+    ClusterSnapshot now = pair.snapshot();
+    addDrbd(now, u"9"_s, resource);
+    return now;
+}
+
+// vm-100 runs on n1, and ran on n2 before; Pacemaker's agent decides where DRBD 8.4 is Primary.
+ClusterSnapshot underPacemaker()
+{
+    ClusterSnapshot picture;
+    QList<Patch> patches;
+    for (const NodeName &name : {NodeName(u"n1"_s), NodeName(u"n2"_s)}) {
+        picture.machines.insert(name, {.name = name, .contact = {ContactState::Connected}});
+        patches << Patch{name, Observer(name), {ProvidersFact{{u"corosync"_s, u"pacemaker"_s}}}};
+        for (const auto &[probe, file] : {std::pair(u"corosync-quorum"_s, u"/3.1/healthy.in"_s),
+                                          std::pair(u"crm-mon"_s, u"/2.1/healthy.in"_s)}) {
+            QFile golden(source(u"tests/golden/"_s + probe + file));
+            ProbeResult result
+                = answer(probe, golden.open(QIODevice::ReadOnly) ? golden.readAll() : QByteArray());
+            result.machine = name;
+            patches << probeOf(probe)->read(result);
+        }
+    }
+    ClusterSnapshot now = recognised(applied(picture, patches));
+    for (Machine &machine : now.machines) {
+        machine.pacemaker.value->runs << PacemakerRun{u"vm-100"_s, NodeName(u"n2"_s)};
+        machine.pacemaker.value->resources
+            << PacemakerResource{.id = u"data"_s, .agent = u"ocf:linbit:drbd"_s};
+    }
+    addDrbd(now, u"8.4.11"_s, u"r1"_s);
+    return now;
+}
+
+Fate fateOf(int guest, const ClusterSnapshot &now)
+{
+    return Takeover(now, replicationOf(now))
+        .fateOn(nodesOf(now).last(), guestNumber(guest, now).value(), false)
+        .fate;
+}
+} // namespace
+
+// DRBD as the clusters of today use it: Primary on one node, and on the other one when it is
+// needed.
+class TstTodaysDrbd : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aSecondaryThatPacemakerPromotesIsNoObstacle()
+    {
+        ClusterSnapshot now = underPacemaker();
+        const int guest = numberOfName(u"vm-100"_s);
+        QCOMPARE(fateOf(guest, now), Fate::Restarts);
+        for (Machine &machine : now.machines)
+            machine.pacemaker.value->resources.last().managed = false;
+        QCOMPARE(fateOf(guest, now), Fate::StaysDown);
+    }
+
+    void aDiskOfLinstorIsItsResource_data()
+    {
+        QTest::addColumn<QByteArray>("volume");
+        QTest::addColumn<QString>("resource");
+        QTest::newRow("until release 7") << QByteArray("vm-100-disk-1") << u"vm-100-disk-1"_s;
+        QTest::newRow("since") << QByteArray("pm-12cf742a_100") << u"pm-12cf742a"_s;
+    }
+    void aDiskOfLinstorIsItsResource()
+    {
+        QFETCH(QByteArray, volume);
+        QFETCH(QString, resource);
+        ClusterSnapshot now = withLinstor(volume, resource);
+        QCOMPARE(fateOf(100, now), Fate::Restarts);
+        now.machines[pve2].drbd.value->resources.first().disk = DiskState::Inconsistent;
+        QCOMPARE(fateOf(100, now), Fate::StaysDown);
+        QCOMPARE(fateOf(100, withLinstor(volume, u"another"_s)), Fate::Unknown);
+    }
+};
+
+BINOME_TEST(TstTodaysDrbd)
+#include "tst_todaysdrbd.moc"
