@@ -8300,6 +8300,14 @@
         <source>copied before: %1</source>
         <translation>copié avant&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>%2 is in use on %3, and %4 lacks what is written to it. If %1 lies on it, it would start there on old data or not at all</source>
+        <translation>%2 est utilisée sur %3, et %4 ne reçoit pas ce qui y est écrit. Si %1 s’y trouve, son démarrage là-bas se ferait sur des données anciennes, ou échouerait</translation>
+    </message>
+    <message>
+        <source>What moves is stopped and started again, unless Pacemaker migrates it live (allow-migrate)</source>
+        <translation>Ce qui se déplace est arrêté puis redémarré, sauf si Pacemaker le migre à chaud (allow-migrate)</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -60,7 +60,7 @@ HaStatus haStatusOf(const PacemakerStatus &told)
         if (!isGuest(resource))
             continue;
         HaService service;
-        service.name = ServiceName(QStringLiteral("pacemaker:") + resource.id);
+        service.name = ServiceName(resource.id);
         service.guest = numberOfName(resource.id);
         service.state = sharedState(resource);
         service.told = word(resource.role);

@@ -179,8 +179,8 @@ Condition seesService(int vmid, ServiceState state, const NodeName &owner)
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         const std::optional<GuestView> guest = guestNumber(vmid, now);
         if (!guest || !guest->service)
-            return unseen(
-                Message::tr("not known: the state of %1", {kindOf(now).serviceName(vmid)}));
+            return unseen(Message::tr("not known: the state of %1",
+                                      {guest ? guestName(*guest) : kindOf(now).serviceName(vmid)}));
         const HaService &service = *guest->service;
         if (service.state == state && (owner.isEmpty() || service.owner == owner))
             return {};

@@ -190,16 +190,28 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
         const ResourceUse use = useOf(snapshot, view.name, view.minor);
         QMap<Found, QStringList> found;
         QStringList unplaced;
+        bool inUse = false; // on the other node, with what is missing here: likely by one of them
         for (const GuestView &guest : guests) {
             const Found one = whole ? Found::Everything : foundBy(guest, start.here, start.there);
             if (use.guests.contains(guest.id))
                 found[one] << guestName(guest);
             else if (!use.guestsKnown && one != Found::Everything)
                 unplaced << guestName(guest);
+            inUse = inUse
+                || ((one == Found::Older || one == Found::NoCopy)
+                    && guest.hosts.contains(start.there.node) && start.there.fresh
+                    && start.there.state && start.there.state->role == Role::Primary);
         }
         for (auto one = found.cbegin(); one != found.cend(); ++one)
             tellFound(plan, one.key(), one.value(), start, snapshot);
-        if (!unplaced.isEmpty())
+        if (!unplaced.isEmpty() && inUse)
+            addFinding(plan, Severity::Error, "copy.place",
+                       Message::tr("%2 is in use on %3, and %4 lacks what is written to it. If %1 "
+                                   "lies on it, it would start there on old data or not at all",
+                                   {unplaced.join(QStringLiteral(", ")), view.name.text(),
+                                    start.there.node.text(), node.text()}),
+                       rule, view.evidence);
+        else if (!unplaced.isEmpty())
             warn(plan, "copy.place",
                  Message::tr("Not known: whether %1 lies on %2, whose copies are not one",
                              {unplaced.join(QStringLiteral(", ")), view.name.text()}),

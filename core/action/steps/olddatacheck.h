@@ -10,7 +10,8 @@ namespace Core
 {
 // The guests are about to start on `node`. Whose copy there is the older one: a blocker while the
 // other side answers, as both can be connected; an error when it does not, for an administrator who
-// says why. What is not known is a warning.
+// says why. What is not known is a warning, and an error where a guest whose disks nobody tells
+// leaves the node on which such a resource is Primary.
 void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &node,
                    const ClusterSnapshot &snapshot);
 

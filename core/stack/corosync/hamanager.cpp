@@ -3,6 +3,7 @@
 #include "core/stack/corosync/hamanager.h"
 
 #include "core/action/steps/guestplan.h"
+#include "core/action/steps/olddatacheck.h"
 #include "core/action/steps/outageestimate.h"
 
 namespace Core
@@ -33,6 +34,15 @@ void tellDisarmed(ActionPlan &plan)
 Condition seesArmed(bool wanted)
 {
     return managerTells([wanted](const ClusterSnapshot &now) { return isArmed(now) == wanted; });
+}
+
+void checkArrival(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &on,
+                  const QString &name, const ClusterSnapshot &snapshot)
+{
+    checkStartsOn(plan, guests, on, snapshot);
+    askAdministrator(plan);
+    if (plan.needs == UserRole::Administrator)
+        plan.confirmation = {ConfirmationKind::TypeName, name, true};
 }
 
 ActionPlan planArmed(const Verb &verb, const ClusterSnapshot &snapshot, const char *missing)

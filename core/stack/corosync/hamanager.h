@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/action/steps/steps.h"
+#include "core/model/health.h"
 
 // What the HA managers of today have in common, Proxmox VE's and Pacemaker.
 namespace Core
@@ -11,6 +12,11 @@ namespace Core
 // `takes`.
 Step managerStep(const NodeName &on, Message title, const Command &order, Condition condition,
                  std::chrono::seconds takes);
+
+// The manager starts these on that node: whether they find their data there. Where they may not, an
+// administrator types `name` and says why.
+void checkArrival(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &on,
+                  const QString &name, const ClusterSnapshot &snapshot);
 
 // HA of the whole cluster at rest, for work on its network, and at work again: what is checked
 // alike for each manager. The step is its own. `missing`: what nobody does meanwhile.

@@ -4,6 +4,7 @@
 
 #include "core/action/guest/guestdraft.h"
 #include "core/action/steps/outageestimate.h"
+#include "core/stack/corosync/hamanager.h"
 
 namespace Core
 {
@@ -29,6 +30,8 @@ struct ManagedGuest : GuestDraft {
         checkNode(plan, target, snapshot);
         if (guest.hosts.contains(target))
             block("service.there", Message::tr("%1 runs on %2 already", {name(), target.text()}));
+        else
+            checkArrival(plan, {guest}, target, target.text(), snapshot);
     }
 };
 } // namespace Core

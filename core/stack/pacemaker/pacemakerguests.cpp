@@ -76,7 +76,7 @@ Step clearStep(const ResourceDraft &draft, Condition there)
 void planMoved(ResourceDraft &draft)
 {
     const NodeName target = draft.targetOr(draft.verb.target);
-    feelMove(draft.plan);
+    feelResourcesMove(draft.plan);
     draft.checkMove(target);
     const Condition there = seesServiceOn(draft.guest.id, ServiceState::Started, target);
     draft.tool(draft.resource(), QT_TRANSLATE_NOOP("Core", "Let Pacemaker move %1"),
@@ -150,7 +150,7 @@ QString bannedAs(const GuestView &guest, const ClusterSnapshot &snapshot)
 
 void planCleared(ResourceDraft &draft)
 {
-    feelMove(draft.plan);
+    feelResourcesMove(draft.plan);
     const QString banned = bannedAs(draft.guest, draft.snapshot);
     if (banned.isEmpty())
         return draft.block("service.free",

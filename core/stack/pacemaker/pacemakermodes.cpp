@@ -40,7 +40,8 @@ void planEmptied(NodeDraft &draft)
     const std::optional<PacemakerNode> told = nodeTold(draft.node(), draft.snapshot);
     const NodeName peer = peerOf(draft.snapshot, draft.node());
     draft.askOneClick();
-    feelMove(draft.plan);
+    const QList<GuestView> moving = guestsOn(draft.node(), draft.snapshot);
+    moving.isEmpty() ? feelNothing(draft.plan) : feelResourcesMove(draft.plan);
     if (!told)
         tellNoPacemaker(draft.plan);
     else if (told->standby)
@@ -53,6 +54,7 @@ void planEmptied(NodeDraft &draft)
                            {peer.text(), draft.node().text()}),
                "rule 20");
     checkNode(draft.plan, peer, draft.snapshot);
+    checkArrival(draft.plan, moving, peer, draft.node().text(), draft.snapshot);
     draft.add(pacemakerStep(pacemakerNode(draft.snapshot),
                             Message::tr("Let Pacemaker empty %1", {draft.node().text()}),
                             QStringLiteral("crm_standby"),

@@ -7,6 +7,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/outageestimate.h"
 #include "core/stack/corosync/corosyncnode.h"
+#include "core/stack/corosync/hamanager.h"
 #include "core/stack/pacemaker/pacemakerguests.h"
 #include "core/stack/pacemaker/pacemakermodes.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
@@ -84,7 +85,9 @@ void planServices(NodeDraft &draft)
         checkVotes(draft.plan, draft.node(), draft.snapshot);
     const QList<GuestView> moving = guestsOn(draft.node(), draft.snapshot);
     if (!joins && !moving.isEmpty()) {
-        feelMove(draft.plan);
+        feelResourcesMove(draft.plan);
+        checkArrival(draft.plan, moving, peerOf(draft.snapshot, draft.node()), draft.node().text(),
+                     draft.snapshot);
         draft.warn(
             "services.move",
             Message::tr("Moved to the other node, some with an outage: %1", {namesOf(moving)}));

@@ -39,4 +39,11 @@ std::optional<PacemakerNode> nodeTold(const NodeName &node, const ClusterSnapsho
     }
     return std::nullopt;
 }
+
+void feelResourcesMove(ActionPlan &plan)
+{
+    plan.feels(Harm::Outage,
+               Message::tr("What moves is stopped and started again, unless Pacemaker migrates it "
+                           "live (allow-migrate)"));
+}
 } // namespace Core

@@ -15,4 +15,7 @@ void tellNoPacemaker(ActionPlan &plan); // a blocker
 Step pacemakerStep(const NodeName &on, Message title, const QString &program,
                    const QStringList &words, Condition condition, std::chrono::seconds takes);
 inline constexpr std::chrono::seconds pacemakerTakes{600}; // to stop and start what a node runs
+
+// Whether a resource migrates or is stopped and started, crm_mon does not tell.
+void feelResourcesMove(ActionPlan &plan);
 } // namespace Core

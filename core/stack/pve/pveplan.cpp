@@ -109,6 +109,9 @@ void warnOfMaintenance(ActionPlan &plan, const NodeName &node, const ClusterSnap
                      {peer.text(), node.text()}),
          "rule 20");
     checkNode(plan, peer, snapshot);
+    QList<GuestView> managed = guestsOn(node, snapshot);
+    managed.removeIf([](const GuestView &guest) { return !guest.service; });
+    checkArrival(plan, managed, peer, node.text(), snapshot);
 }
 
 ActionPlan planPveNode(const Verb &verb, const ClusterSnapshot &snapshot)

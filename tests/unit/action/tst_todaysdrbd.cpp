@@ -66,6 +66,13 @@ ClusterSnapshot underPacemaker()
     return now;
 }
 
+void cut(ClusterSnapshot &now)
+{
+    for (const NodeName &node : nodesOf(now))
+        now.machines[node].drbd.value->resources.first().peers
+            = {{{}, DrbdConnection::WFConnection}};
+}
+
 Fate fateOf(int guest, const ClusterSnapshot &now)
 {
     return Takeover(now, replicationOf(now))
@@ -106,6 +113,41 @@ private slots:
         now.machines[pve2].drbd.value->resources.first().disk = DiskState::Inconsistent;
         QCOMPARE(fateOf(100, now), Fate::StaysDown);
         QCOMPARE(fateOf(100, withLinstor(volume, u"another"_s)), Fate::Unknown);
+    }
+
+    void whatLeavesANodeWhoseCopyIsAheadTakesAnAdministrator_data()
+    {
+        QTest::addColumn<Verb>("verb");
+        const NodeName n1(u"n1"_s);
+        QTest::newRow("moved") << Verb{.kind = VerbKind::Migrate,
+                                       .vmid = numberOfName(u"vm-100"_s)};
+        QTest::newRow("standby") << Verb{VerbKind::Maintenance, n1};
+        QTest::newRow("Pacemaker stops") << Verb{VerbKind::LeaveCluster, n1};
+    }
+    void whatLeavesANodeWhoseCopyIsAheadTakesAnAdministrator()
+    {
+        QFETCH(Verb, verb);
+        ClusterSnapshot now = underPacemaker();
+        const ActionPlan calm = planVerb(verb, now);
+        QCOMPARE(calm.needs, UserRole::Operator);
+        QCOMPARE(calm.felt->harm, Harm::Outage); // nobody tells that it migrates
+        cut(now);
+        const ActionPlan plan = planVerb(verb, now);
+        QVERIFY2(Sample::has(plan, Severity::Error, "copy.place"), Sample::words(plan).constData());
+        QCOMPARE(plan.needs, UserRole::Administrator);
+        QVERIFY(plan.confirmation.kind == ConfirmationKind::TypeName && plan.confirmation.reason);
+    }
+
+    void proxmoxVeMovesNoGuestOntoItsOldCopy()
+    {
+        ClusterSnapshot now = withLinstor("pm-12cf742a_100", u"pm-12cf742a"_s);
+        const Verb verbs[]
+            = {{.kind = VerbKind::Relocate, .vmid = 100}, {VerbKind::Maintenance, pve1}};
+        for (const Verb &verb : verbs)
+            QVERIFY(!planVerb(verb, now).blocked());
+        cut(now);
+        for (const Verb &verb : verbs)
+            QVERIFY(Sample::has(planVerb(verb, now), Severity::Blocker, "copy.older"));
     }
 };
 
