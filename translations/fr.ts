@@ -8308,6 +8308,10 @@
         <source>What moves is stopped and started again, unless Pacemaker migrates it live (allow-migrate)</source>
         <translation>Ce qui se déplace est arrêté puis redémarré, sauf si Pacemaker le migre à chaud (allow-migrate)</translation>
     </message>
+    <message>
+        <source>Connect %1 to %2 again</source>
+        <translation>Reconnecter %1 à %2</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

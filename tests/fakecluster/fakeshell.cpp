@@ -256,7 +256,7 @@ CommandOutput FakeShell::volumes(const NodeName &on, const Command &command)
             return isActive(volume)
                 && from == QStringLiteral("/dev/") + volume.group + u'/' + volume.name;
         });
-        return there || !from.startsWith(QStringLiteral("/dev/"))
+        return there || !from.startsWith(QStringLiteral("/dev/")) || from.count(u'/') == 2 // a disk
             ? said(0, {})
             : said(1, "dd: opening `" + from.toUtf8() + "': No such file or directory\n");
     }

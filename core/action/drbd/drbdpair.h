@@ -26,6 +26,7 @@ struct DrbdSide {
     DrbdConnection connection() const;
     Role role() const;
     DiskState disk() const;
+    QList<DrbdPeer> thirdPeers() const { return state ? state->peers.mid(1) : QList<DrbdPeer>(); }
 };
 
 struct DrbdPair {

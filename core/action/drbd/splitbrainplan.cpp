@@ -6,6 +6,7 @@
 #include "core/action/drbd/splitbrainrepair.h"
 #include "core/action/drbd/splitbrainsaving.h"
 #include "core/action/drbd/splitbrainsteps.h"
+#include "core/model/firstof.h"
 
 #include "core/action/steps/outageestimate.h"
 #include "core/action/steps/plandraft.h"
@@ -236,15 +237,17 @@ void judgeWhole(SplitDraft &draft)
                     Message::tr("%1 is Primary on %2: first stop what uses it there, or move that "
                                 "to the other node, until it is Secondary",
                                 words));
-    for (const DrbdSide *side : {&pair.own, &pair.peer}) {
-        for (const DrbdPeer &third : side->state ? side->state->peers.mid(1) : QList<DrbdPeer>()) {
-            if (third.disk != DiskState::Diskless)
-                return draft.block(
-                    "splitbrain.third",
+    // A witness stays with one side of a split brain: that one tells whether it has a disk.
+    const QList<DrbdPeer> thirds = pair.own.thirdPeers() + pair.peer.thirdPeers();
+    const DrbdPeer *copy = firstOf(thirds, [&thirds](const DrbdPeer &one) {
+        return std::ranges::none_of(thirds, [&one](const DrbdPeer &seen) {
+            return seen.node == one.node && seen.disk == DiskState::Diskless;
+        });
+    });
+    if (copy)
+        draft.block("splitbrain.third",
                     Message::tr("%2 may have a third copy of %1: this repair is for two",
-                                {words.first(), third.node.text()}));
-        }
-    }
+                                {words.first(), copy->node.text()}));
     feelNothing(draft.plan);
 }
 

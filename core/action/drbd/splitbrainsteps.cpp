@@ -6,6 +6,7 @@
 #include "core/action/drbd/splitbrainfolder.h"
 #include "core/action/drbd/splitbrainsaving.h"
 #include "core/action/drbd/splitbrainvolumes.h"
+#include "core/model/firstof.h"
 
 // The order of rule 15: nothing is thrown away before guests, volumes and roles allow it.
 namespace Core
@@ -169,6 +170,21 @@ Step togetherStep(const SplitBrainRepair &repair)
             Shell &shell) { return confirmCondition(shell, condition); });
 }
 
+// It dropped the side whose data it did not know. Whether it answers is its own affair.
+Step witnessStep(const SplitBrainRepair &repair, const DrbdSide &side, const NodeName &witness)
+{
+    const auto tries = [witness](const DrbdResource &volume) {
+        const DrbdPeer *peer = firstWith(volume.peers, &DrbdPeer::node, witness);
+        return peer && peer->connection != DrbdConnection::StandAlone;
+    };
+    return commandStep(
+        Message::tr("Connect %1 to %2 again", {side.node.text(), witness.text()}), side.node,
+        drbdadm(*side.syntax, connectVerb,
+                ResourceName(repair.resource().text() + u':' + witness.text())),
+        sees(side.node, repair.resource(),
+             message("%1: %2", {witness.text(), word(DrbdConnection::WFConnection)}), tries));
+}
+
 bool standsAlone(const DrbdSide &side)
 {
     return side.connection() == DrbdConnection::StandAlone;
@@ -229,6 +245,12 @@ void addReturn(std::vector<Step> &steps, const SplitBrainRepair &repair)
         append(steps, writeBackSteps(repair, one));
     for (const StoppedGuest &guest : repair.started)
         steps.push_back(startGuestStep(guest, repair.tool()));
+    for (const DrbdSide *side : {&repair.pair.own, &repair.pair.peer}) {
+        for (const DrbdPeer &third : side->thirdPeers()) {
+            if (third.connection == DrbdConnection::StandAlone)
+                steps.push_back(witnessStep(repair, *side, third.node));
+        }
+    }
     steps.push_back(togetherStep(repair));
 }
 

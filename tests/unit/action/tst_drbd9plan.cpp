@@ -92,7 +92,7 @@ private slots:
     void whatPacemakerPromotesIsLeftToIt();
     void aThirdCopyThatComesFirstIsRefused();
     void aSplitBrainIsOneOfAllVolumes();
-    void aSecondaryIsSavedWholeAndTheWitnessStays();
+    void aSecondaryIsSavedWholeAndFindsItsWitnessAgain();
     void aThirdCopyForbidsTheRepair();
 };
 
@@ -233,7 +233,7 @@ void TstDrbd9Plan::aSplitBrainIsOneOfAllVolumes()
     QVERIFY(!all.first().proposed);
 }
 
-void TstDrbd9Plan::aSecondaryIsSavedWholeAndTheWitnessStays()
+void TstDrbd9Plan::aSecondaryIsSavedWholeAndFindsItsWitnessAgain()
 {
     const SplitBrainWish saving{Sample::r1, n2, u"/var/saved"_s, {}};
     ClusterSnapshot now = split();
@@ -244,13 +244,13 @@ void TstDrbd9Plan::aSecondaryIsSavedWholeAndTheWitnessStays()
     const ActionPlan plan = planSplitBrain(saving, now);
     QVERIFY2(!plan.blocked(), Sample::words(plan).constData());
     QCOMPARE(Sample::previews(plan).filter(u"of=/var/saved/r1-n2-drbd"_s).size(), 2);
-    QCOMPARE(
-        Sample::previews(plan).filter(u"drbdadm"_s),
-        QStringList({u"drbdadm connect --discard-my-data r1:n1"_s, u"drbdadm connect r1:n2"_s}));
+    QCOMPARE(Sample::previews(plan).filter(u"drbdadm"_s),
+             QStringList({u"drbdadm connect --discard-my-data r1:n1"_s, u"drbdadm connect r1:n2"_s,
+                          u"drbdadm connect r1:witness"_s}));
     QCOMPARE(Sample::previews(plan).last(), u"drbdsetup status r1"_s);
 }
 
-// A peer that is away may have one, too.
+// A peer that neither side sees may have one.
 void TstDrbd9Plan::aThirdCopyForbidsTheRepair()
 {
     ClusterSnapshot now = split();
