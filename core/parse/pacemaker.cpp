@@ -136,11 +136,12 @@ void takeBan(const XmlText &xml, PacemakerStatus &status)
                         xml.isTrue("promoted-only") || xml.isTrue("master_only")});
 }
 
-// A probe asks for what should not run there.
+// A probe asks for what should not run there. Of what has left a node, its stop is all that is
+// kept.
 void takeRun(const XmlText &xml, PacemakerStatus &status)
 {
     static const QStringList works{QStringLiteral("start"), QStringLiteral("migrate_from"),
-                                   QStringLiteral("monitor")};
+                                   QStringLiteral("monitor"), QStringLiteral("stop")};
     const PacemakerRun run{xml.idOfNearest({QStringLiteral("resource_history")}),
                            NodeName(xml.idOfNearest({QStringLiteral("node")}))};
     if (works.contains(xml.attribute("task")) && xml.attribute("rc") == u"0"
@@ -238,6 +239,10 @@ Expected<PacemakerStatus> parseCrmMon(QByteArrayView text)
 {
     return parsed([&] {
         auto status = readAll<PacemakerStatus>(text, takeElement);
+        for (const PacemakerFailure &failed : std::as_const(status.failures)) {
+            if (failed.task == u"start" || failed.task == u"migrate_from") // and was stopped then
+                status.runs.removeAll(PacemakerRun{failed.resource, failed.node});
+        }
         seeRemotes(status);
         nameContainers(status);
         return status;

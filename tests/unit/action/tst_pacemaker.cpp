@@ -312,8 +312,12 @@ void TstPacemaker::whatRanOnTheOtherNodeComesBackThere()
 <resource_history id="vm-100"><operation_history task="probe" rc="0"/></resource_history>
 <resource_history id="vm-101"><operation_history task="start" rc="0"/>
 <operation_history task="monitor" rc="7"/></resource_history>
-</node></node_history></pacemaker-result>)";
-    QCOMPARE(parseCrmMon(history)->runs, (QList<PacemakerRun>{{u"vm-101"_s, n2}}));
+<resource_history id="left"><operation_history task="stop" rc="0"/></resource_history>
+<resource_history id="broken"><operation_history task="start" rc="1"/>
+<operation_history task="stop" rc="0"/></resource_history>
+</node></node_history>
+<failures><failure op_key="broken_start_0" node="n2" task="start"/></failures></pacemaker-result>)";
+    QCOMPARE(parseCrmMon(history)->runs, (QList<PacemakerRun>{{u"vm-101"_s, n2}, {u"left"_s, n2}}));
 
     ClusterSnapshot picture = pair(u"2.1/healthy"_s);
     const auto fateOf100 = [&picture] {
