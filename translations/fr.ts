@@ -8312,6 +8312,10 @@
         <source>Connect %1 to %2 again</source>
         <translation>Reconnecter %1 à %2</translation>
     </message>
+    <message>
+        <source>%1 has no current copy of %2</source>
+        <translation>%1 n’a pas de copie à jour de %2</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -318,6 +318,12 @@ void FailureModel::failOver(Foretold &told, const Loss &loss, const NodeName &st
         told.timeline << m_takeover.memoryFor(moving, stays);
     tellGuests(
         told, times ? std::optional(times->noticed + times->fenced + times->booted) : std::nullopt);
+    // What becomes of a guest says more; the data of one that is stopped count all the same.
+    const bool harmless = std::ranges::none_of(told.timeline, [](const Consequence &line) {
+        return rank(line.state) > rank(VerdictState::Unknown);
+    });
+    if (const auto data = m_takeover.dataLeftOn(lost, stays); data && harmless)
+        told.timeline << *data;
 }
 
 // ---- both nodes go on

@@ -257,6 +257,26 @@ GuestFate Takeover::fateOn(const NodeName &to, const GuestView &guest, bool apar
     return fate;
 }
 
+std::optional<Consequence> Takeover::dataLeftOn(const NodeName &lost, const NodeName &to) const
+{
+    for (const ReplicationView &copy : m_copies) {
+        const auto gone = copy.sides.constFind(lost);
+        const auto left = copy.sides.constFind(to);
+        if (gone == copy.sides.cend() || left == copy.sides.cend()
+            || gone->disk != DiskState::UpToDate)
+            continue;
+        const bool ahead = !isConnected(connectionOf(*gone))
+            && (gone->role == Role::Primary
+                || gone->counters.outOfSync.value_or(Bytes()).value > 0);
+        if (ahead || left->disk != DiskState::UpToDate)
+            return Consequence{
+                VerdictState::Warning,
+                Message::tr("%1 has no current copy of %2", {to.text(), copy.name.text()}),
+                QStringLiteral("rule 20"), copy.evidence};
+    }
+    return std::nullopt;
+}
+
 Consequence Takeover::memoryFor(const QList<int> &guests, const NodeName &to) const
 {
     const Machine &machine = machineOf(m_snapshot, to);

@@ -19,6 +19,8 @@ public:
     GuestFate fateOn(const NodeName &to, const GuestView &guest, bool apart) const;
     // Whether there is room for all of them at once.
     Consequence memoryFor(const QList<int> &guests, const NodeName &to) const;
+    // The first resource of which `lost` has what `to` lacks, whether a guest runs on it or not.
+    std::optional<Consequence> dataLeftOn(const NodeName &lost, const NodeName &to) const;
     // The resources that hold disks of the guest; none: not known.
     std::optional<QList<ResourceName>> resourcesOf(int guest) const;
 

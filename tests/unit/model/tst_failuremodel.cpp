@@ -171,6 +171,29 @@ private slots:
         QCOMPARE(headline(s), u"Not node1: 100 and 101 would restart on old data"_s);
     }
 
+    void dataOnOneNodeAloneAreNoYesWhileNoGuestRunsOnThem()
+    {
+        ClusterSnapshot idle = proven();
+        for (const int id : {1, 2}) {
+            idle.machines[node(id)].running.value->ids.clear();
+            idle.machines[node(id)].ha.value->services.clear();
+            drbd(idle, id, 1).role = drbd(idle, id, 1).peers[0].role = Role::Secondary;
+        }
+        QCOMPARE(headline(idle), u"Yes"_s);
+
+        ClusterSnapshot copying = idle;
+        drbd(copying, 1, 1).disk = DiskState::Inconsistent;
+        QCOMPARE(headline(copying), u"Not node2: node1 has no current copy of r1"_s);
+
+        ClusterSnapshot apart = idle;
+        for (const int id : {1, 2})
+            drbd(apart, id, 1).peers[0].connection = DrbdConnection::WFConnection;
+        QCOMPARE(headline(apart), u"Yes"_s); // nothing was written since
+        drbd(apart, 1, 1).counters.outOfSync = Bytes{4096};
+        QCOMPARE(headline(apart), u"Not node1: node2 has no current copy of r1"_s);
+        QCOMPARE(verdictOf(apart).state, VerdictState::Warning);
+    }
+
     void aGuestOutsideHaIsNamedAndSpoilsNothing()
     {
         ClusterSnapshot s = proven();
