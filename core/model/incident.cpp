@@ -291,6 +291,8 @@ MaybeIncident apartSides(const Scene &scene)
         else if (bothWrite(apart))
             drifting << apart.resource.text();
     }
+    split.removeDuplicates(); // each volume of a resource is apart
+    drifting.removeDuplicates();
     if (!split.isEmpty())
         return Incident{.kind = IncidentKind::SplitBrain,
                         .what = Message::tr("Split brain of %1: each node went on alone, and they "

@@ -153,6 +153,12 @@ private slots:
         QVERIFY(inEnglish(one->what).startsWith(QStringLiteral("Split brain of r1, r2:")));
         QCOMPARE(one->remedy, Remedy::RepairSplitBrain);
         QCOMPARE(one->resource, ResourceName(QStringLiteral("r1")));
+
+        for (const int id : {1, 2}) {
+            drbd(s, id, 2).name = one->resource;
+            drbd(s, id, 2).volume = 1;
+        }
+        QVERIFY(inEnglish(incidentOf(s, cutAt)->what).startsWith(u"Split brain of r1:"));
     }
 
     void whatWasSwitchedOffFromHereIsNoAccident()
