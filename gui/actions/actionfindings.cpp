@@ -27,10 +27,10 @@ QString breakable(QString line)
     return line.replace(longPart, QStringLiteral("\u200B"));
 }
 
-// The head of an XML document proves nothing: where it comes from is said, the inspector has it.
+// The head of XML or JSON proves nothing: where it comes from is said, the inspector has it.
 QString shortened(const QString &quoted)
 {
-    if (quoted.startsWith(QStringLiteral("<?xml")))
+    if (quoted.startsWith(QStringLiteral("<?xml")) || quoted.startsWith(QStringLiteral("[\n")))
         return {};
     const QStringList lines = quoted.split(u'\n', Qt::SkipEmptyParts);
     const QString kept = lines.mid(0, quotedShown).join(u'\n');

@@ -24,6 +24,7 @@ class TstActionDialog : public QObject
     Q_OBJECT
 private slots:
     void theSameLinesAreQuotedOnce();
+    void theHeadOfADocumentIsNotQuoted();
     void aQuotedLineWithoutBlanksFitsIn();
     void thePlanShowsItsStepsAndTheirExactCommands();
     void findingsStandWorstFirstWithTheirEvidence();
@@ -295,20 +296,37 @@ void TstActionDialog::theSameLinesAreQuotedOnce()
     QCOMPARE(findings.findChildren<QLabel *>().size(), 4); // sign, sentence, lines, source
 }
 
+namespace
+{
+struct Answering : SampleCluster::Source {
+    using Source::Source;
+    ProbeResult evidence(const EvidenceRef &) const override { return answer; }
+    ProbeResult answer;
+};
+} // namespace
+
+void TstActionDialog::theHeadOfADocumentIsNotQuoted()
+{
+    const Gui::Theme theme;
+    Answering source(SampleCluster::healthy());
+    ActionPlan plan;
+    plan.findings = {Finding()};
+    plan.findings[0].evidence = {{SampleCluster::node(1), ProbeId(u"drbd"_s), 0, 0}};
+    ActionFindings findings(theme);
+    const auto quotes = [&](const QByteArray &output) {
+        source.answer.output = output;
+        findings.show(plan, {}, &source);
+        return findings.findChild<QLabel *>(u"evidence"_s) != nullptr;
+    };
+    QVERIFY(!quotes("<?xml version=\"1.0\"?>\n<cluster>\n"));
+    QVERIFY(!quotes("[\n{\n  \"name\": \"r1\",\n"));
+    QVERIFY(quotes("[ 2035.037364] drbd r1: Split-Brain detected\n"));
+}
+
 void TstActionDialog::aQuotedLineWithoutBlanksFitsIn()
 {
-    class Generations : public SampleCluster::Source
-    {
-    public:
-        using Source::Source;
-        ProbeResult evidence(const EvidenceRef &) const override
-        {
-            ProbeResult result;
-            result.output = QByteArray("8C0FA1D2E3B49577:").repeated(4) + "1:1:1:1:0:0:0\n";
-            return result;
-        }
-    };
-    Generations source(SampleCluster::healthy());
+    Answering source(SampleCluster::healthy());
+    source.answer.output = QByteArray("8C0FA1D2E3B49577:").repeated(4) + "1:1:1:1:0:0:0\n";
     ActionPlan plan = FakeAction::safe();
     plan.findings = {FakeAction::finding("a", Severity::Note, "r1 has diverged")};
     plan.findings[0].evidence = {{SampleCluster::node(1), ProbeId(u"drbd-generations"_s), 0, 0}};
