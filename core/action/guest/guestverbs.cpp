@@ -132,6 +132,11 @@ constexpr VerbRow<GuestDraft> guestVerbs[] = {
 };
 } // namespace
 
+QList<VerbKind> verbsOfGuest()
+{
+    return verbsIn(guestVerbs);
+}
+
 ActionPlan planGuest(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const VerbRow<GuestDraft> &row = *rowOf(verb.kind, guestVerbs);

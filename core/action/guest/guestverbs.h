@@ -10,4 +10,5 @@ namespace Core
 // HA manager runs is started and stopped through its service, or the manager would undo it. Pure;
 // any thread.
 ActionPlan planGuest(const Verb &verb, const ClusterSnapshot &snapshot);
+QList<VerbKind> verbsOfGuest();
 } // namespace Core

@@ -35,4 +35,11 @@ template <typename Row, size_t n> const Row *rowOf(VerbKind kind, const Row (&ro
     const Row *row = std::ranges::find(rows, kind, &Row::kind);
     return row == std::end(rows) ? nullptr : row;
 }
+template <typename Row, size_t n> QList<VerbKind> verbsIn(const Row (&rows)[n])
+{
+    QList<VerbKind> verbs;
+    for (const Row &row : rows)
+        verbs << row.kind;
+    return verbs;
+}
 } // namespace Core

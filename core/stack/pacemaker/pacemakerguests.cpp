@@ -177,6 +177,11 @@ constexpr VerbRow<ResourceDraft> resourceVerbs[] = {
 };
 } // namespace
 
+QList<VerbKind> verbsOfResource()
+{
+    return verbsIn(resourceVerbs);
+}
+
 ActionPlan planResource(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const VerbRow<ResourceDraft> &row = *rowOf(verb.kind, resourceVerbs);

@@ -8,4 +8,5 @@ namespace Core
 {
 // A resource, which people see as a guest.
 ActionPlan planResource(const Verb &verb, const ClusterSnapshot &snapshot);
+QList<VerbKind> verbsOfResource();
 } // namespace Core

@@ -173,9 +173,7 @@ PlanOfVerb planOnPacemaker(VerbKind kind)
 {
     using enum VerbKind;
     static const QList<VerbPlans> plans{
-        {planResource,
-         {Migrate, EnableService, DisableService, RecoverService, FreezeService, ThawService,
-          ClearBans}},
+        {planResource, verbsOfResource()},
         {planLowerVotes, {LowerVotes}},
         {planWatched, {DisarmHa, ArmHa}},
     };

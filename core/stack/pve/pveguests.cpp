@@ -127,6 +127,11 @@ constexpr VerbRow<ManagedDraft> managedVerbs[] = {
 };
 } // namespace
 
+QList<VerbKind> verbsOfManaged()
+{
+    return verbsIn(managedVerbs);
+}
+
 ActionPlan planManaged(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool stops = verb.kind == VerbKind::Migrate && isContainer(verb.vmid, snapshot);

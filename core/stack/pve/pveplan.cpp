@@ -162,8 +162,8 @@ PlanOfVerb planOnPve(VerbKind kind)
         {planMembership, {ManageGuest, ReleaseGuest}},
         {planHaSwitched, {DisarmHa, ArmHa}},
         {planMove, {Migrate}},
-        {planGuest, {StartGuest, StopGuest, ShutdownGuest, ResetGuest}},
-        {planManaged, {EnableService, DisableService, Relocate, RecoverService}},
+        {planGuest, verbsOfGuest()},
+        {planManaged, verbsOfManaged()},
     };
     if (hasForCorosyncNode(kind))
         return planCorosyncNode;

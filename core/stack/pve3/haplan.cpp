@@ -243,6 +243,11 @@ constexpr VerbRow<ServiceDraft> serviceVerbs[] = {
 };
 } // namespace
 
+QList<VerbKind> verbsOfService()
+{
+    return verbsIn(serviceVerbs);
+}
+
 ActionPlan planService(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const VerbRow<ServiceDraft> &row = *rowOf(verb.kind, serviceVerbs);

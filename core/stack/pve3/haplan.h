@@ -12,4 +12,5 @@ namespace Core
 // service of guest `vmid`. Out of `failed` only after every node told that no process of the guest
 // is left: two of them would destroy its disk (pain point P22).
 ActionPlan planService(const Verb &verb, const ClusterSnapshot &snapshot);
+QList<VerbKind> verbsOfService();
 } // namespace Core

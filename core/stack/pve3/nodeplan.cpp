@@ -254,6 +254,11 @@ constexpr VerbRow<ServicesDraft> nodeVerbs[] = {
 };
 } // namespace
 
+QList<VerbKind> verbsOfNode()
+{
+    return verbsIn(nodeVerbs);
+}
+
 ActionPlan planNode(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const VerbRow<ServicesDraft> &row = *rowOf(verb.kind, nodeVerbs);

@@ -15,4 +15,5 @@ namespace Core
 // ShutDownNode, RebootNode: out of the cluster first, then from within; a node with the only good
 // copy never, unless no other node runs (lastnodeplan.h).
 ActionPlan planNode(const Verb &verb, const ClusterSnapshot &snapshot);
+QList<VerbKind> verbsOfNode();
 } // namespace Core

@@ -193,6 +193,11 @@ constexpr VerbRow<NodeDraft> powerVerbs[] = {
 };
 } // namespace
 
+QList<VerbKind> verbsOfPower()
+{
+    return verbsIn(powerVerbs);
+}
+
 ActionPlan planPower(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const VerbRow<NodeDraft> &row = *rowOf(verb.kind, powerVerbs);

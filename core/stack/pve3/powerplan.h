@@ -14,4 +14,5 @@ namespace Core
 // administrator, as long as every other node answers or is off. States are read twice; a reset is
 // verified by the boot that follows, and a lamp by nobody: its outcome is "not confirmed".
 ActionPlan planPower(const Verb &verb, const ClusterSnapshot &snapshot);
+QList<VerbKind> verbsOfPower();
 } // namespace Core
