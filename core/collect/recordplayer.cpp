@@ -3,8 +3,8 @@
 #include "core/collect/recordplayer.h"
 
 #include "core/collect/poweranswer.h"
-
 #include "core/stack/stacks.h"
+
 #include <QSet>
 
 namespace Core

@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/confhistory.h"
 
-#include "core/store/confhistory.h"
-
 #include "core/base/terminal.h"
 #include "core/collect/conffeed.h"
 #include "core/ctl/jsonwriter.h"
 #include "core/ctl/onecluster.h"
+#include "core/store/confhistory.h"
 
 #include <QCoreApplication>
 

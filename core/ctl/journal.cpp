@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/journal.h"
 
-#include "core/store/journal.h"
-
 #include "core/base/terminal.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/actionjson.h"
+#include "core/store/journal.h"
 
 #include <limits>
 

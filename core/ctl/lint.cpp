@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/lint.h"
 
-#include "core/clusterconf/lint.h"
-
 #include "core/base/terminal.h"
 #include "core/clusterconf/corosynctext.h"
+#include "core/clusterconf/lint.h"
 #include "core/clusterconf/reader.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/jsonwriter.h"

@@ -4,11 +4,10 @@
 
 #include "core/action/drbd/splitbrain.h"
 #include "core/action/drbd/splitbrainplan.h"
-#include "core/model/clusterkind.h"
-
 #include "core/base/terminal.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/splitsides.h"
+#include "core/model/clusterkind.h"
 #include "core/store/journal.h"
 
 #include <QCoreApplication>

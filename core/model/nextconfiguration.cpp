@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/nextconfiguration.h"
 
+#include "core/model/clusterkind.h"
 #include "core/model/failuremodel.h"
 #include "core/model/firstof.h"
 #include "core/model/nextfailure.h"
 #include "core/model/verdicts.h"
 #include "core/model/votes.h"
 
-#include "core/model/clusterkind.h"
 #include <algorithm>
 
 namespace Core

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/snapshotdiff.h"
 
+#include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 
-#include "core/model/clusterkind.h"
 #include <array>
 
 namespace Core

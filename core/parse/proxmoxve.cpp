@@ -7,9 +7,9 @@
 #include "core/parse/pvesections.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
 
-#include <QJsonDocument>
 #include <algorithm>
 
 namespace Core

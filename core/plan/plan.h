@@ -7,8 +7,8 @@
 #include "core/model/clustersnapshot.h"
 #include "core/model/finding.h"
 #include "core/plan/userrole.h"
-
 #include "core/plan/verbs.h"
+
 #include <functional>
 #include <vector>
 

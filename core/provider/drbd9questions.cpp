@@ -3,7 +3,6 @@
 #include "core/provider/drbd9questions.h"
 
 #include "core/parse/drbd9.h"
-
 #include "core/provider/answers.h"
 
 namespace Core

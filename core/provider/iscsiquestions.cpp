@@ -3,7 +3,6 @@
 #include "core/provider/iscsiquestions.h"
 
 #include "core/parse/iscsi.h"
-
 #include "core/provider/answers.h"
 
 namespace Core

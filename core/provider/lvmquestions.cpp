@@ -3,7 +3,6 @@
 #include "core/provider/lvmquestions.h"
 
 #include "core/parse/lvm.h"
-
 #include "core/provider/answers.h"
 
 namespace Core

@@ -3,7 +3,6 @@
 #include "core/provider/netquestions.h"
 
 #include "core/parse/net.h"
-
 #include "core/provider/answers.h"
 
 namespace Core

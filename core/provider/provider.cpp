@@ -9,6 +9,7 @@
 #include "core/provider/lvmquestions.h"
 #include "core/provider/netquestions.h"
 #include "core/provider/qmquestions.h"
+
 #include <algorithm>
 
 namespace Core

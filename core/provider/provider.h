@@ -3,9 +3,9 @@
 #pragma once
 
 #include "core/base/command.h"
+#include "core/model/confversion.h"
 #include "core/model/patch.h"
 
-#include "core/model/confversion.h"
 #include <functional>
 #include <memory>
 

@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/provider/qmquestions.h"
 
-#include "core/parse/qm.h"
-
 #include "core/parse/guestfiles.h"
 #include "core/parse/gueststorage.h"
+#include "core/parse/qm.h"
 #include "core/provider/answers.h"
 
 namespace Core

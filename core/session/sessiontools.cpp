@@ -7,8 +7,8 @@
 #include "core/diagnostics/programlog.h"
 #include "core/model/powerprobe.h"
 #include "core/session/endpoints.h"
-
 #include "core/stack/stacks.h"
+
 #include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QThreadPool>

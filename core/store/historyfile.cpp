@@ -5,8 +5,8 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-
 #include <QJsonDocument>
+
 #include <algorithm>
 
 namespace Core

@@ -3,9 +3,9 @@
 #include "gui/inspector/evidence.h"
 
 #include "core/model/powerprobe.h"
+#include "core/stack/stacks.h"
 #include "gui/base/words.h"
 
-#include "core/stack/stacks.h"
 #include <QCoreApplication>
 
 namespace Gui

@@ -4,9 +4,9 @@
 
 #include "core/action/drbd/splitbrainfinish.h"
 #include "core/action/drbd/splitbrainplan.h"
+#include "core/model/clusterkind.h"
 #include "core/plan/verbs.h"
 
-#include "core/model/clusterkind.h"
 #include <algorithm>
 #include <mutex>
 

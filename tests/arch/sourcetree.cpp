@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/arch/sourcetree.h"
+
 #include "tests/place.h"
 
 #include <QDir>

@@ -10,6 +10,7 @@
 #include "core/collect/collector.h"
 #include "core/session/endpoints.h"
 #include "core/session/sessionreach.h"
+#include "core/stack/stacks.h"
 #include "core/store/journal.h"
 #include "core/transport/sshsession.h"
 #include "tests/bench/benchlab.h"
@@ -17,7 +18,6 @@
 #include <QCoreApplication>
 #include <QTest>
 
-#include "core/stack/stacks.h"
 #include <algorithm>
 #include <atomic>
 #include <cstdio>

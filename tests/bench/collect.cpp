@@ -8,6 +8,7 @@
 #include "core/bmc/ipmiclient.h"
 #include "core/collect/collector.h"
 #include "core/session/endpoints.h"
+#include "core/stack/stacks.h"
 #include "core/transport/sshsession.h"
 #include "tests/bench/asked.h"
 #include "tests/bench/benchlab.h"
@@ -20,7 +21,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "core/stack/stacks.h"
 #include <algorithm>
 #include <cstdio>
 

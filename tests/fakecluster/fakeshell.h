@@ -3,8 +3,8 @@
 #pragma once
 
 #include "core/plan/plan.h"
-
 #include "core/stack/stacks.h"
+
 #include <QMap>
 
 namespace Testing

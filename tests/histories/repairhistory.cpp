@@ -5,8 +5,8 @@
 #include "core/action/drbd/splitbrainfinish.h"
 #include "core/action/drbd/splitbrainplan.h"
 #include "core/plan/verbs.h"
-
 #include "core/stack/pve3/clusvcadm.h"
+
 #include <algorithm>
 #include <array>
 

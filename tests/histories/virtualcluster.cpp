@@ -6,12 +6,12 @@
 #include "core/parse/clustat.h"
 #include "core/parse/drbdlog.h"
 #include "core/parse/procdrbd.h"
+#include "core/stack/stacks.h"
 #include "render/commands.h"
 #include "render/files.h"
 #include "render/lvmreport.h"
 #include "tests/fakecluster/typedcommand.h"
 
-#include "core/stack/stacks.h"
 #include <sstream>
 
 namespace Histories

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "core/provider/provider.h"
-
 #include "core/stack/stacks.h"
+
 #include <QDir>
 #include <QProcess>
 #include <QTemporaryDir>

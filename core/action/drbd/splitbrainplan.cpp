@@ -6,12 +6,11 @@
 #include "core/action/drbd/splitbrainrepair.h"
 #include "core/action/drbd/splitbrainsaving.h"
 #include "core/action/drbd/splitbrainsteps.h"
-#include "core/model/firstof.h"
-
 #include "core/action/steps/outageestimate.h"
 #include "core/action/steps/plandraft.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/model/clusterkind.h"
+#include "core/model/firstof.h"
 
 #include <algorithm>
 

@@ -3,7 +3,6 @@
 #include "core/stack/corosync/corosyncquestions.h"
 
 #include "core/parse/corosync.h"
-
 #include "core/parse/corosyncconf.h"
 #include "core/parse/corosynclinks.h"
 #include "core/provider/answers.h"

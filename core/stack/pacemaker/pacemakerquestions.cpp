@@ -3,7 +3,6 @@
 #include "core/stack/pacemaker/pacemakerquestions.h"
 
 #include "core/parse/pacemaker.h"
-
 #include "core/provider/answers.h"
 #include "core/provider/qmquestions.h"
 

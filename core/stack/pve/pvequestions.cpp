@@ -3,7 +3,6 @@
 #include "core/stack/pve/pvequestions.h"
 
 #include "core/parse/proxmoxve.h"
-
 #include "core/provider/answers.h"
 
 namespace Core

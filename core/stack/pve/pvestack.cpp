@@ -3,12 +3,12 @@
 #include "core/stack/pve/pvestack.h"
 
 #include "core/model/firstof.h"
-
 #include "core/parse/proxmoxve.h"
 #include "core/stack/corosync/corosyncquestions.h"
 #include "core/stack/corosync/corosyncstack.h"
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/pvequestions.h"
+
 #include <algorithm>
 
 namespace Core

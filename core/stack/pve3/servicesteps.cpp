@@ -7,9 +7,9 @@
 #include "core/action/steps/memberconditions.h"
 #include "core/action/steps/nodeservices.h"
 #include "core/action/steps/preflight.h"
+#include "core/model/clusterkind.h"
 #include "core/stack/pve3/haguests.h"
 
-#include "core/model/clusterkind.h"
 #include <algorithm>
 
 namespace Core

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/stacks.h"
 #include "gui/configuration/confeditor.h"
 #include "gui/configuration/confform.h"
 #include "gui/configuration/confpanel.h"
@@ -7,7 +8,6 @@
 #include "tests/gui/confsource.h"
 #include "tests/testmain.h"
 
-#include "core/stack/stacks.h"
 #include <QLineEdit>
 #include <QMenu>
 #include <QTest>

@@ -3,6 +3,7 @@
 #include "core/provider/provider.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pve/pvestack.h"
+#include "core/stack/stacks.h"
 #include "gui/inspector/evidence.h"
 #include "gui/inspector/inspectorfacts.h"
 #include "gui/replication/drbdmodel.h"
@@ -16,7 +17,6 @@
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
-#include "core/stack/stacks.h"
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
 #include <QTest>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/access/serialconsole.h"
 #include "core/access/sshclient.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 
-#include "core/stack/stacks.h"
 #include <QFile>
 #include <QProcess>
 #include <QStandardPaths>

@@ -3,9 +3,9 @@
 #include "core/access/sshclient.h"
 #include "core/access/webpages.h"
 #include "core/base/command.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 
-#include "core/stack/stacks.h"
 #include <QProcess>
 #include <QStandardPaths>
 #include <QTest>

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/drbd/lastwrites.h"
 #include "core/action/drbd/splitbrainplan.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"
 
-#include "core/stack/pacemaker/pacemakerstack.h"
 #include <QTest>
 
 using namespace Core;

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/drbd/splitbrainplan.h"
 #include "core/plan/verbs.h"
+#include "core/stack/pve3/clusvcadm.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"
 
-#include "core/stack/pve3/clusvcadm.h"
 #include <QTest>
 
 using namespace Core;

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/conffiles.h"
 #include "core/clusterconf/conftext.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 
-#include "core/stack/stacks.h"
 #include <QDir>
 #include <QFile>
 #include <QProcess>

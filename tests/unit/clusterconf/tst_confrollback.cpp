@@ -5,10 +5,10 @@
 #include "core/clusterconf/reader.h"
 #include "core/clusterconf/redactedconf.h"
 #include "core/clusterconf/rollback.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
-#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace Core;

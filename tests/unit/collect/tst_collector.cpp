@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/stacks.h"
 #include "tests/fakecluster/fakebmc.h"
 #include "tests/testmain.h"
 #include "tests/unit/collectrig.h"
 
-#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace CollectTests;

@@ -3,10 +3,10 @@
 #include "core/model/divergence.h"
 #include "core/model/resourceuse.h"
 #include "core/parse/drbdlog.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
-#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace Core;

@@ -3,10 +3,10 @@
 #include "core/model/drbdfindings.h"
 #include "core/model/drbdpolicy.h"
 #include "core/parse/drbdconf.h"
+#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
-#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace Core;

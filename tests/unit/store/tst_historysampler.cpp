@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/stacks.h"
 #include "core/store/historysampler.h"
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
-#include "core/stack/stacks.h"
 #include <QTest>
 
 using namespace Core;
