@@ -4,6 +4,7 @@
 
 #include "core/access/sshclient.h"
 #include "core/base/command.h"
+#include "core/clusterconf/fenceagents.h"
 #include "core/model/freshfacts.h"
 
 #include <algorithm>
@@ -12,15 +13,6 @@ namespace Core
 {
 namespace
 {
-// All the same program in fence-agents 3.1: they reach the BMC by ipmitool.
-bool speaksIpmi(const QString &agent)
-{
-    static const QStringList agents{QStringLiteral("fence_ipmilan"), QStringLiteral("fence_ilo3"),
-                                    QStringLiteral("fence_ilo4"), QStringLiteral("fence_idrac"),
-                                    QStringLiteral("fence_imm")};
-    return agents.contains(agent);
-}
-
 bool isPrintable(const QString &text)
 {
     return std::all_of(text.cbegin(), text.cend(), [](QChar c) { return c.isPrint(); });

@@ -4,6 +4,7 @@
 
 #include "core/access/serialconsole.h"
 #include "core/access/sshclient.h"
+#include "core/clusterconf/fenceagents.h"
 
 namespace Core
 {
@@ -25,16 +26,6 @@ std::optional<QUrl> page(const QString &host, int port)
         return std::nullopt;
     return url;
 }
-
-// Agents that talk to a BMC, which has a page of its own; a switched socket may have none.
-bool isBmc(const FenceDevice &device)
-{
-    static const QStringList agents{QStringLiteral("fence_ipmilan"), QStringLiteral("fence_ilo"),
-                                    QStringLiteral("fence_ilo3"),    QStringLiteral("fence_ilo4"),
-                                    QStringLiteral("fence_idrac"),   QStringLiteral("fence_drac5"),
-                                    QStringLiteral("fence_imm")};
-    return agents.contains(device.agent);
-}
 } // namespace
 
 std::optional<QUrl> pvePage(const Machine &machine)
@@ -51,7 +42,8 @@ QList<QUrl> bmcPages(const NodeName &node, const ClusterSnapshot &snapshot)
         return pages;
     const QStringList used = fencersOf(node, *snapshot.configuration);
     for (const FenceDevice &device : snapshot.configuration->fenceDevices) {
-        if (!used.contains(device.name) || !isBmc(device))
+        // A switched socket may have no page.
+        if (!used.contains(device.name) || !(isBmcAgent(device.agent) || speaksIpmi(device.agent)))
             continue;
         if (const auto url = page(device.address, -1); url && !pages.contains(*url))
             pages << *url;

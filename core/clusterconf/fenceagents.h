@@ -11,6 +11,19 @@ namespace Core
 {
 // What an agent of fence-agents 4.0 switches, by its name.
 
+// By these names fence_ipmilan speaks IPMI 2.0 unasked (fence_ipmilan.py).
+inline bool isAlwaysLanplus(QStringView agent)
+{
+    return agent == u"fence_ilo3" || agent == u"fence_ilo4" || agent == u"fence_ipmilanplus";
+}
+
+// fence_ipmilan, under each of its names.
+inline bool speaksIpmi(QStringView agent)
+{
+    return isAlwaysLanplus(agent) || agent == u"fence_ipmilan" || agent == u"fence_idrac"
+        || agent == u"fence_imm";
+}
+
 // The board of one server, at one address.
 inline bool isBmcAgent(QStringView agent)
 {

@@ -221,12 +221,6 @@ const ConfAttribute *saidOf(const LintSheet &sheet, int device, QStringView name
     return nullptr;
 }
 
-// By these names fence_ipmilan speaks IPMI 2.0 unasked.
-bool isAlwaysLanplus(QStringView agent)
-{
-    return agent == u"fence_ilo3" || agent == u"fence_ilo4";
-}
-
 // Without a cipher the agent of Proxmox VE 3.3 and 3.4 asks for suite 0 (fence_ipmilan.py, 4.0.10).
 void judgeCipher(LintSheet &sheet, int device)
 {

@@ -3,6 +3,7 @@
 #include "core/collect/bmcwatch.h"
 
 #include "core/base/whendone.h"
+#include "core/clusterconf/fenceagents.h"
 #include "core/clusterconf/reader.h"
 
 #include <QHash>
@@ -20,24 +21,6 @@ constexpr auto whileSilent = 60s; // nobody logs in
 constexpr auto inTrouble = 2s;
 constexpr auto troubleLasts = 30s;
 
-// fence_ipmilan of both generations, and the names vendors ship it under (fence-agents 3.1
-// and 4.0).
-bool speaksIpmi(const FenceDevice &device)
-{
-    static const QStringList agents{
-        QStringLiteral("fence_ipmilan"), QStringLiteral("fence_ilo3"),
-        QStringLiteral("fence_ilo4"),    QStringLiteral("fence_idrac"),
-        QStringLiteral("fence_imm"),     QStringLiteral("fence_ipmilanplus")};
-    return agents.contains(device.agent) && !device.address.isEmpty();
-}
-
-// Called by these names fence_ipmilan speaks IPMI 2.0 unasked (fence_ipmilan.py).
-bool alwaysLanplus(const QString &agent)
-{
-    return agent == QStringLiteral("fence_ilo3") || agent == QStringLiteral("fence_ilo4")
-        || agent == QStringLiteral("fence_ipmilanplus");
-}
-
 using DevicesByName = QHash<QString, const FenceDevice *>;
 
 const FenceDevice *ipmiOf(const DevicesByName &devices, const ConfiguredNode &node)
@@ -45,7 +28,7 @@ const FenceDevice *ipmiOf(const DevicesByName &devices, const ConfiguredNode &no
     for (const FenceMethod &method : node.methods) {
         for (const FenceDeviceUse &use : method.devices) {
             const FenceDevice *device = devices.value(use.name);
-            if (device && speaksIpmi(*device))
+            if (device && speaksIpmi(device->agent) && !device->address.isEmpty())
                 return device;
         }
     }
@@ -74,7 +57,7 @@ std::map<NodeName, FenceLogin> fenceLogins(const QByteArray &clusterConf)
             continue;
         logins[node.name] = {{device->address, device->port.value_or(623), device->login},
                              Password(passwords.value(device->name).toUtf8()),
-                             device->lanplus || alwaysLanplus(device->agent),
+                             device->lanplus || isAlwaysLanplus(device->agent),
                              device->privilege,
                              device->cipher};
     }

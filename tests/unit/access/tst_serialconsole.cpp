@@ -115,6 +115,8 @@ void TstSerialConsole::bmcsThatSpeakIpmiAreKnown()
     ClusterSnapshot snapshot = twoNodes();
     QCOMPARE(ipmiBmcs(NodeName(u"node2"_s), snapshot), QList<FenceDevice>{bmc()});
     QVERIFY(ipmiBmcs(NodeName(u"node1"_s), snapshot).isEmpty());
+    snapshot.configuration->fenceDevices[0].agent = u"fence_ipmilanplus"_s;
+    QCOMPARE(ipmiBmcs(NodeName(u"node2"_s), snapshot).size(), 1);
     snapshot.configuration->fenceDevices[0].agent = u"fence_apc"_s;
     QVERIFY(ipmiBmcs(NodeName(u"node2"_s), snapshot).isEmpty());
     snapshot.configuration->fenceDevices[0] = bmc();
