@@ -52,7 +52,7 @@ QString programHelp()
         + QStringLiteral("\n\n");
     for (const Subcommand &command : subcommands())
         text += QStringLiteral("  %1  %2\n")
-                    .arg(QString::fromLatin1(command.name), -10)
+                    .arg(QString::fromLatin1(command.name), -11)
                     .arg(rendered(message(command.summary)));
     return text + u'\n' + rendered(Core::Message::tr("binomectl COMMAND --help says more."))
         + u'\n';
