@@ -107,7 +107,7 @@ Message managerUnseen(const NodeName &node, const ClusterSnapshot &snapshot)
                        {kindOf(snapshot).words().haManager, node.text()});
 }
 
-Condition managerTells(std::function<bool(const ClusterSnapshot &)> isSo)
+Condition managerTells(const std::function<bool(const ClusterSnapshot &)> &isSo)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         if (isSo(now))

@@ -21,7 +21,7 @@ QList<NodeName> nodesOff(const ClusterSnapshot &snapshot);
 std::optional<bool> hasHaManager(const NodeName &node, const ClusterSnapshot &snapshot);
 Message managerUnseen(const NodeName &node, const ClusterSnapshot &snapshot); // it is not seen to
 // It is so by the word of the HA manager, which is waited for.
-Condition managerTells(std::function<bool(const ClusterSnapshot &)> isSo);
+Condition managerTells(const std::function<bool(const ClusterSnapshot &)> &isSo);
 // Of several guests: %1 of the marked text is the node, %2 their names.
 void tellGuests(ActionPlan &plan, Severity severity, const char *id, const char *text,
                 const QList<GuestView> &guests, const NodeName &node, const char *rule,
