@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/statusjson.h"
 
+#include "core/ctl/statusfacts.h"
 #include "core/model/freshfacts.h"
 #include "core/model/incident.h"
 #include "core/model/nextfailure.h"
