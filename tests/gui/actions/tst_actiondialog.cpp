@@ -8,8 +8,10 @@
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
+#include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
+#include <QLayout>
 #include <QLineEdit>
 #include <QTest>
 #include <QTranslator>
