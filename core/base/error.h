@@ -6,6 +6,8 @@
 
 #include <tl/expected.hpp>
 
+#include <optional>
+
 namespace Core
 {
 // Branch on the kind, show the sentence, log the detail.
@@ -24,10 +26,21 @@ enum class ErrorKind : quint8 {
     Internal,
 };
 
+// Where an error is in a text that was read.
+struct ErrorPosition {
+    int line = 0; // from 1; 0 if unknown
+    int column = 0; // from 1; 0 if unknown
+    QString key = {}; // of a wrong JSON value, such as "machines[1].port"
+    // The error without its line and column, for a view that shows them separately. May be empty.
+    Message problem = {};
+    friend bool operator==(const ErrorPosition &, const ErrorPosition &) = default;
+};
+
 struct Error {
     ErrorKind kind = ErrorKind::Internal;
     Message what;
     QString detail; // raw words of the tool or library, never translated, redacted by the maker
+    std::optional<ErrorPosition> position = {};
     friend bool operator==(const Error &, const Error &) = default;
 };
 
@@ -36,5 +49,12 @@ template <typename T> using Expected = tl::expected<T, Error>;
 inline tl::unexpected<Error> failure(ErrorKind kind, Message what, QString detail = {})
 {
     return tl::unexpected<Error>(Error{kind, std::move(what), std::move(detail)});
+}
+
+inline tl::unexpected<Error> failure(ErrorKind kind, Message what, QString detail,
+                                     ErrorPosition position)
+{
+    return tl::unexpected<Error>(
+        Error{kind, std::move(what), std::move(detail), std::move(position)});
 }
 } // namespace Core

@@ -65,16 +65,23 @@ std::optional<qsizetype> overlongTag(const QString &text)
 }
 } // namespace
 
+tl::unexpected<Error> failureAt(const TextSpan &span, Message what, QString detail)
+{
+    // Strings, so that no locale writes "line 1,024".
+    Message withPosition = Message::tr(
+        "line %1, column %2: %3",
+        {QString::number(span.line), QString::number(span.column), MessageList{what}});
+    return failure(ErrorKind::ParseFailed, std::move(withPosition), std::move(detail),
+                   {.line = span.line, .column = span.column, .problem = std::move(what)});
+}
+
 tl::unexpected<Error> failureAt(const QString &text, qsizetype at, Message what)
 {
     const QStringView before = QStringView(text).first(std::min(at, text.size()));
     const qsizetype line = before.count(u'\n') + 1;
     const qsizetype column = at - (before.lastIndexOf(u'\n') + 1) + 1;
-    return failure(
-        ErrorKind::ParseFailed,
-        Message::tr("line %1, column %2: %3",
-                    {QString::number(line), QString::number(column), MessageList{std::move(what)}}),
-        excerpt(text, line));
+    return failureAt(TextSpan{.line = int(line), .column = int(column)}, std::move(what),
+                     excerpt(text, line));
 }
 
 // The tags are found by the offsets of QXmlStreamReader, their attributes by going over the
@@ -279,12 +286,8 @@ QList<int> Document::all(const QList<QStringView> &path, int below) const
 
 std::optional<TextSpan> placeOf(const Error &error)
 {
-    if (error.kind != ErrorKind::ParseFailed || error.what.args.size() < 2)
+    if (!error.position || error.position->line == 0)
         return std::nullopt;
-    const QString *line = std::get_if<QString>(&error.what.args.at(0));
-    const QString *column = std::get_if<QString>(&error.what.args.at(1));
-    if (!line || !column)
-        return std::nullopt;
-    return TextSpan{line->toInt(), column->toInt(), 1};
+    return TextSpan{.line = error.position->line, .column = error.position->column, .length = 1};
 }
 } // namespace Core

@@ -77,6 +77,7 @@ private:
 
 // ParseFailed: "line L, column C: what", with that line as its detail, without secrets.
 tl::unexpected<Error> failureAt(const QString &text, qsizetype at, Message what);
-// Where a ParseFailed of Document::fromBytes() is; none for another error.
+tl::unexpected<Error> failureAt(const TextSpan &span, Message what, QString detail);
+// The position of an error as a span of one character; none if the error has no line.
 std::optional<TextSpan> placeOf(const Error &error);
 } // namespace Core

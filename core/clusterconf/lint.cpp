@@ -52,7 +52,10 @@ LintResult lint(QByteArrayView bytes, const LintContext &context)
 
 LintResult lint(const Error &unreadable, qsizetype size)
 {
-    return unread("XML 1.0", placeOf(unreadable), unreadable.what,
+    // As in every other finding, the position is in the span and not in the text.
+    const bool hasProblem = unreadable.position && !unreadable.position->problem.isEmpty();
+    return unread("XML 1.0", placeOf(unreadable),
+                  hasProblem ? unreadable.position->problem : unreadable.what,
                   size > largest ? Message()
                                  : Message::tr("no daemon can read such a file; one that is active "
                                                "already stops cman at its next start"));

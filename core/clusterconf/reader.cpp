@@ -246,14 +246,9 @@ Expected<Document> clusterDocument(QByteArrayView text)
 {
     Expected<Document> document = Document::fromBytes(text);
     if (document && document->root().name != u"cluster")
-        return failure(
-            ErrorKind::ParseFailed,
-            Message::tr(
-                "line %1, column %2: %3",
-                {QString::number(document->span(document->root().startTag).line),
-                 QString::number(document->span(document->root().startTag).column),
-                 MessageList{Message::tr("the first element of cluster.conf is “<cluster>”")}}),
-            document->root().name);
+        return failureAt(document->span(document->root().startTag),
+                         Message::tr("the first element of cluster.conf is “<cluster>”"),
+                         document->root().name);
     for (qsizetype i = 0; document && i < document->elements().size(); ++i) {
         for (const ConfAttribute &attribute : document->elements()[i].attributes) {
             if (isBroken(*document, attribute))

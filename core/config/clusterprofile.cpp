@@ -296,7 +296,7 @@ std::optional<ProfileFault> faultIn(const ClusterProfile &profile)
     static const QRegularExpression machineKey(QStringLiteral("^machines\\[(\\d+)\\]\\.(.+)$"));
     ProfileFault fault;
     fault.why = readBack.error().what;
-    fault.key = rendered(fault.why.args.value(0));
+    fault.key = readBack.error().position.value_or(ErrorPosition()).key;
     if (const auto match = machineKey.match(fault.key); match.hasMatch()) {
         fault.machine = match.captured(1).toInt();
         fault.key = match.captured(2);

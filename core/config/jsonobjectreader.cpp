@@ -31,7 +31,7 @@ void JsonObjectReader::fail(const QString &key, Message why)
 {
     why.args = {m_place + key};
     if (!m_error)
-        m_error = Error{ErrorKind::ParseFailed, why, {}};
+        m_error = Error{ErrorKind::ParseFailed, why, {}, ErrorPosition{.key = m_place + key}};
 }
 
 QString JsonObjectReader::text(const QString &key, const QString &absent)

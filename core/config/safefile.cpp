@@ -53,6 +53,7 @@ Error jsonError(const QByteArray &json, qsizetype offset, const QString &words)
     const qsizetype end = json.indexOf('\n', start);
     const QByteArray excerpt = json.mid(start, end < 0 ? -1 : end - start).left(80);
     return {ErrorKind::ParseFailed, Message::tr("Line %1 is not valid JSON.", {line}),
-            words + QStringLiteral(": ") + QString::fromUtf8(excerpt)};
+            words + QStringLiteral(": ") + QString::fromUtf8(excerpt),
+            ErrorPosition{.line = int(line), .column = int(before.size() - start) + 1}};
 }
 } // namespace Core

@@ -50,15 +50,6 @@ const char *wordOf(const Finding &finding)
     return word(finding.severity == Severity::Blocker ? Severity::Error : finding.severity);
 }
 
-// "line 3, column 5: ..." of a malformed file says its place twice otherwise.
-QString sentence(const Finding &finding)
-{
-    const bool placed = finding.text.args.size() == 3 && finding.id == QStringLiteral("C01");
-    if (const auto *what = placed ? std::get_if<MessageList>(&finding.text.args.at(2)) : nullptr)
-        return rendered(Argument(*what));
-    return rendered(finding.text);
-}
-
 void writeLint(JsonWriter &json, const Finding &finding)
 {
     const TextSpan span = finding.span.value_or(TextSpan{1, 1, 1});
@@ -68,7 +59,7 @@ void writeLint(JsonWriter &json, const Finding &finding)
                  {"line", span.line},
                  {"column", span.column},
                  {"length", span.length},
-                 {"message", sentence(finding)},
+                 {"message", rendered(finding.text)},
                  {"reason", orNull(rendered(finding.reason))},
                  {"source", orNull(finding.source)},
                  {"fix", orNull(finding.fix ? rendered(finding.fix->title) : QString())}});
@@ -115,7 +106,7 @@ void sayText(const QString &file, const LintResult &result)
                 .arg(span.line)
                 .arg(span.column)
                 .arg(rendered(message(wordOf(finding))), finding.id)
-            + sentence(finding) + u'\n');
+            + rendered(finding.text) + u'\n');
         if (!finding.reason.isEmpty())
             say(QStringLiteral("    ") + rendered(finding.reason) + QStringLiteral(" [")
                 + finding.source + QStringLiteral("]\n"));

@@ -64,7 +64,7 @@ tl::unexpected<Error> parseFailure(int line, int column, Message expected, QByte
                    Message::tr("line %1, column %2: expected %3",
                                {QString::number(line), QString::number(column),
                                 MessageList{std::move(expected)}}),
-                   excerpt(lineText, column));
+                   excerpt(lineText, column), {.line = line, .column = column});
 }
 
 tl::unexpected<Error> failureAt(QByteArrayView text, qsizetype offset, Message expected)

@@ -119,9 +119,10 @@ Expected<std::optional<Line>> parsedLine(const QByteArray &text, int number)
     line.key.blob = *blob;
     if (words.size() < 3 || !blob || line.key.type().isEmpty() || !isWhole(*blob)
         || line.key.type() != words[1]) {
-        return storage(
+        return failure(
+            ErrorKind::Storage,
             Message::tr("Line %1 of the known hosts file cannot be understood", {qint64(number)}),
-            QString::fromUtf8(text.left(80)));
+            QString::fromUtf8(text.left(80)), {.line = int(number)});
     }
     return line;
 }

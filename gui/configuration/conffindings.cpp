@@ -17,16 +17,6 @@ namespace Gui
 {
 namespace
 {
-// A malformed file says its place in the sentence too; the row has it already.
-QString sentence(const Core::Finding &finding)
-{
-    const bool placed = finding.text.args.size() == 3 && finding.id == u"C01";
-    if (const auto *what
-        = placed ? std::get_if<Core::MessageList>(&finding.text.args.at(2)) : nullptr)
-        return Core::rendered(Core::Argument(*what));
-    return Core::rendered(finding.text);
-}
-
 // 0: it has no place.
 int lineOf(const Core::Finding &finding)
 {
@@ -110,7 +100,7 @@ void ConfFindings::setFixable(bool fixable)
 void ConfFindings::fillItem(QListWidgetItem &item, const Core::Finding &finding) const
 {
     const QString where = finding.span ? tr("line %1").arg(finding.span->line) : QString();
-    const QString text = Words::joined({finding.id, where}) + u'\n' + sentence(finding);
+    const QString text = Words::joined({finding.id, where}) + u'\n' + Core::rendered(finding.text);
     const QString word = ActionText::word(finding.severity);
     item.setText(text);
     item.setIcon(toneIcon(m_theme.colors(), ActionText::tone(finding.severity)));

@@ -78,6 +78,7 @@ void TstProfile::namesTheLineOfBrokenJson()
     QVERIFY(!read);
     QCOMPARE(read.error().kind, ErrorKind::ParseFailed);
     QCOMPARE(read.error().what.args, QList<Argument>{qint64(3)});
+    QCOMPARE(read.error().position.value().line, 3);
     QVERIFY(read.error().detail.contains(QStringLiteral("nothing")));
 }
 
@@ -146,6 +147,7 @@ void TstProfile::namesTheWrongKey()
     QVERIFY(!read);
     QCOMPARE(read.error().kind, ErrorKind::ParseFailed);
     QCOMPARE(read.error().what.args, QList<Argument>{key});
+    QCOMPARE(read.error().position.value().key, key);
 }
 
 void TstProfile::namesTheMachineThatIsWrong()

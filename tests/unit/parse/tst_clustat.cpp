@@ -205,7 +205,7 @@ void TstClustat::badTableNamesItsPlace()
     const Expected<HaStatus> status = parseClustat(text);
     QVERIFY(!status);
     QCOMPARE(status.error().kind, ErrorKind::ParseFailed);
-    QCOMPARE(std::get<QString>(status.error().what.args.at(0)), line);
+    QCOMPARE(QString::number(status.error().position.value().line), line);
 }
 
 void TstClustat::xmlGivesTheMembers()
@@ -329,7 +329,7 @@ void TstClustat::badXmlNamesItsLine()
     const Expected<HaStatus> status
         = parseClustat(xmlText("").replace("nodeid=\"0x0000001f\"", "nodeid=\"second\""));
     QVERIFY(!status);
-    QCOMPARE(std::get<QString>(status.error().what.args.at(0)), QStringLiteral("7"));
+    QCOMPARE(QString::number(status.error().position.value().line), QStringLiteral("7"));
 }
 
 void TstClustat::hugeTagIsRefusedQuickly()

@@ -42,8 +42,8 @@ QByteArray with(const QByteArray &before, const QByteArray &after)
 
 QString place(const Error &error) // "line, column"
 {
-    return std::get<QString>(error.what.args.value(0)) + QStringLiteral(", ")
-        + std::get<QString>(error.what.args.value(1));
+    const ErrorPosition position = error.position.value();
+    return QStringLiteral("%1, %2").arg(position.line).arg(position.column);
 }
 } // namespace
 

@@ -94,7 +94,7 @@ void TstIscsi::badSessionNamesItsPlace()
     QFETCH(QString, column);
     const Expected<IscsiSessions> sessions = parseIscsiSessions(text);
     QVERIFY(!sessions);
-    QCOMPARE(std::get<QString>(sessions.error().what.args.at(1)), column);
+    QCOMPARE(QString::number(sessions.error().position.value().column), column);
 }
 
 void TstIscsi::targetGivesEverything()

@@ -70,7 +70,7 @@ void TstLvm::badRowNamesItsPlace()
     const Expected<VolumeGroups> groups = parseVgs(text);
     QVERIFY(!groups);
     QCOMPARE(groups.error().kind, ErrorKind::ParseFailed);
-    QCOMPARE(std::get<QString>(groups.error().what.args.at(1)), column);
+    QCOMPARE(QString::number(groups.error().position.value().column), column);
 }
 
 BINOME_TEST(TstLvm)

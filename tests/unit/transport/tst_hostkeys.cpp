@@ -146,6 +146,7 @@ void TstHostKeys::brokenLineIsNamed()
         = checkedHostKey(line("node2", ed1) + "\nnode1 broken\n", QStringLiteral("node1"), 22, ed1);
     QVERIFY(!check);
     QCOMPARE(check.error().what.args, (QList<Argument>{qint64(3)}));
+    QCOMPARE(check.error().position.value().line, 3);
 }
 
 void TstHostKeys::fingerprintIsWhatOpenSshPrints()
