@@ -3,12 +3,15 @@
 #pragma once
 
 #include "core/action/engine/clusterlock.h"
+#include "core/base/clock.h"
 #include "core/store/journal.h"
 #include "tests/unit/actionrig.h"
 
 #include <QDir>
 #include <QFile>
 #include <QTemporaryDir>
+
+#include <memory>
 
 // Several workstations that act on the same two nodes.
 namespace ActionTests
@@ -54,8 +57,9 @@ struct Nodes {
 };
 
 struct Console {
-    Console(Nodes &where, const QString &user, Journal *journal = nullptr)
-        : runner(where.reach, setup(where, user, journal))
+    Console(Nodes &where, const QString &user, Journal *journal = nullptr,
+            std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>())
+        : runner(where.reach, setup(where, user, journal, std::move(clock)))
     {
         plan.title = message("do it");
         plan.touches = {node1};
@@ -69,7 +73,8 @@ struct Console {
         one.verify = [](Shell &) { return Expected<void>(); };
         plan.steps = {one};
     }
-    static ActionSetup setup(const Nodes &nodes, const QString &user, Journal *journal)
+    static ActionSetup setup(const Nodes &nodes, const QString &user, Journal *journal,
+                             std::shared_ptr<const Clock> clock)
     {
         ActionSetup setup;
         setup.cluster = u"a/b c"_s;
@@ -78,6 +83,7 @@ struct Console {
         setup.lockFolder = nodes.folder.filePath(user); // each its own workstation
         setup.leases = true;
         setup.journal = journal;
+        setup.clock = std::move(clock);
         return setup;
     }
     ActionRunPtr start()

@@ -144,6 +144,11 @@ void ActionShell::note(bool left, bool answered)
     m_open = m_open || (left && !answered);
 }
 
+Expected<void> ActionShell::maySend() const
+{
+    return m_told.maySend ? m_told.maySend() : Expected<void>();
+}
+
 // ask(stop) runs in the main thread and returns the future, or an error.
 template <typename T, typename Ask>
 Expected<T> ActionShell::asked(Ask ask, const std::function<void()> &meanwhile)
@@ -180,6 +185,10 @@ Expected<CommandOutput> ActionShell::run(const NodeName &on, const Command &comm
 Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &command,
                                             const Heard &heard)
 {
+    if (const Expected<void> allowed = maySend(); !allowed) {
+        note(false, false); // or a step that stops halfway would count as sent, and be verified
+        return tl::unexpected(allowed.error());
+    }
     const auto left = duration_cast<milliseconds>(m_deadline - steady_clock::now());
     const auto dispatch = std::make_shared<Dispatch>();
     Command bounded = command;
@@ -242,6 +251,10 @@ Expected<PowerState> ActionShell::power(const BmcWay &of)
 // tell(bmc, stop) gives the order, in the main thread.
 template <typename Tell> Expected<void> ActionShell::told(const BmcWay &of, Tell tell)
 {
+    if (Expected<void> allowed = maySend(); !allowed) {
+        note(false, false);
+        return allowed;
+    }
     using Answer = Expected<QFuture<Expected<void>>>;
     const auto dispatch = std::make_shared<Dispatch>();
     Expected<void> answer

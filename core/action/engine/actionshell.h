@@ -32,6 +32,8 @@ public:
         std::function<bool()> recallAsked = {}; // on the action's thread, now and then
         std::function<void()> letNextBegin = {}; // on the action's thread, perhaps more than once
         std::stop_token closed = {}; // the cluster is closed, which waits for nothing
+        // On the action's thread, before each command and BMC order. An error replaces it.
+        std::function<Expected<void>()> maySend = {};
     };
     // main: an object of the main thread that outlives the shell.
     ActionShell(QObject &main, ActionReach &reach, std::stop_token stop, Told told);
@@ -66,6 +68,7 @@ private:
     template <typename T, typename Ask>
     Expected<T> asked(Ask ask, const std::function<void()> &meanwhile = {});
     template <typename Tell> Expected<void> told(const BmcWay &of, Tell tell);
+    Expected<void> maySend() const;
     void note(bool left, bool answered);
     void tellWhatRuns(const NodeName &on, Dispatch &dispatch, Error &error);
     SnapshotPtr picture(QFuture<SnapshotPtr> (*ask)(ActionReach &));

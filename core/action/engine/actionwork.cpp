@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/actionwork.h"
 
+#include "core/action/engine/actionwarnings.h"
 #include "core/action/verbs/aftermath.h"
 
 #include <algorithm>
@@ -43,32 +44,11 @@ Outcome noLongerWatched(int step)
                               "itself, and nothing more is sent"))};
 }
 
-Finding warned(const QString &id, const Error &error)
-{
-    return {.id = id, .severity = Severity::Warning, .text = error.what};
-}
-
-// Its answer was lost, or what it did is not seen yet.
-Finding endUnseen(const Error &error)
-{
-    return warned(
-        QStringLiteral("action.unseen"),
-        {error.kind,
-         Message::tr(
-             "It was sent, and its end was not seen (%1): what follows shows whether it was done",
-             {MessageList{error.what}}),
-         {}});
-}
-
-Finding unwritten(const Error &error)
-{
-    return warned(QStringLiteral("action.unwritten"), error);
-}
-
 ClusterLock::Setup lockOf(const ActionSetup &setup, const ActionReach &reach)
 {
     ClusterLock::Setup lock;
     lock.owner = setup.user + u'@' + setup.host;
+    lock.clock = setup.clock;
     if (!setup.lockFolder.isEmpty())
         lock.file = lockFileOf(setup.lockFolder, setup.cluster);
     for (const NodeName &name : setup.leases ? reach.machines() : QList<NodeName>()) {
@@ -193,13 +173,15 @@ Outcome ActionWork::approvedOutcome(const ActionPlan &plan)
     Outcome outcome = runSteps(plan);
     if (outcome.kind != OutcomeKind::Done && m_gate->committed() && !m_gate->abandoned())
         goBack(plan, outcome.step);
+    if (const std::optional<Error> lost = m_lock.loss(); lost && lost != outcome.error)
+        note(ActionWarnings::fromError(QStringLiteral("action.leaseLost"), *lost));
     if (outcome.kind == OutcomeKind::Done)
         outcome.result = result(plan);
     // Left open when the program ends in the middle: the next start finds it and says so.
     if (m_gate->abandoned() && outcome.kind != OutcomeKind::Done)
         return {OutcomeKind::Unknown, outcome.step, outcome.error};
     if (const Expected<void> kept = m_record.conclude(outcome); !kept)
-        note(unwritten(kept.error()));
+        note(ActionWarnings::unwritten(kept.error()));
     return outcome;
 }
 
@@ -239,14 +221,16 @@ Outcome ActionWork::runSteps(const ActionPlan &plan)
 {
     std::optional<StepThread> ahead; // has let the one after it begin, and is still on its way
     for (int i = 0; i < int(plan.steps.size()); ++i) {
-        const std::optional<Outcome> refused = unbegun(i, plan);
+        std::optional<Outcome> refused = stoppedByLease(i);
+        if (!refused)
+            refused = unbegun(i, plan);
         std::optional<StepThread> flight;
         if (!refused)
             flight.emplace(begun(i, plan)).awaitTurn();
         if (const std::optional<Outcome> before = ahead ? ahead->end() : std::nullopt) {
             const std::optional<Outcome> beside = flight ? flight->end() : std::nullopt;
             if (beside && beside->error)
-                note(warned(QStringLiteral("action.beside"), *beside->error));
+                note(ActionWarnings::fromError(QStringLiteral("action.beside"), *beside->error));
             return *before;
         }
         ahead.reset();
@@ -264,12 +248,32 @@ Outcome ActionWork::runSteps(const ActionPlan &plan)
 void ActionWork::goBack(const ActionPlan &plan, int after)
 {
     for (int i = after + 1; i < int(plan.steps.size()); ++i) {
-        if (!plan.steps[size_t(i)].info.wayBack || unbegun(i, plan))
+        const StepInfo &info = plan.steps[size_t(i)].info;
+        if (!info.wayBack)
+            continue;
+        // The new holder may rely on the state it found, such as a node being powered off.
+        if (!m_lock.confirmBeforeStep(m_main, m_reach, m_gate->token())) {
+            note(ActionWarnings::recoverySkipped(info.title));
+            continue;
+        }
+        if (unbegun(i, plan))
             continue;
         const std::optional<Outcome> ended = begun(i, plan).end();
         if (ended && ended->error)
-            note(warned(QStringLiteral("action.wayback"), *ended->error));
+            note(ActionWarnings::fromError(QStringLiteral("action.wayback"), *ended->error));
     }
+}
+
+std::optional<Outcome> ActionWork::stoppedByLease(int index)
+{
+    const Expected<void> held = m_lock.confirmBeforeStep(m_main, m_reach, m_gate->token());
+    if (held)
+        return std::nullopt;
+    if (m_gate->cancelled())
+        return Outcome{OutcomeKind::Cancelled, index, {}};
+    if (index == 0)
+        return Outcome{OutcomeKind::Refused, -1, held.error()};
+    return Outcome{OutcomeKind::Failed, index, held.error()};
 }
 
 std::optional<Outcome> ActionWork::unbegun(int index, const ActionPlan &plan)
@@ -288,7 +292,7 @@ std::optional<Outcome> ActionWork::unbegun(int index, const ActionPlan &plan)
     if (const Expected<void> kept = m_record.stepBegan(index); !kept) {
         if (index == 0 || !m_gate->committed())
             return Outcome{OutcomeKind::Failed, index, kept.error()};
-        note(unwritten(kept.error()));
+        note(ActionWarnings::unwritten(kept.error()));
     }
     post([index](ActionRun &run) {
         run.m_step = index;
@@ -318,6 +322,8 @@ StepThread ActionWork::begun(int index, const ActionPlan &plan)
 ActionShell ActionWork::shellOf(int index, std::stop_token stop,
                                 const std::function<void()> &letNext)
 {
+    const auto maySend
+        = [this, stop] { return m_lock.confirmBeforeCommand(m_main, m_reach, stop); };
     return {m_main,
             m_reach,
             std::move(stop),
@@ -327,7 +333,7 @@ ActionShell ActionWork::shellOf(int index, std::stop_token stop,
                  if (to && !to->outcome())
                      emit to->output(index, line);
              },
-             [this, index] { return recalled(index); }, letNext, m_gate->endToken()}};
+             [this, index] { return recalled(index); }, letNext, m_gate->endToken(), maySend}};
 }
 
 std::optional<Outcome> ActionWork::runStep(int index, const Step &step,
@@ -360,10 +366,13 @@ std::optional<Outcome> ActionWork::executed(ActionShell &shell, ActionShell &wat
     // The step itself has seen that it was called back in time.
     if (m_gate->recalled(index) && done.error().kind == ErrorKind::Cancelled)
         return Outcome{OutcomeKind::Cancelled, index, done.error()};
+    if (const std::optional<Error> lost = m_lock.loss())
+        return Outcome{sending.sent() ? OutcomeKind::NotConfirmed : OutcomeKind::Failed, index,
+                       lost};
     // It left and its answer did not come back: what it did is to be seen, never to be repeated.
     if (!sending.sent() || !leavesOpen(done.error().kind))
         return Outcome{OutcomeKind::Failed, index, done.error()};
-    note(endUnseen(done.error()));
+    note(ActionWarnings::endUnseen(done.error()));
     const std::optional<Outcome> seen = verified(watching, index, step);
     return seen ? std::optional(Outcome{seen->kind, index, done.error()}) : std::nullopt;
 }

@@ -39,6 +39,7 @@ private:
     std::optional<Error> refusal(const ActionPlan &now);
     Outcome runSteps(const ActionPlan &plan);
     void goBack(const ActionPlan &plan, int after); // what is left of the way back
+    std::optional<Outcome> stoppedByLease(int index); // none: the lease allows the step
     // Why the step does not begin; none: it was told that it does.
     std::optional<Outcome> unbegun(int index, const ActionPlan &plan);
     StepThread begun(int index, const ActionPlan &plan);

@@ -12,44 +12,53 @@
 #include <QSysInfo>
 #include <QUuid>
 
+#include <functional>
+
 namespace Core
 {
 using namespace std::chrono_literals;
 
 namespace
 {
-// A step that hangs costs this at most; a lease is worth no more.
-constexpr auto patience = 5s;
+// While the lease is known to be valid, a node that was just powered off delays a step this long.
+constexpr auto validLeaseWait = 1s;
+// After a suspend, the SSH sessions have to be opened again.
+constexpr auto reconnectWait = 30s;
+constexpr auto reconnectPollInterval = 500ms;
 
-// $1 path, $2 seconds, $3 key, $4 owner, $5 "keep": only what is ours already, since a refresh may
-// arrive after the end. A key is WORKSTATION-ACTION: one workstation takes one after another. Says
-// "lost" then, and otherwise "taken", or "held", since when (s since the epoch) and by whom. An end
-// further away than any lease lasts is from before a reboot. Only the shell's own words, flock and
-// what every system has.
-const QString takeScript = QStringLiteral(R"(f=$1
-mkdir -p "${f%/*}" && exec 9>>"$f.mutex" && flock 9 || exit 3
-read u r </proc/uptime; u=${u%.*}
-k= e= s= o=
-[ -e "$f" ] && { IFS= read -r k; IFS= read -r e; IFS= read -r s; IFS= read -r o; } <"$f"
-case $e in ''|*[!0-9]*) e=0;; esac
-[ "$5" = keep ] && [ "$k" != "$3" ] && { echo lost; exit 0; }
-if [ "${k%-*}" != "${3%-*}" ] && [ "$e" -gt "$u" ] && [ $((e-u)) -le 600 ]; then
- printf 'held\n%s\n%s\n' "$s" "$o"; exit 0; fi
-[ "$k" = "$3" ] || s=$(date +%s)
-printf '%s\n%s\n%s\n%s\n' "$3" $((u+$2)) "$s" "$4" >"$f.new" && mv -f "$f.new" "$f" || exit 3
-echo taken)");
+using LeaseOutputHandler = std::function<void(const NodeName &, const QByteArray &output)>;
 
-// $1 path, $2 key.
-const QString giveScript = QStringLiteral(R"(f=$1
-exec 9>>"$f.mutex" && flock 9 || exit 3
-IFS= read -r k <"$f" && [ "$k" = "$2" ] && rm -f "$f"; exit 0)");
-
-Command script(const QString &text, const QStringList &words)
+// Main thread. Skips nodes that are not connected, and calls `finished` after the last reply.
+void runOnConnectedNodes(ActionReach &reach, const QMap<NodeName, Command> &commands,
+                         const LeaseOutputHandler &handle, const std::function<void()> &finished)
 {
-    Command command = scriptCommand(text, words);
-    command.timeout = patience;
-    command.claim = Claim::Acting;
-    return command;
+    const auto pending = std::make_shared<qsizetype>(1);
+    const auto finishOne = [pending, finished] {
+        if (--*pending == 0 && finished)
+            finished();
+    };
+    for (auto it = commands.cbegin(); it != commands.cend(); ++it) {
+        const NodeName &node = it.key();
+        Transport *transport = reach.transport(node);
+        if (!transport || transport->state() != TransportState::Ready)
+            continue;
+        ++*pending;
+        whenDone(transport->run(elevated(*it, reach.context(node), reach.sudo(node))), transport,
+                 [node, handle, finishOne](const Expected<CommandOutput> &output) {
+                     if (output && handle)
+                         handle(node, output->out);
+                     finishOne();
+                 });
+    }
+    finishOne();
+}
+
+LeaseOutputHandler replyRecorder(const std::shared_ptr<LeaseState> &state,
+                                 const LeaseState::Moment &requestedAt)
+{
+    return [state, requestedAt](const NodeName &node, const QByteArray &output) {
+        state->record(node, parseLeaseReply(output), requestedAt);
+    };
 }
 
 Finding notLocked(const NodeName &node, const QString &why)
@@ -73,13 +82,11 @@ QString keyOf(const QString &lockFile)
     return QString::fromLatin1(hash.toHex().left(16)) + u'-' + action;
 }
 
-tl::unexpected<Error> heldBy(const QByteArray &answer, const NodeName &node)
+tl::unexpected<Error> heldBy(const LeaseReply &reply, const NodeName &node)
 {
-    const QList<QByteArray> lines = answer.split('\n');
-    const auto since = QDateTime::fromSecsSinceEpoch(lines.value(1).toLongLong(), Qt::UTC);
     return failure(ErrorKind::Refused,
                    Message::tr("%1 acts on this cluster since %2, as %3 says: nothing was sent",
-                               {QString::fromUtf8(lines.value(2)), since, node.text()}));
+                               {reply.owner, reply.since, node.text()}));
 }
 } // namespace
 
@@ -94,7 +101,9 @@ QString lockFileOf(const QString &folder, const QString &cluster)
         + QStringLiteral(".lock");
 }
 
-ClusterLock::ClusterLock(Setup setup) : m_setup(std::move(setup)), m_key(keyOf(m_setup.file))
+ClusterLock::ClusterLock(Setup setup)
+    : m_setup(std::move(setup)), m_holder{.key = keyOf(m_setup.file), .owner = m_setup.owner},
+      m_state(std::make_shared<LeaseState>(m_setup.clock))
 {
 }
 
@@ -103,6 +112,7 @@ Expected<void> ClusterLock::acquire(ActionShell &shell)
     Expected<void> done = lockFile();
     for (auto it = m_setup.leases.cbegin(); done && it != m_setup.leases.cend(); ++it)
         done = lease(shell, it.key(), it.value());
+    m_acquired = done.has_value();
     return done;
 }
 
@@ -129,24 +139,20 @@ Expected<void> ClusterLock::lockFile()
                    Message::tr("The lock file cannot be written: %1", {m_setup.file}));
 }
 
-Command ClusterLock::leaseCommand(const QString &path, const QString &how) const
-{
-    return script(takeScript, {path, QString::number(lasts.count()), m_key, m_setup.owner, how});
-}
-
 Expected<void> ClusterLock::lease(ActionShell &shell, const NodeName &node, const QString &path)
 {
-    shell.begin(patience);
+    shell.begin(leaseCommandTimeout);
+    const LeaseState::Moment requestedAt = m_state->now();
     const Expected<CommandOutput> answer
-        = shell.run(node, leaseCommand(path, QStringLiteral("take")));
-    if (answer && answer->out.startsWith("held\n"))
-        return heldBy(answer->out, node);
-    const bool taken = answer && answer->out == "taken\n";
+        = shell.run(node, leaseCommand(path, m_holder, LeaseRequest::Take));
+    const LeaseReply reply = answer ? parseLeaseReply(answer->out) : LeaseReply();
+    if (reply.kind == LeaseReply::Kind::Held)
+        return heldBy(reply, node);
+    m_state->record(node, reply, requestedAt);
+    const bool taken = reply.kind == LeaseReply::Kind::Granted;
     // An answer that did not come back may have been "taken" too.
-    if (taken || (!answer && shell.sent())) {
-        const std::lock_guard lock(m_mutex);
-        m_held << node;
-    }
+    if (taken || (!answer && shell.sent()))
+        m_state->addNode(node);
     if (!taken) {
         m_notes << notLocked(node, answer ? QString::fromUtf8(answer->err) : answer.error().detail);
     }
@@ -155,12 +161,10 @@ Expected<void> ClusterLock::lease(ActionShell &shell, const NodeName &node, cons
 
 QFuture<bool> ClusterLock::release(QObject &main, ActionReach &reach, const std::stop_token &stop)
 {
+    const LeaseRelease how = m_acquired ? LeaseRelease::Used : LeaseRelease::Unused;
     QMap<NodeName, Command> words;
-    {
-        const std::lock_guard lock(m_mutex);
-        for (const NodeName &node : std::exchange(m_held, {}))
-            words.insert(node, script(giveScript, {m_setup.leases.value(node), m_key}));
-    }
+    for (const NodeName &node : m_state->takeNodes())
+        words.insert(node, releaseCommand(m_setup.leases.value(node), m_holder, how));
     const auto given = std::make_shared<Awaited<bool>>();
     const auto released = std::make_shared<QPromise<bool>>();
     released->start();
@@ -170,22 +174,8 @@ QFuture<bool> ClusterLock::release(QObject &main, ActionReach &reach, const std:
         released->finish();
     };
     // What cannot be given back is over by itself.
-    const auto give = [main = &main, reach = &reach, words, over] {
-        const auto left = std::make_shared<qsizetype>(words.size());
-        const auto oneLess = [left, over] {
-            if (--*left == 0)
-                over();
-        };
-        for (auto it = words.cbegin(); it != words.cend(); ++it) {
-            Transport *transport = reach->transport(it.key());
-            if (transport && transport->state() == TransportState::Ready)
-                whenDone(
-                    transport->run(elevated(*it, reach->context(it.key()), reach->sudo(it.key()))),
-                    main, [oneLess](const Expected<CommandOutput> &) { oneLess(); });
-            else
-                oneLess();
-        }
-    };
+    const auto give
+        = [reach = &reach, words, over] { runOnConnectedNodes(*reach, words, {}, over); };
     if (words.isEmpty()) {
         over();
     } else {
@@ -196,14 +186,62 @@ QFuture<bool> ClusterLock::release(QObject &main, ActionReach &reach, const std:
     return released->future();
 }
 
+QMap<NodeName, Command> ClusterLock::commandsFor(const LeaseState::Renewal &renewal) const
+{
+    QMap<NodeName, Command> commands;
+    for (const NodeName &node : renewal.nodes)
+        commands.insert(node, leaseCommand(m_setup.leases.value(node), m_holder, renewal.request));
+    return commands;
+}
+
 void ClusterLock::refresh(ActionReach &reach)
 {
-    const std::lock_guard lock(m_mutex);
-    for (const NodeName &node : m_held) {
-        const Command keep = leaseCommand(m_setup.leases.value(node), QStringLiteral("keep"));
-        Transport *transport = reach.transport(node);
-        if (transport && transport->state() == TransportState::Ready)
-            transport->run(elevated(keep, reach.context(node), reach.sudo(node)));
+    const LeaseState::Renewal renewal = m_state->beginRenewal();
+    runOnConnectedNodes(reach, commandsFor(renewal), replyRecorder(m_state, renewal.startedAt), {});
+}
+
+Expected<void> ClusterLock::renewAndWait(QObject &main, ActionReach &reach,
+                                         const std::stop_token &stop)
+{
+    const LeaseState::Renewal renewal = m_state->beginRenewal();
+    if (!renewal.nodes.isEmpty()) {
+        const auto replied = std::make_shared<Awaited<bool>>();
+        const auto renew = [reach = &reach, commands = commandsFor(renewal),
+                            record = replyRecorder(m_state, renewal.startedAt), replied] {
+            if (replied->begin())
+                runOnConnectedNodes(*reach, commands, record, [replied] { replied->give(true); });
+        };
+        const auto wait = m_state->isValid() ? validLeaseWait : leaseCommandTimeout;
+        QMetaObject::invokeMethod(&main, renew, Qt::QueuedConnection);
+        replied->take(stop, std::chrono::steady_clock::now() + wait);
     }
+    if (const std::optional<Error> lost = m_state->loss())
+        return tl::unexpected(*lost);
+    if (m_state->isInDoubt())
+        return failure(ErrorKind::Unreachable,
+                       Message::tr("This console stopped because no node confirmed its lease after "
+                                   "a suspend. Check the cluster before you continue."));
+    return {};
+}
+
+Expected<void> ClusterLock::confirmBeforeStep(QObject &main, ActionReach &reach,
+                                              const std::stop_token &stop)
+{
+    const std::chrono::milliseconds deadline = m_setup.clock->elapsed() + reconnectWait;
+    for (;;) {
+        Expected<void> confirmed = renewAndWait(main, reach, stop);
+        if (confirmed || loss() || stop.stop_requested() || m_setup.clock->elapsed() >= deadline)
+            return confirmed;
+        Awaited<bool> pause;
+        pause.take(stop, std::chrono::steady_clock::now() + reconnectPollInterval);
+    }
+}
+
+Expected<void> ClusterLock::confirmBeforeCommand(QObject &main, ActionReach &reach,
+                                                 const std::stop_token &stop)
+{
+    if (m_state->isValid() && !loss())
+        return {};
+    return renewAndWait(main, reach, stop);
 }
 } // namespace Core

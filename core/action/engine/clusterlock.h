@@ -3,12 +3,17 @@
 #pragma once
 
 #include "core/action/engine/actionshell.h"
+#include "core/action/engine/leasescript.h"
+#include "core/action/engine/leasestate.h"
+#include "core/base/clock.h"
 
 #include <QFuture>
 #include <QLockFile>
 
+#include <chrono>
 #include <memory>
-#include <mutex>
+#include <optional>
+#include <stop_token>
 
 namespace Core
 {
@@ -25,6 +30,7 @@ public:
         QString file; // of this workstation; empty: none
         QMap<NodeName, QString> leases; // path on each node
         QString owner; // "user@host", shown to others
+        std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>();
     };
     explicit ClusterLock(Setup setup);
 
@@ -38,21 +44,32 @@ public:
     static constexpr std::chrono::milliseconds releasePatience{500};
     const QList<Finding> &notes() const { return m_notes; }
 
+    // Both block the action's or a step's thread, and fail if the action must not go on: Refused
+    // if the lease is lost, Unreachable if this console was suspended and no node confirms the
+    // lease. An unreachable or rebooted node alone is no failure.
+    // Always queries the nodes, and after a suspend waits for the connections to come back.
+    Expected<void> confirmBeforeStep(QObject &main, ActionReach &reach,
+                                     const std::stop_token &stop);
+    // Queries the nodes only if the lease may have expired.
+    Expected<void> confirmBeforeCommand(QObject &main, ActionReach &reach,
+                                        const std::stop_token &stop);
+    std::optional<Error> loss() const { return m_state->loss(); }
+
     // In the main thread, every refreshEvery.
     void refresh(ActionReach &reach);
-    static constexpr std::chrono::seconds lasts{60};
     static constexpr std::chrono::seconds refreshEvery{15};
 
 private:
     Expected<void> lockFile();
     Expected<void> lease(ActionShell &shell, const NodeName &node, const QString &path);
-    Command leaseCommand(const QString &path, const QString &how) const;
+    QMap<NodeName, Command> commandsFor(const LeaseState::Renewal &renewal) const;
+    Expected<void> renewAndWait(QObject &main, ActionReach &reach, const std::stop_token &stop);
 
     const Setup m_setup;
-    const QString m_key; // ours in the files on the nodes
+    const LeaseHolder m_holder;
+    const std::shared_ptr<LeaseState> m_state; // shared with replies that arrive after the end
     std::unique_ptr<QLockFile> m_file;
-    std::mutex m_mutex;
-    QList<NodeName> m_held; // by mutex
+    bool m_acquired = false;
     QList<Finding> m_notes;
 };
 

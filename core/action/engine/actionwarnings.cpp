@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/engine/actionwarnings.h"
+
+namespace Core::ActionWarnings
+{
+Finding fromError(const QString &id, const Error &error)
+{
+    return {.id = id, .severity = Severity::Warning, .text = error.what};
+}
+
+Finding endUnseen(const Error &error)
+{
+    return {
+        .id = QStringLiteral("action.unseen"),
+        .severity = Severity::Warning,
+        .text = Message::tr(
+            "It was sent, and its end was not seen (%1): what follows shows whether it was done",
+            {MessageList{error.what}})};
+}
+
+Finding unwritten(const Error &error)
+{
+    return fromError(QStringLiteral("action.unwritten"), error);
+}
+
+Finding recoverySkipped(const Message &stepTitle)
+{
+    return {.id = QStringLiteral("action.waybackSkipped"),
+            .severity = Severity::Warning,
+            .text = Message::tr("The recovery step “%1” was skipped because it requires the lease. "
+                                "Run it manually if it is still needed.",
+                                {MessageList{stepTitle}})};
+}
+} // namespace Core::ActionWarnings

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/error.h"
+#include "core/model/finding.h"
+
+// The warnings that the engine adds to a running action.
+namespace Core::ActionWarnings
+{
+Finding fromError(const QString &id, const Error &error);
+Finding endUnseen(const Error &error); // the reply was lost, or the effect is not visible yet
+Finding unwritten(const Error &error); // to the audit log
+Finding recoverySkipped(const Message &stepTitle);
+} // namespace Core::ActionWarnings
