@@ -46,3 +46,5 @@ set_source_files_properties(config/settingkeys.cpp PROPERTIES
     COMPILE_DEFINITIONS BINOME_UPDATE_ADDRESS="${BINOME_UPDATE_ADDRESS}")
 qt_add_resources(binome_core schema PREFIX /schema BASE ${CMAKE_SOURCE_DIR}/resources/schema
     FILES ${CMAKE_SOURCE_DIR}/resources/schema/cluster.words ${CMAKE_SOURCE_DIR}/resources/schema/corosync.words)
+qt_add_resources(binome_core messages PREFIX /messages BASE ${CMAKE_SOURCE_DIR}/translations
+    FILES ${CMAKE_SOURCE_DIR}/translations/messages.jsonl)

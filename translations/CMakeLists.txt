@@ -8,9 +8,15 @@ file(GLOB_RECURSE translated_sources CONFIGURE_DEPENDS
     ${CMAKE_SOURCE_DIR}/core/*.h ${CMAKE_SOURCE_DIR}/core/*.cpp
     ${CMAKE_SOURCE_DIR}/gui/*.h ${CMAKE_SOURCE_DIR}/gui/*.cpp)
 set(lupdate ${CMAKE_COMMAND} -E env QT_SELECT=6 $<TARGET_FILE:Qt6::lupdate> -silent -I ${CMAKE_SOURCE_DIR} -no-obsolete -locations none)
+# The first pass updates the message codes and lists the retired sentences, which stay translated.
+set(found_ts ${CMAKE_CURRENT_BINARY_DIR}/found.ts)
+set(retired_source ${CMAKE_CURRENT_BINARY_DIR}/retired.cpp)
 add_custom_target(update_translations
-    COMMAND ${lupdate} ${translated_sources} -ts ${CMAKE_CURRENT_SOURCE_DIR}/fr.ts -target-language fr
-    COMMAND ${lupdate} -pluralonly ${translated_sources} -ts ${CMAKE_CURRENT_SOURCE_DIR}/en.ts -target-language en
+    COMMAND ${CMAKE_COMMAND} -E rm -f ${found_ts}
+    COMMAND ${lupdate} ${translated_sources} -ts ${found_ts} -target-language fr
+    COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/messagecodes.py update ${found_ts} ${retired_source}
+    COMMAND ${lupdate} ${translated_sources} ${retired_source} -ts ${CMAKE_CURRENT_SOURCE_DIR}/fr.ts -target-language fr
+    COMMAND ${lupdate} -pluralonly ${translated_sources} ${retired_source} -ts ${CMAKE_CURRENT_SOURCE_DIR}/en.ts -target-language en
     VERBATIM)
 
 set(ts_files ${CMAKE_CURRENT_SOURCE_DIR}/fr.ts ${CMAKE_CURRENT_SOURCE_DIR}/en.ts)

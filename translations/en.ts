@@ -220,6 +220,22 @@
             <numerusform>%n guests are disabled, and start all the same when the cluster does: %1. To keep them off, set autostart=&quot;0&quot; for them in cluster.conf before</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n guest(s) of %1 stop at once; those of HA start again elsewhere: %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>
+            <numerusform>%n guest of %1 stops at once; in HA, it starts again elsewhere: %2</numerusform>
+            <numerusform>%n guests of %1 stop at once; those of HA start again elsewhere: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) of %1 stop at once, and start nowhere: %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>
+            <numerusform>%n guest of %1 stops at once, and starts nowhere: %2</numerusform>
+            <numerusform>%n guests of %1 stop at once, and start nowhere: %2</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::ActionText</name>

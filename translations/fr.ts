@@ -8316,6 +8316,508 @@
         <source>%1 has no current copy of %2</source>
         <translation>%1 n’a pas de copie à jour de %2</translation>
     </message>
+    <message>
+        <source>rgmanager says %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>rgmanager dit %1</translation>
+    </message>
+    <message>
+        <source>a live migration, or it runs twice</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>migration à chaud, ou bien elle tourne en double</translation>
+    </message>
+    <message>
+        <source>Not computed yet</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Pas encore calculée</translation>
+    </message>
+    <message>
+        <source>this release does not compute it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>cette version ne la calcule pas</translation>
+    </message>
+    <message>
+        <source>cluster.conf differs between %1 and %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>cluster.conf diffère entre %1 et %2</translation>
+    </message>
+    <message>
+        <source>not replicating while both sides are Primary: they will not join again by themselves</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>plus de réplication alors que les deux côtés sont Primary&#xa0;: ils ne se rejoindront pas d’eux-mêmes</translation>
+    </message>
+    <message>
+        <source>%1 is fencing node id %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 fence le nœud n°&#xa0;%2</translation>
+    </message>
+    <message>
+        <source>%1 has no fence victim any more (was node id %2)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 n’a plus de victime à fencer (c’était le nœud n°&#xa0;%2)</translation>
+    </message>
+    <message>
+        <source>%1: rgmanager says %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1&#xa0;: rgmanager dit %2</translation>
+    </message>
+    <message>
+        <source>the word “%1”</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>le mot «&#xa0;%1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>this is not UTF-8</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>ce n’est pas de l’UTF-8</translation>
+    </message>
+    <message>
+        <source>The machine did not tell its cluster.conf.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>La machine n&apos;a pas donné son cluster.conf.</translation>
+    </message>
+    <message>
+        <source>There is no /etc/pve/cluster.conf here: not a node of a Proxmox VE 3 cluster.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Il n&apos;y a pas de /etc/pve/cluster.conf ici&#xa0;: ce n&apos;est pas un nœud d&apos;un cluster Proxmox VE 3.</translation>
+    </message>
+    <message>
+        <source>%1 takes none of the ways to log in that are available here</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 n&apos;accepte aucun des moyens d&apos;authentification disponibles ici</translation>
+    </message>
+    <message>
+        <source>%1 refused the login of %2; tried: %3. It takes RSA keys only with old algorithms: allow old algorithms for this machine</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 a refusé l&apos;authentification de %2&#xa0;; essayé&#xa0;: %3. Il n&apos;accepte les clés RSA qu&apos;avec d&apos;anciens algorithmes&#xa0;: autorisez les anciens algorithmes pour cette machine</translation>
+    </message>
+    <message>
+        <source>%1 refused the login of %2; tried: %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 a refusé l&apos;authentification de %2&#xa0;; essayé&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>it starts with its node, but has no process</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>démarre avec son nœud, mais aucun processus</translation>
+    </message>
+    <message>
+        <source>not replicating: %1 written on %2 since, %3 does not answer</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>réplication arrêtée&#xa0;: %1 écrits depuis sur %2, %3 ne répond pas</translation>
+    </message>
+    <message>
+        <source>“config” and a version</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>«&#xa0;config&#xa0;» et une version</translation>
+    </message>
+    <message>
+        <source>Done, and seen to be so.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Fait, et vérifié.</translation>
+    </message>
+    <message>
+        <source>a password would leave the console in clear</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>un mot de passe quitterait la console en clair</translation>
+    </message>
+    <message>
+        <source>the token of %1 ms is shorter than the %2 ms that the quorum disk needs: interval %3 s × (tko %4 + master_wait %5 + upgrade_wait %6) and one interval more</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>le token de %1&#xa0;ms est plus court que les %2&#xa0;ms qu’il faut au disque de quorum&#xa0;: interval %3&#xa0;s × (tko %4 + master_wait %5 + upgrade_wait %6), plus un intervalle</translation>
+    </message>
+    <message>
+        <source>qdiskd does not start, or a node is fenced before the disk has decided</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>qdiskd ne démarre pas, ou un nœud est fencé avant que le disque ait tranché</translation>
+    </message>
+    <message>
+        <source>qdiskd takes its default instead</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>qdiskd prend alors sa valeur par défaut</translation>
+    </message>
+    <message>
+        <source>with two_node expected_votes must be 1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>avec two_node, expected_votes doit valoir 1</translation>
+    </message>
+    <message>
+        <source>otherwise the node that is left waits for a quorum it cannot reach</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>sinon le nœud restant attend un quorum hors d’atteinte</translation>
+    </message>
+    <message>
+        <source>needs a restart of cman on that node</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>demande de redémarrer cman sur ce nœud</translation>
+    </message>
+    <message>
+        <source>the schema does not allow what stands here</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>le schéma n’admet pas ce qui se trouve ici</translation>
+    </message>
+    <message>
+        <source>the schema cannot be used</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>le schéma est inutilisable</translation>
+    </message>
+    <message>
+        <source>this schema has no start</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>ce schéma n’a pas de début</translation>
+    </message>
+    <message>
+        <source>corosync turns the device off, and nobody notices before a node is lost</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>corosync désactive l’équipement, et personne ne le voit avant la perte d’un nœud</translation>
+    </message>
+    <message>
+        <source>%1 runs DRBD 9, for which this program has no actions</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 utilise DRBD 9, pour lequel ce programme n’a pas d’actions</translation>
+    </message>
+    <message>
+        <source>From now on only one copy is current. If its node fails, rgmanager would restart guest %1 on the old one without a word: disable it first (clusvcadm -d)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Désormais une seule copie est à jour. Si son nœud tombe, rgmanager redémarrerait sans un mot la VM %1 sur l’ancienne&#xa0;: la désactiver d’abord (clusvcadm -d)</translation>
+    </message>
+    <message>
+        <source>nothing: %1 wrote nothing alone</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>rien&#xa0;: %1 n’a rien écrit seul</translation>
+    </message>
+    <message>
+        <source>neither side wrote anything alone: nothing is lost</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>aucun côté n’a rien écrit seul&#xa0;: rien n’est perdu</translation>
+    </message>
+    <message>
+        <source>%1 wrote nothing alone: nothing is lost</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 n’a rien écrit seul&#xa0;: rien n’est perdu</translation>
+    </message>
+    <message>
+        <source>guests of both sides wrote. Lost with %1: %2. Lost with %3: %4</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>des VM des deux côtés ont écrit. Perdu avec %1&#xa0;: %2. Perdu avec %3&#xa0;: %4</translation>
+    </message>
+    <message>
+        <source>both sides changed, and no guest runs on either: who wrote is not known</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>les deux côtés ont changé, et aucune VM ne tourne ni d’un côté ni de l’autre&#xa0;: on ne sait pas qui a écrit</translation>
+    </message>
+    <message>
+        <source>the guests of %1 run on %2 alone; what %3 wrote is of no guest that runs there now</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>les VM de %1 tournent sur %2 seul&#xa0;; ce que %3 a écrit n’est d’aucune VM qui y tourne maintenant</translation>
+    </message>
+    <message>
+        <source>Guest %1 stops on %2, and starts again at the end with what %3 has</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>La VM %1 s’arrête sur %2, et redémarre à la fin avec ce que %3 contient</translation>
+    </message>
+    <message>
+        <source>Guest %1 cannot be disabled: no rgmanager with quorum answers</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>La VM %1 ne peut pas être désactivée&#xa0;: aucun rgmanager avec quorum ne répond</translation>
+    </message>
+    <message>
+        <source>Guest %1 is frozen: unfreeze it first (clusvcadm -U)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>La VM %1 est gelée&#xa0;: la dégeler d’abord (clusvcadm -U)</translation>
+    </message>
+    <message>
+        <source>The volumes of %1 cannot be compared: LVM cannot read it on %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Les volumes de %1 ne peuvent pas être comparés&#xa0;: LVM ne peut pas la lire sur %2</translation>
+    </message>
+    <message>
+        <source>Guests wrote to %1 on %2: choose a folder there, on a disk of its own with %3 free, to which these volumes are copied before</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Des VM ont écrit dans %1 sur %2&#xa0;: y choisir un dossier, sur un autre disque avec %3 libres, où ces volumes sont copiés avant</translation>
+    </message>
+    <message>
+        <source>Lost: up to %1 that were written on %2 alone</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Perdu&#xa0;: jusqu’à %1 écrits sur %2 seul</translation>
+    </message>
+    <message>
+        <source>Repair the split brain of %1: throw away what %2 has</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Réparer le split-brain de %1&#xa0;: sacrifier la copie de %2</translation>
+    </message>
+    <message>
+        <source>A guest with its disk on %1 runs on %2, or it is not known: nothing was thrown away</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Une VM qui a son disque sur %1 tourne sur %2, ou on ne le sait pas&#xa0;: rien n’a été jeté</translation>
+    </message>
+    <message>
+        <source>%1 is still a member by the word of %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 est encore membre, d’après %2</translation>
+    </message>
+    <message>
+        <source>%1 has not joined again by the word of %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 n’est pas revenu dans le cluster, d’après %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) of %1 stop at once; those of HA start again elsewhere: %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>
+            <numerusform>%n VM de %1 s’arrête aussitôt&#xa0;; en HA, elle redémarre ailleurs&#xa0;: %2</numerusform>
+            <numerusform>%n VM de %1 s’arrêtent aussitôt&#xa0;; celles en HA redémarrent ailleurs&#xa0;: %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>read by cman</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>lue par cman</translation>
+    </message>
+    <message>
+        <source>no node tells its cluster.conf: this is what was seen before</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>aucun nœud ne donne son cluster.conf&#xa0;: voici ce qui a été vu auparavant</translation>
+    </message>
+    <message>
+        <source>The versions of cluster.conf cannot be kept or read: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Les versions de cluster.conf ne peuvent être ni conservées ni lues&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The versions of cluster.conf are kept by a newer release</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Les versions de cluster.conf sont conservées par une version plus récente du programme</translation>
+    </message>
+    <message>
+        <source>The text of this version of cluster.conf is not kept</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Le texte de cette version de cluster.conf n’est pas conservé</translation>
+    </message>
+    <message>
+        <source>cluster.conf changed while it was read: try again</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>cluster.conf a changé pendant la lecture&#xa0;: recommencer</translation>
+    </message>
+    <message>
+        <source>milliseconds to agree on the members; at least 1.2 times the token</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>millisecondes pour s’accorder sur les membres&#xa0;; au moins 1,2 fois le token</translation>
+    </message>
+    <message>
+        <source>by the word of %1, %2 is a member since %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>d’après %1, %2 est membre depuis %3</translation>
+    </message>
+    <message>
+        <source>by the word of %1, %2 is no member of the cluster</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>d’après %1, %2 n’est pas membre du cluster</translation>
+    </message>
+    <message>
+        <source>another service forbids it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>un autre service l’interdit</translation>
+    </message>
+    <message>
+        <source>rgmanager runs %1 and would undo it: enable or disable its service instead</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>rgmanager exécute %1 et annulerait cette action&#xa0;: activer ou désactiver plutôt son service</translation>
+    </message>
+    <message>
+        <source>Bring the HA service of %1 out of failed</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Sortir le service HA de %1 de l’état failed</translation>
+    </message>
+    <message>
+        <source>rgmanager is not seen running on %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>rgmanager n’est pas vu en marche sur %1</translation>
+    </message>
+    <message>
+        <source>%1 is shut down, and nobody starts it until its service is enabled again</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 est arrêtée, et personne ne la redémarre avant que son service soit réactivé</translation>
+    </message>
+    <message>
+        <source>rgmanager does not tell it of %1 yet</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>rgmanager ne le dit pas encore de %1</translation>
+    </message>
+    <message>
+        <source>Not known: whether rgmanager runs %1, which is an HA guest</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Inconnu&#xa0;: si rgmanager exécute %1, qui est une VM en HA</translation>
+    </message>
+    <message>
+        <source>rgmanager has %1 as %2: it migrates only what it has started on %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Pour rgmanager, %1 est %2&#xa0;: il ne migre que ce qu’il a démarré sur %3</translation>
+    </message>
+    <message>
+        <source>Empty %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Vider %1</translation>
+    </message>
+    <message>
+        <source>Moved in %1; the guest stood still for %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Migrée en %1&#xa0;; temps de gel de la VM&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Moved in %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Migrée en %1</translation>
+    </message>
+    <message>
+        <source>The log of %1 is told no further</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Le journal de&#xa0;%1 n’est plus transmis</translation>
+    </message>
+    <message>
+        <source>no node tells whether rgmanager runs on %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>aucun nœud ne dit si rgmanager tourne sur %1</translation>
+    </message>
+    <message>
+        <source>rgmanager runs on %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>rgmanager tourne sur %1</translation>
+    </message>
+    <message>
+        <source>%1 is not yet in a cluster with quorum where rgmanager runs</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 n’est pas encore dans un cluster ayant le quorum et où rgmanager tourne</translation>
+    </message>
+    <message>
+        <source>Take %1 into maintenance</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Mettre %1 en maintenance</translation>
+    </message>
+    <message>
+        <source>Reboot %1 in order</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Redémarrer %1 proprement</translation>
+    </message>
+    <message>
+        <source>Shut %1 down in order</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Arrêter %1 proprement</translation>
+    </message>
+    <message>
+        <source>Light the lamp on %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Allumer le voyant de %1</translation>
+    </message>
+    <message>
+        <source>Let the BMC of %1 light its lamp</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Faire allumer le voyant par la carte IPMI de %1</translation>
+    </message>
+    <message>
+        <source>cman does not tell of itself on %1: there are no votes to lower</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>cman ne dit rien de lui sur %1&#xa0;: il n’y a pas de votes à abaisser</translation>
+    </message>
+    <message>
+        <source>Let %1 have quorum alone</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Donner le quorum à %1 seul</translation>
+    </message>
+    <message>
+        <source>%1 is not off by the word of its BMC: nothing was changed</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 n’est pas éteint d’après sa carte IPMI&#xa0;: rien n’a été changé</translation>
+    </message>
+    <message>
+        <source>A migration by rgmanager is not called back from here, for clusvcadm has no word for it: it ends on %1, or the guest stays on %2 when qm gives up</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Une migration par rgmanager ne se rappelle pas d’ici, car clusvcadm n’a pas de mot pour cela&#xa0;: elle finit sur %1, ou la VM reste sur %2 si qm abandonne</translation>
+    </message>
+    <message>
+        <source>rgmanager runs it: clusvcadm has no word to call a migration back</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>rgmanager la mène&#xa0;: clusvcadm n’a pas de mot pour rappeler une migration</translation>
+    </message>
+    <message>
+        <source>This computer gives no port for it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Cet ordinateur ne donne aucun port pour cela</translation>
+    </message>
+    <message>
+        <source>%1 runs version %2 of cluster.conf</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 utilise la version %2 de cluster.conf</translation>
+    </message>
+    <message>
+        <source>%1 does not tell which version of cluster.conf it runs</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 ne dit pas quelle version de cluster.conf il utilise</translation>
+    </message>
+    <message>
+        <source>%1 is alone in its cluster, without quorum: let it have quorum alone first</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 est seul dans son cluster, sans quorum&#xa0;: lui donner d’abord le quorum à lui seul</translation>
+    </message>
+    <message>
+        <source>A guest whose service is disabled first (clusvcadm -d) starts nowhere</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Une VM dont le service est d’abord désactivé (clusvcadm -d) ne démarre nulle part</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) of %1 stop at once, and start nowhere: %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>
+            <numerusform>%n VM de %1 s’arrête aussitôt et ne redémarre nulle part&#xa0;: %2</numerusform>
+            <numerusform>%n VM de %1 s’arrêtent aussitôt et ne redémarrent nulle part&#xa0;: %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is not connected: without %2, rgmanager would start %3 elsewhere with %4. To prevent that, disable the HA service first (clusvcadm -d)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 n’est pas connectée&#xa0;: sans %2, rgmanager démarrerait %3 ailleurs avec %4. Pour l’éviter, désactiver d’abord le service HA (clusvcadm -d)</translation>
+    </message>
+    <message>
+        <source>An earlier action was cut short: %1. Now: %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Une action antérieure a été coupée net&#xa0;: %1. Maintenant&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>ACTION is maintenance (emptied, then out of the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE goes down first), cold-start (NODE, which went down last, is switched on first), or quorum-alone (pvecm expected 1 on NODE, the others off).</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>ACTION est maintenance (vidé, puis hors du cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’éteint en premier), cold-start (NODE, éteint en dernier, est allumé en premier) ou quorum-alone (pvecm expected 1 sur NODE, les autres éteints).</translation>
+    </message>
+    <message>
+        <source>ACTION of the HA service: enable, disable, relocate, restart, freeze, thaw, or recover, out of failed. ACTION of a guest that is not under HA: start, shutdown, stop, reset.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>ACTION sur le service HA&#xa0;: enable, disable, relocate, restart, freeze, thaw, ou recover, pour sortir de failed. ACTION sur une VM hors HA&#xa0;: start, shutdown, stop, reset.</translation>
+    </message>
+    <message>
+        <source>%1: no node answers, and the password of its BMC is not in the keychain; give it to the window</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1&#xa0;: aucun nœud ne répond, et le mot de passe de sa carte IPMI n’est pas dans le trousseau&#xa0;; donnez-le à la fenêtre</translation>
+    </message>
+    <message>
+        <source>qm does not tell the state of the guests of %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>qm ne dit pas l’état des VM de %1</translation>
+    </message>
+    <message>
+        <source>The recovery step “%1” was skipped because it requires the lease. Run it manually if it is still needed.</source>
+        <translation>L’étape de rétablissement «&#xa0;%1&#xa0;» n’a pas été exécutée, car elle nécessite le bail. Exécutez-la manuellement si elle est encore utile.</translation>
+    </message>
+    <message>
+        <source>This console stopped because no node confirmed its lease after a suspend. Check the cluster before you continue.</source>
+        <translation>Cette console a interrompu l’action, car aucun nœud n’a confirmé son bail après une mise en veille. Vérifiez l’état du cluster avant de continuer.</translation>
+    </message>
+    <message>
+        <source>This console stopped because another console or an administrator removed its lease on %1. Check the cluster before you continue.</source>
+        <translation>Cette console a interrompu l’action, car une autre console ou un administrateur a supprimé son bail sur %1. Vérifiez l’état du cluster avant de continuer.</translation>
+    </message>
+    <message>
+        <source>This console stopped because %1 took over its lease on %2. Check the cluster before you continue.</source>
+        <translation>Cette console a interrompu l’action, car %1 a repris son bail sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

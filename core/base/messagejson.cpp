@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/messagejson.h"
 
+#include "core/base/messagecatalog.h"
+
 #include <QJsonArray>
 #include <QMutex>
 #include <QSet>
@@ -73,8 +75,8 @@ std::optional<Argument> argumentFrom(const QJsonObject &json)
 constexpr std::array kindWords{"unreachable", "authRefused",   "hostKeyChanged", "timeout",
                                "cancelled",   "commandFailed", "parseFailed",    "refused",
                                "stale",       "storage",       "internal"};
-} // namespace
 
+// Message::source does not own its text. The limit keeps a damaged file from filling the memory.
 const char *interned(const QByteArray &source)
 {
     static QMutex mutex;
@@ -85,9 +87,34 @@ const char *interned(const QByteArray &source)
     return sentences.insert(source)->constData();
 }
 
+QJsonObject positionJson(const ErrorPosition &position)
+{
+    return {{QStringLiteral("line"), position.line},
+            {QStringLiteral("column"), position.column},
+            {QStringLiteral("key"), position.key},
+            {QStringLiteral("problem"), toJson(position.problem)}};
+}
+
+ErrorPosition positionFrom(const QJsonObject &json)
+{
+    return {.line = json.value(QStringLiteral("line")).toInt(),
+            .column = json.value(QStringLiteral("column")).toInt(),
+            .key = json.value(QStringLiteral("key")).toString(),
+            .problem = messageFrom(json.value(QStringLiteral("problem")).toObject())};
+}
+} // namespace
+
+const char *restoredSource(const QString &code, const QByteArray &storedSentence)
+{
+    const char *latest = MessageCatalog::builtIn().latestSentence(code, storedSentence);
+    return latest ? latest : interned(storedSentence);
+}
+
 QJsonObject toJson(const Message &message)
 {
     QJsonObject json{{QStringLiteral("source"), QString::fromUtf8(message.source)}};
+    if (const QString code = codeOf(message); !code.isEmpty())
+        json.insert(QStringLiteral("code"), code);
     QJsonArray args;
     for (const Argument &argument : message.args)
         args << std::visit(ArgumentJson(), argument);
@@ -101,7 +128,8 @@ QJsonObject toJson(const Message &message)
 Message messageFrom(const QJsonObject &json)
 {
     Message message;
-    message.source = interned(json.value(QStringLiteral("source")).toString().toUtf8());
+    message.source = restoredSource(json.value(QStringLiteral("code")).toString(),
+                                    json.value(QStringLiteral("source")).toString().toUtf8());
     message.n = json.value(QStringLiteral("n")).toInt(-1);
     for (const QJsonValue value : json.value(QStringLiteral("args")).toArray()) {
         if (std::optional<Argument> argument = argumentFrom(value.toObject()))
@@ -112,9 +140,12 @@ Message messageFrom(const QJsonObject &json)
 
 QJsonObject toJson(const Error &error)
 {
-    return {{QStringLiteral("kind"), QString::fromLatin1(kindWords[size_t(error.kind)])},
-            {QStringLiteral("what"), toJson(error.what)},
-            {QStringLiteral("detail"), error.detail}};
+    QJsonObject json{{QStringLiteral("kind"), QString::fromLatin1(kindWords[size_t(error.kind)])},
+                     {QStringLiteral("what"), toJson(error.what)},
+                     {QStringLiteral("detail"), error.detail}};
+    if (error.position)
+        json.insert(QStringLiteral("position"), positionJson(*error.position));
+    return json;
 }
 
 Error errorFrom(const QJsonObject &json)
@@ -127,6 +158,8 @@ Error errorFrom(const QJsonObject &json)
     }
     error.what = messageFrom(json.value(QStringLiteral("what")).toObject());
     error.detail = json.value(QStringLiteral("detail")).toString();
+    if (const QJsonValue position = json.value(QStringLiteral("position")); position.isObject())
+        error.position = positionFrom(position.toObject());
     return error;
 }
 } // namespace Core

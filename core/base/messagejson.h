@@ -6,18 +6,19 @@
 
 #include <QJsonObject>
 
-// A sentence as it is kept on disk: source text, values and count, so that it is rendered in
-// whatever language it is read in later. {"source": "...", "args": [{"bytes": 1}, ...], "n": 2};
-// a bare sentence is {"source": "..."}.
+// A message as it is stored: code, English sentence, arguments and count, so that it can be shown
+// later in any language. {"code": "...", "source": "...", "args": [{"bytes": 1}, ...], "n": 2}.
+// Older releases wrote and read only the sentence, and it is the fallback for an unknown code.
 namespace Core
 {
-// Message::source points at a literal. Sentences from a file live as long as the program, in one
-// place each; so many different ones are not in any release that more than 4096 are kept.
-const char *interned(const QByteArray &source);
+// The Message::source for a stored message: its latest wording, or the stored sentence if the
+// catalog does not know it. `code` may be empty. Valid until the program ends; any thread.
+const char *restoredSource(const QString &code, const QByteArray &storedSentence);
 QJsonObject toJson(const Message &message);
 // An argument of a kind that this release does not know is left out. Any thread.
 Message messageFrom(const QJsonObject &json);
 
-QJsonObject toJson(const Error &error); // {"kind": "timeout", "what": {...}, "detail": "..."}
+// {"kind": "timeout", "what": {...}, "detail": "..."}, and "position" if the error has one.
+QJsonObject toJson(const Error &error);
 Error errorFrom(const QJsonObject &json); // an unknown kind is Internal
 } // namespace Core

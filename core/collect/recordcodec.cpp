@@ -38,7 +38,7 @@ bool readError(QDataStream &from, std::optional<Error> &error)
     if (from.status() != QDataStream::Ok || kind > quint8(ErrorKind::Internal))
         return false;
     read.kind = ErrorKind(kind);
-    read.what = message(interned(source), QList<Argument>(args.cbegin(), args.cend()), n);
+    read.what = message(restoredSource({}, source), QList<Argument>(args.cbegin(), args.cend()), n);
     error = std::move(read);
     return true;
 }

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/i18n/catalogfile.h"
 #include "tests/i18n/tsfile.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
@@ -58,6 +59,17 @@ I18n::TsFile extracted(const QList<QString> &sources, const QString &language, Q
     return I18n::readTsFile(ts);
 }
 
+// Stored data can still refer to them. en.ts has plural forms only.
+QList<I18n::Entry> retiredSentences(const QString &language)
+{
+    QList<I18n::Entry> entries;
+    for (const I18n::CatalogEntry &entry : I18n::readCatalog()) {
+        if (entry.retired && (entry.plural || language != u"en"))
+            entries.append({.context = u"Core"_s, .source = entry.text, .plural = entry.plural});
+    }
+    return entries;
+}
+
 I18n::TsFile kept(const QString &language)
 {
     return I18n::readTsFile(root + u"/translations/%1.ts"_s.arg(language));
@@ -111,7 +123,8 @@ private slots:
     {
         QFETCH(QString, language);
         QString failure;
-        const I18n::TsFile found = extracted(translatedSources(), language, failure);
+        I18n::TsFile found = extracted(translatedSources(), language, failure);
+        found.entries += retiredSentences(language);
         QCOMPARE(failure, QString());
         QCOMPARE(found.error, QString());
         const QList<QString> missing = onlyInFirst(found, kept(language));

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/messagecatalog.h"
 #include "core/collect/replay.h"
 #include "core/config/clusterprofile.h"
 #include "core/config/settings.h"
@@ -13,6 +14,7 @@
 
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTranslator>
 
 using namespace Core;
 using namespace Qt::StringLiterals;
@@ -27,6 +29,7 @@ class TstReleased : public QObject
     QString copyOf(const QString &name)
     {
         const QString copy = m_folder.filePath(name);
+        QFile::remove(copy);
         QFile::copy(Testing::source(u"tests/unit/session/released/"_s + name), copy);
         QFile::setPermissions(copy, QFile::ReadOwner | QFile::WriteOwner);
         return copy;
@@ -65,6 +68,31 @@ private slots:
         QCOMPARE(logText(entries.last().title), u"Migrate 100 intranet to node2"_s);
         QVERIFY(journal.intend(entries.last()).result());
         QCOMPARE(journal.check().result().value().firstBad, std::nullopt);
+    }
+
+    void aJournalHasCodesAndFrenchTextForEverySentence()
+    {
+        QTranslator french;
+        QVERIFY(french.load(u":/i18n/fr.qm"_s));
+        Journal journal(copyOf(u"journal.db"_s));
+        const QList<JournalEntry> entries = journal.entries().result().value();
+        MessageList messages;
+        for (const JournalEntry &entry : entries) {
+            messages << entry.title;
+            for (const Finding &finding : entry.findings)
+                messages << finding.text;
+            for (const JournalStep &step : entry.steps)
+                messages << step.title;
+            for (const JournalLine &line : entry.lines)
+                messages << line.message;
+        }
+        QVERIFY(!messages.isEmpty());
+        for (const Message &one : std::as_const(messages)) {
+            if (one.isEmpty() || one.source == QByteArrayView("%1"))
+                continue;
+            QVERIFY2(!codeOf(one).isEmpty(), one.source);
+            QVERIFY2(!french.translate("Core", one.source, nullptr, one.n).isEmpty(), one.source);
+        }
     }
 
     void versionsOfTheConfiguration()
