@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/drill.h"
 
+#include "core/base/messagecatalog.h"
 #include "core/model/firstof.h"
 
 #include <algorithm>
@@ -16,6 +17,7 @@ constexpr std::chrono::milliseconds slack = 5s; // until the picture shows it
 constexpr std::chrono::milliseconds boots = 15s;
 constexpr std::chrono::milliseconds shortest = 30s; // where nothing has a time of its own
 
+// isAsForetold() relies on the codes of these two: reword them with `messagecodes.py reword`.
 constexpr const char *asForetold = QT_TRANSLATE_NOOP("Core", "as foretold, %1");
 constexpr const char *notAsForetold = QT_TRANSLATE_NOOP("Core", "not as foretold, %1");
 
@@ -157,9 +159,11 @@ Message resultOf(const Drill &drill)
 
 std::optional<bool> isAsForetold(const Message &message)
 {
-    const QByteArrayView source(message.source);
-    if (source == QByteArrayView(asForetold))
+    const QString code = codeOf(message);
+    if (code == u"drill.asPredicted")
         return true;
-    return source == QByteArrayView(notAsForetold) ? std::optional(false) : std::nullopt;
+    if (code == u"drill.notAsPredicted")
+        return false;
+    return std::nullopt;
 }
 } // namespace Core

@@ -19,12 +19,12 @@ struct ForetoldText {
 // What would only be said twice is left out.
 QString outcomeWords(const Core::Foretold &foretold)
 {
-    const QString outcome = Core::rendered(Core::outcomeOf(foretold));
+    const Core::Message outcome = Core::outcomeOf(foretold);
     for (const Core::Consequence &line : foretold.timeline) {
-        if (Core::rendered(Core::sentenceOf(line)) == outcome)
+        if (Core::sentenceOf(line) == outcome)
             return {};
     }
-    return outcome;
+    return Core::rendered(outcome);
 }
 } // namespace
 

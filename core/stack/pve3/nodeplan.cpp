@@ -105,7 +105,7 @@ void dropRepeated(ActionPlan &plan)
     QList<Finding> once;
     for (const Finding &finding : std::as_const(plan.findings)) {
         const auto same = [&](const Finding &other) {
-            return other.id == finding.id && logText(other.text) == logText(finding.text);
+            return other.id == finding.id && other.text == finding.text;
         };
         if (std::ranges::none_of(once, same))
             once << finding;

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/messagejson.h"
 #include "core/model/drill.h"
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
@@ -88,6 +89,25 @@ private slots:
         QCOMPARE(drill.state(), wanted);
         QVERIFY(drill.guests().first().down);
         QCOMPARE(drill.guests().first().down->from, lostAt);
+    }
+
+    void theResultIsRecognizedAfterItWasStored()
+    {
+        const std::chrono::seconds end(90);
+        Drill drill = run(foretold(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
+        QCOMPARE(isAsForetold(messageFrom(toJson(resultOf(drill)))), true);
+        drill.hear({{100, GuestOutage{100, lostAt, lostAt.addSecs(96)}}});
+        QCOMPARE(isAsForetold(messageFrom(toJson(resultOf(drill)))), false);
+    }
+
+    void aResultStoredWithoutCodeIsRecognized()
+    {
+        const auto stored = [](const char *sentence) {
+            return messageFrom({{QStringLiteral("source"), QString::fromLatin1(sentence)}});
+        };
+        QCOMPARE(isAsForetold(stored("as foretold, %1")), true);
+        QCOMPARE(isAsForetold(stored("not as foretold, %1")), false);
+        QCOMPARE(isAsForetold(stored("no guest was down")), std::nullopt);
     }
 
     void whatIsHeardFromOutsideOutranksTheCluster()
