@@ -8374,27 +8374,27 @@
     <message>
         <source>The machine did not tell its cluster.conf.</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
-        <translation>La machine n&apos;a pas donné son cluster.conf.</translation>
+        <translation>La machine n’a pas donné son cluster.conf.</translation>
     </message>
     <message>
         <source>There is no /etc/pve/cluster.conf here: not a node of a Proxmox VE 3 cluster.</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
-        <translation>Il n&apos;y a pas de /etc/pve/cluster.conf ici&#xa0;: ce n&apos;est pas un nœud d&apos;un cluster Proxmox VE 3.</translation>
+        <translation>Il n’y a pas de /etc/pve/cluster.conf ici&#xa0;: ce n’est pas un nœud d’un cluster Proxmox VE 3.</translation>
     </message>
     <message>
         <source>%1 takes none of the ways to log in that are available here</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
-        <translation>%1 n&apos;accepte aucun des moyens d&apos;authentification disponibles ici</translation>
+        <translation>%1 n’accepte aucun des moyens d’authentification disponibles ici</translation>
     </message>
     <message>
         <source>%1 refused the login of %2; tried: %3. It takes RSA keys only with old algorithms: allow old algorithms for this machine</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
-        <translation>%1 a refusé l&apos;authentification de %2&#xa0;; essayé&#xa0;: %3. Il n&apos;accepte les clés RSA qu&apos;avec d&apos;anciens algorithmes&#xa0;: autorisez les anciens algorithmes pour cette machine</translation>
+        <translation>%1 a refusé l’authentification de %2&#xa0;; essayé&#xa0;: %3. Il n’accepte les clés RSA qu’avec d’anciens algorithmes&#xa0;: autorisez les anciens algorithmes pour cette machine</translation>
     </message>
     <message>
         <source>%1 refused the login of %2; tried: %3</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
-        <translation>%1 a refusé l&apos;authentification de %2&#xa0;; essayé&#xa0;: %3</translation>
+        <translation>%1 a refusé l’authentification de %2&#xa0;; essayé&#xa0;: %3</translation>
     </message>
     <message>
         <source>it starts with its node, but has no process</source>
