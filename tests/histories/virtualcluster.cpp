@@ -55,7 +55,8 @@ GuestStorage storageIn(const Lab::World &world)
         storage.storages << Storage{QString::fromStdString(resource.name), u"lvm"_s,
                                     QString::fromStdString(resource.volumeGroup), true};
     for (const Lab::Guest &guest : world.guests) {
-        storage.disks << GuestDisk{guest.vmid, u"virtio0"_s, QString::fromStdString(guest.resource),
+        storage.disks << GuestDisk{guest.vmid, u"virtio0"_s,
+                                   QString::fromStdString(guest.disks.front().resource),
                                    u"vm-%1-disk-1"_s.arg(guest.vmid), 0};
         storage.settings[guest.vmid].lock = QString::fromStdString(guest.lock);
     }

@@ -8,7 +8,7 @@ if(TARGET labself_tests)
     add_dependencies(labself_tests binome-lab)
     # Virtual time: short enough for the sanitizers, too.
     foreach(name commands eventqueue fencing membership migration nodelog recovery player replication scenarios
-            drbdhandshake drbdrules drbdtexts layouts volumes)
+            drbdhandshake drbdrules drbdtexts layouts volumes guestdisks)
         set_tests_properties(labself.tst_${name} PROPERTIES LABELS "labself;lab-short")
     endforeach()
     # Each scenario that runs live is a test of its own, so that several run side by side.

@@ -84,7 +84,8 @@ void TstFaults::aSlowPeerDelaysItsWriter()
     Scenario lab;
     lab.event("set guest-write-rate 102:4096");
     lab.event("slow-disk node1 8000");
-    const Resource &resource = *lab.world().resource(lab.world().guest(102)->resource);
+    const Resource &resource
+        = *lab.world().resource(lab.world().guest(102)->disks.front().resource);
     const auto before = resource.side(2).counters.ns;
     lab.run(10);
     const auto sent = resource.side(2).counters.ns - before;

@@ -109,10 +109,11 @@ void TstTasks::whatDiedWithItsNodeHasNoEnd()
     Scenario s;
     s.event("guest-migrate 103 node1");
     s.run(6);
-    const QString log = newest(s, 2);
+    const std::string file = taskFile(s.node(2).tasks.back().name);
+    const QString log = s.file("node2", file);
     s.event("kill node2");
     s.run(200);
-    QCOMPARE(newest(s, 2), log);
+    QCOMPARE(s.file("node2", file), log);
     s.command("node2", "qm stop 103");
     QVERIFY(s.file("node2", "var/log/pve/tasks/index")
                 .contains(QRegularExpression(

@@ -2,23 +2,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "copyvolume.h"
 
+#include "common/fd.h"
 #include "common/wire.h"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <fstream>
+#include <optional>
+#include <sstream>
 
 namespace Lab
 {
 
 namespace
 {
+
+constexpr long long pieceBytes = 1LL << 30;
+constexpr std::size_t markDigits = 16;
+
+// A simulated device, or a file that is a copy of one.
+struct Image {
+    long long size = 0; // bytes
+    std::string name;
+    std::vector<std::string> marks; // one a piece; empty where nothing was copied
+};
+
+// The bytes that dd is asked to read. They go to the same place in the output.
+struct Range {
+    long long from = 0;
+    long long to = 0;
+};
 
 std::string operand(const std::vector<std::string> &words, const std::string &name)
 {
@@ -29,93 +49,136 @@ std::string operand(const std::vector<std::string> &words, const std::string &na
     return {};
 }
 
-int realProgram(const std::string &name, std::vector<std::string> words)
+int realDd(std::vector<std::string> words)
 {
-    words.insert(words.begin(), name);
+    words.insert(words.begin(), "dd");
     std::vector<char *> pointers;
+    pointers.reserve(words.size() + 1);
     for (std::string &word : words)
         pointers.push_back(word.data());
     pointers.push_back(nullptr);
-    ::execv(("/bin/" + name).c_str(), pointers.data());
+    ::execv("/bin/dd", pointers.data());
     return 127;
 }
 
-int failed(const std::string &file)
+int failed(const char *doing, const std::string &file, int error)
 {
-    std::fprintf(stderr, "dd: opening `%s': %s\n", file.c_str(), std::strerror(errno));
+    std::fprintf(stderr, "dd: %s `%s': %s\n", doing, file.c_str(), std::strerror(error));
     return 1;
 }
 
-// What is asked for of a volume: from where on, how much, and how the file is opened.
-struct Part {
-    long long from = 0; // bytes
-    long long most = -1; // bytes; negative: to the end
-    int flags = O_TRUNC;
-};
-
-long long mebibytes(const std::string &number)
+bool isSimulatedDevice(const std::string &path)
 {
-    return std::strtoll(number.c_str(), nullptr, 10) << 20;
+    if (path.starts_with("/dev/sd") || path.starts_with("/dev/drbd"))
+        return true;
+    return path.starts_with("/dev/") && !path.starts_with("/dev/shm/")
+        && path.find('/', 5) != std::string::npos;
 }
 
-// Blocks are of 1 MiB, and go to the same place in the file as they come from.
-Part partOf(const std::vector<std::string> &words)
+std::size_t piecesIn(long long bytes)
 {
-    Part part;
-    part.from = mebibytes(operand(words, "skip"));
-    if (const std::string count = operand(words, "count"); !count.empty())
-        part.most = mebibytes(count);
-    const std::string how = operand(words, "conv");
-    if (how.find("excl") != std::string::npos)
-        part.flags = O_EXCL;
-    else if (how.find("notrunc") != std::string::npos)
-        part.flags = 0;
-    return part;
+    return static_cast<std::size_t>((bytes + pieceBytes - 1) / pieceBytes);
 }
 
-// "SIZE-IN-BYTES MARK-LINE": the size is that of the volume, its first bytes are the line.
-int write(const std::string &file, const std::string &content, const Part &part)
+Range rangeOf(const std::vector<std::string> &words, long long size)
 {
-    char *line = nullptr;
-    const long long size = std::strtoll(content.c_str(), &line, 10);
-    const long long left = std::max(0LL, size - part.from);
-    const long long bytes = part.most < 0 ? left : std::min(left, part.most);
-    const Fd fd(::open(file.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | part.flags, 0600));
-    if (fd.get() < 0)
-        return failed(file);
-    const std::string text = part.from == 0 ? line + 1 : "";
-    if (::write(fd.get(), text.data(), text.size()) != static_cast<ssize_t>(text.size())
-        || ::ftruncate(fd.get(), part.from + bytes) != 0)
-        return failed(file);
+    const std::string blockSize = operand(words, "bs");
+    long long block = blockSize.empty() ? 512 : std::strtoll(blockSize.c_str(), nullptr, 10);
+    if (blockSize.ends_with('M'))
+        block <<= 20;
+    const long long from = block * std::strtoll(operand(words, "skip").c_str(), nullptr, 10);
+    const std::string count = operand(words, "count");
+    const long long to
+        = count.empty() ? size : from + block * std::strtoll(count.c_str(), nullptr, 10);
+    return {std::min(from, size), std::min(to, size)};
+}
+
+// Prints the reason when there is no such device.
+std::optional<Image> deviceImage(const Place &place, const std::string &path)
+{
+    const auto reply = ask(place.folder, {"run", place.machine, "dd", path});
+    if (!reply || reply->exit != 0) {
+        std::fprintf(stderr, "%s", reply ? reply->err.c_str() : "dd: no laboratory answers\n");
+        return std::nullopt;
+    }
+    Image image;
+    std::string mark;
+    std::istringstream(reply->out) >> image.size >> image.name >> mark;
+    image.marks.assign(piecesIn(image.size), mark);
+    return image;
+}
+
+// Nothing for a file that is no copy of a simulated device.
+std::optional<Image> fileImage(const std::string &path)
+{
+    struct stat status = {};
+    if (::stat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode))
+        return std::nullopt;
+    const Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    Image image{status.st_size, {}, {}};
+    for (long long at = 0; at < image.size; at += pieceBytes) {
+        std::array<char, 256> line{};
+        if (::pread(file.get(), line.data(), line.size() - 1, at) < 0)
+            return std::nullopt;
+        std::istringstream(line.data()) >> image.name >> image.marks.emplace_back();
+    }
+    const bool marked = image.size >= (1 << 20) && image.marks.front().size() == markDigits;
+    return marked ? std::optional(image) : std::nullopt;
+}
+
+int copied(const Range &range)
+{
+    const long long bytes = range.to - range.from;
     std::fprintf(stderr, "%lld+0 records in\n%lld+0 records out\n%lld bytes copied\n", bytes >> 20,
                  bytes >> 20, bytes);
     return 0;
 }
 
-bool isVolume(const std::string &path)
+// The length is part of it, so that a copy that is too short has another checksum.
+int printMarks(const Image &image, const Range &range)
 {
-    return path.starts_with("/dev/") && path.find('/', 5) != std::string::npos;
+    for (std::size_t piece = piecesIn(range.from); piece < piecesIn(range.to); ++piece)
+        std::printf("%s\n", image.marks[piece].c_str());
+    std::printf("%lld\n", range.to - range.from);
+    return copied(range);
 }
 
-// "vm-100-disk-1 MARK", with which a copy begins.
-std::string firstLine(const std::string &file)
+int saveTo(const std::string &path, const Image &image, const Range &range, const std::string &conv)
 {
-    std::ifstream in(file);
-    std::string line;
-    std::getline(in, line);
-    return line;
+    int flags = O_WRONLY | O_CREAT | O_CLOEXEC;
+    if (conv.find("excl") != std::string::npos)
+        flags |= O_EXCL;
+    const Fd file(::open(path.c_str(), flags, 0666)); // as dd does: the umask decides
+    struct stat status = {};
+    if (!file || ::fstat(file.get(), &status) != 0)
+        return failed("opening", path, errno);
+    const bool keepsRest = conv.find("notrunc") != std::string::npos && status.st_size > range.to;
+    if (!keepsRest && ::ftruncate(file.get(), range.to) != 0)
+        return failed("writing", path, errno);
+    for (std::size_t piece = piecesIn(range.from); piece < piecesIn(range.to); ++piece) {
+        const std::string line = image.name + " " + image.marks[piece] + "\n";
+        const long long at = static_cast<long long>(piece) * pieceBytes;
+        if (::pwrite(file.get(), line.data(), line.size(), at) < 0)
+            return failed("writing", path, errno);
+    }
+    return copied(range);
 }
 
-int writeBack(const Place &place, const std::string &file, const std::string &volume)
+// Until the last piece of a whole copy is written, the volume is neither the old nor the new one.
+int restoreTo(const Place &place, const std::string &volume, const Image &copy, const Range &range)
 {
-    const std::string line = firstLine(file);
-    const std::string mark = line.substr(line.rfind(' ') + 1);
-    if (line.empty())
-        return failed(file);
+    const std::optional<Image> target = deviceImage(place, volume);
+    if (!target)
+        return 1;
+    if (range.to > target->size)
+        return failed("writing", volume, ENOSPC);
+    std::string mark = copy.marks.front();
+    const bool uniform = std::all_of(copy.marks.begin(), copy.marks.end(),
+                                     [&mark](const std::string &one) { return one == mark; });
+    if (!uniform || range.to < copy.size)
+        std::reverse(mark.begin(), mark.end());
     const auto reply = ask(place.folder, {"run", place.machine, "dd", "of=" + volume, mark});
-    if (reply)
-        std::fprintf(stderr, "%s", reply->err.c_str());
-    return reply ? reply->exit : 126;
+    return reply && reply->exit == 0 ? copied(range) : failed("writing", volume, EIO);
 }
 
 } // namespace
@@ -124,30 +187,18 @@ int copyVolume(const Place &place, const std::vector<std::string> &words)
 {
     const std::string from = operand(words, "if");
     const std::string to = operand(words, "of");
-    if (isVolume(to) && !isVolume(from)) // all of it with the first part
-        return partOf(words).from == 0 ? writeBack(place, from, to) : 0;
-    if (!isVolume(from) || to.empty())
-        return realProgram("dd", words);
-    const auto reply = ask(place.folder, {"run", place.machine, "dd", from});
-    if (!reply || reply->exit != 0) {
-        std::fprintf(stderr, "%s", reply ? reply->err.c_str() : "dd: no laboratory answers\n");
-        return reply ? reply->exit : 126;
-    }
-    return write(to, reply->out, partOf(words));
-}
-
-int compareVolume(const Place &place, const std::vector<std::string> &words)
-{
-    if (words.size() < 2 || !isVolume(words.back()))
-        return realProgram("cmp", words);
-    const std::string &file = words[words.size() - 2];
-    const auto reply = ask(place.folder, {"run", place.machine, "dd", words.back()});
-    if (!reply || reply->exit != 0)
-        return 2;
-    const bool same = reply->out.find(' ' + firstLine(file) + '\n') != std::string::npos;
-    if (!same)
-        std::printf("%s %s differ: byte 1, line 1\n", file.c_str(), words.back().c_str());
-    return same ? 0 : 1;
+    const bool fromDevice = isSimulatedDevice(from);
+    const std::optional<Image> image = fromDevice ? deviceImage(place, from) : fileImage(from);
+    if (!image && fromDevice)
+        return 1;
+    if (!image) // the real program must never get the name of a device to write to
+        return isSimulatedDevice(to) ? failed("opening", from, ENOENT) : realDd(words);
+    const Range range = rangeOf(words, image->size);
+    if (to.empty())
+        return printMarks(*image, range);
+    if (isSimulatedDevice(to))
+        return restoreTo(place, to, *image, range);
+    return saveTo(to, *image, range, operand(words, "conv"));
 }
 
 } // namespace Lab

@@ -10,10 +10,9 @@
 namespace Lab
 {
 
-// dd. Of a simulated volume it makes a file of the volume's size that holds its mark, and holes,
-// and writes such a file back; anything else is the real program's. Returns the exit status.
+// dd. A copy of a simulated device is a sparse file of its size, with a line "NAME MARK" at the
+// start of each GiB. Without of= it prints these marks instead of the bytes, so that a checksum
+// takes no time. Anything else goes to the real program. Returns the exit status.
 int copyVolume(const Place &place, const std::vector<std::string> &words);
-// cmp of such a file and a volume.
-int compareVolume(const Place &place, const std::vector<std::string> &words);
 
 } // namespace Lab

@@ -58,6 +58,19 @@ int date(const Place &place, const std::vector<std::string> &words)
     return 127;
 }
 
+// Paths below the machine's own folder, as the simulated machine knows them.
+std::vector<std::string> asOnTheNode(const Place &place, std::vector<std::string> words)
+{
+    const std::string root = place.folder + "/nodes/" + place.machine;
+    for (std::string &word : words) {
+        if (word.starts_with(root + "/"))
+            word.erase(0, root.size());
+        else if (word.starts_with(place.folder)) // which may well be in the workstation's /run
+            word = "/";
+    }
+    return words;
+}
+
 } // namespace
 
 // One program, many names: the name it was called by decides what it is.
@@ -77,8 +90,8 @@ int main(int argc, char **argv)
         return date(place, words);
     if (program == "dd")
         return copyVolume(place, words);
-    if (program == "cmp")
-        return compareVolume(place, words);
+    if (program == "df")
+        return call(place, program, asOnTheNode(place, words));
     if (program == "ipmitool")
         return routedIpmitool(place, words);
     if (program == "fence_ipmilan")

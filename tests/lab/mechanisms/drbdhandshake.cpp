@@ -76,6 +76,8 @@ int withoutPrimary(const DrbdSide &self, const DrbdSide &peer)
     const std::string &policy = self.running.net.afterSb0;
     if (policy == "discard-younger-primary" || policy == "discard-older-primary")
         return byAge(self, peer, policy == "discard-younger-primary");
+    if (policy.starts_with("discard-node-")) // `self` is always node1
+        return policy == "discard-node-node1" ? -1 : 1;
     if (policy == "discard-zero-changes")
         return zeroChanges(self, peer);
     return policy == "discard-least-changes" ? least(self, peer) : splitBrain;

@@ -54,8 +54,10 @@ bool setChoice(DrbdOptions &options, const std::string &value)
 // What a lone split needs no Primary for; only some of the words make sense with one or two.
 const Choices &afterSb0Words()
 {
-    static const Choices words{"disconnect", "discard-younger-primary", "discard-older-primary",
-                               "discard-zero-changes", "discard-least-changes"};
+    static const Choices words{
+        "disconnect",           "discard-younger-primary", "discard-older-primary",
+        "discard-zero-changes", "discard-least-changes",   "discard-node-node1",
+        "discard-node-node2"};
     return words;
 }
 

@@ -102,6 +102,7 @@ struct DrbdSide {
     Time connectedSince{0};
     VolumeGroup group; // what stands on this disk
     std::set<std::string> active; // volumes that are mapped on this node and hold the device open
+    std::set<std::string> mounted; // active volumes that a file system on this node holds open
     Time heldUntil{0}; // something else holds it open until then
 };
 
@@ -116,6 +117,8 @@ struct Resource {
     std::array<DrbdSide, 2> sides; // by node id - 1
     std::array<DrbdOptions, 2> files; // what each node's /etc/drbd.d says
 
+    // Internal metadata follow the data: 36 KiB, and a bit of bitmap for each 4 KiB.
+    std::uint64_t backingKiB() const { return sizeKiB + 36 + (sizeKiB / 131072 + 1) * 4; }
     DrbdSide &side(int node) { return sides.at(static_cast<std::size_t>(node - 1)); }
     const DrbdSide &side(int node) const { return sides.at(static_cast<std::size_t>(node - 1)); }
     DrbdOptions &file(int node) { return files.at(static_cast<std::size_t>(node - 1)); }

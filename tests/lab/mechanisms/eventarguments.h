@@ -42,6 +42,7 @@ using Table = std::map<std::string, Event>;
 void addMachines(Table &table);
 void addDaemons(Table &table);
 void addGuests(Table &table);
+void addVolumes(Table &table);
 void addFaults(Table &table);
 void addReplication(Table &table);
 

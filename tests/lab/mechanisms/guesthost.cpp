@@ -3,6 +3,7 @@
 #include "guesthost.h"
 
 #include "note.h"
+#include "tasklog.h"
 
 #include <algorithm>
 
@@ -25,6 +26,17 @@ bool holdsVolume(const Guest &guest, int node)
     return runsOn(guest, node) || guest.waiting.count(node) != 0;
 }
 
+bool isOpen(const World &world, const Resource &resource, int node, const std::string &volume)
+{
+    for (const Guest &guest : world.guests) {
+        for (const GuestDisk &disk : guest.disks) {
+            if (disk.resource == resource.name && disk.volume == volume && holdsVolume(guest, node))
+                return true;
+        }
+    }
+    return resource.side(node).mounted.count(volume) != 0;
+}
+
 int hostOf(const Guest &guest)
 {
     return runsOn(guest, 1) ? 1 : (runsOn(guest, 2) ? 2 : 0);
@@ -42,12 +54,26 @@ GuestHost::GuestHost(World &world, EventQueue &queue) : m_world(world), m_queue(
 }
 
 // LVM needs the device writable: Primary, and data of this side or, connected, of the other.
-bool GuestHost::storageUsable(const Guest &guest, int node) const
+std::string GuestHost::diskRefusal(const GuestDisk &disk, int node) const
 {
-    const DrbdSide &side = m_world.resource(guest.resource)->side(node);
+    const Resource &resource = *m_world.resource(disk.resource);
+    const DrbdSide &side = resource.side(node);
     const bool localData = side.disk == Disk::UpToDate;
     const bool peerData = connected(side.connection) && side.peerDisk == Disk::UpToDate;
-    return side.role == Role::Primary && (localData || peerData);
+    std::string why;
+    if (side.role != Role::Primary || !(localData || peerData))
+        why = "Volume group \"" + resource.volumeGroup + "\" not found";
+    else if (!groupSeen(resource, node).find(disk.volume))
+        why = "One or more specified logical volume(s) not found.";
+    else
+        return {};
+    return "can't activate LV '/dev/" + resource.volumeGroup + "/" + disk.volume + "':   " + why;
+}
+
+bool GuestHost::storageUsable(const Guest &guest, int node) const
+{
+    return std::all_of(guest.disks.begin(), guest.disks.end(),
+                       [&](const GuestDisk &disk) { return diskRefusal(disk, node).empty(); });
 }
 
 int GuestHost::freeMemoryMiB(int node) const
@@ -60,11 +86,10 @@ int GuestHost::freeMemoryMiB(int node) const
 
 std::string GuestHost::startRefusal(const Guest &guest, int node) const
 {
-    const std::string id = std::to_string(guest.vmid);
-    const std::string group = m_world.resource(guest.resource)->volumeGroup;
-    if (!storageUsable(guest, node))
-        return "can't activate LV '/dev/" + group + "/vm-" + id + "-disk-1':   Volume group \""
-            + group + "\" not found";
+    for (const GuestDisk &disk : guest.disks) {
+        if (std::string why = diskRefusal(disk, node); !why.empty())
+            return why;
+    }
     if (freeMemoryMiB(node) < guest.memoryMiB)
         return "kvm: cannot set up guest memory 'pc.ram': Cannot allocate memory";
     return {};
@@ -104,15 +129,28 @@ bool GuestHost::start(int vmid, int node)
         return false;
     if (runsOn(guest, node))
         return storageUsable(guest, node);
-    if (!startRefusal(guest, node).empty())
-        return false;
+    const std::string why = startRefusal(guest, node);
+    logStart(vmid, node, why);
+    if (why.empty())
+        launch(vmid, node);
+    return why.empty();
+}
+
+void GuestHost::logStart(int vmid, int node, const std::string &refusal)
+{
+    const std::string task = beginTask(m_world, node, m_queue.now(), "qmstart", vmid);
+    endTask(m_world, node, m_queue.now(), task, refusal.empty() ? "OK" : refusal);
+}
+
+void GuestHost::launch(int vmid, int node)
+{
+    Guest &guest = *m_world.guest(vmid);
     guest.on[node] = {GuestState::Booting, m_world.nextPid += 37, m_queue.now()};
     ++guest.life;
     moveConfig(guest, node);
     bootAfter(vmid, node, bootTime(node));
     note(m_world, m_queue.now(),
          m_world.nameOf(node) + ": qm: guest " + std::to_string(vmid) + " starts");
-    return true;
 }
 
 void GuestHost::stop(int vmid, int node)
@@ -176,6 +214,7 @@ void GuestHost::restart(int vmid, int node)
 
 void GuestHost::await(int vmid, int node)
 {
+    logStart(vmid, node, {});
     m_world.guest(vmid)->waiting[node] = m_world.nextPid += 37;
 }
 

@@ -18,8 +18,10 @@ class GuestHost
 public:
     GuestHost(World &world, EventQueue &queue);
 
-    // False when the node does not run or refuses.
+    // Runs as a qmstart task. False when the node does not run or refuses.
     bool start(int vmid, int node);
+    // The process alone, for a caller that has its own task and has checked startRefusal().
+    void launch(int vmid, int node);
     // What `qm start` says when it cannot; empty when it can. The node runs.
     std::string startRefusal(const Guest &guest, int node) const;
     void stop(int vmid, int node);
@@ -42,6 +44,8 @@ public:
     void handOver(int vmid, int from, int to, Time silence);
 
 private:
+    std::string diskRefusal(const GuestDisk &disk, int node) const;
+    void logStart(int vmid, int node, const std::string &refusal);
     Time bootTime(int node);
     void bootAfter(int vmid, int node, Time delay);
     void moveConfig(Guest &guest, int node);
@@ -59,6 +63,8 @@ int hostOf(const Guest &guest);
 bool runsOn(const Guest &guest, int node);
 // A process of it has its disk open: also the one that waits for a guest that is being moved.
 bool holdsVolume(const Guest &guest, int node);
+// A guest or a mounted file system has the volume open on that node.
+bool isOpen(const World &world, const Resource &resource, int node, const std::string &volume);
 // It executes and has come up: somebody inside answers.
 bool answers(const Guest &guest, int node, Time now);
 

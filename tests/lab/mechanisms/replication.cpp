@@ -64,7 +64,7 @@ bool Replication::heldOpen(const Resource &resource, int node) const
     if (!side.active.empty() || m_queue.now() < side.heldUntil)
         return true;
     return std::any_of(m_world.guests.begin(), m_world.guests.end(), [&](const Guest &guest) {
-        return guest.resource == resource.name && holdsVolume(guest, node);
+        return guest.hasDiskOn(resource.name) && holdsVolume(guest, node);
     });
 }
 
@@ -75,7 +75,7 @@ int Replication::writers(const Resource &resource, int node) const
         const auto it = guest.on.find(node);
         const bool writes = it != guest.on.end()
             && (it->second.state == GuestState::Running || it->second.state == GuestState::Booting);
-        count += guest.resource == resource.name && writes && m_world.node(node).running();
+        count += guest.hasDiskOn(resource.name) && writes && m_world.node(node).running();
     }
     return count;
 }

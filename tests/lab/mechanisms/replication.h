@@ -25,6 +25,7 @@ struct VolumeWrite {
     };
     std::string volume; // "GROUP/VOLUME"
     std::vector<Copy> copies;
+    int writer = 0; // the node
 };
 
 // DRBD 8.3: connections, generations, resynchronisation and what guests write meanwhile.
@@ -79,6 +80,10 @@ public:
     // LVM on it. Meta data are written on both disks, or on this one alone.
     Refusal createVolume(Resource &resource, int node, const LogicalVolume &volume);
     Refusal removeVolume(Resource &resource, int node, const std::string &name);
+    // The content stays.
+    Refusal extendVolume(Resource &resource, int node, const std::string &name, std::uint64_t kib);
+    // What a guest or a mounted file system does; the node is Primary.
+    void write(Resource &resource, int node, const std::string &name, std::uint64_t kib);
     // A copy is written over it, as dd does; it has to be active.
     bool overwrite(Resource &resource, int node, const std::string &name, std::uint64_t mark);
     // An empty name means every volume; false when one of them is in use.
@@ -135,10 +140,10 @@ private:
     void beginGeneration(Resource &resource, int node);
     static void moveBitmapToHistory(Generations &generations);
 
-    void advanceWrites(const Guest &guest, int node, Time elapsed);
+    void advanceWrites(const Guest &guest, const GuestDisk &disk, int node, Time elapsed);
     // KiB a second.
     int diskRate(const Resource &resource, int node) const;
-    std::uint64_t writtenBy(const Guest &guest, int node, Time elapsed);
+    std::uint64_t writtenBy(const Guest &guest, const GuestDisk &disk, int node, Time elapsed);
     static void markOutOfSync(const Resource &resource, DrbdSide &side, std::uint64_t kib);
     // With a content it is all written anew.
     void writeVolume(Resource &resource, int node, const std::string &name, std::uint64_t kib,
@@ -202,7 +207,7 @@ private:
     DrbdLog m_log;
     Time m_advanced{0};
     std::uint64_t m_writes = 0; // tells one write from another
-    std::map<std::pair<int, int>, std::uint64_t> m_writeCarry;
+    std::map<std::pair<std::string, int>, std::uint64_t> m_writeCarry;
     std::map<std::string, std::uint64_t> m_syncCarry;
     std::map<std::string, std::uint64_t> m_hidden;
     std::map<std::string, std::unique_ptr<Timers>> m_timers;

@@ -28,8 +28,10 @@ void Replication::advance()
         return;
     for (const Guest &guest : m_world.guests) {
         for (const auto &[node, instance] : guest.on) {
-            if (instance.state == GuestState::Running || instance.state == GuestState::Booting)
-                advanceWrites(guest, node, elapsed);
+            if (instance.state != GuestState::Running && instance.state != GuestState::Booting)
+                continue;
+            for (const GuestDisk &disk : guest.disks)
+                advanceWrites(guest, disk, node, elapsed);
         }
     }
     for (Resource &resource : m_world.resources)
@@ -50,33 +52,40 @@ int Replication::diskRate(const Resource &resource, int node) const
 }
 
 // Whole blocks; a slow disk slows its writer down, the peer's as well: it has to confirm.
-std::uint64_t Replication::writtenBy(const Guest &guest, int node, Time elapsed)
+std::uint64_t Replication::writtenBy(const Guest &guest, const GuestDisk &disk, int node,
+                                     Time elapsed)
 {
-    const Resource &resource = *m_world.resource(guest.resource);
+    const Resource &resource = *m_world.resource(disk.resource);
     const int other = World::peerOf(node);
     int rate = std::min(guest.writeKiBps, diskRate(resource, node));
     if (connected(resource.side(node).connection)
         && resource.side(other).disk >= Disk::Inconsistent)
         rate = std::min(rate, diskRate(resource, other));
-    std::uint64_t &carry = m_writeCarry[{guest.vmid, node}];
+    std::uint64_t &carry = m_writeCarry[{disk.volume, node}];
     carry += static_cast<std::uint64_t>(rate) * static_cast<std::uint64_t>(elapsed.count());
     const std::uint64_t kib = carry / 1000 / blockKiB * blockKiB;
     carry -= kib * 1000;
     return kib;
 }
 
-void Replication::advanceWrites(const Guest &guest, int node, Time elapsed)
+void Replication::advanceWrites(const Guest &guest, const GuestDisk &disk, int node, Time elapsed)
 {
-    Resource &resource = *m_world.resource(guest.resource);
+    Resource &resource = *m_world.resource(disk.resource);
     DrbdSide &side = resource.side(node);
     const bool together = connected(side.connection);
     // Hung, waiting for an acknowledgement, or told to wait.
     if (!m_world.node(node).running() || (together && !reachable(resource)) || side.suspended
         || !hasData(side))
         return;
-    const std::uint64_t kib = writtenBy(guest, node, elapsed);
-    if (kib == 0)
-        return;
+    const std::uint64_t kib = writtenBy(guest, disk, node, elapsed);
+    if (kib != 0)
+        write(resource, node, disk.volume, kib);
+}
+
+void Replication::write(Resource &resource, int node, const std::string &name, std::uint64_t kib)
+{
+    DrbdSide &side = resource.side(node);
+    const bool together = connected(side.connection);
     DrbdSide &peer = resource.side(World::peerOf(node));
     const bool here = side.disk >= Disk::Inconsistent;
     const bool there = together && peer.disk >= Disk::Inconsistent;
@@ -88,7 +97,7 @@ void Replication::advanceWrites(const Guest &guest, int node, Time elapsed)
         peer.counters.nr += kib;
         peer.counters.dw += there ? kib : 0;
     }
-    writeVolume(resource, node, volumeOf(guest.vmid), kib);
+    writeVolume(resource, node, name, kib);
     // What one disk has alone is counted by the side that has it.
     if (here != there)
         markOutOfSync(resource, here ? side : peer, kib);
@@ -151,7 +160,7 @@ void Replication::countInFlight(Resource &resource)
 void Replication::failWriters(Resource &resource)
 {
     for (Guest &guest : m_world.guests) {
-        if (guest.resource != resource.name)
+        if (!guest.hasDiskOn(resource.name))
             continue;
         for (auto &[node, instance] : guest.on) {
             const DrbdSide &side = resource.side(node);

@@ -75,6 +75,7 @@ void Replication::forget(int id)
         side.role = Role::Secondary;
         side.discardMyData = false;
         side.active.clear();
+        side.mounted.clear();
         side.heldUntil = Time{0};
         side.counters = {};
     }
@@ -113,8 +114,10 @@ void Replication::becomePrimary(int id)
 std::string Replication::usualVolume(const Resource &resource, int node) const
 {
     for (const Guest &guest : m_world.guests) {
-        if (guest.resource == resource.name && runsOn(guest, node))
-            return volumeOf(guest.vmid);
+        for (const GuestDisk &disk : guest.disks) {
+            if (disk.resource == resource.name && runsOn(guest, node))
+                return disk.volume;
+        }
     }
     const VolumeGroup &group = resource.side(node).group;
     return group.volumes.empty() ? std::string() : group.volumes.front().name;

@@ -86,7 +86,7 @@ int Replication::rateOf(const Resource &resource) const
     const int possible = std::min({linkKiBps, diskRate(resource, 1), diskRate(resource, 2)});
     int load = 0;
     for (const Guest &guest : m_world.guests)
-        load += guest.resource == resource.name && (runsOn(guest, 1) || runsOn(guest, 2))
+        load += guest.hasDiskOn(resource.name) && (runsOn(guest, 1) || runsOn(guest, 2))
             ? guest.writeKiBps
             : 0;
     const int floor = syncer.cMinRateKiBps;

@@ -18,12 +18,11 @@ constexpr std::uint64_t metaDataKiB = 4; // one block of the area at the start o
 void Replication::mapVolumes(Resource &resource)
 {
     for (const Guest &guest : m_world.guests) {
-        if (guest.resource != resource.name)
-            continue;
-        const std::string name = volumeOf(guest.vmid);
-        for (const int node : {1, 2}) {
-            if (holdsVolume(guest, node))
-                resource.side(node).active.insert(name);
+        for (const GuestDisk &disk : guest.disks) {
+            for (const int node : {1, 2}) {
+                if (disk.resource == resource.name && holdsVolume(guest, node))
+                    resource.side(node).active.insert(disk.volume);
+            }
         }
     }
 }
@@ -37,7 +36,7 @@ void Replication::writeVolume(Resource &resource, int node, const std::string &n
     const bool here = side.disk >= Disk::Inconsistent;
     const bool there = connected(side.connection) && peer.disk >= Disk::Inconsistent;
     const std::uint64_t salt = ++m_writes;
-    VolumeWrite write{resource.volumeGroup + '/' + name, {}};
+    VolumeWrite write{resource.volumeGroup + '/' + name, {}, node};
     for (const int id : {node, World::peerOf(node)}) {
         LogicalVolume *volume = resource.side(id).group.find(name);
         if (!volume || !(id == node ? here : there))
@@ -123,6 +122,31 @@ Replication::Refusal Replication::removeVolume(Resource &resource, int node,
     return std::nullopt;
 }
 
+Replication::Refusal Replication::extendVolume(Resource &resource, int node,
+                                               const std::string &name, std::uint64_t kib)
+{
+    const LogicalVolume *seen = groupSeen(resource, node).find(name);
+    if (!seen)
+        return "Logical volume " + name + " not found in volume group " + resource.volumeGroup;
+    if (kib <= seen->sizeKiB)
+        return "New size given (" + std::to_string(kib / extentKiB)
+            + " extents) not larger than existing size ("
+            + std::to_string(seen->sizeKiB / extentKiB) + " extents)";
+    const std::uint64_t free = freeKiB(resource, node);
+    if (kib - seen->sizeKiB > free)
+        return "Insufficient free space: " + std::to_string((kib - seen->sizeKiB) / extentKiB)
+            + " extents needed, but only " + std::to_string(free / extentKiB) + " available";
+    const bool replicated = connected(resource.side(node).connection);
+    for (const int id : {1, 2}) {
+        DrbdSide &side = resource.side(id);
+        LogicalVolume *volume = side.group.find(name);
+        if (volume && side.disk >= Disk::Inconsistent && (id == node || replicated))
+            volume->sizeKiB = kib;
+    }
+    writeMetaData(resource, node);
+    return std::nullopt;
+}
+
 bool Replication::activate(Resource &resource, int node, const std::string &name, bool on)
 {
     DrbdSide &side = resource.side(node);
@@ -130,11 +154,7 @@ bool Replication::activate(Resource &resource, int node, const std::string &name
     for (const LogicalVolume &volume : groupSeen(resource, node).volumes) {
         if (!name.empty() && volume.name != name)
             continue;
-        const bool used
-            = std::any_of(m_world.guests.begin(), m_world.guests.end(), [&](const Guest &guest) {
-                  return guest.resource == resource.name && volumeOf(guest.vmid) == volume.name
-                      && holdsVolume(guest, node);
-              });
+        const bool used = isOpen(m_world, resource, node, volume.name);
         done = done && (on || !used);
         if (on)
             side.active.insert(volume.name);

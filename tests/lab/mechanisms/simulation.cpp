@@ -37,8 +37,8 @@ Simulation::Simulation(World world, FencePort &port)
     };
     // Source: qemu-server stable-3, QemuServer.pm, vm_stop_cleanup.
     m_guests.onPutAway = [this](int vmid, int node) {
-        Resource *resource = m_world.resource(m_world.guest(vmid)->resource);
-        m_replication.activate(*resource, node, volumeOf(vmid), false);
+        for (const GuestDisk &disk : m_world.guest(vmid)->disks)
+            m_replication.activate(*m_world.resource(disk.resource), node, disk.volume, false);
     };
     m_groups.moveGuest = [this](int vmid, int target, const ResourceGroups::Moved &moved) {
         return m_migrations.begin(vmid, target, true, moved);

@@ -9,6 +9,24 @@
 namespace Lab
 {
 
+namespace
+{
+
+std::uint64_t mixed(std::uint64_t mark, std::uint64_t value)
+{
+    const std::uint64_t product = (mark ^ value) * 0x9E3779B97F4A7C15ULL + 1;
+    return product ^ (product >> 32);
+}
+
+std::uint64_t mixed(std::uint64_t mark, const std::string &text)
+{
+    for (const char letter : text)
+        mark = mixed(mark, static_cast<std::uint64_t>(static_cast<unsigned char>(letter)));
+    return mark;
+}
+
+} // namespace
+
 LogicalVolume *VolumeGroup::find(const std::string &name)
 {
     const auto it = std::find_if(volumes.begin(), volumes.end(),
@@ -23,15 +41,31 @@ const LogicalVolume *VolumeGroup::find(const std::string &name) const
     return it == volumes.end() ? nullptr : &*it;
 }
 
-std::string volumeOf(int vmid)
+std::string volumeOf(int vmid, int disk)
 {
-    return "vm-" + std::to_string(vmid) + "-disk-1";
+    return "vm-" + std::to_string(vmid) + "-disk-" + std::to_string(disk);
+}
+
+LogicalVolume guestVolume(int vmid, const std::string &name, int sizeGiB)
+{
+    return {.name = name,
+            .sizeKiB = static_cast<std::uint64_t>(sizeGiB) << 20,
+            .tag = "pve-vm-" + std::to_string(vmid),
+            .mark = mixed(0, name)};
+}
+
+std::uint64_t markOf(const VolumeGroup &group)
+{
+    auto mark = static_cast<std::uint64_t>(group.seqno);
+    for (const LogicalVolume &volume : group.volumes)
+        mark = mixed(mixed(mixed(mark, volume.name), volume.sizeKiB), volume.mark);
+    return mark;
 }
 
 void writeTo(LogicalVolume &volume, std::uint64_t kib, std::uint64_t salt)
 {
     volume.writtenKiB += kib;
-    volume.mark = (volume.mark ^ salt) * 0x9E3779B97F4A7C15ULL + 1;
+    volume.mark = mixed(volume.mark, salt);
 }
 
 const VolumeGroup &groupSeen(const Resource &resource, int node)
@@ -41,6 +75,14 @@ const VolumeGroup &groupSeen(const Resource &resource, int node)
     const bool fromPeer = side.disk < Disk::Outdated && connected(side.connection)
         && connected(peer.connection) && peer.disk == Disk::UpToDate;
     return fromPeer ? peer.group : side.group;
+}
+
+std::uint64_t freeKiB(const Resource &resource, int node)
+{
+    std::uint64_t used = 0;
+    for (const LogicalVolume &volume : groupSeen(resource, node).volumes)
+        used += volume.sizeKiB;
+    return resource.sizeKiB / extentKiB * extentKiB - used;
 }
 
 } // namespace Lab

@@ -11,6 +11,8 @@ namespace Lab
 
 struct Resource;
 
+constexpr std::uint64_t extentKiB = 4096;
+
 // A logical volume as one side's disk has it. Its content is a mark, a new one with each write:
 // two sides with the same mark hold the same bytes.
 struct LogicalVolume {
@@ -20,6 +22,7 @@ struct LogicalVolume {
     std::uint64_t writtenKiB = 0; // by anybody, since the laboratory began
     std::uint64_t mark = 0;
     std::uint64_t aloneKiB = 0; // written while the other side did not get it
+    char type = '-'; // the first letter of lv_attr: s snapshot, o origin, t thin pool, V thin
 
     friend bool operator==(const LogicalVolume &, const LogicalVolume &) = default;
 };
@@ -34,10 +37,15 @@ struct VolumeGroup {
 };
 
 // "vm-100-disk-1", the volume of a guest.
-std::string volumeOf(int vmid);
+std::string volumeOf(int vmid, int disk = 1);
+// A new disk of a guest, with content that no other volume has.
+LogicalVolume guestVolume(int vmid, const std::string &name, int sizeGiB);
+// The mark of a whole disk: it changes with every volume and with LVM's metadata.
+std::uint64_t markOf(const VolumeGroup &group);
 // Changes the content. The salt is the write's own: from the same content, it makes the same again.
 void writeTo(LogicalVolume &volume, std::uint64_t kib, std::uint64_t salt);
 // The copy that a node reads: its own, or its peer's while its disk is not good.
 const VolumeGroup &groupSeen(const Resource &resource, int node);
+std::uint64_t freeKiB(const Resource &resource, int node);
 
 } // namespace Lab

@@ -93,23 +93,26 @@ Guest healthyGuest(int vmid, const char *name, int home, int memoryMiB, int disk
     guest.vmid = vmid;
     guest.name = name;
     guest.homeNode = guest.configNode = home;
-    guest.resource = "r" + std::to_string(home);
+    guest.disks = {{"r" + std::to_string(home), volumeOf(vmid), diskGiB}};
     guest.memoryMiB = memoryMiB;
-    guest.diskGiB = diskGiB;
     guest.on[home] = {GuestState::Running, 2200 + vmid, Time{0}};
     return guest;
 }
 
 // The same volume on both disks.
-void addVolume(Resource &resource, const Guest &guest)
+void addBootVolume(World &world, const Guest &guest)
 {
-    const auto kib = static_cast<std::uint64_t>(guest.diskGiB) << 20;
-    const std::string tag = "pve-vm-" + std::to_string(guest.vmid);
-    for (DrbdSide &side : resource.sides)
-        side.group.volumes.push_back({volumeOf(guest.vmid), kib, tag, 0, 0, 0});
+    const GuestDisk &disk = guest.disks.front();
+    for (DrbdSide &side : world.resource(disk.resource)->sides)
+        side.group.volumes.push_back(guestVolume(guest.vmid, disk.volume, disk.sizeGiB));
 }
 
 } // namespace
+
+bool Guest::hasDiskOn(const std::string &resource) const
+{
+    return firstOf(disks, [&](const GuestDisk &disk) { return disk.resource == resource; });
+}
 
 Node *World::nodeNamed(const std::string &name)
 {
@@ -167,7 +170,7 @@ World healthyWorld(const std::string &network)
         = {healthyGuest(100, "intranet", 1, 2048, 20), healthyGuest(101, "mail", 1, 4096, 32),
            healthyGuest(102, "files", 2, 2048, 40), healthyGuest(103, "testing", 2, 512, 8)};
     for (const Guest &guest : world.guests)
-        addVolume(*world.resource(guest.resource), guest);
+        addBootVolume(world, guest);
     for (int vmid : {100, 101, 102}) {
         const int home = world.guest(vmid)->homeNode;
         world.services.push_back({vmid, ServiceState::Started, home, home, 0, false, Time{0}, -1});

@@ -237,15 +237,20 @@ struct GuestInstance {
     Time since{0};
 };
 
+struct GuestDisk {
+    std::string resource;
+    std::string volume; // "vm-100-disk-1"
+    int sizeGiB = 8; // as the guest's configuration states it
+};
+
 struct Guest {
     int vmid = 0;
     std::string name;
     int homeNode = 1;
-    std::string resource;
+    std::vector<GuestDisk> disks; // the boot disk first
     bool onboot = true;
     int memoryMiB = 1024;
-    int diskGiB = 8;
-    int writeKiBps = 64; // while it runs
+    int writeKiBps = 64; // to each disk, while it runs
     int dirtyKiBps = 2048; // of its memory, while it runs
     int configNode = 1; // whose folder of /etc/pve holds its file
     std::string lock; // in that file: what it is busy with
@@ -254,6 +259,8 @@ struct Guest {
     std::map<int, int> waiting;
     int life = 0; // counts its starts
     Time silentUntil{0}; // it is being handed over
+
+    bool hasDiskOn(const std::string &resource) const;
 };
 
 enum class MigrationEnd { Running, Moved, Aborted, Problems };

@@ -44,6 +44,8 @@ const std::map<std::string, Entry> &commands()
         {"lvchange", {lvchange, Where::Node}},
         {"vgscan", {vgscan, Where::Node}},
         {"lvcreate", {lvcreate, Where::Node}},
+        {"lvextend", {lvextend, Where::Node}},
+        {"blockdev", {blockdev, Where::Node}},
         {"lvremove", {lvremove, Where::Node}},
         {"tgtadm", {tgtadm, Where::Quorum}},
         {"tgt-admin", {tgtAdmin, Where::Quorum}},

@@ -68,6 +68,8 @@ Answer vgchange(const Call &call);
 Answer lvchange(const Call &call);
 Answer vgscan(const Call &call);
 Answer lvcreate(const Call &call);
+Answer lvextend(const Call &call);
+Answer blockdev(const Call &call);
 Answer lvremove(const Call &call);
 Answer tgtadm(const Call &call);
 Answer tgtAdmin(const Call &call);

@@ -26,14 +26,41 @@ Answer noSuchVolume(const std::string &path)
     return {1, {}, "dd: opening `" + path + "': No such file or directory\n"};
 }
 
+// The backing disk, or the DRBD device above it, which only a Primary can open.
+const Resource *diskAt(const Call &call, const std::string &path)
+{
+    for (const Resource &resource : call.world().resources) {
+        const bool above = path == "/dev/drbd" + std::to_string(resource.minor)
+            && resource.side(call.node).role == Role::Primary;
+        if (above || path == resource.backingDisk)
+            return &resource;
+    }
+    return nullptr;
+}
+
+std::uint64_t diskKiB(const Resource &resource, const std::string &path)
+{
+    return path == resource.backingDisk ? resource.backingKiB() : resource.sizeKiB;
+}
+
+Answer contentOf(std::uint64_t kib, const std::string &name, std::uint64_t mark)
+{
+    return {0,
+            printed("%llu %s %016llx\n", static_cast<unsigned long long>(kib) * 1024, name.c_str(),
+                    static_cast<unsigned long long>(mark)),
+            {}};
+}
+
 } // namespace
 
-// The program called dd has the files. Of a volume it gets what a copy holds: the size in bytes and
-// a line with the mark of the content. To a volume, "of=/dev/GROUP/VOLUME MARK", it gives a mark.
+// The program called dd handles the files. "DEVICE" returns the size in bytes, a name and the mark
+// of the content. "of=/dev/GROUP/VOLUME MARK" gives the volume that content.
 Answer dd(const Call &call)
 {
     const bool writes = call.first().starts_with("of=");
     const std::string path = writes ? call.first().substr(3) : call.first();
+    if (const Resource *disk = writes ? nullptr : diskAt(call, path))
+        return contentOf(diskKiB(*disk, path), path.substr(5), markOf(disk->side(call.node).group));
     const auto [resource, name] = volumeAt(call, path);
     if (!resource)
         return noSuchVolume(path);
@@ -43,26 +70,23 @@ Answer dd(const Call &call)
             ? Answer{}
             : noSuchVolume(path);
     }
-    const DrbdSide &side = resource->side(call.node);
-    const LogicalVolume *volume = side.group.find(name);
-    if (!volume || !side.active.count(name))
+    const LogicalVolume *volume = groupSeen(*resource, call.node).find(name);
+    if (!volume || !resource->side(call.node).active.count(name))
         return noSuchVolume(path);
-    return {0,
-            printed("%llu %s %016llx\n", static_cast<unsigned long long>(volume->sizeKiB) * 1024,
-                    name.c_str(), static_cast<unsigned long long>(volume->mark)),
-            {}};
+    return contentOf(volume->sizeKiB, name, volume->mark);
 }
 
-// Everything lies on the root file system, as PVE's installer makes it: "df -P -k".
-Answer df(const Call &call)
+Answer blockdev(const Call &call)
 {
-    constexpr long long size = 99083868;
-    const long long free = call.self().rootFull ? 0 : size / 2;
-    return {0,
-            printed("Filesystem           1024-blocks      Used Available Capacity Mounted on\n"
-                    "/dev/mapper/pve-root %11lld %9lld %9lld %7lld%% /\n",
-                    size, size - free, free, (size - free) * 100 / size),
-            {}};
+    if (call.first() != "--getsize64")
+        return {1, {}, "blockdev: Unknown command: " + call.first() + "\n"};
+    const std::string path = call.at(1);
+    if (const Resource *disk = diskAt(call, path))
+        return {0, std::to_string(diskKiB(*disk, path) * 1024) + "\n", {}};
+    const Answer volume = dd({call.simulation, call.node, {path}});
+    if (volume.exit != 0)
+        return {1, {}, path + ": No such file or directory\n"};
+    return {0, volume.out.substr(0, volume.out.find(' ')) + "\n", {}};
 }
 
 } // namespace Lab

@@ -112,7 +112,7 @@ std::string policy(const char *name, const std::string &value)
     return shown(name, value, value == "disconnect" ? " _is_default;" : ";");
 }
 
-std::string shownNet(const NetOptions &n)
+std::string shownNet(const NetOptions &n, const Node &self)
 {
     return "net {\n" + shown("timeout", "60", " _is_default; # 1/10 seconds")
         + shown("connect-int", "10", " _is_default; # seconds")
@@ -121,8 +121,9 @@ std::string shownNet(const NetOptions &n)
         + (n.allowTwoPrimaries ? "\tallow-two-primaries;\n" : "")
         + shown("cram-hmac-alg", "\"" + n.cramHmacAlg + "\"", ";")
         + shown("shared-secret", "\"" + n.sharedSecret + "\"", ";")
-        + policy("after-sb-0pri", n.afterSb0) + policy("after-sb-1pri", n.afterSb1)
-        + policy("after-sb-2pri", n.afterSb2) + policy("rr-conflict", n.rrConflict)
+        + policy("after-sb-0pri", kernelPolicy(n.afterSb0, self))
+        + policy("after-sb-1pri", n.afterSb1) + policy("after-sb-2pri", n.afterSb2)
+        + policy("rr-conflict", n.rrConflict)
         + shown("ping-timeout", "5", " _is_default; # 1/10 seconds") + "}\n";
 }
 
@@ -139,6 +140,13 @@ std::string address(const Node &node, int port)
 }
 
 } // namespace
+
+std::string kernelPolicy(const std::string &policy, const Node &self)
+{
+    if (!policy.starts_with("discard-node-"))
+        return policy;
+    return policy == "discard-node-" + self.name ? "discard-local" : "discard-remote";
+}
 
 std::string drbdMainFile()
 {
@@ -178,7 +186,7 @@ std::string drbdShow(const World &world, const Resource &resource, int node)
     const bool attached = side.disk > Disk::Failed;
     const bool linked = side.connection > Connection::StandAlone;
     text += attached ? shownDisk(side.running.disk) : "";
-    text += linked ? shownNet(side.running.net) : "";
+    text += linked ? shownNet(side.running.net, world.node(node)) : "";
     text += shownSyncer(side.running.syncer);
     text += linked ? printed("protocol %c;\n", side.running.net.protocol) : "";
     text += printed("_this_host {\n\tdevice\t\t\tminor %d;\n", resource.minor);
@@ -204,7 +212,7 @@ std::string drbdsetupWords(const World &world, const Resource &resource, int nod
         text += printed(" ipv4:%s:%d", world.node(end).drbdAddress.c_str(), resource.port);
     text += printed(" %c --set-defaults --create-device", file.net.protocol);
     for (const OptionKey &key : drbdOptionKeys()) {
-        const std::string value = drbdOption(file, key.name);
+        const std::string value = kernelPolicy(drbdOption(file, key.name), world.node(node));
         if (key.part == OptionPart::Net && key.name != std::string("protocol") && !value.empty())
             text += std::string(" --") + key.name + (value == "yes" ? "" : "=" + value);
     }

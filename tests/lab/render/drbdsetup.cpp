@@ -99,10 +99,24 @@ Answer change(const Call &call, const Resource &resource, const std::string &ver
     return {exitStatusOf(*refusal), {}, call.first() + ": " + *refusal + "\n"};
 }
 
+// "show RESOURCE", or all resources.
+Answer show84(const Call &call)
+{
+    const std::string name = call.at(1).starts_with('-') ? call.at(2) : call.at(1);
+    std::string text;
+    for (const Resource &resource : call.world().resources) {
+        if (name.empty() || name == "all" || name == resource.name)
+            text += drbdShow84(call.world(), resource, call.node);
+    }
+    return {0, text, {}};
+}
+
 } // namespace
 
 Answer drbdsetup(const Call &call)
 {
+    if (call.self().drbd84 && call.first() == "show")
+        return show84(call);
     const Resource *resource = device(call.world(), call.first());
     const std::string verb = call.at(1);
     if (!resource)

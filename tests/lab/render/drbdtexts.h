@@ -26,6 +26,10 @@ std::string drbdStatusLine(const Resource &resource, int node, Time now);
 std::string drbdShellStatus(const Resource &resource, int node, Time now);
 // What the kernel was told: drbdsetup MINOR show.
 std::string drbdShow(const World &world, const Resource &resource, int node);
+// The same in DRBD 8.4: drbdsetup show RESOURCE, which leaves out the defaults.
+std::string drbdShow84(const World &world, const Resource &resource, int node);
+// drbdadm passes discard-node-NAME on as discard-local or discard-remote.
+std::string kernelPolicy(const std::string &policy, const Node &self);
 
 // The files below /etc, and how drbdadm dump prints them.
 std::string drbdMainFile();

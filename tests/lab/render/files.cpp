@@ -14,11 +14,16 @@ namespace Lab
 std::string guestConfig(const Guest &guest)
 {
     const std::string lock = guest.lock.empty() ? std::string() : "lock: " + guest.lock + "\n";
-    return printed("bootdisk: virtio0\ncores: 1\n%smemory: %d\nname: %s\nnet0: "
-                   "virtio=52:54:00:4B:0A:%02d,bridge=vmbr0\n"
-                   "onboot: %d\nostype: l26\nsockets: 1\nvirtio0: drbd%c:vm-%d-disk-1,size=%dG\n",
-                   lock.c_str(), guest.memoryMiB, guest.name.c_str(), guest.vmid % 100,
-                   guest.onboot, guest.resource.back(), guest.vmid, guest.diskGiB);
+    std::string text = printed("bootdisk: virtio0\ncores: 1\n%smemory: %d\nname: %s\nnet0: "
+                               "virtio=52:54:00:4B:0A:%02d,bridge=vmbr0\n"
+                               "onboot: %d\nostype: l26\nsockets: 1\n",
+                               lock.c_str(), guest.memoryMiB, guest.name.c_str(), guest.vmid % 100,
+                               guest.onboot);
+    int slot = 0;
+    for (const GuestDisk &disk : guest.disks)
+        text += printed("virtio%d: drbd%c:%s,size=%dG\n", slot++, disk.resource.back(),
+                        disk.volume.c_str(), disk.sizeGiB);
+    return text;
 }
 
 namespace
@@ -204,8 +209,12 @@ void addDrbd(Files &files, const World &world, const Node &self)
 {
     files["etc/drbd.conf"] = drbdMainFile();
     files["etc/drbd.d/global_common.conf"] = drbdCommonFile();
-    for (const Resource &resource : world.resources)
+    for (const Resource &resource : world.resources) {
         files["etc/drbd.d/" + resource.name + ".res"] = drbdResourceFile(world, resource, self.id);
+        if (self.drbdLoaded && !unconfigured(resource.side(self.id)))
+            files[printed("sys/block/drbd%d/size", resource.minor)]
+                = std::to_string(resource.sizeKiB * 2) + "\n";
+    }
 }
 
 void addPve(Files &files, const World &world, const Node &self)

@@ -87,20 +87,27 @@ LvmRow systemRow(const Call &call)
             {"vg_seqno", "4"}};
 }
 
-bool opened(const World &world, const std::string &volume, int node)
+// The seventh letter is the kernel's target, which follows from the type.
+std::string attributes(char type, bool active, bool open)
 {
-    return std::any_of(world.guests.begin(), world.guests.end(), [&](const Guest &guest) {
-        return volumeOf(guest.vmid) == volume && holdsVolume(guest, node);
-    });
+    std::string text = "-wi-----";
+    text[0] = type;
+    text[4] = active ? 'a' : '-';
+    text[5] = open ? 'o' : '-';
+    if (type == 's' || type == 'o')
+        text[6] = 's';
+    if (type == 't' || type == 'V')
+        text[6] = 't';
+    return text;
 }
 
 LvmRow volumeRow(const Call &call, const Resource &resource, const LogicalVolume &volume)
 {
     const bool active = resource.side(call.node).active.count(volume.name);
-    const bool open = active && opened(call.world(), volume.name, call.node);
+    const bool open = active && isOpen(call.world(), resource, call.node, volume.name);
     return {{"lv_name", volume.name},
             {"vg_name", resource.volumeGroup},
-            {"lv_attr", open ? "-wi-ao--" : (active ? "-wi-a---" : "-wi-----")},
+            {"lv_attr", attributes(volume.type, active, open)},
             {"lv_size", sized(call, volume.sizeKiB * 1024)},
             {"lv_path", "/dev/" + resource.volumeGroup + "/" + volume.name},
             {"lv_tags", volume.tag},

@@ -10,8 +10,6 @@ namespace Lab
 namespace
 {
 
-constexpr std::uint64_t extentKiB = 4096;
-
 struct Target {
     Resource *resource = nullptr;
     std::string volume; // empty: the whole group
@@ -58,8 +56,8 @@ Answer notFound(const std::string &group)
 std::size_t inUse(const Call &call, const Resource &resource)
 {
     std::size_t count = 0;
-    for (const Guest &guest : call.world().guests)
-        count += guest.resource == resource.name && holdsVolume(guest, call.node);
+    for (const LogicalVolume &volume : groupSeen(resource, call.node).volumes)
+        count += isOpen(call.world(), resource, call.node, volume.name);
     return count;
 }
 
@@ -92,12 +90,9 @@ std::optional<std::uint64_t> sizeIn(const std::string &text)
     return ((value << shift) + extentKiB - 1) / extentKiB * extentKiB;
 }
 
-std::uint64_t freeKiB(const Resource &resource, int node)
+std::optional<std::uint64_t> wantedSize(const Call &call)
 {
-    std::uint64_t used = 0;
-    for (const LogicalVolume &volume : groupSeen(resource, node).volumes)
-        used += volume.sizeKiB;
-    return resource.sizeKiB / extentKiB * extentKiB - used;
+    return sizeIn(valueOf(call.arguments, call.has("-L") ? "-L" : "--size"));
 }
 
 Answer created(const Call &call, Resource &resource, const LogicalVolume &volume)
@@ -161,11 +156,10 @@ Answer lvchange(const Call &call)
     if (!target.volume.empty() && !group.find(target.volume))
         return {5, {}, "  One or more specified logical volume(s) not found.\n"};
     std::string busy;
-    for (const Guest &guest : call.world().guests) {
-        const std::string volume = volumeOf(guest.vmid);
-        const bool meant = target.volume.empty() || target.volume == volume;
-        if (!*on && meant && guest.resource == target.resource->name && runsOn(guest, call.node))
-            busy += "  LV " + target.resource->volumeGroup + "/" + volume
+    for (const LogicalVolume &volume : group.volumes) {
+        const bool meant = target.volume.empty() || target.volume == volume.name;
+        if (!*on && meant && isOpen(call.world(), *target.resource, call.node, volume.name))
+            busy += "  LV " + target.resource->volumeGroup + "/" + volume.name
                 + " in use: not deactivating\n";
     }
     call.simulation.replication().activate(*target.resource, call.node, target.volume, *on);
@@ -189,10 +183,7 @@ Answer lvcreate(const Call &call)
     std::string name = valueOf(call.arguments, "-n");
     if (name.empty())
         name = valueOf(call.arguments, "--name");
-    std::string size = valueOf(call.arguments, "-L");
-    if (size.empty())
-        size = valueOf(call.arguments, "--size");
-    const auto kib = sizeIn(size);
+    const auto kib = wantedSize(call);
     if (name.empty() || !kib)
         return {3, {}, "  Please specify either size or extents\n"};
     const Target target = targetOf(call, lastWord(call));
@@ -201,6 +192,21 @@ Answer lvcreate(const Call &call)
     return settled(call,
                    created(call, *target.resource,
                            {name, *kib, valueOf(call.arguments, "--addtag"), 0, 0, 0}));
+}
+
+Answer lvextend(const Call &call)
+{
+    const auto kib = wantedSize(call);
+    if (!kib)
+        return {3, {}, "  Please specify either size or extents but not both.\n"};
+    const Target target = targetOf(call, lastWord(call));
+    if (!target.resource)
+        return notFound(lastWord(call));
+    const auto refusal = call.simulation.replication().extendVolume(*target.resource, call.node,
+                                                                    target.volume, *kib);
+    if (refusal)
+        return {5, {}, "  " + *refusal + "\n"};
+    return settled(call, {0, "  Logical volume " + target.volume + " successfully resized\n", {}});
 }
 
 Answer lvremove(const Call &call)

@@ -126,6 +126,21 @@ Answer route(const Call &call, const std::vector<std::string> &words)
     return {};
 }
 
+// "neigh show ADDRESS", as it is after an attempt to reach that address.
+Answer neighbour(const Call &call, const std::string &address)
+{
+    for (const Node &node : call.world().nodes) {
+        const bool cable = address == node.drbdAddress;
+        if (node.id == call.node || (!cable && address != node.address))
+            continue;
+        const std::string start = address + (cable ? " dev eth4 " : " dev eth0 ");
+        if (!reaches(call, address))
+            return {0, start + " FAILED\n", {}};
+        return {0, start + "lladdr " + (cable ? node.drbdMac : node.mac) + " REACHABLE\n", {}};
+    }
+    return {};
+}
+
 } // namespace
 
 Answer ip(const Call &call)
@@ -138,8 +153,10 @@ Answer ip(const Call &call)
         return setLink(call, words);
     if (isFor(object, "route"))
         return route(call, words);
+    if (isFor(object, "neighbour"))
+        return neighbour(call, words.back());
     if (!isFor(object, "address"))
-        return {1, {}, "ip: only addresses, links and routes are known here\n"};
+        return {1, {}, "ip: only addresses, links, neighbours and routes are known here\n"};
     std::string text
         = "1: lo    inet 127.0.0.1/8 scope host lo\n" + addressLine(2, "eth0", own(call).address);
     if (call.node)

@@ -30,7 +30,7 @@ Answer guestList(const Call &call)
         const GuestInstance instance = instanceOn(guest, call.node);
         text += printed("%10d %-20s %-10s %-10d %12.2f %-10d\n", guest.vmid, guest.name.c_str(),
                         alive(instance.state) ? "running" : "stopped", guest.memoryMiB,
-                        static_cast<double>(guest.diskGiB), instance.pid);
+                        static_cast<double>(guest.disks.front().sizeGiB), instance.pid);
     }
     return {0, any ? text : std::string(), {}};
 }
@@ -79,8 +79,8 @@ std::string verbose(const Call &call, const Guest &guest, const GuestInstance &i
     std::string text
         = printed("cpus: 1\ndisk: 0\ndiskread: 0\ndiskwrite: 0\nmaxdisk: %lld\nmaxmem: %lld\n"
                   "mem: %lld\nname: %s\nnetin: 0\nnetout: 0\n",
-                  static_cast<long long>(guest.diskGiB) << 30, bytes, runs ? bytes / 2 : 0,
-                  guest.name.c_str());
+                  static_cast<long long>(guest.disks.front().sizeGiB) << 30, bytes,
+                  runs ? bytes / 2 : 0, guest.name.c_str());
     if (runs)
         text += printed("pid: %d\n", instance.pid);
     return text
@@ -132,7 +132,7 @@ std::string currentStatus(const Call &call, int vmid)
         {"diskread", "0"},
         {"diskwrite", "0"},
         {"ha", ha ? "1" : "0"},
-        {"maxdisk", std::to_string(static_cast<long long>(guest->diskGiB) << 30)},
+        {"maxdisk", std::to_string(static_cast<long long>(guest->disks.front().sizeGiB) << 30)},
         {"maxmem", std::to_string(bytes)},
         {"mem", std::to_string(runs ? bytes / 2 : 0)},
         {"name", quotedJson(guest->name)},

@@ -96,7 +96,8 @@ Answer startHere(const Call &call, const Guest &guest)
     const std::string why = call.simulation.guests().startRefusal(guest, call.node);
     if (!why.empty())
         return qmDied(why);
-    apply(call, "guest-start", guest);
+    call.simulation.guests().launch(guest.vmid, call.node);
+    call.simulation.settle();
     return after(call.simulation, startTakes, {});
 }
 
