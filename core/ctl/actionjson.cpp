@@ -19,7 +19,8 @@ void writeStep(JsonWriter &json, const Step &step)
     json.object({{"title", rendered(step.info.title)},
                  {"command", step.info.preview},
                  {"timeoutSeconds", step.info.timeout},
-                 {"pointOfNoReturn", step.info.pointOfNoReturn}});
+                 {"pointOfNoReturn", step.info.pointOfNoReturn},
+                 {"effect", [&step](JsonWriter &to) { writeEffect(to, step.info.effect); }}});
 }
 
 void writePlan(JsonWriter &json, const ActionPlan &plan)
@@ -48,6 +49,17 @@ QByteArray documentOf(const char *format, const QString &cluster, const ActionPl
     return json.document();
 }
 } // namespace
+
+void writeEffect(JsonWriter &json, const StepEffect &effect)
+{
+    if (effect.kind == EffectKind::Unknown)
+        return json.null();
+    json.object({{"kind", word(effect.kind)},
+                 {"node", orNull(effect.node)},
+                 {"vmid", effect.guest > 0 ? std::optional(effect.guest) : std::nullopt},
+                 {"object", orNull(effect.object)},
+                 {"file", orNull(effect.file)}});
+}
 
 void writeOutcome(JsonWriter &json, const Outcome &outcome)
 {

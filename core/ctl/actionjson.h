@@ -15,5 +15,6 @@ QByteArray planDocument(const QString &cluster, const Core::ActionPlan &plan);
 QByteArray actionDocument(const QString &cluster, const Core::ActionPlan &plan,
                           const QStringList &notes, const Core::Outcome &outcome);
 
+void writeEffect(JsonWriter &json, const Core::StepEffect &effect); // null in older audit logs
 void writeOutcome(JsonWriter &json, const Core::Outcome &outcome);
 } // namespace Ctl

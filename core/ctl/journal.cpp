@@ -57,7 +57,10 @@ void writeEntry(JsonWriter &json, const JournalEntry &entry)
                          [](JsonWriter &to, const JournalStep &step) {
                              to.object({{"title", rendered(step.title)},
                                         {"command", step.preview},
-                                        {"pointOfNoReturn", step.pointOfNoReturn}});
+                                        {"pointOfNoReturn", step.pointOfNoReturn},
+                                        {"effect", [&step](JsonWriter &in) {
+                                             writeEffect(in, step.effect);
+                                         }}});
                          })},
                  {"notes", notes},
                  {"outcome", orNull(entry.outcome, writeOutcome)},

@@ -6,6 +6,7 @@
 #include "core/model/bmcorder.h"
 #include "core/model/clustersnapshot.h"
 #include "core/model/finding.h"
+#include "core/model/stepeffect.h"
 #include "core/plan/userrole.h"
 #include "core/plan/verbs.h"
 
@@ -79,6 +80,7 @@ struct StepInfo {
     // It mends what a step before it broke on purpose: once anything was sent it runs whatever
     // became of the steps between.
     bool wayBack = false;
+    StepEffect effect = {};
     friend bool operator==(const StepInfo &, const StepInfo &) = default;
 };
 // A step that cannot say how it is verified is no step: both functions are set.

@@ -54,17 +54,36 @@ template <typename From> auto listFrom(const QJsonValue &array, From from)
     return list;
 }
 
+QJsonObject effectJson(const StepEffect &effect)
+{
+    return {{u"kind"_s, word(effect.kind)},
+            {u"node"_s, effect.node.text()},
+            {u"guest"_s, effect.guest},
+            {u"object"_s, effect.object},
+            {u"file"_s, effect.file}};
+}
+
+StepEffect effectFrom(const QJsonValue &json)
+{
+    return {.kind = stateCalled<EffectKind>(json[u"kind"_s].toString()),
+            .node = NodeName(json[u"node"_s].toString()),
+            .guest = json[u"guest"_s].toInt(),
+            .object = json[u"object"_s].toString(),
+            .file = json[u"file"_s].toString()};
+}
+
 QJsonObject stepJson(const JournalStep &step)
 {
     return {{u"title"_s, toJson(step.title)},
             {u"preview"_s, step.preview},
-            {u"pointOfNoReturn"_s, step.pointOfNoReturn}};
+            {u"pointOfNoReturn"_s, step.pointOfNoReturn},
+            {u"effect"_s, effectJson(step.effect)}};
 }
 
 JournalStep stepFrom(const QJsonValue &step)
 {
     return {messageFrom(step[u"title"_s].toObject()), step[u"preview"_s].toString(),
-            step[u"pointOfNoReturn"_s].toBool()};
+            step[u"pointOfNoReturn"_s].toBool(), effectFrom(step[u"effect"_s])};
 }
 
 QJsonObject findingJson(const Finding &finding)

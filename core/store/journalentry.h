@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/model/finding.h"
+#include "core/model/stepeffect.h"
 #include "core/store/outcome.h"
 
 #include <QDateTime>
@@ -16,6 +17,7 @@ struct JournalStep {
     Message title;
     QString preview; // the exact command
     bool pointOfNoReturn = false;
+    StepEffect effect = {.kind = EffectKind::Unknown};
     friend bool operator==(const JournalStep &, const JournalStep &) = default;
 };
 

@@ -40,7 +40,7 @@ JournalEntry entryOf(const ActionPlan &plan)
         entry.wish = wishJson(*plan.verb);
     for (const Step &step : plan.steps)
         entry.steps << JournalStep{step.info.title, clean(step.info.preview),
-                                   int(entry.steps.size()) == plan.noReturn()};
+                                   int(entry.steps.size()) == plan.noReturn(), step.info.effect};
     return entry;
 }
 

@@ -114,6 +114,7 @@ Expected<CommandOutput> carriedOut(Shell &shell, const NodeTask &task, const She
 
 Step taskStep(StepInfo info, const NodeTask &task, Condition condition)
 {
+    info.effect.guest = task.vmid;
     Step step = commandStep(std::move(info), task.on, task.order, std::move(condition));
     step.execute = [task](Shell &shell) -> Expected<void> {
         return unlessRefused(task.on, task.order, carriedOut(shell, task))

@@ -190,6 +190,7 @@ Expected<void> nothing(Shell &)
 Step commandStep(StepInfo info, const NodeName &on, const Command &command, Condition condition)
 {
     info.preview = previewOf(command);
+    info.effect.node = on;
     Step step{std::move(info), [=](Shell &shell) { return executed(shell, on, command); }, nothing};
     if (condition)
         step.verify = [condition = std::move(condition)](Shell &shell) {
@@ -210,12 +211,20 @@ void append(std::vector<Step> &steps, std::vector<Step> more)
 
 Step lookStep(StepInfo info, std::function<Expected<void>(Shell &)> look)
 {
+    info.effect.kind = EffectKind::Check;
     return {std::move(info), std::move(look), nothing};
 }
 
 Step watchStep(StepInfo info, std::function<Expected<void>(Shell &)> see)
 {
+    info.effect.kind = EffectKind::Wait;
     return {std::move(info), nothing, std::move(see)};
+}
+
+Step withEffect(StepEffect effect, Step step)
+{
+    step.info.effect = std::move(effect);
+    return step;
 }
 
 Step onlyIf(Condition condition, Step step)

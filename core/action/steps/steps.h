@@ -73,6 +73,7 @@ void append(std::vector<Step> &steps, std::vector<Step> more);
 Step lookStep(StepInfo info, std::function<Expected<void>(Shell &)> look);
 // Sends nothing: what comes about by itself is seen.
 Step watchStep(StepInfo info, std::function<Expected<void>(Shell &)> see);
+Step withEffect(StepEffect effect, Step step);
 // Confirmed once more in the same breath as its command: where it is not so, nothing is sent.
 Step onlyIf(Condition condition, Step step);
 // What it is verified by was so before, too: where its answer is lost, that proves nothing.
