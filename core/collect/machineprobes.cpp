@@ -19,7 +19,8 @@ constexpr std::chrono::milliseconds holdsUp = 4s; // two beats of the slow chann
 // Why the copies of a resource came to their state, and what a run that ended found: in the kernel
 // log a moment after the state changed, in the generations at once.
 const QSet<ProbeId> ofCopies{ProbeId(QStringLiteral("drbd-log")),
-                             ProbeId(QStringLiteral("drbd-generations"))};
+                             ProbeId(QStringLiteral("drbd-generations")),
+                             ProbeId(QStringLiteral("drbd-policies"))};
 constexpr auto logTakes = 1s; // until syslog has written it
 
 bool isOwn(const ProbeId &id)
@@ -285,8 +286,14 @@ bool MachineProbes::renewing() const
 
 void MachineProbes::spare(bool spared)
 {
-    if (std::exchange(m_spared, spared) != spared)
-        barOthers();
+    if (std::exchange(m_spared, spared) == spared)
+        return;
+    barOthers();
+    if (spared)
+        return;
+    // The action may have changed volumes, and the next plan depends on them.
+    for (const auto &schedule : m_schedules)
+        schedule->askBy(m_openers, m_clock.elapsed());
 }
 
 void MachineProbes::askReally(bool always)

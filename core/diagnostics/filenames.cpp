@@ -9,7 +9,7 @@ namespace Core
 {
 namespace
 {
-bool isPlain(QChar c)
+bool isSafeInName(QChar c)
 {
     return (c >= u'a' && c <= u'z') || (c >= u'A' && c <= u'Z') || (c >= u'0' && c <= u'9')
         || c == u'-' || c == u'_' || c == u'.';
@@ -19,7 +19,7 @@ bool isPlain(QChar c)
 QString fileNameOf(const QString &name)
 {
     QString plain = name.left(64);
-    std::replace_if(plain.begin(), plain.end(), std::not_fn(isPlain), u'_');
+    std::replace_if(plain.begin(), plain.end(), std::not_fn(isSafeInName), u'_');
     if (plain.isEmpty() || plain.startsWith(u'.'))
         plain.prepend(u'_');
     return plain.left(64);

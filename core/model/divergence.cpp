@@ -231,4 +231,19 @@ QList<Apart> apartResources(const ClusterSnapshot &snapshot)
     }
     return found;
 }
+
+bool isLinkDown(const Apart &apart, const ClusterSnapshot &snapshot)
+{
+    for (const Link &link : snapshot.links) {
+        if (link.kind != LinkKind::Replication || link.resource != apart.volume)
+            continue;
+        for (const Observed<LinkEnd> &end : link.ends) {
+            if (end.known() && end.value->carrier == false)
+                return true;
+        }
+    }
+    return apart.sides.size() == 2 && std::ranges::all_of(apart.sides, [](const ApartSide &side) {
+               return side.connection == DrbdConnection::WFConnection;
+           });
+}
 } // namespace Core

@@ -46,4 +46,6 @@ struct Apart {
 
 // One for each resource of which a node that answers says that it is not connected, by name.
 QList<Apart> apartResources(const ClusterSnapshot &snapshot);
+// The replication interface has no carrier, or both sides wait in vain for a connection.
+bool isLinkDown(const Apart &apart, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -32,6 +32,9 @@ enum class DrbdLogKind : quint8 {
     VerifyAborted,
 };
 
+// Whose writes the after-sb policy chose to discard.
+enum class PolicyLoser : quint8 { None, ThisNode, Peer };
+
 struct DrbdLogEntry {
     DrbdLogKind kind = DrbdLogKind::Connected;
     QDateTime at; // UTC, by the machine's clock; invalid when the line has no time
@@ -43,6 +46,8 @@ struct DrbdLogEntry {
     Role peer = Role::Unknown; // of Disconnecting and ConnectionLost: what the peer was until then
     QString text; // behind the prefix
     int line = 0; // in the output, from 1
+    quint64 generation = 0; // of a handshake: the current UUID without the role bit
+    PolicyLoser policyLoser = PolicyLoser::None; // of SplitBrainSolved
     friend bool operator==(const DrbdLogEntry &, const DrbdLogEntry &) = default;
 };
 struct DrbdLog {
@@ -61,6 +66,10 @@ struct DrbdGeneration {
     std::array<quint64, 4> uuids{};
     friend bool operator==(const DrbdGeneration &, const DrbdGeneration &) = default;
 };
+constexpr quint64 withoutRoleBit(quint64 uuid)
+{
+    return uuid & ~quint64(1);
+}
 struct DrbdGenerations {
     QList<DrbdGeneration> list;
     friend bool operator==(const DrbdGenerations &, const DrbdGenerations &) = default;

@@ -9,12 +9,16 @@
 #include "core/model/drbd.h"
 #include "core/model/drbdconfig.h"
 #include "core/model/drbdlog.h"
+#include "core/model/filesystem.h"
+#include "core/model/guesttask.h"
 #include "core/model/linkstats.h"
 #include "core/model/pacemaker.h"
 #include "core/model/powerorder.h"
 #include "core/model/proxmoxve.h"
 #include "core/model/pvemodes.h"
+#include "core/model/repairrecord.h"
 #include "core/model/service.h"
+#include "core/model/splitpolicy.h"
 #include "core/model/storage.h"
 #include "core/model/vm.h"
 
@@ -214,6 +218,10 @@ struct Machine {
     Observed<DrbdConfig> drbdConfig;
     Observed<DrbdGenerations> drbdGenerations;
     Observed<DrbdLog> drbdLog;
+    Observed<SplitPolicies> splitPolicies;
+    Observed<RepairRecords> repairRecords;
+    Observed<FileSystems> fileSystems;
+    Observed<GuestTasks> guestTasks;
     Observed<QList<Vm>> vms;
     Observed<VmPlacements> placements;
     Observed<BootGuests> bootGuests;

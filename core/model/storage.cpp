@@ -28,6 +28,21 @@ bool isOn(const Storage &storage, const NodeName &node)
     return !storage.disabled && (storage.nodes.isEmpty() || storage.nodes.contains(node));
 }
 
+bool isOpen(const LogicalVolume &volume)
+{
+    return volume.attributes.mid(5, 1) == u'o';
+}
+
+bool isPlain(const LogicalVolume &volume)
+{
+    return volume.attributes.isEmpty() || volume.attributes.front() == u'-';
+}
+
+QString pathOf(const LogicalVolume &volume)
+{
+    return volume.group + u'/' + volume.name;
+}
+
 bool isActive(const LogicalVolume &volume)
 {
     return volume.attributes.size() > 4 && volume.attributes[4] != u'-';

@@ -79,4 +79,9 @@ struct LogicalVolume {
 using LogicalVolumes = QList<LogicalVolume>;
 // The device is there, which holds the physical volume open (lvs(8): the fifth letter).
 bool isActive(const LogicalVolume &volume);
+// A guest or a mounted file system is using it (the sixth letter).
+bool isOpen(const LogicalVolume &volume);
+// Not a snapshot, an origin, a thin volume, a pool or a mirror (the first letter).
+bool isPlain(const LogicalVolume &volume);
+QString pathOf(const LogicalVolume &volume); // "GROUP/VOLUME"
 } // namespace Core

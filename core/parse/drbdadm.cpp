@@ -73,6 +73,21 @@ Expected<DrbdGenerations> parseDrbdGenerations(QByteArrayView text)
 namespace
 {
 constexpr Rate defaultRate{250.0 * 1024}; // DRBD_RATE_DEF and DRBD_RESYNC_RATE_DEF, in KiB
+
+// "after-sb-0pri discard-zero-changes;" or "after-sb-2pri disconnect _is_default;"
+void readPolicyOption(Cursor cursor, SplitPolicy &policy)
+{
+    cursor.skipBlanks();
+    const QByteArrayView key = cursor.word();
+    cursor.skipBlanks();
+    const QByteArrayView value = Cursor(cursor.until(';')).word();
+    if (key == QByteArrayView("after-sb-0pri"))
+        policy.noPrimary = QString::fromUtf8(value);
+    else if (key == QByteArrayView("after-sb-1pri"))
+        policy.onePrimary = QString::fromUtf8(value);
+    else if (key == QByteArrayView("after-sb-2pri"))
+        policy.twoPrimaries = QString::fromUtf8(value);
+}
 } // namespace
 
 std::optional<Rate> runningRate(QByteArrayView text)
@@ -90,6 +105,34 @@ std::optional<Rate> runningRate(QByteArrayView text)
         return rate ? std::optional(Rate{double(rate->value)}) : std::nullopt;
     }
     return text.contains('{') ? std::optional(defaultRate) : std::nullopt;
+}
+
+SplitPolicy runningSplitPolicy(const ResourceName &resource, QByteArrayView text)
+{
+    SplitPolicy policy{.resource = resource};
+    for (Lines lines(text); lines.next();)
+        readPolicyOption(lines.cursor(), policy);
+    return policy;
+}
+
+Expected<SplitPolicies> parseSplitPolicies(QByteArrayView text)
+{
+    return parsed([text] {
+        constexpr qsizetype longestLine = 512; // bytes
+        SplitPolicies all;
+        for (Lines lines(text); lines.nextFilled();) {
+            lines.limit(all.size());
+            Cursor cursor = lines.cursor();
+            const bool fits = lines.line().size() <= longestLine;
+            if (fits && cursor.skip(QByteArrayView("resource ")))
+                all << SplitPolicy{.resource = ResourceName(QString::fromUtf8(cursor.word()))};
+            else if (!fits || all.isEmpty())
+                throw cursor.failure(Message::tr("the name of a resource"));
+            else
+                readPolicyOption(cursor, all.last());
+        }
+        return all;
+    });
 }
 
 QString diskBelow(int minor, QByteArrayView text)

@@ -5,6 +5,7 @@
 #include "core/base/error.h"
 #include "core/model/drbd.h"
 #include "core/model/drbdlog.h"
+#include "core/model/splitpolicy.h"
 
 #include <QByteArrayView>
 
@@ -26,4 +27,8 @@ std::optional<Rate> runningRate(QByteArrayView text);
 // The disk below that minor, from `drbdsetup show RESOURCE` of 8.4 and 9: as the kernel has it,
 // whatever the files say. Empty: it has none, or the text is something else.
 QString diskBelow(int minor, QByteArrayView text);
+// The after-sb options in the output of `drbdsetup show`, which omits defaults.
+SplitPolicy runningSplitPolicy(const ResourceName &resource, QByteArrayView text);
+// A line "resource NAME" followed by those options, for each resource that has a connection.
+Expected<SplitPolicies> parseSplitPolicies(QByteArrayView text);
 } // namespace Core

@@ -224,6 +224,29 @@ Role peerUntilThen(DrbdLogKind kind, QByteArrayView text)
     return parts && cursor.skipPast("peer( ") ? drbdRole(cursor.word()) : Role::Unknown;
 }
 
+// "self 8C5C1C4B0F1A2B3D:..."
+quint64 generationIn(DrbdLogKind kind, QByteArrayView text)
+{
+    Cursor cursor(text);
+    if ((kind != DrbdLogKind::HandshakeSelf && kind != DrbdLogKind::HandshakePeer)
+        || !cursor.skipPast(" "))
+        return 0;
+    const QByteArrayView digits = cursor.until(':');
+    quint64 uuid = 0;
+    std::from_chars(digits.begin(), digits.end(), uuid, 16);
+    return withoutRoleBit(uuid);
+}
+
+// "Split-Brain detected, 1 primaries, automatically solved. Sync from peer node"
+PolicyLoser policyLoserIn(DrbdLogKind kind, QByteArrayView text)
+{
+    Cursor cursor(text);
+    if (kind != DrbdLogKind::SplitBrainSolved
+        || !cursor.skipPast("automatically solved. Sync from "))
+        return PolicyLoser::None;
+    return cursor.rest().startsWith("peer") ? PolicyLoser::ThisNode : PolicyLoser::Peer;
+}
+
 bool countsBlocks(DrbdLogKind kind)
 {
     return kind == DrbdLogKind::HandshakeSelf || kind == DrbdLogKind::HandshakePeer
@@ -265,6 +288,8 @@ std::optional<DrbdLogEntry> readEntry(QByteArrayView line, int number,
     entry.bits = countsBlocks(*kind) ? bitsOf(*kind, text) : std::nullopt;
     if ((countsBlocks(*kind) && !entry.bits) || !takeSectors(text, entry))
         return std::nullopt;
+    entry.generation = generationIn(*kind, text);
+    entry.policyLoser = policyLoserIn(*kind, text);
     entry.at = timeOf(line, now);
     constexpr qsizetype longest = 200;
     entry.text = QString::fromUtf8(withoutBlanks(text.first(std::min(text.size(), longest))));

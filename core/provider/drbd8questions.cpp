@@ -7,6 +7,7 @@
 #include "core/parse/drbdlog.h"
 #include "core/parse/procdrbd.h"
 #include "core/provider/answers.h"
+#include "core/provider/repairprobes.h"
 
 namespace Core
 {
@@ -43,6 +44,25 @@ done
 :
 )";
 
+// The after-sb options that the kernel has. The rest of the output contains the shared secret, and
+// stays on the node. DRBD 8.3 takes a device instead of a resource name.
+constexpr auto policiesScript = R"script(set -f
+n=$(drbdadm sh-resources) || exit
+for r in $n; do
+ { drbdsetup show "$r" || drbdsetup "$(drbdadm sh-dev "$r")" show; } 2>/dev/null | {
+  linked= options=
+  while read -r key value rest; do
+   case $key in
+   _remote_host|connection) linked=1;;
+   after-sb-?pri) options="$options$key $value
+";;
+   esac
+  done
+  [ -z "$linked" ] || printf 'resource %s\n%s' "$r" "$options"
+ }
+done
+)script";
+
 // The files, each behind a line with its name. What follows "shared-secret" never leaves the
 // machine, up to its semicolon, also over several lines; in a comment up to its end. mawk of
 // Debian 7 knows no [[:space:]].
@@ -73,15 +93,14 @@ awk -v cut=)"
         + QByteArray::number(context.rootPrefix.toUtf8().size()) + ' ' + withoutSecret + "\"$@\"\n";
 }
 
-// The newest lines are enough: a split brain is looked for since the sides parted. What rotated
-// away is gone, dmesg may still have it.
+// The previous file is included so that a log rotation does not hide an automatic discard.
 QByteArray logScript(const MachineContext &context)
 {
     return "l=" + rooted(context, QStringLiteral("/var/log/kern.log"))
         + "; u=" + rooted(context, QStringLiteral("/proc/uptime")) + R"(
 read -r up rest <"$u" || exit
 echo "now $(date '+%s %z') $up"
-if [ -r "$l" ]; then tail -c 1048576 "$l"; else dmesg; fi | grep -E 'drbd|d-con' | tail -n 500
+if [ -r "$l" ]; then tail -q -c 1048576 "$l.1" "$l" 2>/dev/null; else dmesg; fi | grep -E 'drbd|d-con' | tail -n 500
 :
 )";
 }
@@ -133,6 +152,10 @@ QList<Probe> drbd8Questions(const MachineContext &context)
             QT_TRANSLATE_NOOP("Core", "drbdadm cannot tell the data generations of %1")),
         rareProbe<parseDrbdLog>(u"drbd-log"_s, u"dmesg"_s, logScript(context),
                                 QT_TRANSLATE_NOOP("Core", "The kernel log of %1 cannot be read")),
+        rareProbe<parseSplitPolicies>(u"drbd-policies"_s, u"drbdsetup show"_s, policiesScript,
+                                      nullptr),
+        repairRecordsProbe(context),
+        fileSystemsProbe(context),
     };
 }
 } // namespace Core

@@ -6,6 +6,7 @@
 #include "core/parse/gueststorage.h"
 #include "core/parse/qm.h"
 #include "core/provider/answers.h"
+#include "core/provider/repairprobes.h"
 
 namespace Core
 {
@@ -170,8 +171,14 @@ QList<Probe> qmQuestions(const MachineContext &context)
     states.facts = factsBy<parseQemuStates>;
     states.refusal
         = QT_TRANSLATE_NOOP("Core", "pmxcfs does not tell the state of the guests of %1");
-    return {placements, running, boot, storage, capacityProbe(ProbeId(u"capacity"_s), context),
-            list,       states};
+    return {placements,
+            running,
+            boot,
+            storage,
+            capacityProbe(ProbeId(u"capacity"_s), context),
+            list,
+            states,
+            guestTasksProbe(context)};
 }
 
 Probe capacityProbe(const ProbeId &id, const MachineContext &context)
