@@ -7,6 +7,7 @@
 #include "core/model/drbdpolicy.h"
 #include "core/model/firstof.h"
 #include "core/model/nextfailure.h"
+#include "core/model/repairnotices.h"
 #include "core/model/verdicts.h"
 
 #include <algorithm>
@@ -213,6 +214,17 @@ void addConfigurationFinding(QList<Finding> &findings, const ClusterSnapshot &sn
         findings << differs;
     }
 }
+
+void addRepairNotices(Health &health, const ClusterSnapshot &snapshot)
+{
+    const QList<RepairNotice> notices = repairNotices(snapshot);
+    health.data = withRepairNotices(health.data, notices);
+    for (const RepairNotice &notice : notices) {
+        addFinding(health.findings, notice.findingId(), notice.verdict);
+        health.findings.last().about = notice.node;
+        health.findings.last().guest = notice.guest;
+    }
+}
 } // namespace
 
 Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)
@@ -229,6 +241,7 @@ Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)
     if (replication.isEmpty())
         addFinding(health.findings, QStringLiteral("health.data"), health.data);
     addDataFindings(health.findings, replication);
+    addRepairNotices(health, snapshot);
     for (const Verdict &weakness : weaknesses)
         addFinding(health.findings, QStringLiteral("health.nextFailure"), weakness);
     const QList<Finding> paths = fencePathFindings(snapshot);

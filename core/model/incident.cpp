@@ -7,6 +7,8 @@
 #include "core/model/firstof.h"
 #include "core/model/membership.h"
 #include "core/model/powerproof.h"
+#include "core/model/repairnotices.h"
+#include "core/model/savedcopies.h"
 
 #include <algorithm>
 
@@ -285,7 +287,9 @@ MaybeIncident apartSides(const Scene &scene)
 {
     QStringList split;
     QStringList drifting;
+    bool linkDown = false;
     for (const Apart &apart : apartResources(scene.snapshot)) {
+        linkDown = linkDown || isLinkDown(apart, scene.snapshot);
         if (apart.kind == ApartKind::SplitBrain)
             split << apart.resource.text();
         else if (bothWrite(apart))
@@ -298,7 +302,9 @@ MaybeIncident apartSides(const Scene &scene)
                         .what = Message::tr("Split brain of %1: each node went on alone, and they "
                                             "will not reconnect by themselves",
                                             {split.join(QStringLiteral(", "))}),
-                        .next = Message::tr("Choose whose copy is kept"),
+                        .next = linkDown ? Message::tr(
+                                    "Restore the replication link, then choose the side to keep")
+                                         : Message::tr("Choose the side to keep"),
                         .remedy = Remedy::RepairSplitBrain,
                         .resource = ResourceName(split.first())};
     if (drifting.isEmpty())
@@ -311,6 +317,25 @@ MaybeIncident apartSides(const Scene &scene)
         .next = Message::tr(
             "Stop its guests on one node: what is written there now is lost in the repair"),
         .resource = ResourceName(drifting.first())};
+}
+
+// Guests stay stopped until somebody decides.
+MaybeIncident repairPending(const Scene &scene)
+{
+    for (const RepairNotice &notice : repairNotices(scene.snapshot)) {
+        if (notice.kind != NoticeKind::Unfinished
+            && !waitsForSavedCopy(notice.guest, scene.snapshot))
+            continue;
+        return Incident{.kind = IncidentKind::RepairPending,
+                        .state = notice.verdict.state,
+                        .what = notice.verdict.headline,
+                        .next = notice.verdict.reason,
+                        .remedy = Remedy::RepairSplitBrain,
+                        .node = notice.node,
+                        .resource = notice.resource,
+                        .guest = notice.guest};
+    }
+    return std::nullopt;
 }
 
 MaybeIncident guestFailed(const Scene &scene)
@@ -336,7 +361,8 @@ std::optional<Incident> incidentOf(const ClusterSnapshot &snapshot, const QDateT
 {
     const Scene scene{snapshot, now, guestsOf(snapshot)};
     MaybeIncident gravest;
-    for (const auto look : {runningTwice, quorumLost, nodeLost, apartSides, guestFailed}) {
+    for (const auto look :
+         {runningTwice, quorumLost, nodeLost, apartSides, guestFailed, repairPending}) {
         const MaybeIncident found = look(scene);
         if (found && (!gravest || found->kind < gravest->kind))
             gravest = found;

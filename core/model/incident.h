@@ -20,6 +20,7 @@ enum class IncidentKind : quint8 { // the gravest first: only one is told
     NodeSilent, // the cluster has not noticed yet
     NodeLost, // fenced or gone; the other one carries all alone
     SwitchedOff, // by a person, from here
+    RepairPending, // a split-brain repair or a restore needs a person
 };
 
 // What a person can do about it; the node, guest or resource it is done to stands beside it.

@@ -4,6 +4,8 @@
 
 #include "core/model/clusterkind.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace Core
@@ -69,10 +71,13 @@ Verdict verdictOn(const ReplicationView &view)
 
 Verdict allTheSame(const QList<ReplicationView> &views)
 {
+    QSet<QString> resources; // "r3" and "r3/1" are volumes of one resource
+    for (const ReplicationView &view : views)
+        resources << view.name.text().section(u'/', 0, 0);
     Verdict verdict{VerdictState::Ok,
                     Message::tr("Both copies are the same"),
                     message(QT_TRANSLATE_N_NOOP("Core", "%n resource(s), both sides UpToDate"), {},
-                            static_cast<int>(views.size())),
+                            static_cast<int>(resources.size())),
                     {}};
     for (const ReplicationView &view : views)
         addEvidence(verdict.evidence, view.evidence);

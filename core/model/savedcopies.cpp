@@ -1,0 +1,215 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/savedcopies.h"
+
+#include "core/model/firstof.h"
+#include "core/model/freshfacts.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+bool hasRunAgain(const SavedCopy &copy, const ClusterSnapshot &snapshot)
+{
+    const int guest = copy.owner.guest;
+    return copy.superseded
+        || (guest > 0
+            && (isRunningAnywhere(guest, snapshot)
+                || hasStartedSince(copy.lastStarts, guest, snapshot)));
+}
+
+// A transition is weak evidence, since a failed start is one too. It counts only where the nodes
+// log no starts.
+bool mayHaveRunAgain(const SavedCopy &copy, const ClusterSnapshot &snapshot)
+{
+    return copy.lastTransition > 0 && lastStartsOf(copy.owner.guest, snapshot).isEmpty()
+        && lastTransitionOf(copy.owner.guest, snapshot) > copy.lastTransition;
+}
+
+CopyState stateOf(const SavedVersion &version, const ClusterSnapshot &snapshot)
+{
+    CopyState state = CopyState::Waiting;
+    for (const CopyPart &part : version.parts) {
+        if (part.copy.restoring)
+            return CopyState::PartlyRestored;
+        if (hasRunAgain(part.copy, snapshot))
+            state = CopyState::Superseded;
+    }
+    return state;
+}
+
+Message obstacleTo(const SavedVersion &version)
+{
+    for (const CopyPart &part : version.parts) {
+        if (part.record.stage < RepairStage::Verified)
+            return Message::tr("The repair of %1 is not finished. Finish it first.",
+                               {part.record.resource.text()});
+        if (part.record.wholeDisks)
+            return Message::tr("The copy is an image of the whole disk. Extract the data you need "
+                               "by hand, then drop the copy.");
+        if (const SavedVolume *lost = firstWith(part.copy.volumes, &SavedVolume::file, QString()))
+            return Message::tr("%1 was not saved, so a restore would mix old and new disks.",
+                               {lost->path});
+    }
+    return {};
+}
+
+Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot)
+{
+    for (const CopyPart &part : version.parts) {
+        if (hasRunAgain(part.copy, snapshot))
+            return Message::tr("The disks have been in use since the repair. A restore replaces "
+                               "those newer writes.");
+        if (mayHaveRunAgain(part.copy, snapshot))
+            return Message::tr("The guest's HA state has changed since the repair, so it may have "
+                               "run again.");
+        if (part.copy.origin != WriteOrigin::DiscardedSide)
+            return Message::tr("There is no evidence that it was written on %1 only. The version "
+                               "from %2 may be newer.",
+                               {version.node.text(), part.record.kept.text()});
+        if (firstWith(part.copy.volumes, &SavedVolume::baseline, QString()))
+            return Message::tr("The repair recorded no checksum, so later writes to the disks "
+                               "cannot be ruled out.");
+    }
+    return {};
+}
+
+// Records arrive oldest first for each resource.
+void addPart(QList<SavedVersion> &versions, const CopyPart &part)
+{
+    SavedVersion *version = firstOf(versions, [&part](const SavedVersion &one) {
+        return one.owner == part.copy.owner && one.node == part.record.discarded;
+    });
+    if (!version)
+        version = &versions.emplaceBack(SavedVersion{part.copy.owner, part.record.discarded});
+    CopyPart *older = firstOf(version->parts, [&part](const CopyPart &one) {
+        return one.record.resource == part.record.resource;
+    });
+    if (older)
+        version->olderParts << std::exchange(*older, part);
+    else
+        version->parts << part;
+}
+} // namespace
+
+RepairRecords repairRecordsOf(const ClusterSnapshot &snapshot)
+{
+    QMap<std::pair<ResourceName, int>, RepairRecord> current;
+    for (const Machine &machine : snapshot.machines) {
+        for (const RepairRecord &record : machine.repairRecords.value.value_or(RepairRecords())) {
+            const auto known = current.constFind({record.resource, record.number});
+            if (known == current.cend() || known->revision < record.revision)
+                current.insert({record.resource, record.number}, record);
+        }
+    }
+    return current.values();
+}
+
+RepairRecords unfinishedRepairs(const ClusterSnapshot &snapshot)
+{
+    RepairRecords records = repairRecordsOf(snapshot);
+    records.removeIf([](const RepairRecord &one) { return one.stage == RepairStage::Finished; });
+    return records;
+}
+
+QList<SavedVolume> SavedVersion::volumes() const
+{
+    QList<SavedVolume> all;
+    for (const CopyPart &part : parts)
+        all << part.copy.volumes;
+    return all;
+}
+
+QDateTime SavedVersion::savedAt() const
+{
+    return parts.constFirst().record.savedAt;
+}
+
+QList<SavedVersion> savedVersions(const ClusterSnapshot &snapshot)
+{
+    QList<SavedVersion> versions;
+    for (const RepairRecord &record : repairRecordsOf(snapshot)) {
+        for (const SavedCopy &copy : record.copies)
+            addPart(versions, {record, copy});
+    }
+    for (SavedVersion &version : versions) {
+        version.state = stateOf(version, snapshot);
+        version.obstacle = obstacleTo(version);
+        version.objection = objectionTo(version, snapshot);
+    }
+    for (SavedVersion &version : versions) {
+        const bool contested = firstOf(versions, [&version](const SavedVersion &other) {
+            return other.owner == version.owner && other.node != version.node
+                && other.state != CopyState::Superseded;
+        });
+        if (contested && version.objection.isEmpty())
+            version.objection = Message::tr("Both nodes hold a saved copy of it.");
+    }
+    return versions;
+}
+
+bool waitsForSavedCopy(int guest, const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(savedVersions(snapshot), [guest](const SavedVersion &version) {
+        return version.owner.guest == guest && version.blocksStart();
+    });
+}
+
+Message labelOf(const CopyOwner &owner)
+{
+    return owner.guest > 0 ? Message::tr("Guest %1", {owner.text()}) : message("%1", {owner.name});
+}
+
+Message currentVersionOf(const SavedVersion &version, const ClusterSnapshot &snapshot)
+{
+    const auto &[record, copy] = version.parts.constFirst();
+    if (version.state == CopyState::PartlyRestored)
+        return Message::tr("a mixture left by an interrupted restore");
+    if (version.state == CopyState::Superseded) {
+        qint64 since = record.savedAt.toSecsSinceEpoch();
+        for (const qint64 start : lastStartsOf(copy.owner.guest, snapshot))
+            since = std::max(since, start);
+        return Message::tr("written after %1", {QDateTime::fromSecsSinceEpoch(since, Qt::UTC)});
+    }
+    if (copy.volumes.constFirst().baseline == absentVolume && copy.volumes.size() == 1)
+        return Message::tr("none: the volume existed on %1 only", {version.node.text()});
+    if (copy.origin == WriteOrigin::DiscardedSide && record.splitAt.isValid())
+        return Message::tr("from %1, as of the split on %2", {record.kept.text(), record.splitAt});
+    return Message::tr("from %1, as of the repair on %2", {record.kept.text(), record.savedAt});
+}
+
+bool isRunningAnywhere(int guest, const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(
+        tellersOf(snapshot, &Machine::running),
+        [guest](const Teller<RunningGuests> &node) { return node.told.ids.contains(guest); });
+}
+
+QMap<NodeName, qint64> lastStartsOf(int guest, const ClusterSnapshot &snapshot)
+{
+    QMap<NodeName, qint64> starts;
+    for (const Machine &machine : snapshot.machines) {
+        for (const GuestTask &task : machine.guestTasks.value.value_or(GuestTasks())) {
+            if (task.guest == guest && task.isStart)
+                starts[machine.name] = std::max(starts.value(machine.name), task.endedAt);
+        }
+    }
+    return starts;
+}
+
+qint64 lastTransitionOf(int guest, const ClusterSnapshot &snapshot)
+{
+    const HaService *service = guest > 0 ? serviceOf(guest, snapshot) : nullptr;
+    return service && service->since ? service->since->toSecsSinceEpoch() : 0;
+}
+
+bool hasStartedSince(const QMap<NodeName, qint64> &lastStarts, int guest,
+                     const ClusterSnapshot &snapshot)
+{
+    const QMap<NodeName, qint64> now = lastStartsOf(guest, snapshot);
+    return std::ranges::any_of(
+        now.keys(), [&](const NodeName &node) { return now.value(node) > lastStarts.value(node); });
+}
+} // namespace Core
