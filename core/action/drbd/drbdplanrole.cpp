@@ -5,6 +5,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/model/clusterkind.h"
 #include "core/model/divergence.h"
+#include "core/model/policyoutcome.h"
 
 // Primary, Secondary and invalidate.
 namespace Core
@@ -158,21 +159,24 @@ void judgeVolumes(DrbdDraft &draft)
             "rule 17");
 }
 
-// DRBD's own policy, which asks nobody: a side that is Secondary when the two meet again loses what
-// it wrote alone, for the peer is Primary.
+// The after-sb policy may discard a Secondary's writes as soon as the sides connect.
 void judgeDiscarding(DrbdDraft &draft)
 {
     const Bytes alone = outOfSync(draft.pair.volumes).value_or(Bytes());
-    QString policy;
-    draft.configured("net/after-sb-1pri", "net/after-sb-1pri", &policy);
-    if (connectedNow(draft) || alone.value == 0 || draft.pair.peerRole() == Role::Secondary
-        || policy != QStringLiteral("discard-secondary"))
+    const Contender demoted{.node = draft.node(), .role = Role::Secondary, .hasChanges = true};
+    const Contender peer{.node = draft.peer(),
+                         .role = draft.pair.peerRole() == Role::Secondary ? Role::Secondary
+                                                                          : Role::Primary};
+    QString option;
+    for (const SplitPolicy &policy : knownPolicies(draft.snapshot, draft.name()))
+        option = option.isEmpty() ? optionThatDiscards(policy, demoted, peer) : option;
+    if (connectedNow(draft) || alone.value == 0 || option.isEmpty())
         return;
     draft.warn(
         "drbd.discards",
-        Message::tr("%1 wrote %2 that %3 does not have. Once it is Secondary, DRBD throws them "
-                    "away as soon as the two meet again (after-sb-1pri discard-secondary)",
-                    {draft.node().text(), alone, draft.peer().text()}),
+        Message::tr("%1 has written %2 that %3 lacks. Once it is Secondary, DRBD may discard "
+                    "them as soon as the sides connect (%4).",
+                    {draft.node().text(), alone, draft.peer().text(), option}),
         "rule 15");
     draft.askName(draft.node().text());
 }

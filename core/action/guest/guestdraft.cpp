@@ -5,9 +5,28 @@
 #include "core/action/steps/olddatacheck.h"
 #include "core/action/steps/poweroffcheck.h"
 #include "core/action/steps/powersteps.h"
+#include "core/model/resourceuse.h"
 
 namespace Core
 {
+namespace
+{
+// LVM cannot open a Secondary.
+void checkRoles(GuestDraft &draft, const NodeName &on)
+{
+    for (const ReplicationView &view : replicationOf(draft.snapshot)) {
+        const auto side = view.sides.constFind(on);
+        if (side == view.sides.cend() || side->role != Role::Secondary
+            || becomesPrimary(draft.snapshot, on, side->name)
+            || !useOf(draft.snapshot, view.name, view.minor).guests.contains(draft.guest.id))
+            continue;
+        draft.block("copy.secondary",
+                    Message::tr("%1 is Secondary on %2. Make it Primary there first.",
+                                {view.name.text(), on.text()}));
+    }
+}
+} // namespace
+
 GuestDraft guestDraft(const Verb &verb, const ClusterSnapshot &snapshot, const char *title)
 {
     const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
@@ -27,6 +46,7 @@ void checkStart(GuestDraft &draft, const NodeName &on)
     if (!isSoundNode(on, draft.snapshot))
         return; // a blocker says so
     checkStartsOn(draft.plan, {draft.guest}, on, draft.snapshot);
+    checkRoles(draft, on);
     askAdministrator(draft.plan);
     if (draft.plan.needs == UserRole::Administrator)
         draft.askNumber(true);

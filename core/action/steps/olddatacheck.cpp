@@ -6,7 +6,10 @@
 #include "core/action/steps/serviceorder.h"
 #include "core/model/clusterkind.h"
 #include "core/model/divergence.h"
+#include "core/model/firstof.h"
+#include "core/model/policyoutcome.h"
 #include "core/model/resourceuse.h"
+#include "core/model/savedcopies.h"
 
 #include <algorithm>
 
@@ -177,11 +180,40 @@ bool isRestarted(const GuestView &guest, const NodeName &node)
         && guest.service->state != ServiceState::Disabled
         && guest.service->state != ServiceState::Failed;
 }
+
+void checkSavedCopiesOf(ActionPlan &plan, const QList<GuestView> &guests,
+                        const ClusterSnapshot &snapshot)
+{
+    for (const SavedVersion &version : savedVersions(snapshot)) {
+        const GuestView *guest = firstWith(guests, &GuestView::id, version.owner.guest);
+        if (!guest || !guest->hosts.isEmpty() || !version.blocksStart())
+            continue;
+        const Message text = version.state == CopyState::PartlyRestored
+            ? Message::tr("Guest %1 is partly restored. Restore it again first.",
+                          {version.owner.text()})
+            : Message::tr("Guest %1 would start without the data saved from %2 on %3. Restore or "
+                          "drop that copy first.",
+                          {version.owner.text(), version.node.text(), version.savedAt()});
+        addFinding(plan,
+                   {.id = QStringLiteral("copy.saved"),
+                    .severity = Severity::Blocker,
+                    .text = text,
+                    .guest = guest->id});
+    }
+}
+
+// A Primary can still write, so it counts as having changes.
+Contender contenderOf(const Side &side, Role role)
+{
+    const bool isPrimary = side.state && side.state->role == Role::Primary;
+    return {side.node, role, isPrimary || side.written().value_or(Bytes()).value > 0};
+}
 } // namespace
 
 void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &node,
                    const ClusterSnapshot &snapshot)
 {
+    checkSavedCopiesOf(plan, guests, snapshot);
     for (const ReplicationView &view : replicationOf(snapshot)) {
         const Start start{view, sideOn(node, view, snapshot),
                           sideOn(peerOf(snapshot, node), view, snapshot)};
@@ -217,6 +249,38 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
                              {unplaced.join(QStringLiteral(", ")), view.name.text()}),
                  rule, view.evidence);
     }
+}
+
+void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
+                            const ClusterSnapshot &snapshot)
+{
+    const Side leaving = sideOn(node, view, snapshot);
+    const Side staying = sideOn(peerOf(snapshot, node), view, snapshot);
+    if (!leaving.state || !staying.state || staying.connected()
+        || diedConnected(node, view, snapshot))
+        return;
+    // The node returns as Secondary. Its peer may be promoted for the guests meanwhile.
+    const Contender returning = contenderOf(leaving, Role::Secondary);
+    const Contender peer = contenderOf(staying, staying.state->role);
+    const Contender promotedPeer{staying.node, Role::Primary, true};
+    const auto warnIf = [&](const Contender &loser, const QList<Contender> &opponents) {
+        for (const SplitPolicy &policy : knownPolicies(snapshot, leaving.state->name)) {
+            for (const Contender &opponent : opponents) {
+                const QString option = optionThatDiscards(policy, loser, opponent);
+                if (!loser.hasChanges || option.isEmpty())
+                    continue;
+                return warn(plan, "drbd.discards",
+                            Message::tr("When %1 rejoins, DRBD may discard what %2 has written to "
+                                        "%3 since the link was lost, without a copy (%4). Repair "
+                                        "or reconnect %3 first.",
+                                        {node.text(), loser.node.text(), view.name.text(), option}),
+                            "rule 15", view.evidence);
+            }
+        }
+    };
+    warnIf(returning, {peer, promotedPeer});
+    if (returning.hasChanges)
+        warnIf(peer, {returning});
 }
 
 void tellApart(ActionPlan &plan, const NodeName &node, const ReplicationView &view,

@@ -11,9 +11,15 @@ namespace Core
 // The guests are about to start on `node`. Whose copy there is the older one: a blocker while the
 // other side answers, as both can be connected; an error when it does not, for an administrator who
 // says why. What is not known is a warning, and an error where a guest whose disks nobody tells
-// leaves the node on which such a resource is Primary.
+// leaves the node on which such a resource is Primary. A stopped guest whose saved copy awaits a
+// decision is a blocker.
 void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &node,
                    const ClusterSnapshot &snapshot);
+
+// `node` is about to go down while the resource is disconnected. Warns if the after-sb policy may
+// discard either side's writes when it rejoins.
+void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
+                            const ClusterSnapshot &snapshot);
 
 // `node` goes while the sides of the resource are apart: a warning that names its HA guests, which
 // would start again elsewhere. Nothing when it died with its copy connected.

@@ -120,6 +120,7 @@ void checkCopies(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
                  Severity severity)
 {
     for (const ReplicationView &view : replicationOf(snapshot)) {
+        warnOfAutomaticDiscard(plan, node, view, snapshot);
         switch (copyOn(node, view)) {
         case Copy::Safe:
             break;
