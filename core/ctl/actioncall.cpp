@@ -149,6 +149,8 @@ private:
             if (!outcome.error->detail.isEmpty())
                 writeTo(stderr, (outcome.error->detail.trimmed() + u'\n').toUtf8());
         }
+        if (m_options.epilogue)
+            tell(m_options.epilogue(*m_cluster.session().store().current()));
         tellOutcome(outcome);
         leave(m_interrupted ? Interrupted : exitCodeOf(outcome));
     }

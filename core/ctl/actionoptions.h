@@ -13,6 +13,8 @@ struct ActionOptions {
     std::optional<QString> confirm; // given for what a person would type
     QString reason;
     bool fencePaths = false; // by the command: the plan rests on them, and they are tried before it
+    // Printed when the action has ended: what is left to do.
+    std::function<QString(const Core::ClusterSnapshot &)> epilogue;
 };
 // Takes `option` and the text behind it out of the arguments. False: there is none behind it.
 bool takeText(QStringList &arguments, const QString &option, std::optional<QString> &text);

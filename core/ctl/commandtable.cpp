@@ -113,19 +113,24 @@ constexpr std::array commands{
             "the resync, KIB a second until the next adjust, or without KIB the configured one.")},
     Subcommand{
         "split-brain", runSplitBrain,
-        QT_TRANSLATE_NOOP("Core", "tell what each side of a split brain wrote, and repair it"),
+        QT_TRANSLATE_NOOP("Core", "show and repair a split brain, and restore saved copies"),
         "split-brain CLUSTER [--json] | CLUSTER RESOURCE --discard NODE [--folder FOLDER] "
-        "[--save VOLUMES] [--give-up VOLUMES] [--leave-copies] | CLUSTER RESOURCE --finish "
-        "[--plan] "
-        "[--yes] [--confirm TEXT] [--reason TEXT] [--json]",
+        "[--save VOLUMES] [--give-up VOLUMES] [--leave-copies] | CLUSTER RESOURCE --finish | "
+        "CLUSTER RESOURCE --acknowledge | CLUSTER --restore NAME [--from NODE] [--force] | "
+        "CLUSTER --drop NAME [--from NODE] [--force] "
+        "[--plan] [--yes] [--confirm TEXT] [--reason TEXT] [--json]",
         QT_TRANSLATE_NOOP(
             "Core",
-            "With CLUSTER alone nothing is changed; exit status 1: sides are apart. --discard "
-            "overwrites what NODE wrote alone. Before that its volumes are copied to FOLDER there, "
-            "on a disk of its own; at the end they are written back where nobody else wrote, "
-            "unless --leave-copies is given. --save copies more volumes, --give-up loses them "
-            "without a copy: GROUP/VOLUME, with commas between. --finish does what a repair that "
-            "stopped half way left, once both sides are together.")},
+            "With CLUSTER alone, lists split brains, unfinished repairs and saved copies; exit "
+            "status 1 means that a resource is disconnected. --discard saves the volumes of NODE "
+            "to FOLDER on that node, overwrites them from the other node, and verifies that the "
+            "other node did not change. --save adds volumes and --give-up leaves them out "
+            "(GROUP/VOLUME, separated by commas). A guest whose data was saved stays stopped until "
+            "--restore writes its copy back or --drop gives it up; NAME is a guest ID or a volume. "
+            "--force proceeds when that is not recommended. --finish resumes an interrupted "
+            "repair. "
+            "--acknowledge clears the warning about writes that DRBD discarded. --leave-copies is "
+            "the default.")},
     Subcommand{
         "journal", runJournal,
         QT_TRANSLATE_NOOP("Core", "list what was done to a cluster from this computer"),

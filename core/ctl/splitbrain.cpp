@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/splitbrain.h"
 
-#include "core/action/drbd/splitbrain.h"
-#include "core/action/drbd/splitbrainplan.h"
+#include "core/action/splitbrain/dismissplans.h"
+#include "core/action/splitbrain/repairplan.h"
+#include "core/action/splitbrain/restoreplan.h"
 #include "core/base/terminal.h"
 #include "core/ctl/actioncall.h"
+#include "core/ctl/commandtable.h"
+#include "core/ctl/repairstate.h"
 #include "core/ctl/splitsides.h"
 #include "core/model/clusterkind.h"
 #include "core/store/journal.h"
@@ -17,127 +20,156 @@
 namespace Ctl
 {
 using namespace Core;
+using namespace Qt::StringLiterals;
 
 namespace
 {
-struct RepairWords {
-    ResourceName resource;
-    std::optional<QString> discard, folder;
-    QStringList save, giveUp;
+constexpr const char *splitBrainCommand = "split-brain";
+
+struct SplitBrainOptions {
+    std::optional<QString> discard, folder, save, giveUp;
+    std::optional<QString> restore, drop, from;
     bool finish = false;
-    bool leaveCopies = false; // in the folder, and the kept side's data in the volumes
-    bool onlyPlans = false;
+    bool acknowledge = false;
+    bool force = false;
+
+    bool actsOnResource() const { return discard || finish || acknowledge; }
+    bool actsOnCopy() const { return restore || drop; }
+    int actionCount() const
+    {
+        return int(discard.has_value()) + int(finish) + int(acknowledge) + int(restore.has_value())
+            + int(drop.has_value());
+    }
 };
 
-// What earlier repairs left behind. Who only plans concludes none that was cut short: it counts as
-// ended here.
-Expected<SplitBrainPast> pastOf(Session &session, const RepairWords &words)
+std::optional<int> takeSplitBrainOptions(QStringList &arguments, SplitBrainOptions &options)
+{
+    const std::pair<QString, std::optional<QString> *> texts[]{
+        {u"--discard"_s, &options.discard}, {u"--folder"_s, &options.folder},
+        {u"--save"_s, &options.save},       {u"--give-up"_s, &options.giveUp},
+        {u"--restore"_s, &options.restore}, {u"--drop"_s, &options.drop},
+        {u"--from"_s, &options.from}};
+    for (const auto &[option, text] : texts) {
+        if (!takeText(arguments, option, *text))
+            return wrongUsage(Message::tr("%1 needs a text", {option}), splitBrainCommand);
+    }
+    options.finish = arguments.removeAll(u"--finish"_s) > 0;
+    options.acknowledge = arguments.removeAll(u"--acknowledge"_s) > 0;
+    options.force = arguments.removeAll(u"--force"_s) > 0;
+    arguments.removeAll(u"--leave-copies"_s); // a repair always does
+    return std::nullopt;
+}
+
+// Empty: the combination is valid.
+Message usageProblem(const SplitBrainOptions &options, qsizetype operands)
+{
+    if (options.actionCount() > 1)
+        return Message::tr(
+            "give only one of --discard, --finish, --acknowledge, --restore and --drop");
+    if (operands != (options.actsOnResource() ? 2 : 1))
+        return Message::tr("expected CLUSTER, and a RESOURCE with --discard, --finish or "
+                           "--acknowledge");
+    if ((options.force || options.from) && !options.actsOnCopy())
+        return Message::tr("--force and --from require --restore or --drop");
+    if (options.discard && options.discard->isEmpty())
+        return Message::tr("%1 needs a text", {u"--discard"_s});
+    return {};
+}
+
+// With --plan no interrupted entry has been concluded, so they all count as ended here.
+Expected<SplitBrainPast> pastOf(Session &session, const ResourceName &resource, bool onlyPlans)
 {
     const auto entries = session.journal().entries(std::numeric_limits<int>::max()).result();
     return entries.map([&](QList<JournalEntry> all) {
         for (JournalEntry &entry : all) {
-            if (words.onlyPlans && !entry.outcome)
+            if (onlyPlans && !entry.outcome)
                 entry.outcome = Outcome{OutcomeKind::Unknown, -1, {}};
         }
-        return splitBrainPast(all, session.profile().name, words.resource,
+        return splitBrainPast(all, session.profile().name, resource,
                               kindOf(*session.store().current()).haTool());
     });
 }
 
-// As the window proposes it: guests go on with what they wrote, where nobody else wrote there.
-QStringList returningOf(const SplitBrain &brain, const SplitBrainWish &wish)
+MakePlanner repairPlanner(const SplitBrainOptions &options, const ResourceName &resource,
+                          bool onlyPlans)
 {
-    QStringList back;
-    for (const SplitSide &side : brain.sides) {
-        if (side.node != wish.victim)
-            continue;
-        for (const SplitVolume &volume : side.mustSave.value_or(QList<SplitVolume>())) {
-            if (!wish.giveUp.contains(volume.path()) && mayPutBack(brain, side.node, volume))
-                back << volume.path();
-        }
-    }
-    return back;
+    const auto volumes = [](const std::optional<QString> &list) {
+        return list.value_or(QString()).split(u',', Qt::SkipEmptyParts);
+    };
+    return [=](Session &session) -> std::variant<Planner, int> {
+        const Expected<SplitBrainPast> past = pastOf(session, resource, onlyPlans);
+        if (!past)
+            return ended(NotWell, past.error().what);
+        const RepairRequest request{.resource = resource,
+                                    .victim = NodeName(options.discard.value_or(QString())),
+                                    .folder = options.folder.value_or(QString()),
+                                    .save = volumes(options.save),
+                                    .giveUp = volumes(options.giveUp),
+                                    .past = *past};
+        return [request](const ClusterSnapshot &now) { return planRepair(request, now); };
+    };
 }
 
-std::variant<Planner, int> repairPlanner(Session &session, const RepairWords &words)
+Planner copyPlanner(const SplitBrainOptions &options)
 {
-    const std::optional<SplitBrain> brain
-        = splitBrainOf(*session.store().current(), words.resource);
-    if (brain && words.finish)
-        return ended(NotAllowed,
-                     Message::tr("The sides of %1 are apart: say which is given up, --discard",
-                                 {words.resource.text()}));
-    const Expected<SplitBrainPast> past = pastOf(session, words);
-    if (!past)
-        return ended(NotWell, past.error().what);
-    SplitBrainWish wish{words.resource, NodeName(words.discard.value_or(QString())),
-                        words.folder.value_or(QString()), words.save, words.giveUp};
-    wish.past = *past;
-    if (brain && !words.leaveCopies)
-        wish.putBack = returningOf(*brain, wish);
-    return [wish](const ClusterSnapshot &now) { return planSplitBrain(wish, now); };
+    const QString name = options.restore ? *options.restore : options.drop.value_or(QString());
+    const int guest = name.toInt();
+    const CopyRequest request{.owner
+                              = guest > 0 ? CopyOwner{.guest = guest} : CopyOwner{.name = name},
+                              .from = NodeName(options.from.value_or(QString())),
+                              .force = options.force};
+    const auto plan = options.restore ? planRestore : planDrop;
+    return [request, plan](const ClusterSnapshot &now) { return plan(request, now); };
 }
 
-int tellSides(const ClusterProfile &profile, bool json)
+MakePlanner plannerOf(const SplitBrainOptions &options, const ResourceName &resource,
+                      bool onlyPlans)
+{
+    if (options.discard || options.finish)
+        return repairPlanner(options, resource, onlyPlans);
+    const Planner planner = options.actsOnCopy()
+        ? copyPlanner(options)
+        : [resource](const ClusterSnapshot &now) { return planAcknowledgeLoss(resource, now); };
+    return [planner](Session &) { return planner; };
+}
+
+// `name`: the cluster as the user typed it, for the suggested commands.
+int showState(const ClusterProfile &profile, const QString &name, bool json)
 {
     OneCluster cluster(profile, toAct);
-    QObject::connect(&cluster, &OneCluster::ready, &cluster, [&cluster, json] {
-        const QList<SplitBrain> all = splitBrains(*cluster.session().store().current());
+    QObject::connect(&cluster, &OneCluster::ready, &cluster, [&cluster, name, json] {
+        const SnapshotPtr snapshot = cluster.session().store().current();
+        const QList<SplitBrain> all = splitBrains(*snapshot);
         if (json)
-            writeTo(stdout, sidesDocument(cluster.session().profile().name, all));
+            writeTo(stdout, sidesDocument(cluster.session().profile().name, all, *snapshot));
         else
-            say(sidesText(all));
+            say(sidesText(all) + repairStateText(name, *snapshot));
         QCoreApplication::exit(all.isEmpty() ? Done : NotWell);
     });
     return QCoreApplication::exec();
-}
-
-std::optional<int> takeRepairWords(QStringList &arguments, RepairWords &words)
-{
-    std::optional<QString> save, giveUp;
-    const std::pair<const char *, std::optional<QString> *> texts[]
-        = {{"--discard", &words.discard},
-           {"--folder", &words.folder},
-           {"--save", &save},
-           {"--give-up", &giveUp}};
-    for (const auto &[name, text] : texts) {
-        const QString option = QString::fromLatin1(name);
-        if (!takeText(arguments, option, *text))
-            return wrongUsage(Message::tr("%1 needs a text", {option}), "split-brain");
-    }
-    words.save = save.value_or(QString()).split(u',', Qt::SkipEmptyParts);
-    words.giveUp = giveUp.value_or(QString()).split(u',', Qt::SkipEmptyParts);
-    words.finish = arguments.removeAll(QStringLiteral("--finish")) > 0;
-    words.leaveCopies = arguments.removeAll(QStringLiteral("--leave-copies")) > 0;
-    return std::nullopt;
 }
 } // namespace
 
 int runSplitBrain(const QStringList &given)
 {
     QStringList arguments = given;
-    RepairWords words;
-    ActionOptions options;
-    if (const std::optional<int> wrong = takeRepairWords(arguments, words))
+    SplitBrainOptions options;
+    ActionOptions action;
+    if (const std::optional<int> wrong = takeSplitBrainOptions(arguments, options))
         return *wrong;
-    if (const std::optional<int> wrong = takeActionOptions(arguments, options, "split-brain"))
+    if (const std::optional<int> wrong = takeActionOptions(arguments, action, splitBrainCommand))
         return *wrong;
-    const bool acts = words.finish != words.discard.has_value();
-    if (arguments.size() != (acts ? 2 : 1) || (words.finish && words.discard))
-        return wrongUsage(
-            Message::tr(
-                "one CLUSTER is needed; for a repair one RESOURCE too, and --discard or --finish"),
-            "split-brain");
-    const std::variant<ClusterProfile, int> profile = profileOf(arguments.at(0), "split-brain");
+    if (const Message problem = usageProblem(options, arguments.size()); !problem.isEmpty())
+        return wrongUsage(problem, splitBrainCommand);
+    const QString name = arguments.first();
+    const std::variant<ClusterProfile, int> profile = profileOf(name, splitBrainCommand);
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
-    if (!acts)
-        return tellSides(std::get<ClusterProfile>(profile), options.json);
-    words.resource = ResourceName(arguments.at(1));
-    words.onlyPlans = options.plan;
-    return runAction(
-        std::get<ClusterProfile>(profile), options,
-        MakePlanner([words](Session &session) { return repairPlanner(session, words); }),
-        "split-brain");
+    if (options.actionCount() == 0)
+        return showState(std::get<ClusterProfile>(profile), name, action.json);
+    action.epilogue = [name](const ClusterSnapshot &now) { return repairStateText(name, now); };
+    return runAction(std::get<ClusterProfile>(profile), action,
+                     plannerOf(options, ResourceName(arguments.value(1)), action.plan),
+                     splitBrainCommand);
 }
 } // namespace Ctl

@@ -3,6 +3,7 @@
 #include "core/ctl/splitsides.h"
 
 #include "core/ctl/jsonwriter.h"
+#include "core/ctl/repairstate.h"
 
 #include <algorithm>
 
@@ -38,14 +39,14 @@ QString sideText(const SplitSide &side)
                        .arg(side.node.text(), word(side.state.connection), word(side.state.role),
                             word(side.state.disk));
     text += QStringLiteral("    ")
-        + rendered(Message::tr("lost if it is given up: %1", {MessageList{side.loss}}))
+        + rendered(Message::tr("overwritten if discarded: %1", {MessageList{side.loss}}))
         + QStringLiteral("\n    ")
-        + rendered(Message::tr("guests that run there: %1", {idsIn(side.guests)})) + u'\n';
+        + rendered(Message::tr("running guests: %1", {idsIn(side.guests)})) + u'\n';
     for (const SplitVolume &volume : side.mustSave.value_or(QList<SplitVolume>()))
         text += QStringLiteral("    ")
             + rendered(volume.size.value > 0
-                           ? Message::tr("copied before: %1 (%2)", {volume.path(), volume.size})
-                           : Message::tr("copied before: %1", {volume.path()}))
+                           ? Message::tr("saved first: %1 (%2)", {volume.path(), volume.size})
+                           : Message::tr("saved first: %1", {volume.path()}))
             + u'\n';
     return text;
 }
@@ -77,7 +78,7 @@ void writeSide(JsonWriter &json, const SplitSide &side)
 QString sidesText(const QList<SplitBrain> &all)
 {
     if (all.isEmpty())
-        return rendered(Message::tr("No resource has sides that are apart.")) + u'\n';
+        return rendered(Message::tr("No resource is disconnected.")) + u'\n';
     QString text;
     for (const SplitBrain &brain : all) {
         text += QStringLiteral("%1: %2\n").arg(brain.resource.text(), rendered(brain.apart.reason));
@@ -87,7 +88,7 @@ QString sidesText(const QList<SplitBrain> &all)
             text += sideText(side);
         if (brain.proposed)
             text += QStringLiteral("  ")
-                + rendered(Message::tr("Recommended to give up: %1", {brain.proposed->text()}))
+                + rendered(Message::tr("Recommended side to discard: %1", {brain.proposed->text()}))
                 + u'\n';
         if (!brain.why.isEmpty())
             text += QStringLiteral("  %1\n").arg(rendered(brain.why));
@@ -95,23 +96,27 @@ QString sidesText(const QList<SplitBrain> &all)
     return text;
 }
 
-QByteArray sidesDocument(const QString &cluster, const QList<SplitBrain> &all)
+QByteArray sidesDocument(const QString &cluster, const QList<SplitBrain> &all,
+                         const ClusterSnapshot &snapshot)
 {
     JsonWriter json;
-    json.object({{"format", "split-brain"},
-                 {"cluster", cluster},
-                 {"resources", listOf(all, [](JsonWriter &to, const SplitBrain &brain) {
-                      const bool split = brain.apart.kind == ApartKind::SplitBrain;
-                      to.object({{"name", brain.resource},
-                                 {"minor", brain.minor},
-                                 {"kind", orNull(scriptWord(apartWords, brain.apart.kind))},
-                                 {"reason", orNull(rendered(brain.apart.reason))},
-                                 {"recommended", brain.proposed},
-                                 {"why", orNull(rendered(brain.why))},
-                                 {"sides",
-                                  orNullList(split ? std::optional(brain.sides) : std::nullopt,
-                                             writeSide)}});
-                  })}});
+    json.beginObject();
+    json.members({{"format", "split-brain"},
+                  {"cluster", cluster},
+                  {"resources", Ctl::listOf(all, [](JsonWriter &to, const SplitBrain &brain) {
+                       const bool split = brain.apart.kind == ApartKind::SplitBrain;
+                       to.object({{"name", brain.resource},
+                                  {"minor", brain.minor},
+                                  {"kind", orNull(scriptWord(apartWords, brain.apart.kind))},
+                                  {"reason", orNull(rendered(brain.apart.reason))},
+                                  {"recommended", brain.proposed},
+                                  {"why", orNull(rendered(brain.why))},
+                                  {"sides",
+                                   orNullList(split ? std::optional(brain.sides) : std::nullopt,
+                                              writeSide)}});
+                   })}});
+    writeRepairState(json, snapshot);
+    json.endObject();
     return json.document();
 }
 } // namespace Ctl

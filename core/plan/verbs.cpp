@@ -72,6 +72,9 @@ constexpr VerbEntry verbEntries[] = {
     {Invalidate, "invalidate", "drbd invalidate", On::DrbdSide, Then::Copies, true},
     {SetRate, "setRate", "drbd rate", On::DrbdSide, Then::Copies, true},
     {ActivateConfig, "activateConfig", "", On::Nowhere, Then::Versions},
+    {RestoreCopy, "restoreCopy", "", On::Nowhere, Then::SavedCopies},
+    {DropCopy, "dropCopy", "", On::Nowhere, Then::SavedCopies},
+    {AcknowledgeLoss, "acknowledgeLoss", "", On::Nowhere, Then::SavedCopies},
 };
 
 constexpr bool hasEachVerbOnce()

@@ -74,8 +74,12 @@ enum class VerbKind : quint8 {
     // of a healthy cluster, to see that it survives it
     DrillPowerLoss, // the power of `node` is cut, and comes back
     DrillNetworkLoss, // its network is, likewise
+    // after a split brain
+    RestoreCopy,
+    DropCopy,
+    AcknowledgeLoss,
 };
-constexpr VerbKind lastVerb = VerbKind::DrillNetworkLoss;
+constexpr VerbKind lastVerb = VerbKind::AcknowledgeLoss;
 constexpr bool isDrill(VerbKind kind)
 {
     return kind == VerbKind::DrillPowerLoss || kind == VerbKind::DrillNetworkLoss;
@@ -119,6 +123,7 @@ enum class Afterwards : quint8 {
     Fencing,
     Votes,
     Copies,
+    SavedCopies,
     Armed,
 };
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/lastwrites.h"
 
-#include "core/action/drbd/lastwrites.h"
+#include "core/action/splitbrain/lastwrites.h"
 #include "core/base/whendone.h"
 
 #include <cstdlib>

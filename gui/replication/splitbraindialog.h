@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/drbd/splitbrain.h"
+#include "core/action/splitbrain/splitbrain.h"
 #include "gui/base/clustersource.h"
 #include "gui/base/theme.h"
 #include "gui/replication/lastwrites.h"

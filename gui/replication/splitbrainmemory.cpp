@@ -3,7 +3,7 @@
 #include "gui/replication/splitbrainmemory.h"
 
 #include "core/action/drbd/splitbrainfinish.h"
-#include "core/action/drbd/splitbrainplan.h"
+#include "core/action/splitbrain/repairplan.h"
 #include "core/model/clusterkind.h"
 #include "core/plan/verbs.h"
 

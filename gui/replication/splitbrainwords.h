@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/drbd/splitbrain.h"
+#include "core/action/splitbrain/splitbrain.h"
 #include "gui/actions/actiontext.h"
 
 // What the assistant says of sides that are apart, in the language of the person.

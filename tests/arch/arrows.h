@@ -33,6 +33,7 @@ inline const QList<Arrow> arrows{
      {u"core/provider"_s, u"core/plan"_s, u"core/transport"_s, u"core/bmc"_s, u"core/store"_s}},
     {u"core/action/configuration"_s, {u"core/action/steps"_s}},
     {u"core/action/drbd"_s, {u"core/action/steps"_s}},
+    {u"core/action/splitbrain"_s, {u"core/action/drbd"_s}},
     {u"core/action/guest"_s, {u"core/action/steps"_s}},
     {u"core/action/node"_s, {u"core/action/drbd"_s}},
     // A kind of cluster, whole.

@@ -3,7 +3,7 @@
 #include "tests/histories/repairhistory.h"
 
 #include "core/action/drbd/splitbrainfinish.h"
-#include "core/action/drbd/splitbrainplan.h"
+#include "core/action/splitbrain/repairplan.h"
 #include "core/plan/verbs.h"
 #include "core/stack/pve3/clusvcadm.h"
 

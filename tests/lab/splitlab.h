@@ -3,8 +3,8 @@
 #pragma once
 
 #include "core/action/drbd/drbdplan.h"
-#include "core/action/drbd/splitbrain.h"
-#include "core/action/drbd/splitbrainplan.h"
+#include "core/action/splitbrain/repairplan.h"
+#include "core/action/splitbrain/splitbrain.h"
 #include "tests/lab/openlab.h"
 
 #include <QJsonArray>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/drbd/drbdpair.h"
-#include "core/action/drbd/lastwrites.h"
-#include "core/action/drbd/splitbrainplan.h"
+#include "core/action/splitbrain/lastwrites.h"
+#include "core/action/splitbrain/repairplan.h"
 #include "core/collect/forecasts.h"
 #include "core/store/history.h"
 #include "tests/lab/splitlab.h"

@@ -255,6 +255,15 @@ ResourceName linkOf(const DrbdSide &side, const ResourceName &resource)
     return several ? withPeer(side, resource) : resource;
 }
 
+Command showCommand(const DrbdSide &side, const ResourceName &resource, int minor)
+{
+    const QString show = QStringLiteral("show");
+    return {QStringLiteral("drbdsetup"),
+            side.syntax == DrbdSyntax::Before84
+                ? QStringList{QStringLiteral("/dev/drbd%1").arg(minor), show}
+                : QStringList{show, withoutVolume(resource).text()}};
+}
+
 Command drbdadm(DrbdSyntax syntax, const QString &verb, const ResourceName &resource,
                 const QStringList &options)
 {

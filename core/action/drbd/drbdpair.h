@@ -64,6 +64,8 @@ ResourceName withoutVolume(const ResourceName &resource);
 ResourceName withPeer(const DrbdSide &side, const ResourceName &resource);
 // What drbdadm calls the link to the other node: "r1", and "r1:node2" where there are several.
 ResourceName linkOf(const DrbdSide &side, const ResourceName &resource);
+// `drbdsetup show`. The audit log masks the shared secret in its output.
+Command showCommand(const DrbdSide &side, const ResourceName &resource, int minor);
 Command drbdadm(DrbdSyntax syntax, const QString &verb, const ResourceName &resource,
                 const QStringList &options = {});
 } // namespace Core

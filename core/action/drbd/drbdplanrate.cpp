@@ -54,15 +54,6 @@ Command backCommand(const DrbdDraft &draft, const DrbdSide &side)
                    withoutVolume(draft.name()));
 }
 
-Command showCommand(const DrbdDraft &draft, const DrbdSide &side)
-{
-    return {QStringLiteral("drbdsetup"),
-            *side.syntax == DrbdSyntax::Before84
-                ? QStringList{QStringLiteral("/dev/drbd%1").arg(draft.pair.minor),
-                              QStringLiteral("show")}
-                : QStringList{QStringLiteral("show"), withoutVolume(draft.name()).text()}};
-}
-
 // wanted: none when the default has to hold, of which no release prints the same.
 Expected<void> showsRate(Shell &shell, const NodeName &node, const Command &show,
                          const std::optional<Rate> &wanted)
@@ -85,9 +76,8 @@ Step rateStep(const DrbdDraft &draft, const DrbdSide &side, const std::optional<
         = commandStep(back ? Message::tr("Return to the configured rate on %1", {side.node.text()})
                            : Message::tr("Set the rate on %1", {side.node.text()}),
                       side.node, back ? backCommand(draft, side) : rateCommand(draft, side));
-    step.verify = [node = side.node, show = showCommand(draft, side), wanted](Shell &shell) {
-        return showsRate(shell, node, show, wanted);
-    };
+    step.verify = [node = side.node, show = showCommand(side, draft.name(), draft.pair.minor),
+                   wanted](Shell &shell) { return showsRate(shell, node, show, wanted); };
     return step;
 }
 

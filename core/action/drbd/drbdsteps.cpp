@@ -60,9 +60,11 @@ Condition seesWhole(const NodeName &node, const ResourceName &resource)
 }
 
 Expected<void> followSync(Shell &shell, const ResourceName &resource, const NodeName &a,
-                          const NodeName &b)
+                          const NodeName &b, const SyncGuard &guard)
 {
     for (SnapshotPtr now = shell.freshSnapshot();; now = shell.latestSnapshot()) {
+        if (Expected<void> safe = guard ? guard(shell, *now) : Expected<void>(); !safe)
+            return safe;
         const Sides sides{sideOf(*now, a, resource), sideOf(*now, b, resource)};
         if (dropped(sides.a) || dropped(sides.b))
             return unseen(Message::tr("%1 dropped the connection of %2 again: a new split brain, "
@@ -97,14 +99,14 @@ StepProgress progressOf(const SyncProgress &sync)
     return progress;
 }
 
-Step syncStep(Message title, const DrbdPair &pair)
+Step syncStep(Message title, const DrbdPair &pair, const SyncGuard &guard)
 {
     return watchStep({.title = std::move(title),
                       .preview = pair.look(),
                       .timeout = resyncTakes,
                       .mayStopWatching = true},
-                     [pair](Shell &shell) {
-                         return followSync(shell, pair.name, pair.own.node, pair.peer.node);
+                     [pair, guard](Shell &shell) {
+                         return followSync(shell, pair.name, pair.own.node, pair.peer.node, guard);
                      });
 }
 

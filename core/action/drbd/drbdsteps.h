@@ -9,9 +9,11 @@
 // command.
 namespace Core
 {
+// Sees every snapshot of a resync, and ends the wait by returning an error.
+using SyncGuard = std::function<Expected<void>(Shell &, const ClusterSnapshot &)>;
 // Until both sides are Connected, UpToDate and without a difference; tells how far it is. An error
 // as soon as a side drops the connection.
-Step syncStep(Message title, const DrbdPair &pair);
+Step syncStep(Message title, const DrbdPair &pair, const SyncGuard &guard = {});
 
 // Of each volume of the resource.
 Condition sees(const NodeName &node, const ResourceName &resource, const Message &wanted,

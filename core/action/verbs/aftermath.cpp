@@ -7,6 +7,7 @@
 #include "core/action/steps/preflight.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
+#include "core/model/repairnotices.h"
 
 #include <algorithm>
 
@@ -207,6 +208,20 @@ Message armed(const Verb &, const ClusterSnapshot &snapshot)
                         : Message::tr("HA is armed");
 }
 
+// What still needs a decision: the next thing to do after a repair.
+Message notices(const Verb &, const ClusterSnapshot &snapshot)
+{
+    QList<Message> headlines;
+    for (const RepairNotice &notice : repairNotices(snapshot))
+        headlines << notice.verdict.headline;
+    return joined(headlines);
+}
+
+Message guestIfAny(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return verb.vmid > 0 ? guest(verb, snapshot) : Message();
+}
+
 QList<Look> looksAfter(VerbKind kind)
 {
     switch (entryOf(kind).afterwards) {
@@ -237,7 +252,9 @@ QList<Look> looksAfter(VerbKind kind)
     case Afterwards::Votes:
         return {votes};
     case Afterwards::Copies:
-        return {copy, ofPeer<copy>};
+        return {copy, ofPeer<copy>, notices};
+    case Afterwards::SavedCopies:
+        return {guestIfAny, notices};
     case Afterwards::Armed:
         return {armed};
     }

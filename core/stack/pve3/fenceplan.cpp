@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/fenceplan.h"
 
-#include "core/action/drbd/splitbrainsteps.h"
+#include "core/action/drbd/drbdsteps.h"
 #include "core/action/node/nodedraft.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/outageestimate.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/nodeplan.h"
 
-#include "core/action/drbd/splitbrainsteps.h"
+#include "core/action/drbd/drbdsteps.h"
 #include "core/action/guest/migrateplan.h"
 #include "core/action/node/nodesteps.h"
 #include "core/action/node/resyncstep.h"

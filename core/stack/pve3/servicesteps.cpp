@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/servicesteps.h"
 
-#include "core/action/drbd/splitbrainsteps.h"
+#include "core/action/drbd/drbdsteps.h"
 #include "core/action/node/resyncstep.h"
 #include "core/action/steps/memberconditions.h"
 #include "core/action/steps/nodeservices.h"

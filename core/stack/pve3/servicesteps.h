@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/drbd/splitbrainsteps.h"
+#include "core/action/drbd/drbdsteps.h"
 #include "core/action/node/nodedraft.h"
 
 // A node's cluster services stopped and started by their init scripts, in the order in which the

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/lastwrites.h"
-#include "core/action/drbd/splitbrainplan.h"
+#include "core/action/splitbrain/lastwrites.h"
+#include "core/action/splitbrain/repairplan.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/splitbrainplan.h"
+#include "core/action/splitbrain/repairplan.h"
 #include "core/plan/verbs.h"
 #include "core/stack/pve3/clusvcadm.h"
 #include "tests/fakecluster/fakeshell.h"

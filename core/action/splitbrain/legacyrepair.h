@@ -3,26 +3,19 @@
 #pragma once
 
 #include "core/base/names.h"
+#include "core/model/clustersnapshot.h"
 #include "core/model/hatool.h"
 #include "core/store/journalentry.h"
 
-// What repairs of a split brain that stopped half way left behind, as the journal tells it.
+// Release 0.1 kept no record on the nodes and no typed effects in the audit log. What its
+// interrupted repairs left undone can only be read from the commands that the log holds.
 namespace Core
 {
-struct StoppedGuest {
-    int id = 0;
-    bool highlyAvailable = false;
-    NodeName on;
-    friend bool operator==(const StoppedGuest &, const StoppedGuest &) = default;
-};
 // A copy that waits to be written back onto its volume.
 struct VolumeReturn {
     QString volume; // "GROUP/VOLUME"
     QString file; // the copy, on the disk of `on`
-    QString aside; // where what the volume holds now is copied to before; empty: it need not be
     NodeName on;
-    Bytes size; // of the volume; 0: not known yet
-    bool gone = false; // the other side never had it: it is made again before
     bool begun = false; // and did not end: the volume is a mixture, whoever runs on it
     friend bool operator==(const VolumeReturn &, const VolumeReturn &) = default;
 };
@@ -32,13 +25,17 @@ struct SplitBrainPast {
     QList<NodeName> lowered; // made Secondary for a repair, and not Primary since
     QList<VolumeReturn> returns; // promised when the other side's copy overwrote these
     QStringList files; // that a repair began to write
-    bool leftNothing() const { return stopped.isEmpty() && lowered.isEmpty() && returns.isEmpty(); }
+    NodeName victim; // of the latest repair
+    QDateTime at;
     friend bool operator==(const SplitBrainPast &, const SplitBrainPast &) = default;
 };
 
-// entries: the newest first, as Journal::entries() gives them; those of other clusters, and one
-// that runs still, are passed over. Also read from the journals of earlier releases. `tool`: of
-// the cluster's kind. Pure.
+// `entries`: newest first, as Journal::entries() returns them. Skips those of other clusters and
+// one that is still running. Pure.
 SplitBrainPast splitBrainPast(const QList<JournalEntry> &entries, const QString &cluster,
                               const ResourceName &resource, const HaTool *tool);
+// The part that still applies, as a record at revision 0, which no node has yet. None: nothing
+// does.
+std::optional<RepairRecord> legacyRecord(const SplitBrainPast &past, const ResourceName &resource,
+                                         const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -2,13 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/drbd/splitbrainpast.h"
 #include "core/model/divergence.h"
 #include "core/model/resourceuse.h"
-#include "core/plan/plan.h"
 
-// The split-brain assistant: what each choice loses, and the repair of one resource in the order of
-// rule 15 of the trade. Pure.
+// Both sides of a split brain, and what discarding each of them would lose. Pure.
 namespace Core
 {
 struct SplitGuest {
@@ -29,6 +26,8 @@ struct SplitVolume {
     Bytes size; // 0: not known
     QList<int> guests; // whose disk it is
     bool active = false;
+    bool open = false;
+    bool plain = true; // not a snapshot, an origin, a thin volume or a pool
     bool onlyHere = false; // the other side's volume list does not have it
     QString path() const { return group.isEmpty() ? name : group + u'/' + name; }
     friend bool operator==(const SplitVolume &, const SplitVolume &) = default;
@@ -48,10 +47,15 @@ struct SplitSide {
     // If this side is the victim:
     Message loss; // "3.1 MiB that were written on node2 alone"
     std::optional<Bytes> lost;
-    // Volumes that may hold what is nowhere else; none: nobody can list them. DRBD counts what was
-    // written alone, but not where: unless it was nothing, these are all of them, whoever runs now.
-    // In the words of the other side where LVM cannot read this one.
+    // Its backing disks are saved instead of its logical volumes, and `volumes` lists these disks.
+    bool whole = false;
+    Message whyWhole;
+    // The volumes that may hold writes that the other side lacks. DRBD does not report where a side
+    // wrote, so these are all but `keptOnly`. For a Secondary they come from the other side's
+    // list. None: neither side can list them.
     std::optional<QList<SplitVolume>> mustSave;
+    // Disks of guests that have run on the other node, and only there, since the split.
+    QList<SplitVolume> keptOnly;
     friend bool operator==(const SplitSide &, const SplitSide &) = default;
 };
 
@@ -60,37 +64,17 @@ struct SplitBrain {
     int minor = -1;
     Apart apart; // kind says whether it is one; refused unless SplitBrain
     ResourceUse use;
-    // It is saved as whole disks, from a Secondary, and no guest is stopped for it: with several
-    // volumes, on DRBD 9, and where the HA manager takes no orders from a repair.
-    bool whole = false;
+    // A repair could save logical volumes: the cluster lets it stop guests, and the resource has a
+    // single volume on DRBD 8.
+    bool usesLvm = false;
     QList<SplitSide> sides; // both nodes, by name; fewer when there are no two
     std::optional<NodeName> proposed; // the victim; none: no recommendation
     Message why; // of the proposal, or why there is none
     friend bool operator==(const SplitBrain &, const SplitBrain &) = default;
 };
-// "drbd3", as that node numbers it.
-QString deviceOn(const NodeName &node, const SplitBrain &brain);
 // One for each resource whose sides are apart, by name; also those that are no split brain, so
 // that they can be named as what they are.
 QList<SplitBrain> splitBrains(const ClusterSnapshot &snapshot);
 std::optional<SplitBrain> splitBrainOf(const ClusterSnapshot &snapshot,
                                        const ResourceName &resource);
-
-struct SplitBrainWish {
-    ResourceName resource;
-    NodeName victim; // whose changes are thrown away
-    // An absolute folder of the victim, on a disk of its own, into which volumes are copied before;
-    // empty: nothing is saved, which is refused while a volume must be.
-    QString saveFolder;
-    QStringList save; // "GROUP/VOLUME", beside those that must be
-    QStringList giveUp = {}; // of those that must be: lost without a copy, by a person's word
-    // Of what is saved: written back before the guests start, so that they go on with it. What the
-    // kept side had there is copied into the folder before. See mayPutBack().
-    QStringList putBack = {};
-    SplitBrainPast past = {}; // what earlier repairs left behind is done with this one
-    friend bool operator==(const SplitBrainWish &, const SplitBrainWish &) = default;
-};
-// Nobody is known to use the volume on the kept side now, and it is as large there, or is not there
-// at all. Who runs there must be known for the plan to be free.
-bool mayPutBack(const SplitBrain &brain, const NodeName &victim, const SplitVolume &volume);
 } // namespace Core

@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/splitbrain.h"
+#include "core/action/splitbrain/splitbrain.h"
 
 #include "core/action/drbd/drbdpair.h"
+#include "core/action/splitbrain/writeorigin.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
@@ -50,7 +51,12 @@ std::optional<QList<SplitVolume>> volumesOf(const Machine &machine, const Resour
         return std::nullopt;
     QList<SplitVolume> volumes;
     for (const LogicalVolume &one : *told) {
-        SplitVolume volume{one.group, one.name, one.size, {}, isActive(one), false};
+        SplitVolume volume{.group = one.group,
+                           .name = one.name,
+                           .size = one.size,
+                           .active = isActive(one),
+                           .open = isOpen(one),
+                           .plain = isPlain(one)};
         for (const GuestDisk &disk : use.disks) {
             if (disk.volume == one.name && !volume.guests.contains(disk.guest))
                 volume.guests << disk.guest;
@@ -60,14 +66,46 @@ std::optional<QList<SplitVolume>> volumesOf(const Machine &machine, const Resour
     return volumes;
 }
 
-// Nobody writes to a Secondary.
-void takeWhole(SplitSide &side, const QList<DrbdResource> &volumes)
+bool hasSpecialVolumes(const SplitSide &side)
 {
-    if (side.state.role == Role::Secondary)
+    return side.volumes && firstWith(*side.volumes, &SplitVolume::plain, false);
+}
+
+// A promotion while disconnected calls the fence-peer handler, which may power off the peer.
+bool fencesPeer(const NodeName &node, const ResourceName &resource, const ClusterSnapshot &snapshot)
+{
+    const DrbdResourceConfig *config = configOf(snapshot, node, resource);
+    const DrbdSetting *fencing
+        = config ? settingOf(*config, QStringLiteral("disk/fencing")) : nullptr;
+    return fencing && fencing->value != u"dont-care";
+}
+
+// Empty: its logical volumes can be saved one by one.
+Message whyWholeDisks(const SplitSide &side, const SplitBrain &brain,
+                      const ClusterSnapshot &snapshot)
+{
+    if (!brain.usesLvm)
+        return Message::tr("guests cannot be saved separately on this cluster");
+    if (brain.use.groupsKnown && brain.use.groups.isEmpty())
+        return Message::tr("the resource holds no volume group");
+    if (std::ranges::any_of(brain.sides, hasSpecialVolumes))
+        return Message::tr("the volume group contains snapshots or thin volumes");
+    if (side.state.role != Role::Primary
+        && (side.state.disk != DiskState::UpToDate
+            || fencesPeer(side.node, brain.resource, snapshot)))
+        return Message::tr("this side cannot safely be promoted to read its volumes");
+    return {};
+}
+
+void useWholeDisks(SplitSide &side, const QList<DrbdResource> &volumes)
+{
+    side.whole = true;
+    if (side.state.role == Role::Secondary) // nothing writes to it
         side.guests.emplace();
     side.volumes.emplace();
     for (const DrbdResource &volume : volumes)
-        *side.volumes << SplitVolume{{}, QStringLiteral("drbd%1").arg(volume.minor), volume.size};
+        *side.volumes << SplitVolume{.name = QStringLiteral("drbd%1").arg(volume.minor),
+                                     .size = volume.size};
 }
 
 SplitSide sideOn(const Machine &machine, const SplitBrain &brain, const QList<GuestView> &guests)
@@ -108,22 +146,52 @@ bool runsHere(const SplitSide &side, const SplitVolume &volume)
 Message lossOf(const SplitSide &side)
 {
     if (!side.lost)
-        return Message::tr("not known: how much was written on %1 alone", {side.node.text()});
+        return Message::tr("The amount written on %1 since the split is unknown",
+                           {side.node.text()});
     if (side.lost->value == 0)
-        return Message::tr("nothing, since %1 wrote nothing alone", {side.node.text()});
-    return Message::tr("%1 that were written on %2 alone", {*side.lost, side.node.text()});
+        return Message::tr("nothing: %1 has not written since the split", {side.node.text()});
+    return Message::tr("%1 written on %2 since the split", {*side.lost, side.node.text()});
 }
 
-void weigh(SplitSide &side, const std::optional<QList<SplitVolume>> &byTheOther)
+bool stayedOnOtherSide(const SplitVolume &volume, const SplitSide &side, const SplitSide &other,
+                       const SplitFacts &split, const ClusterSnapshot &snapshot)
+{
+    if (volume.guests.isEmpty() || volume.onlyHere || (side.volumes && volume.active)
+        || !other.guests || !runsHere(other, volume))
+        return false;
+    return std::ranges::all_of(volume.guests, [&](int guest) {
+        return writeOriginOf(guest, split, snapshot) == WriteOrigin::KeptSide;
+    });
+}
+
+void weigh(SplitSide &side, const SplitSide &other, const SplitBrain &brain,
+           const ClusterSnapshot &snapshot)
 {
     side.lost = side.state.changed;
     side.loss = lossOf(side);
-    const std::optional<QList<SplitVolume>> &known = side.volumes ? side.volumes : byTheOther;
-    if (!known)
+    side.mustSave = side.volumes || other.whole ? side.volumes : other.volumes;
+    if (!side.mustSave)
         return;
-    side.mustSave = known;
-    if (side.lost && side.lost->value == 0 && side.guests) // who runs there writes still
-        side.mustSave->removeIf([&](const SplitVolume &one) { return !runsHere(side, one); });
+    if (side.lost == Bytes() && side.guests) { // but a running guest writes when it shuts down
+        side.mustSave->removeIf([&side](const SplitVolume &one) {
+            return side.whole ? side.guests->isEmpty() : !runsHere(side, one);
+        });
+        return;
+    }
+    const SplitFacts split{.discarded = side.node, .kept = other.node, .since = brain.apart.since};
+    QList<SplitVolume> keptOnly, rest;
+    bool explained = false;
+    for (const SplitVolume &volume : std::as_const(*side.mustSave)) {
+        (stayedOnOtherSide(volume, side, other, split, snapshot) ? keptOnly : rest) << volume;
+        explained = explained || std::ranges::any_of(volume.guests, [&](int guest) {
+                        return writeOriginOf(guest, split, snapshot) == WriteOrigin::DiscardedSide;
+                    });
+    }
+    // Writes that no guest accounts for could be anywhere.
+    if (explained) {
+        side.keptOnly = keptOnly;
+        side.mustSave = rest;
+    }
 }
 
 // A side as it counts in the choice of the victim.
@@ -156,7 +224,7 @@ Message missingFact(const SplitBrain &brain)
         if (isConnected(side.state.connection))
             return Message::tr("not known: %1 still says %2",
                                {side.node.text(), word(side.state.connection)});
-        if (!side.guests && !brain.whole)
+        if (!side.guests && brain.usesLvm)
             return Message::tr("not known: which guests on %1 have their disks on %2",
                                {side.node.text(), brain.resource.text()});
     }
@@ -233,10 +301,10 @@ QList<Apart> apartWholes(const ClusterSnapshot &snapshot)
     return all;
 }
 
-bool isSavedWhole(const ResourceName &resource, const ClusterSnapshot &snapshot)
+bool usesLvm(const ResourceName &resource, const ClusterSnapshot &snapshot)
 {
-    return !kindOf(snapshot).haTool()
-        || std::ranges::any_of(nodesOf(snapshot), [&](const NodeName &node) {
+    return kindOf(snapshot).haTool()
+        && std::ranges::none_of(nodesOf(snapshot), [&](const NodeName &node) {
                const DrbdPair pair = pairOf(snapshot, node, resource);
                return pair.volumes.size() > 1 || pair.own.syntax == DrbdSyntax::Since9;
            });
@@ -249,35 +317,31 @@ SplitBrain brainOf(const ClusterSnapshot &snapshot, const Apart &apart,
     brain.resource = apart.resource;
     brain.minor = apart.minor;
     brain.apart = apart;
-    brain.whole = isSavedWhole(apart.resource, snapshot);
-    brain.use = brain.whole
-        ? useOf(snapshot, pairOf(snapshot, apart.sides.firstKey(), apart.resource))
-        : useOf(snapshot, apart.resource, apart.minor);
-    for (const NodeName &node : nodesOf(snapshot)) {
+    brain.usesLvm = usesLvm(apart.resource, snapshot);
+    brain.use = brain.usesLvm
+        ? useOf(snapshot, apart.resource, apart.minor)
+        : useOf(snapshot, pairOf(snapshot, apart.sides.firstKey(), apart.resource));
+    for (const NodeName &node : nodesOf(snapshot))
         brain.sides << sideOn(*snapshot.machines.constFind(node), brain, guests);
-        if (brain.whole && brain.sides.last().answers)
-            takeWhole(brain.sides.last(), volumesOf(snapshot, node, apart.resource));
-    }
-    if (brain.sides.size() == 2 && !brain.whole) {
+    if (brain.sides.size() == 2) {
         markAlone(brain.sides[0], brain.sides[1]);
         markAlone(brain.sides[1], brain.sides[0]);
+    }
+    for (SplitSide &side : brain.sides)
+        side.whyWhole = side.answers ? whyWholeDisks(side, brain, snapshot) : Message();
+    for (SplitSide &side : brain.sides) {
+        if (!side.whyWhole.isEmpty())
+            useWholeDisks(side, volumesOf(snapshot, side.node, apart.resource));
     }
     for (SplitSide &side : brain.sides) {
         const SplitSide &other
             = brain.sides.first().node == side.node ? brain.sides.last() : brain.sides.first();
-        weigh(side, other.volumes);
+        weigh(side, other, brain, snapshot);
     }
     recommend(brain);
     return brain;
 }
 } // namespace
-
-QString deviceOn(const NodeName &node, const SplitBrain &brain)
-{
-    const auto side = brain.apart.sides.constFind(node);
-    return QStringLiteral("drbd%1").arg(side == brain.apart.sides.cend() ? brain.minor
-                                                                         : side->minor);
-}
 
 QList<SplitBrain> splitBrains(const ClusterSnapshot &snapshot)
 {
@@ -294,18 +358,5 @@ std::optional<SplitBrain> splitBrainOf(const ClusterSnapshot &snapshot,
     const QList<Apart> all = apartWholes(snapshot);
     const Apart *found = firstWith(all, &Apart::resource, resource);
     return found ? std::optional(brainOf(snapshot, *found, guestsOf(snapshot))) : std::nullopt;
-}
-
-bool mayPutBack(const SplitBrain &brain, const NodeName &victim, const SplitVolume &volume)
-{
-    const auto another = [&volume](const SplitVolume &there) {
-        return there.path() == volume.path() && there.size != volume.size;
-    };
-    return !brain.whole && std::ranges::none_of(brain.sides, [&](const SplitSide &side) {
-        if (side.node == victim)
-            return false;
-        const QList<SplitVolume> there = side.volumes.value_or(QList<SplitVolume>());
-        return (side.guests && runsHere(side, volume)) || std::ranges::any_of(there, another);
-    });
 }
 } // namespace Core

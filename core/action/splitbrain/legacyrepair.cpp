@@ -1,13 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/drbd/splitbrainpast.h"
+#include "core/action/splitbrain/legacyrepair.h"
 
+#include "core/action/drbd/drbdpair.h"
+#include "core/action/splitbrain/recordsteps.h"
+#include "core/action/splitbrain/restart.h"
+#include "core/model/firstof.h"
+#include "core/model/savedcopies.h"
 #include "core/plan/verbs.h"
 
 #include <algorithm>
 
-// The commands are read, as they were shown and kept: their words are not translated and change
-// with the tools alone.
 namespace Core
 {
 namespace
@@ -82,10 +85,6 @@ struct ToldStep {
         const qsizetype at = words.indexOf(option);
         return at < 0 ? QString() : words.value(at + 1);
     }
-    QString made() const // by "lvcreate -n NAME -L 8388608k GROUP"
-    {
-        return words.value(0) == u"lvcreate"_s ? words.last() + u'/' + after(u"-n"_s) : QString();
-    }
     QString volume(const QString &name) const // "GROUP/VOLUME", when the operand is one
     {
         const QString path = operand(name);
@@ -127,6 +126,7 @@ public:
     SplitBrainPast past() const { return m_past; }
 
 private:
+    void takeTyped(const JournalEntry &entry);
     void takeGuest(const ToldStep &step, bool repair);
     void takeRole(const QList<ToldStep> &steps, qsizetype at, bool repair);
     void takeCopies(const QList<ToldStep> &steps);
@@ -142,6 +142,12 @@ void PastReader::take(const JournalEntry &entry)
 {
     const std::optional<Verb> wish = wishFrom(entry.wish);
     const bool repair = wish && wish->kind == VerbKind::Repair && wish->resource == m_resource;
+    if (!entry.steps.isEmpty() && entry.steps.first().effect.kind != EffectKind::Unknown)
+        return takeTyped(entry);
+    if (repair) {
+        m_past.victim = wish->node;
+        m_past.at = entry.at;
+    }
     const QList<ToldStep> steps = toldSteps(entry, wish ? wish->node : NodeName(), m_tool);
     for (qsizetype i = 0; i < steps.size(); ++i) {
         if (!steps[i].began)
@@ -153,6 +159,20 @@ void PastReader::take(const JournalEntry &entry)
         takeCopies(steps);
     if (repair && entry.outcome->kind == OutcomeKind::Done && wasTheRest(steps))
         m_past.stopped.clear();
+}
+
+// The first record that a repair stores takes over everything that was left.
+void PastReader::takeTyped(const JournalEntry &entry)
+{
+    const std::optional<Verb> wish = wishFrom(entry.wish);
+    if (!wish || wish->kind != VerbKind::Repair)
+        return;
+    for (const JournalLine &line : entry.lines) {
+        const StepEffect effect = entry.steps.value(line.step).effect;
+        if (line.event == JournalEvent::StepEnded && effect.kind == EffectKind::Record
+            && effect.object == m_resource.text())
+            m_past = {.files = m_past.files};
+    }
 }
 
 // It started every guest that can start, and told a person of the others. One that made a side
@@ -172,12 +192,12 @@ void PastReader::takeGuest(const ToldStep &step, bool repair)
     const int id = step.guest();
     if (id == 0)
         return;
-    if (repair && !step.stopsGuest() && !step.ended)
+    if (!step.stopsGuest() && !step.ended) // a failed start changed nothing
         return;
     m_past.stopped.removeIf([id](const StoppedGuest &one) { return one.id == id; });
     if (repair && step.stopsGuest())
         m_past.stopped << StoppedGuest{id, step.order.has_value(), step.on};
-    else // it went on with what its volume held
+    else if (!step.stopsGuest()) // it went on with what its volume held
         m_past.returns.removeIf([id](const VolumeReturn &one) {
             return !one.begun && one.volume.contains(u"/vm-%1-"_s.arg(id));
         });
@@ -217,8 +237,7 @@ void PastReader::takeCopies(const QList<ToldStep> &steps)
 
 void PastReader::takeReturn(const QList<ToldStep> &steps, qsizetype at, bool thrown)
 {
-    VolumeReturn wanted{
-        steps[at].volume(u"of"_s), steps[at].operand(u"if"_s), {}, steps[at].on, {}};
+    VolumeReturn wanted{steps[at].volume(u"of"_s), steps[at].operand(u"if"_s), steps[at].on};
     const auto known
         = std::ranges::find_if(std::as_const(m_past.returns), [&](const VolumeReturn &one) {
               return one.volume == wanted.volume && one.file == wanted.file;
@@ -229,20 +248,29 @@ void PastReader::takeReturn(const QList<ToldStep> &steps, qsizetype at, bool thr
     if (known != m_past.returns.cend())
         wanted.on = known->on;
     wanted.begun = steps[at].wrote || (known != m_past.returns.cend() && known->begun);
-    // Just before, what was there is copied aside, or the volume is made again.
-    for (qsizetype i = at - 1; i >= 0 && !steps[i].discards(); --i) {
-        if (steps[i].ended)
-            continue;
-        if (steps[i].volume(u"if"_s) == wanted.volume)
-            wanted.aside = steps[i].operand(u"of"_s);
-        if (steps[i].made() == wanted.volume) {
-            wanted.gone = true;
-            wanted.size = fromKiB(steps[i].after(u"-L"_s).chopped(1).toLongLong());
-        }
-    }
     m_past.returns.removeIf([&](const VolumeReturn &one) { return one.volume == wanted.volume; });
     if (!steps[at].ended)
         m_past.returns << wanted;
+}
+
+// Proxmox VE names a guest's volumes "vm-ID-...".
+CopyOwner ownerOf(const VolumeReturn &copy)
+{
+    const QString name = copy.volume.section(u'/', 1);
+    const int guest = name.startsWith(u"vm-") ? name.section(u'-', 1, 1).toInt() : 0;
+    return guest > 0 ? CopyOwner{.guest = guest} : CopyOwner{.name = copy.volume};
+}
+
+// No evidence and no checksum was kept, so such a copy is never recommended.
+void addCopy(RepairRecord &record, const VolumeReturn &wanted, const ClusterSnapshot &snapshot)
+{
+    const CopyOwner owner = ownerOf(wanted);
+    SavedCopy *copy = firstWith(record.copies, &SavedCopy::owner, owner);
+    if (!copy)
+        copy = &record.copies.emplaceBack(
+            SavedCopy{.owner = owner, .lastStarts = lastStartsOf(owner.guest, snapshot)});
+    copy->volumes << SavedVolume{.path = wanted.volume, .file = wanted.file};
+    copy->restoring = copy->restoring || wanted.begun;
 }
 } // namespace
 
@@ -255,5 +283,31 @@ SplitBrainPast splitBrainPast(const QList<JournalEntry> &entries, const QString 
             reader.take(*entry);
     }
     return reader.past();
+}
+
+std::optional<RepairRecord> legacyRecord(const SplitBrainPast &past, const ResourceName &resource,
+                                         const ClusterSnapshot &snapshot)
+{
+    RepairRecord record{.resource = resource,
+                        .number = nextRecordNumber(resource, repairRecordsOf(snapshot)),
+                        .stage = RepairStage::Verified,
+                        .discarded = past.returns.isEmpty() ? past.victim : past.returns.last().on,
+                        .savedAt = past.at,
+                        .stopped = past.stopped,
+                        .demoted = past.lowered};
+    record.kept = peerOf(snapshot, record.discarded);
+    record.stopped.removeIf(
+        [&snapshot](const StoppedGuest &guest) { return !needsRestart(guest, snapshot); });
+    record.demoted.removeIf([&](const NodeName &node) {
+        return pairOf(snapshot, node, resource).own.role() == Role::Primary;
+    });
+    for (const VolumeReturn &wanted : past.returns) {
+        if (wanted.on == record.discarded
+            && (wanted.begun || !isRunningAnywhere(ownerOf(wanted).guest, snapshot)))
+            addCopy(record, wanted, snapshot);
+    }
+    if (record.stopped.isEmpty() && record.demoted.isEmpty() && record.copies.isEmpty())
+        return std::nullopt;
+    return record;
 }
 } // namespace Core

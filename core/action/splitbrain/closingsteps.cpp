@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/closingsteps.h"
+
+#include "core/action/splitbrain/discardsteps.h"
+#include "core/action/splitbrain/keptproof.h"
+#include "core/action/splitbrain/nodecommands.h"
+#include "core/action/splitbrain/restart.h"
+#include "core/action/splitbrain/rolesteps.h"
+#include "core/model/firstof.h"
+#include "core/model/savedcopies.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+Condition seesConnected(const Repair &repair)
+{
+    return seesTogether(repair.victimNode(), repair.keptNode(), repair.resource());
+}
+
+Step sameGroupsStep(const Repair &repair)
+{
+    const auto compare = [repair](Shell &shell) -> Expected<void> {
+        const Expected<VolumeGroups> here
+            = listGroups(shell, repair.victimNode(), repair.use.groups);
+        const Expected<VolumeGroups> there
+            = here ? listGroups(shell, repair.keptNode(), repair.use.groups) : here;
+        if (!there)
+            return tl::unexpected(there.error());
+        if (*here == *there)
+            return {};
+        return unseen(Message::tr("The volume groups on %1 and %2 differ",
+                                  {repair.victimNode().text(), repair.keptNode().text()}));
+    };
+    return watchStep({.title = Message::tr("Compare the volume groups of both sides"),
+                      .preview = previewOf(listGroupsCommand(repair.use.groups)),
+                      .timeout = 2 * lvmTimeout},
+                     compare);
+}
+
+void addPromotions(std::vector<Step> &steps, const Repair &repair)
+{
+    bool bothPrimary = !repair.promoted.isEmpty();
+    for (const DrbdSide *side : {&repair.pair.own, &repair.pair.peer}) {
+        if (!repair.promoted.contains(side->node)) {
+            bothPrimary = bothPrimary && side->role() == Role::Primary;
+            continue;
+        }
+        // A promotion beside a disconnected Primary would be the next split brain.
+        steps.push_back(onlyIf(seesConnected(repair), promoteStep(*side, repair.resource())));
+        if (!repair.use.groups.isEmpty())
+            steps.push_back(scanStep(side->node));
+    }
+    if (bothPrimary && !repair.use.groups.isEmpty())
+        steps.push_back(sameGroupsStep(repair));
+}
+
+// A diskless witness drops the side whose data it does not know.
+Step witnessStep(const Repair &repair, const DrbdSide &side, const NodeName &witness)
+{
+    const auto isConnecting = [witness](const DrbdResource &volume) {
+        const DrbdPeer *peer = firstWith(volume.peers, &DrbdPeer::node, witness);
+        return peer && peer->connection != DrbdConnection::StandAlone;
+    };
+    const QString link = repair.resource().text() + u':' + witness.text();
+    return commandStep(
+        {.title = Message::tr("Reconnect %1 to %2", {side.node.text(), witness.text()}),
+         .effect = {.kind = EffectKind::Connect, .object = link}},
+        side.node, drbdadm(*side.syntax, u"connect"_s, ResourceName(link)),
+        sees(side.node, repair.resource(),
+             message("%1: %2", {witness.text(), word(DrbdConnection::WFConnection)}),
+             isConnecting));
+}
+
+void addWitnesses(std::vector<Step> &steps, const Repair &repair)
+{
+    for (const DrbdSide *side : {&repair.pair.own, &repair.pair.peer}) {
+        for (const DrbdPeer &third : side->thirdPeers()) {
+            if (third.connection == DrbdConnection::StandAlone)
+                steps.push_back(witnessStep(repair, *side, third.node));
+        }
+    }
+}
+
+// Every guest that the repair leaves stopped must be visible as waiting for its copy.
+Expected<void> waitingGuestsAreVisible(const Repair &repair, const ClusterSnapshot &now)
+{
+    for (const StoppedGuest &guest : repair.waiting) {
+        if (!waitsForSavedCopy(guest.id, now) && !isRunningAnywhere(guest.id, now))
+            return unseen(
+                Message::tr("Guest %1 needs no saved copy after all. Finish the repair to "
+                            "restart it.",
+                            {QString::number(guest.id)}));
+    }
+    return {};
+}
+
+Step finishStep(const Repair &repair)
+{
+    const Condition ended = both(seesConnected(repair), [repair](const ClusterSnapshot &now) {
+        return waitingGuestsAreVisible(repair, now);
+    });
+    const auto finish = [repair, ended](Shell &shell) {
+        return confirmCondition(shell, ended).map([&] {
+            finishRecord(*repair.record, [&repair](int guest) {
+                return firstWith(repair.waiting, &StoppedGuest::id, guest) != nullptr;
+            });
+            for (const SharedRecord &record : repair.earlier)
+                finishRecord(*record, [](int) { return false; });
+        });
+    };
+    return recordStep(Message::tr("Check the connection and record the end of the repair"),
+                      repair.nodes(), QList{repair.record} + repair.earlier, finish);
+}
+} // namespace
+
+std::vector<Step> closingSteps(const Repair &repair, RepairStage from)
+{
+    const bool proves = from == RepairStage::Discarding;
+    std::vector<Step> steps{resyncStep(repair, proves ? Direction::Guarded : Direction::Any)};
+    if (proves)
+        steps.push_back(proveKeptStep(repair));
+    addPromotions(steps, repair);
+    if (proves)
+        steps.push_back(recordBaselinesStep(repair));
+    for (const StoppedGuest &guest : repair.restarted)
+        steps.push_back(restartStep(guest, *repair.tool));
+    addWitnesses(steps, repair);
+    steps.push_back(finishStep(repair));
+    return steps;
+}
+} // namespace Core

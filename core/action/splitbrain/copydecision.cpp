@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/copydecision.h"
+
+#include "core/action/steps/outageestimate.h"
+#include "core/model/clusterkind.h"
+#include "core/model/firstof.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+bool isDecided(const CopyDecision &decision, const RepairRecord &record)
+{
+    return firstWith(decision.versions, &SavedVersion::node, record.discarded) != nullptr;
+}
+
+bool hasStopped(const RepairRecord &record, int guest)
+{
+    return firstWith(record.stopped, &StoppedGuest::id, guest) != nullptr;
+}
+
+// An unfinished repair restarts the guest itself.
+bool isReadyToRestart(const CopyDecision &decision, const ClusterSnapshot &snapshot)
+{
+    const bool otherCopy
+        = std::ranges::any_of(savedVersions(snapshot), [&](const SavedVersion &one) {
+              return one.owner == decision.owner && one.blocksStart()
+                  && !decision.versions.contains(one);
+          });
+    return !otherCopy && std::ranges::all_of(decision.records, [](const SharedRecord &record) {
+        return record->stage == RepairStage::Finished;
+    });
+}
+
+void forgetGuest(RepairRecord &record, int guest)
+{
+    record.stopped.removeIf([guest](const StoppedGuest &one) { return one.id == guest; });
+}
+
+// Until the guest is restarted the repair counts as unfinished, so that an interruption shows.
+void removeVersions(const CopyDecision &decision)
+{
+    for (const SharedRecord &record : decision.records) {
+        if (isDecided(decision, *record))
+            record->copies.removeIf(
+                [&decision](const SavedCopy &copy) { return copy.owner == decision.owner; });
+        if (decision.restart && hasStopped(*record, decision.owner.guest))
+            record->stage = RepairStage::Verified;
+    }
+    const bool stillWaits = std::ranges::any_of(decision.records, [&](const SharedRecord &record) {
+        return record->stage != RepairStage::Finished
+            || firstWith(record->copies, &SavedCopy::owner, decision.owner);
+    });
+    if (stillWaits)
+        return;
+    for (const SharedRecord &record : decision.records)
+        forgetGuest(*record, decision.owner.guest);
+}
+} // namespace
+
+CopyDecision decisionOf(const CopyRequest &request, const ClusterSnapshot &snapshot)
+{
+    CopyDecision decision{.owner = request.owner, .tool = kindOf(snapshot).haTool()};
+    for (const SavedVersion &version : savedVersions(snapshot)) {
+        if (version.owner == request.owner
+            && (request.from.isEmpty() || request.from == version.node))
+            decision.versions << version;
+    }
+    for (const NodeName &node : nodesOf(snapshot)) {
+        if (answers(machineOf(snapshot, node)))
+            decision.nodes << node;
+    }
+    for (const RepairRecord &record : repairRecordsOf(snapshot)) {
+        if (firstWith(record.copies, &SavedCopy::owner, request.owner)
+            || hasStopped(record, request.owner.guest))
+            decision.records << std::make_shared<RepairRecord>(record);
+    }
+    return decision;
+}
+
+ActionPlan beginDecisionPlan(VerbKind kind, const CopyDecision &decision, Message title,
+                             const ClusterSnapshot &snapshot)
+{
+    Verb verb{.kind = kind, .vmid = decision.owner.guest};
+    if (!decision.versions.isEmpty()) {
+        verb.node = decision.versions.first().node;
+        verb.resource = decision.versions.first().parts.first().record.resource;
+    }
+    ActionPlan plan = planFor(verb, snapshot, std::move(title));
+    plan.touches = decision.nodes;
+    feelNothing(plan);
+    if (decision.versions.isEmpty())
+        block(plan, "restore.none",
+              Message::tr("No saved copy of %1 is recorded", {decision.owner.text()}));
+    else if (decision.nodes.isEmpty())
+        block(plan, "restore.unreachable", Message::tr("No node is reachable"));
+    return plan;
+}
+
+void chooseRestart(ActionPlan &plan, CopyDecision &decision, const PlannedRoles &roles,
+                   const ClusterSnapshot &snapshot)
+{
+    const StoppedGuest *stopped = nullptr;
+    for (const SharedRecord &record : std::as_const(decision.records)) {
+        if (const auto *one = firstWith(record->stopped, &StoppedGuest::id, decision.owner.guest))
+            stopped = one;
+    }
+    if (!stopped || !decision.tool || isRunningAnywhere(stopped->id, snapshot)
+        || !needsRestart(*stopped, snapshot) || !isReadyToRestart(decision, snapshot))
+        return;
+    decision.restart = placeRestart(*stopped, roles, snapshot);
+    if (decision.restart)
+        note(plan, "restore.restart",
+             Message::tr("Guest %1 is then started on %2",
+                         {decision.owner.text(), decision.restart->on.text()}));
+    else
+        warnNotRestarted(plan, *stopped);
+}
+
+void changeCopies(const CopyDecision &decision, const std::function<void(SavedCopy &)> &change)
+{
+    for (const SharedRecord &record : decision.records) {
+        for (SavedCopy &copy : record->copies) {
+            if (copy.owner == decision.owner && isDecided(decision, *record))
+                change(copy);
+        }
+    }
+}
+
+std::vector<Step> concludingSteps(const CopyDecision &decision, Message title,
+                                  const std::function<Expected<void>(Shell &)> &update)
+{
+    std::vector<Step> steps{
+        recordStep(std::move(title), decision.nodes, decision.records, [=](Shell &shell) {
+            return update(shell).map([&decision] { removeVersions(decision); });
+        })};
+    if (!decision.restart)
+        return steps;
+    steps.push_back(restartStep(*decision.restart, *decision.tool));
+    steps.push_back(recordStep(Message::tr("Record the restart"), decision.nodes, decision.records,
+                               [decision](Shell &) {
+                                   for (const SharedRecord &record : decision.records) {
+                                       forgetGuest(*record, decision.owner.guest);
+                                       record->stage = RepairStage::Finished;
+                                   }
+                                   return Expected<void>();
+                               }));
+    return steps;
+}
+
+void addOwnerFinding(ActionPlan &plan, Severity severity, const char *id, const CopyOwner &owner,
+                     Message text)
+{
+    addFinding(plan,
+               {.id = QString::fromLatin1(id),
+                .severity = severity,
+                .text = std::move(text),
+                .guest = owner.guest});
+}
+} // namespace Core

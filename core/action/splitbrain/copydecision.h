@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/splitbrain/recordsteps.h"
+#include "core/action/splitbrain/restart.h"
+#include "core/model/savedcopies.h"
+
+// What restoring and dropping a saved copy have in common.
+namespace Core
+{
+struct CopyRequest {
+    CopyOwner owner;
+    NodeName from = {}; // the node that holds the copy; empty: whichever does
+    bool force = false; // proceed although it is not recommended
+    friend bool operator==(const CopyRequest &, const CopyRequest &) = default;
+};
+
+struct CopyDecision {
+    CopyOwner owner;
+    QList<SavedVersion> versions = {}; // that are decided on
+    QList<NodeName> nodes = {}; // that store the records
+    QList<SharedRecord> records = {}; // that mention the owner
+    std::optional<StoppedGuest> restart = {};
+    const HaTool *tool = nullptr;
+};
+
+CopyDecision decisionOf(const CopyRequest &request, const ClusterSnapshot &snapshot);
+// Blocked if there is no saved copy.
+ActionPlan beginDecisionPlan(VerbKind kind, const CopyDecision &decision, Message title,
+                             const ClusterSnapshot &snapshot);
+// Plans a restart if a repair stopped the guest and nothing else holds it back.
+void chooseRestart(ActionPlan &plan, CopyDecision &decision, const PlannedRoles &roles,
+                   const ClusterSnapshot &snapshot);
+// Applies `change` to the owner's entries in the records of the decided versions.
+void changeCopies(const CopyDecision &decision, const std::function<void(SavedCopy &)> &change);
+// Removes the versions from the records, and restarts the guest. `update` runs before the records
+// are stored.
+std::vector<Step> concludingSteps(const CopyDecision &decision, Message title,
+                                  const std::function<Expected<void>(Shell &)> &update);
+// A check result that names the owner, as a choice that loses data must.
+void addOwnerFinding(ActionPlan &plan, Severity severity, const char *id, const CopyOwner &owner,
+                     Message text);
+} // namespace Core

@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/copyfolder.h"
+
+#include "core/parse/df.h"
+
+#include <QDir>
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+bool isBelowAny(const QString &folder, const QStringList &parents)
+{
+    const QString path = QDir::cleanPath(folder) + u'/';
+    return std::ranges::any_of(
+        parents, [&path](const QString &parent) { return path.startsWith(parent + u'/'); });
+}
+
+// The device mapper doubles the hyphens in a group's name.
+bool isReplicated(const QString &device, const FolderNeed &need)
+{
+    return need.drbdDevices.contains(device.mid(u"/dev/"_s.size()))
+        || std::ranges::any_of(need.groups, [&device](QString group) {
+               return device.startsWith(u"/dev/%1/"_s.arg(group))
+                   || device.startsWith(u"/dev/mapper/%1-"_s.arg(group.replace(u'-', u"--"_s)));
+           });
+}
+
+Message inMemory(const FolderNeed &need)
+{
+    return Message::tr("%1 on %2 is in RAM, so the copies would be lost at the next boot. Choose a "
+                       "folder on a disk.",
+                       {need.folder, need.node.text()});
+}
+
+// Empty: the file system is suitable.
+Message problemWith(const FileSystem &system, const FolderNeed &need)
+{
+    if (system.isInMemory())
+        return inMemory(need);
+    if (isReplicated(system.device, need))
+        return Message::tr("%1 on %2 is on the replicated disk itself. Choose a folder on another "
+                           "disk.",
+                           {need.folder, need.node.text()});
+    if (system.free && *system.free < need.room)
+        return Message::tr(
+            "Not enough space in %1 on %2: %3 needed, %4 free on %5. Free some "
+            "space or choose another folder.",
+            {need.folder, need.node.text(), need.room, *system.free, system.mountPoint});
+    return {};
+}
+
+Command writableCommand(const FolderNeed &need)
+{
+    return {u"test"_s, {u"-w"_s, need.folder + u"/."_s}};
+}
+
+Command dfCommand(const FolderNeed &need)
+{
+    return {u"df"_s, {u"-P"_s, u"-T"_s, u"-k"_s, u"--"_s, need.folder}};
+}
+
+Command absenceCommand(const QString &file)
+{
+    return {u"test"_s, {u"!"_s, u"-e"_s, file}};
+}
+
+Expected<void> passes(Shell &shell, const NodeName &node, const Command &test, Message otherwise)
+{
+    const Expected<CommandOutput> output = shell.run(node, test);
+    if (!output)
+        return tl::unexpected(output.error());
+    if (output->exitCode != 0)
+        return refused(std::move(otherwise), QString::fromUtf8(output->err));
+    return {};
+}
+
+Expected<void> checkFileSystem(Shell &shell, const FolderNeed &need)
+{
+    const Expected<FileSystems> rows
+        = ran(shell, need.node, dfCommand(need)).and_then([](const CommandOutput &output) {
+              return parseDf(output.out);
+          });
+    if (!rows)
+        return tl::unexpected(rows.error());
+    if (rows->isEmpty() || !rows->last().free)
+        return refused(Message::tr("%1 does not report the free space in %2",
+                                   {need.node.text(), need.folder}));
+    const Message problem = problemWith(rows->last(), need);
+    return problem.isEmpty() ? Expected<void>() : refused(problem);
+}
+
+Expected<void> checkOnNode(Shell &shell, const FolderNeed &need)
+{
+    Expected<void> fine
+        = passes(shell, need.node, writableCommand(need),
+                 Message::tr("The folder %1 on %2 is missing or not writable. Create it or choose "
+                             "another.",
+                             {need.folder, need.node.text()}))
+              .and_then([&] { return checkFileSystem(shell, need); });
+    for (auto file = need.files.cbegin(); fine && file != need.files.cend(); ++file)
+        fine = passes(shell, need.node, absenceCommand(*file),
+                      Message::tr("%1 already exists on %2. Move it away or choose another folder.",
+                                  {*file, need.node.text()}));
+    return fine;
+}
+} // namespace
+
+void checkFolder(ActionPlan &plan, const FolderNeed &need, const ClusterSnapshot &snapshot)
+{
+    const char *const id = "splitbrain.save";
+    if (!need.folder.startsWith(u'/') || need.folder.contains(u'\n')
+        || need.folder.split(u'/').contains(u".."_s))
+        return block(plan, id, Message::tr("“%1” is not an absolute path", {need.folder}));
+    if (isBelowAny(need.folder, {u"/dev"_s, u"/proc"_s, u"/sys"_s}))
+        return block(plan, id, inMemory(need));
+    const FileSystems *systems = freshFact(snapshot, need.node, &Machine::fileSystems);
+    const FileSystem *system = systems ? fileSystemOf(need.folder, *systems) : nullptr;
+    if (const Message problem = system ? problemWith(*system, need) : Message(); !problem.isEmpty())
+        block(plan, id, problem);
+}
+
+Step folderStep(const FolderNeed &need, const std::function<Bytes()> &moreRoom)
+{
+    QStringList previews{previewOf(writableCommand(need)), previewOf(dfCommand(need))};
+    for (const QString &file : need.files)
+        previews << previewOf(absenceCommand(file));
+    return lookStep(
+        {.title = Message::tr("Check the folder %1 on %2", {need.folder, need.node.text()}),
+         .preview = previews.join(u'\n'),
+         .timeout = std::chrono::minutes(2)},
+        [need, moreRoom](Shell &shell) {
+            FolderNeed measured = need;
+            if (moreRoom)
+                measured.room.value += moreRoom().value;
+            return checkOnNode(shell, measured);
+        });
+}
+} // namespace Core

@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/splitbrain/repair.h"
+
+// Decides whose data the saved copies of a repair hold.
+namespace Core
+{
+// A copy of the guest's data is saved, so the guest is not restarted by the repair.
+bool savesDataOf(int guest, const Repair &repair);
+
+// The copies that need a decision, from the files that were written, by volume. Leaves out owners
+// that wrote on the kept side only, and those whose copies equal the kept data.
+QList<SavedCopy> copiesByOwner(const Repair &repair, const QMap<QString, SavedVolume> &files,
+                               const ClusterSnapshot &snapshot);
+// Removes the copies that equal their baseline. A guest that the repair stopped keeps its copy,
+// because the plan promised a restore.
+void forgetIdenticalCopies(RepairRecord &record);
+
+// The plan left out volumes whose guests stayed on the kept side. Fails if that no longer holds.
+Expected<void> unsavedVolumesAreUnused(const Repair &repair, const ClusterSnapshot &snapshot);
+Message writtenMeanwhile(const Repair &repair);
+} // namespace Core

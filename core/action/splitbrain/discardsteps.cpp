@@ -1,0 +1,331 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/discardsteps.h"
+
+#include "core/action/drbd/drbddraft.h"
+#include "core/action/splitbrain/copyowners.h"
+#include "core/action/splitbrain/nodecommands.h"
+#include "core/action/splitbrain/rolesteps.h"
+#include "core/model/firstof.h"
+#include "core/model/policyoutcome.h"
+#include "core/parse/drbdadm.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto stateTimeout = 60s;
+constexpr auto handshakeTimeout = 90s;
+constexpr auto handshakePoll = 200ms;
+constexpr int handshakePolls = 200; // at least 40 s; DRBD retries every 10 s
+constexpr int commandNotFound = 127;
+
+Command disconnectCommand(const DrbdSide &side, const Repair &repair)
+{
+    return drbdadm(*side.syntax, u"disconnect"_s, linkOf(side, repair.resource()));
+}
+
+// A firewall may drop ICMP, so an answer to ARP counts too.
+Expected<void> testLink(Shell &shell, const Repair &repair, const Command &ping,
+                        const Command &neighbour)
+{
+    const Expected<CommandOutput> pinged = shell.run(repair.victimNode(), ping);
+    if (!pinged)
+        return tl::unexpected(pinged.error());
+    if (pinged->exitCode == 0 || pinged->exitCode == commandNotFound)
+        return {};
+    const Expected<CommandOutput> known = shell.run(repair.victimNode(), neighbour);
+    if (known && known->out.contains("REACHABLE"))
+        return {};
+    return refused(Message::tr("The replication link is down: %1 cannot reach %2. Restore the link "
+                               "first.",
+                               {repair.victimNode().text(), ping.arguments.last()}));
+}
+
+bool isTarget(const DrbdResource &volume)
+{
+    using enum DrbdConnection;
+    const DrbdConnection state = connectionOf(volume);
+    return state == StartingSyncT || state == WFBitMapT || state == WFSyncUUID
+        || state == SyncTarget || state == PausedSyncT;
+}
+
+bool isSource(const DrbdResource &volume)
+{
+    using enum DrbdConnection;
+    const DrbdConnection state = connectionOf(volume);
+    return state == StartingSyncS || state == WFBitMapS || state == SyncSource
+        || state == PausedSyncS;
+}
+
+// Either node may be the first to show it, and either may be the one that still answers.
+Expected<void> guardDirection(Shell &shell, const Repair &repair, const ClusterSnapshot &now)
+{
+    if (std::ranges::none_of(volumesOf(now, repair.keptNode(), repair.resource()), isTarget)
+        && std::ranges::none_of(volumesOf(now, repair.victimNode(), repair.resource()), isSource))
+        return {};
+    const bool keptStopped
+        = executed(shell, repair.keptNode(), disconnectCommand(repair.pair.peer, repair))
+              .has_value();
+    const bool victimStopped
+        = executed(shell, repair.victimNode(), disconnectCommand(repair.pair.own, repair))
+              .has_value();
+    repair.record->keptChanged = true;
+    static_cast<void>(storeRecord(shell, repair.nodes(), *repair.record));
+    const QList<Argument> words{repair.resource().text(), repair.keptNode().text()};
+    if (!keptStopped && !victimStopped)
+        return unseen(Message::tr("DRBD is overwriting %1 on %2, the side to keep, and the "
+                                  "disconnect failed. Disconnect it by hand now.",
+                                  words));
+    return unseen(Message::tr("DRBD began to overwrite %1 on %2, the side to keep, and was "
+                              "disconnected. Check the data on %2 before you reconnect.",
+                              words));
+}
+
+Expected<void> victimIsFrozen(const ClusterSnapshot &now, const Repair &repair)
+{
+    const auto isAloneAndSecondary = [](const DrbdResource &side) {
+        return connectionOf(side) == DrbdConnection::StandAlone && side.role == Role::Secondary;
+    };
+    const Message wanted
+        = message("%1, %2", {word(DrbdConnection::StandAlone), word(Role::Secondary)});
+    if (Expected<void> frozen
+        = sees(repair.victimNode(), repair.resource(), wanted, isAloneAndSecondary)(now);
+        !frozen)
+        return frozen;
+    // From Discarding on it has been Outdated, and a reboot may have reset the counter.
+    if (repair.record->stage < RepairStage::Discarding
+        && writtenTo(volumesOf(now, repair.victimNode(), repair.resource()))
+            != repair.record->writtenKiB)
+        return unseen(writtenMeanwhile(repair));
+    return {};
+}
+
+// Checked again directly before each command that cannot be undone.
+Condition seesReadyToDiscard(const Repair &repair)
+{
+    const auto isGood = [](const DrbdResource &side) {
+        return !isConnected(connectionOf(side)) && side.disk == DiskState::UpToDate;
+    };
+    return both([repair](const ClusterSnapshot &now) { return victimIsFrozen(now, repair); },
+                sees(repair.keptNode(), repair.resource(),
+                     Message::tr("%1 and not connected", {word(DiskState::UpToDate)}), isGood));
+}
+
+Condition seesVictimAtMost(const Repair &repair, DiskState disk)
+{
+    return sees(repair.victimNode(), repair.resource(), message("%1", {word(disk)}),
+                [disk](const DrbdResource &side) {
+                    return side.disk == disk || side.disk == DiskState::Inconsistent;
+                });
+}
+
+// DRBD refuses to promote an Outdated side. So nothing can write to the victim any more, and no
+// cluster manager can make it the Primary that after-sb-1pri would favour.
+Step outdateStep(const Repair &repair)
+{
+    const DrbdSide &victim = repair.pair.own;
+    return onlyIf(
+        seesReadyToDiscard(repair),
+        commandStep({.title = Message::tr("Mark %1 as Outdated on %2",
+                                          {repair.resource().text(), victim.node.text()}),
+                     .timeout = stateTimeout,
+                     .pointOfNoReturn = true,
+                     .effect = {.kind = EffectKind::Outdate, .object = repair.resource().text()}},
+                    victim.node, drbdadm(*victim.syntax, u"outdate"_s, repair.resource()),
+                    seesVictimAtMost(repair, DiskState::Outdated)));
+}
+
+// The copies belong to one split brain. After another one, the victim holds unsaved writes.
+Expected<void> isSameSplit(Shell &shell, const Repair &repair)
+{
+    if (repair.pair.own.disk() == DiskState::Inconsistent)
+        return {};
+    return currentGenerations(shell, repair.victimNode(), repair.resource())
+        .and_then([&repair](const QList<quint64> &now) -> Expected<void> {
+            if (now != repair.record->generations)
+                return unseen(writtenMeanwhile(repair));
+            return {};
+        });
+}
+
+Step recordDiscardStep(const Repair &repair)
+{
+    const Condition ready
+        = both(seesReadyToDiscard(repair), seesVictimAtMost(repair, DiskState::Outdated));
+    Step step
+        = recordStep(Message::tr("Record the start of the discard"), repair.nodes(),
+                     {repair.record}, [repair, ready](Shell &shell) {
+                         return confirmCondition(shell, ready)
+                             .and_then([&] { return isSameSplit(shell, repair); })
+                             .map([&repair] { repair.record->stage = RepairStage::Discarding; });
+                     });
+    step.info.pointOfNoReturn = true;
+    return step;
+}
+
+// An Inconsistent side becomes the target before any policy is consulted.
+Step invalidateStep(const Repair &repair)
+{
+    const DrbdSide &victim = repair.pair.own;
+    return onlyIf(
+        seesReadyToDiscard(repair),
+        commandStep({.title = Message::tr("Invalidate %1 on %2",
+                                          {repair.resource().text(), victim.node.text()}),
+                     .timeout = stateTimeout,
+                     .pointOfNoReturn = true,
+                     .effect = {.kind = EffectKind::Discard, .object = repair.resource().text()}},
+                    victim.node, drbdadm(*victim.syntax, u"invalidate"_s, repair.resource()),
+                    seesVictimAtMost(repair, DiskState::Inconsistent)));
+}
+
+// It may have been waiting at planning time and refused its peer since, or the other way round.
+Step connectKeptStep(const Repair &repair)
+{
+    const DrbdSide &kept = repair.pair.peer;
+    const Command connect = drbdadm(*kept.syntax, u"connect"_s, linkOf(kept, repair.resource()));
+    Step step
+        = commandStep({.title = Message::tr("Connect %1 on %2 if it is StandAlone",
+                                            {repair.resource().text(), kept.node.text()}),
+                       .timeout = stateTimeout,
+                       .effect = {.kind = EffectKind::Connect, .object = repair.resource().text()}},
+                      kept.node, connect, seesConnecting(kept.node, repair.resource()));
+    step.execute = [repair, connect](Shell &shell) -> Expected<void> {
+        if (seesConnecting(repair.keptNode(), repair.resource())(*shell.freshSnapshot()))
+            return {};
+        return executed(shell, repair.keptNode(), connect);
+    };
+    return onlyIf(seesReadyToDiscard(repair), std::move(step));
+}
+
+Command keptShowCommand(const Repair &repair)
+{
+    const DrbdSide &kept = repair.pair.peer;
+    return showCommand(kept, repair.resource(), kept.state->minor);
+}
+
+// The kept side now waits with the options that the handshake will use. DRBD refuses a peer whose
+// policy differs, so one side is enough.
+Expected<void> checkRunningPolicy(Shell &shell, const Repair &repair)
+{
+    const Expected<CommandOutput> shown = ran(shell, repair.keptNode(), keptShowCommand(repair));
+    if (!shown)
+        return tl::unexpected(shown.error());
+    const SplitPolicy policy = withNodeNames(runningSplitPolicy(repair.resource(), shown->out),
+                                             repair.keptNode(), repair.victimNode());
+    const QString option = optionAgainstKept(repair, policy, *shell.freshSnapshot());
+    if (option.isEmpty())
+        return {};
+    return unseen(Message::tr("The running option “%1” could make DRBD overwrite %2. Nothing was "
+                              "discarded. Finish the repair to use a full resync instead.",
+                              {option, repair.keptNode().text()}));
+}
+
+// A victim that waits with --discard-my-data would be overwritten later, with nobody watching.
+Expected<void> awaitHandshake(Shell &shell, const Repair &repair)
+{
+    const Condition connected
+        = seesTogether(repair.victimNode(), repair.keptNode(), repair.resource());
+    for (int poll = 0; poll < handshakePolls; ++poll) {
+        const SnapshotPtr now = shell.freshSnapshot();
+        if (Expected<void> safe = guardDirection(shell, repair, *now); !safe || connected(*now))
+            return safe;
+        if (seesStandAlone(repair.victimNode(), repair.resource())(*now)
+            || !shell.sleepFor(handshakePoll))
+            break;
+    }
+    static_cast<void>(shell.run(repair.victimNode(), disconnectCommand(repair.pair.own, repair)));
+    return unseen(Message::tr("The sides of %1 did not connect. Check the replication link and the "
+                              "kernel log, then finish the repair.",
+                              {repair.resource().text()}));
+}
+
+Step discardStep(const Repair &repair)
+{
+    const DrbdSide &victim = repair.pair.own;
+    const Command connect = drbdadm(*victim.syntax, u"connect"_s, linkOf(victim, repair.resource()),
+                                    {u"--discard-my-data"_s});
+    const bool policyMatters = !repair.invalidates && victim.disk() != DiskState::Inconsistent;
+    const Condition ready
+        = both(seesReadyToDiscard(repair), seesVictimAtMost(repair, DiskState::Outdated));
+    const auto discard = [=](Shell &shell) {
+        return (policyMatters ? checkRunningPolicy(shell, repair) : Expected<void>())
+            .and_then([&] { return confirmCondition(shell, ready); })
+            .and_then([&] { return executed(shell, repair.victimNode(), connect); });
+    };
+    return {.info
+            = {.title = Message::tr("Connect %1 and discard its changes", {victim.node.text()}),
+               .preview = (policyMatters ? previewOf(keptShowCommand(repair)) + u'\n' : QString())
+                   + previewOf(connect),
+               .timeout = 2 * handshakeTimeout,
+               .pointOfNoReturn = true,
+               .effect = {.kind = EffectKind::Discard,
+                          .node = victim.node,
+                          .object = repair.resource().text()}},
+            .execute = discard,
+            .verify = [repair](Shell &shell) { return awaitHandshake(shell, repair); }};
+}
+} // namespace
+
+QString optionAgainstKept(const Repair &repair, const SplitPolicy &policy,
+                          const ClusterSnapshot &snapshot)
+{
+    // DRBD decides for each volume separately.
+    const QList<DrbdResource> volumes = volumesOf(snapshot, repair.keptNode(), repair.resource());
+    const bool hasChanges
+        = !volumes.isEmpty() && std::ranges::all_of(volumes, [](const DrbdResource &volume) {
+              return volume.counters.outOfSync.value_or(Bytes()).value > 0;
+          });
+    const Contender victim{.node = repair.victimNode()};
+    const Role role = repair.pair.peer.role();
+    QString option = optionThatDiscards(policy, {repair.keptNode(), role, hasChanges}, victim);
+    // With no changes on either side, a resync in the other direction would copy nothing.
+    const bool identical = repair.victimWroteNothing() && outOfSync(volumes) == Bytes();
+    if (!option.isEmpty() || (identical && role == Role::Primary))
+        return option;
+    const Role other = role == Role::Primary ? Role::Secondary : Role::Primary;
+    return optionThatDiscards(policy, {repair.keptNode(), other, hasChanges}, victim);
+}
+
+std::optional<Step> linkStep(const Repair &repair, const ClusterSnapshot &snapshot)
+{
+    const DrbdNames *names = freshFact(snapshot, repair.keptNode(), &Machine::drbdNames);
+    const DrbdName *name = names ? firstWith(*names, &DrbdName::name, repair.resource()) : nullptr;
+    // The ping of older releases takes IPv4 addresses only.
+    if (!name || name->address.isEmpty() || !name->address.front().isDigit()
+        || name->address.contains(u':'))
+        return std::nullopt;
+    const Command ping{u"ping"_s, {u"-c"_s, u"1"_s, u"-W"_s, u"3"_s, name->address}};
+    const Command neighbour{u"ip"_s, {u"neigh"_s, u"show"_s, name->address}};
+    return lookStep({Message::tr("Test the replication link"), previewOf(ping)},
+                    [=](Shell &shell) { return testLink(shell, repair, ping, neighbour); });
+}
+
+std::vector<Step> discardSteps(const Repair &repair)
+{
+    std::vector<Step> steps;
+    if (repair.pair.own.disk() > DiskState::Outdated)
+        steps.push_back(outdateStep(repair));
+    steps.push_back(recordDiscardStep(repair));
+    if (repair.invalidates)
+        steps.push_back(invalidateStep(repair));
+    steps.push_back(connectKeptStep(repair));
+    steps.push_back(discardStep(repair));
+    return steps;
+}
+
+Step resyncStep(const Repair &repair, Direction direction)
+{
+    SyncGuard guard;
+    if (direction == Direction::Guarded)
+        guard = [repair](Shell &shell, const ClusterSnapshot &now) {
+            return guardDirection(shell, repair, now);
+        };
+    return syncStep(Message::tr("Wait until both sides are UpToDate"), repair.pair, guard);
+}
+} // namespace Core

@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/dismissplans.h"
+
+#include "core/action/steps/outageestimate.h"
+#include "core/model/autodiscard.h"
+#include "core/model/divergence.h"
+#include "core/model/repairnotices.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+Expected<void> noUpdate(Shell &)
+{
+    return {};
+}
+
+void describeDrop(ActionPlan &plan, const SavedVersion &version, const CopyRequest &request,
+                  const ClusterSnapshot &snapshot)
+{
+    addOwnerFinding(
+        plan, Severity::Warning, "drop.loss", version.owner,
+        Message::tr("%1 gives up the writes saved from %2 on %3, and keeps the current "
+                    "version (%4)",
+                    {MessageList{labelOf(version.owner)}, version.node.text(), version.savedAt(),
+                     MessageList{currentVersionOf(version, snapshot)}}));
+    QStringList files;
+    for (const CopyPart &part : version.parts + version.olderParts) {
+        for (const SavedVolume &volume : part.copy.volumes)
+            files << volume.file;
+    }
+    files.removeAll(QString());
+    note(plan, "drop.files",
+         Message::tr("The files stay on %1 until you delete them: %2",
+                     {version.node.text(), files.join(QStringLiteral(", "))}));
+    if (version.state == CopyState::PartlyRestored)
+        addOwnerFinding(
+            plan, request.force ? Severity::Warning : Severity::Blocker, "drop.mixture",
+            version.owner,
+            Message::tr("The disks mix two versions. Restore the copy again, unless you "
+                        "have repaired them by hand."));
+}
+
+// A restart would be a choice of side that nobody has made yet.
+bool hasSplitBrain(int guest, const ClusterSnapshot &snapshot)
+{
+    const QList<ResourceName> resources = resourcesOfGuest(guest, snapshot);
+    return std::ranges::any_of(apartResources(snapshot), [&resources](const Apart &apart) {
+        return resources.contains(apart.resource);
+    });
+}
+} // namespace
+
+ActionPlan planDrop(const CopyRequest &request, const ClusterSnapshot &snapshot)
+{
+    CopyDecision decision = decisionOf(request, snapshot);
+    ActionPlan plan = beginDecisionPlan(
+        VerbKind::DropCopy, decision,
+        request.owner.guest > 0
+            ? Message::tr("Drop the saved copy of guest %1", {request.owner.text()})
+            : Message::tr("Drop the saved copy of %1", {request.owner.text()}),
+        snapshot);
+    if (plan.blocked())
+        return plan;
+    plan.confirmation = {ConfirmationKind::TypeName, request.owner.text(), true};
+    for (const SavedVersion &version : std::as_const(decision.versions))
+        describeDrop(plan, version, request, snapshot);
+    if (!hasSplitBrain(request.owner.guest, snapshot))
+        chooseRestart(plan, decision, {}, snapshot);
+    plan.steps
+        = concludingSteps(decision, Message::tr("Record that the copy is dropped"), noUpdate);
+    plan.steps.front().info.pointOfNoReturn = true;
+    return plan;
+}
+
+ActionPlan planAcknowledgeLoss(const ResourceName &resource, const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan
+        = planFor({.kind = VerbKind::AcknowledgeLoss, .resource = resource}, snapshot,
+                  Message::tr("Acknowledge the data warnings of %1", {resource.text()}));
+    feelNothing(plan);
+    for (const NodeName &node : nodesOf(snapshot)) {
+        if (answers(machineOf(snapshot, node)))
+            plan.touches << node;
+    }
+    const RepairRecords known = repairRecordsOf(snapshot);
+    QList<SharedRecord> records;
+    for (RepairRecord record : known) {
+        if (record.resource == resource && std::exchange(record.keptChanged, false))
+            records << std::make_shared<RepairRecord>(record);
+    }
+    RepairRecord accepted{.resource = resource,
+                          .number = nextRecordNumber(resource, known),
+                          .stage = RepairStage::Finished};
+    for (const AutoDiscard &discard : autoDiscards(snapshot)) {
+        if (discard.resource == resource)
+            accepted.generations << discard.generation;
+    }
+    if (!accepted.generations.isEmpty())
+        records << std::make_shared<RepairRecord>(accepted);
+    if (records.isEmpty() || plan.touches.isEmpty()) {
+        block(plan, "acknowledge.none",
+              Message::tr("%1 has no warning to acknowledge", {resource.text()}));
+        return plan;
+    }
+    for (const RepairNotice &notice : repairNotices(snapshot)) {
+        if (notice.resource == resource && notice.needsAcknowledgement())
+            warn(plan, "acknowledge.loss", notice.verdict.headline, "", notice.verdict.evidence);
+    }
+    plan.steps.push_back(
+        recordStep(Message::tr("Record the acknowledgement"), plan.touches, records, noUpdate));
+    return plan;
+}
+} // namespace Core

@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/gueststeps.h"
+
+#include "core/action/steps/nodetask.h"
+#include "core/action/steps/serviceorder.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto guestTakes = 5min; // an orderly stop, or a start that waits for a boot
+
+// Of an HA guest also that its manager does not start it again.
+Expected<void> guestIs(const ClusterSnapshot &now, const SplitGuest &guest, const NodeName &on,
+                       bool runs)
+{
+    const RunningGuests *running = freshFact(now, on, &Machine::running);
+    if (!running)
+        return untold(Message::tr("not known: which guests run on %1", {on.text()}));
+    bool so = running->ids.contains(guest.id) == runs;
+    const HaStatus *ha = guest.highlyAvailable && !runs ? haView(now) : nullptr;
+    for (const HaService &service : ha ? ha->services : QList<HaService>())
+        so = so && (service.guest != guest.id || service.state == ServiceState::Disabled);
+    if (so)
+        return {};
+    return unseen(runs ? Message::tr("Guest %1 does not run on %2 yet",
+                                     {QString::number(guest.id), on.text()})
+                       : Message::tr("Guest %1 is not stopped yet on %2",
+                                     {QString::number(guest.id), on.text()}));
+}
+
+// Else what is ended here would be the only one, and nobody would start it again.
+Condition seesItBeside(const SplitGuest &guest, const NodeName &on)
+{
+    return [=](const ClusterSnapshot &now) -> Expected<void> {
+        for (const NodeName &node : nodesOf(now)) {
+            const Expected<void> runs = guestIs(now, guest, node, true);
+            if (node != on && (runs || runs.error().kind == ErrorKind::Unreachable))
+                return runs;
+        }
+        return unseen(Message::tr("Guest %1 runs on %2 alone now: plan it again",
+                                  {QString::number(guest.id), on.text()}));
+    };
+}
+
+Step guestStep(Message title, const SplitGuest &guest, const NodeName &on, Command made, bool runs)
+{
+    made.timeout = guestTakes;
+    // No witness: the other node may be cut off itself.
+    return taskStep({.title = std::move(title), .timeout = guestTakes}, {on, guest.id, made, {}},
+                    [=](const ClusterSnapshot &now) { return guestIs(now, guest, on, runs); });
+}
+
+Step serviceStep(Message title, const SplitGuest &guest, const NodeName &on, const HaTool &tool,
+                 ServiceOrder order)
+{
+    const bool runs = order == ServiceOrder::Enable;
+    return orderStep(std::move(title), on, tool,
+                     tool.command(order, guest.id, runs ? on : NodeName(), guestTakes),
+                     [=](const ClusterSnapshot &now) { return guestIs(now, guest, on, runs); });
+}
+
+// By its process id, as Debian's init scripts do; the name is looked at because the id may have
+// become another's.
+Step endProcessStep(SplitGuest guest, const NodeName &on)
+{
+    const QString id = QString::number(guest.id);
+    guest.highlyAvailable = false; // its manager has no part in it
+    return guestStep(Message::tr("End the process of guest %1", {id}), guest, on,
+                     Command{u"start-stop-daemon"_s,
+                             {u"--stop"_s, u"--retry"_s, u"TERM/60/KILL/5"_s, u"--pidfile"_s,
+                              u"/var/run/qemu-server/%1.pid"_s.arg(id), u"--name"_s, u"kvm"_s}},
+                     false);
+}
+
+Step stopStep(const SplitGuest &guest, const NodeName &on, const HaTool &tool)
+{
+    const QString id = QString::number(guest.id);
+    if (guest.managedElsewhere)
+        return endProcessStep(guest, on);
+    if (guest.highlyAvailable)
+        return serviceStep(Message::tr("Disable guest %1 (HA)", {id}), guest, on, tool,
+                           ServiceOrder::Disable);
+    return guestStep(
+        Message::tr("Shut guest %1 down", {id}), guest, on,
+        Command{u"qm"_s, {u"shutdown"_s, id, u"-timeout"_s, u"120"_s, u"-forceStop"_s, u"1"_s}},
+        false);
+}
+
+Step startStep(const StoppedGuest &guest, const HaTool &tool)
+{
+    const QString id = QString::number(guest.id);
+    const SplitGuest meant{guest.id, {}, guest.highlyAvailable};
+    if (guest.highlyAvailable)
+        return serviceStep(Message::tr("Enable guest %1 again (HA)", {id}), meant, guest.on, tool,
+                           ServiceOrder::Enable);
+    return guestStep(Message::tr("Start guest %1 again", {id}), meant, guest.on,
+                     Command{u"qm"_s, {u"start"_s, id}}, true);
+}
+} // namespace
+
+Step stopGuestStep(const SplitGuest &guest, const NodeName &on, const HaTool &tool)
+{
+    Step step = withEffect({EffectKind::StopGuest, on, guest.id}, stopStep(guest, on, tool));
+    return guest.twice ? onlyIf(seesItBeside(guest, on), std::move(step)) : step;
+}
+
+Step startGuestStep(const StoppedGuest &guest, const HaTool &tool)
+{
+    return withEffect({EffectKind::StartGuest, guest.on, guest.id}, startStep(guest, tool));
+}
+} // namespace Core

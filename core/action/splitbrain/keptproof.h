@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/splitbrain/repair.h"
+
+// Proves that a repair left the kept side as it was.
+namespace Core
+{
+// Before the discard: checksums whatever nothing is writing to on the kept side. These are its idle
+// logical volumes where it is Primary with LVM, and its backing disks otherwise.
+Step checksumKeptStep(const Repair &repair);
+// After the resync: checks the direction by DRBD's UUIDs, and compares the checksums. A difference
+// fails the step and stays in the record as a warning.
+Step proveKeptStep(const Repair &repair);
+// Checksums the volumes that saved copies would replace, where checksumKeptStep() could not. A
+// restore uses them to detect later writes. Moves the record to RepairStage::Verified.
+Step recordBaselinesStep(const Repair &repair);
+} // namespace Core

@@ -1,0 +1,331 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/repairchecks.h"
+
+#include "core/action/splitbrain/copyowners.h"
+#include "core/action/splitbrain/discardsteps.h"
+#include "core/action/splitbrain/restart.h"
+#include "core/action/splitbrain/savesteps.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/serviceorder.h"
+#include "core/model/firstof.h"
+#include "core/model/policyoutcome.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+constexpr const char *repairRule = "rule 15";
+
+// Rounded up, so that a plan stays valid while guests write: 1, 2, 4, 8 MiB, then in steps of 16
+// and more. The exact figures are in splitBrainOf().
+Bytes roundedUp(Bytes exact)
+{
+    constexpr qint64 mib = 1 << 20;
+    qint64 step = mib;
+    while (step < exact.value && (step < 16 * mib || exact.value / step >= 16))
+        step *= 2;
+    return {(exact.value + step - 1) / step * step};
+}
+
+template <typename Guest> QString idsOf(const QList<Guest> &guests)
+{
+    return listOf(guests, [](const Guest &guest) { return QString::number(guest.id); });
+}
+
+// The HA manager would undo a stop by qm.
+void checkService(ActionPlan &plan, const Repair &repair, const SplitGuest &guest,
+                  const ClusterSnapshot &snapshot)
+{
+    tellKilled(plan, snapshot);
+    const QString id = QString::number(guest.id);
+    const HaStatus *ha = haView(snapshot);
+    if (!ha || !ha->quorate || !ha->managerAnswers)
+        return block(plan, "splitbrain.ha",
+                     Message::tr("Guest %1 cannot be disabled: no %2 with quorum answers",
+                                 {id, kindOf(snapshot).words().haManager}));
+    const HaService *service = firstWith(ha->services, &HaService::guest, guest.id);
+    if (service && service->frozen)
+        block(plan, "splitbrain.ha",
+              Message::tr(
+                  "Guest %1 is frozen: unfreeze it first (%2)",
+                  {id, previewOf(repair.tool->command(ServiceOrder::Thaw, guest.id, {}, {}))}));
+}
+
+void checkGuest(ActionPlan &plan, const Repair &repair, const SplitGuest &guest,
+                const ClusterSnapshot &snapshot)
+{
+    const QList<Argument> words{QString::number(guest.id), repair.victimNode().text(),
+                                repair.keptNode().text()};
+    if (guest.twice)
+        warn(
+            plan, "splitbrain.guests",
+            Message::tr("Guest %1 runs on both nodes. It is stopped on %2 and keeps running on %3.",
+                        words));
+    if (guest.managedElsewhere)
+        warn(plan, "splitbrain.process",
+             Message::tr("Guest %1 is managed on %3, so its process on %2 is killed without a "
+                         "shutdown.",
+                         words));
+    else if (guest.highlyAvailable)
+        checkService(plan, repair, guest, snapshot);
+}
+
+void checkGuests(ActionPlan &plan, const Repair &repair, const ClusterSnapshot &snapshot)
+{
+    const QList<Argument> words{repair.resource().text(), repair.victimNode().text()};
+    if (repair.victimIsPrimary()
+        && (!repair.tool || (repair.victim.whole && !repair.victim.guests)))
+        return block(plan, "splitbrain.primary",
+                     Message::tr("%1 is Primary on %2. Stop or move what uses it there until it is "
+                                 "Secondary.",
+                                 words));
+    if (!repair.victim.guests)
+        return block(plan, "splitbrain.guests",
+                     Message::tr("It is unknown which guests on %2 have disks on %1", words));
+    for (const SplitSide *side : {&repair.victim, &repair.kept}) {
+        const QList<SplitGuest> guests = side->guests.value_or(QList<SplitGuest>());
+        if (const SplitGuest *moving = firstWith(guests, &SplitGuest::moving, true))
+            return block(
+                plan, "splitbrain.moving",
+                Message::tr("Guest %1 is being migrated. Plan the repair again afterwards.",
+                            {QString::number(moving->id)}));
+    }
+    for (const SplitGuest &guest : *repair.victim.guests)
+        checkGuest(plan, repair, guest, snapshot);
+}
+
+// A witness stays with one side of a split brain, and that side reports whether it has a disk.
+void checkThirdPeers(ActionPlan &plan, const Repair &repair)
+{
+    const QList<DrbdPeer> thirds = repair.pair.own.thirdPeers() + repair.pair.peer.thirdPeers();
+    const DrbdPeer *copy = firstOf(thirds, [&thirds](const DrbdPeer &one) {
+        return std::ranges::none_of(thirds, [&one](const DrbdPeer &seen) {
+            return seen.node == one.node && seen.disk == DiskState::Diskless;
+        });
+    });
+    if (copy)
+        block(plan, "splitbrain.third",
+              Message::tr("%2 may hold a third copy of %1. The repair supports two copies only.",
+                          {repair.resource().text(), copy->node.text()}));
+}
+
+void checkVolumes(ActionPlan &plan, const Repair &repair, const ClusterSnapshot &snapshot)
+{
+    const QString victim = repair.victimNode().text();
+    const Machine &machine = machineOf(snapshot, repair.victimNode());
+    const LogicalVolumes volumes = repair.victimIsPrimary()
+        ? volumesOn(machine, repair.use).value_or(LogicalVolumes())
+        : LogicalVolumes();
+    for (const LogicalVolume &volume : volumes) {
+        // A pool or an origin counts as open while the volumes on top of it are active.
+        if (isOpen(volume) && isPlain(volume)
+            && !firstWith(repair.use.disks, &GuestDisk::volume, volume.name))
+            block(plan, "splitbrain.open",
+                  Message::tr("%1 is in use on %2. Unmount it or stop what uses it.",
+                              {pathOf(volume), victim}));
+    }
+    if (repair.victim.whole)
+        return;
+    if ((repair.victimIsPrimary() && !repair.victim.volumes) || !repair.victim.mustSave)
+        return block(
+            plan, "splitbrain.volumes",
+            Message::tr("The volumes of %1 on %2 are unknown", {repair.resource().text(), victim}));
+    for (const QString &group : repair.use.groups) {
+        const quint64 here = repair.victim.seqno.value(group);
+        const quint64 there = repair.kept.seqno.value(group);
+        if (here != 0 && there != 0 && here != there)
+            warn(plan, "splitbrain.seqno",
+                 Message::tr("The volume group %1 was changed during the split: its sequence "
+                             "number is %2 on %3 and %4 on %5.",
+                             {group, QString::number(here), victim, QString::number(there),
+                              repair.keptNode().text()}));
+    }
+}
+
+void checkSavedCopies(ActionPlan &plan, const Repair &repair, const ClusterSnapshot &snapshot)
+{
+    QList<SplitVolume> skipped = repair.victim.keptOnly;
+    skipped.removeIf([&repair](const SplitVolume &one) { return repair.saved.contains(one); });
+    if (!skipped.isEmpty())
+        note(plan, "splitbrain.unsaved",
+             Message::tr("Not saved, because their guests have run on %2 only: %1",
+                         {listOf(skipped, &SplitVolume::path), repair.keptNode().text()}));
+    if (repair.saved.isEmpty())
+        return;
+    const FolderNeed need = folderNeedOf(repair);
+    const QList<Argument> words{listOf(repair.saved, &SplitVolume::path), need.node.text(),
+                                need.folder};
+    if (need.folder.isEmpty())
+        return block(plan, "splitbrain.save",
+                     Message::tr("%1 may hold writes that exist on %2 only. Choose a folder on %2 "
+                                 "for the copies.",
+                                 words.first(2)));
+    checkFolder(plan, need, snapshot);
+    note(plan, "splitbrain.saves", Message::tr("Saved to %3 on %2 first: %1", words));
+    if (repair.victim.whole)
+        warn(plan, "splitbrain.whole",
+             Message::tr("Whole disks are saved, because %1. Binôme cannot restore a single guest "
+                         "from such a copy.",
+                         {MessageList{repair.victim.whyWhole}}));
+}
+
+void describeGivenUp(ActionPlan &plan, const Repair &repair)
+{
+    for (const SplitVolume &volume : repair.victim.mustSave.value_or(QList<SplitVolume>())) {
+        if (!repair.record->givenUp.contains(volume.path()))
+            continue;
+        const int guest = volume.guests.value(0);
+        addFinding(plan,
+                   {.id = QStringLiteral("splitbrain.givenup"),
+                    .severity = Severity::Warning,
+                    .text = Message::tr("Given up without a copy: the writes of %1 to %2",
+                                        {repair.victimNode().text(), volume.path()}),
+                    .source = QString::fromLatin1(repairRule),
+                    .guest = guest});
+        if (guest > 0 && savesDataOf(guest, repair))
+            warn(plan, "splitbrain.partial",
+                 Message::tr(
+                     "Guest %1 cannot be restored, because only some of its disks are saved.",
+                     {QString::number(guest)}));
+    }
+}
+
+void describeLoss(ActionPlan &plan, const Repair &repair)
+{
+    const SplitSide &victim = repair.victim;
+    if (!victim.lost)
+        return block(plan, "splitbrain.loss", victim.loss);
+    if (repair.victimWroteNothing())
+        return note(plan, "splitbrain.loss",
+                    Message::tr("%1 has written nothing since the split", {victim.node.text()}));
+    const bool grows = !victim.guests || !victim.guests->isEmpty();
+    warn(plan, "splitbrain.loss",
+         Message::tr(
+             "Up to %1 written on %2 since the split are overwritten",
+             {grows ? roundedUp(Bytes{std::max<qint64>(victim.lost->value, 1)}) : *victim.lost,
+              victim.node.text()}),
+         repairRule);
+}
+
+void describeChoice(ActionPlan &plan, const Repair &repair, const SplitBrain &brain)
+{
+    if (!brain.proposed)
+        warn(plan, "splitbrain.choice",
+             Message::tr("No side is recommended: each has writes that the other lacks"));
+    else if (*brain.proposed != repair.victimNode())
+        warn(plan, "splitbrain.choice",
+             Message::tr("The other side would be recommended: %1", {MessageList{brain.why}}));
+    else
+        note(plan, "splitbrain.choice", Message::tr("Recommended: %1", {MessageList{brain.why}}));
+}
+
+void checkPolicies(ActionPlan &plan, const Repair &repair, const ClusterSnapshot &snapshot)
+{
+    const auto own = effectivePolicy(snapshot, repair.victimNode(), repair.resource());
+    const auto kept = effectivePolicy(snapshot, repair.keptNode(), repair.resource());
+    if (own && kept && *own != *kept)
+        block(
+            plan, "splitbrain.policy",
+            Message::tr("The after-sb options of %1 differ between the nodes, so DRBD would refuse "
+                        "to connect. Make them the same first.",
+                        {repair.resource().text()}));
+    if (!repair.invalidates)
+        return;
+    QString option;
+    for (const SplitPolicy &policy : knownPolicies(snapshot, repair.resource()))
+        option = option.isEmpty() ? optionAgainstKept(repair, policy, snapshot) : option;
+    const QList<Argument> words{repair.keptNode().text(), repair.victimNode().text(), option};
+    warn(plan, "splitbrain.policy",
+         option.isEmpty()
+             ? Message::tr("DRBD's after-sb policy is unknown and could overwrite %1. To prevent "
+                           "that, %2 is invalidated and gets a full resync.",
+                           words.first(2))
+             : Message::tr("The option “%3” could make DRBD overwrite %1. To prevent that, %2 is "
+                           "invalidated and gets a full resync.",
+                           words),
+         repairRule);
+}
+} // namespace
+
+void checkSides(ActionPlan &plan, const Repair &repair)
+{
+    const DrbdPair &pair = repair.pair;
+    if (!pair.trouble.isEmpty())
+        return block(plan, "splitbrain.unknown", pair.trouble);
+    if (!pair.peer.state || !pair.peer.syntax)
+        return block(plan, "splitbrain.unknown",
+                     Message::tr("not known: the state of %1 on %2",
+                                 {repair.resource().text(), repair.keptNode().text()}));
+    if (pair.own.disk() < DiskState::Inconsistent)
+        block(plan, "splitbrain.victim",
+              Message::tr("%1 has no disk to resync to (%2)",
+                          {repair.victimNode().text(), word(pair.own.disk())}));
+}
+
+void checkHandshake(ActionPlan &plan, const Repair &repair, const Apart &apart,
+                    const ClusterSnapshot &snapshot)
+{
+    if (repair.pair.peerDisk() != DiskState::UpToDate)
+        block(plan, "splitbrain.kept",
+              Message::tr("The disk of %1 is %2, so it cannot be the side that is kept",
+                          {repair.keptNode().text(), word(repair.pair.peerDisk())}));
+    for (const DrbdSide *side : {&repair.pair.own, &repair.pair.peer}) {
+        if (isConnected(side->connection()))
+            block(plan, "splitbrain.unknown",
+                  Message::tr("not known: %1 still says %2",
+                              {side->node.text(), word(side->connection())}));
+    }
+    if (isLinkDown(apart, snapshot))
+        block(plan, "splitbrain.link",
+              Message::tr("The replication link is down. Restore it first."), repairRule,
+              apart.evidence);
+    checkThirdPeers(plan, repair);
+    checkPolicies(plan, repair, snapshot);
+    warn(plan, "splitbrain.final",
+         Message::tr("The discard cannot be undone: the data on %1 is overwritten with that of %2",
+                     {repair.victimNode().text(), repair.keptNode().text()}),
+         repairRule, apart.evidence);
+}
+
+void checkSaving(ActionPlan &plan, const Repair &repair, const SplitBrain &brain,
+                 const ClusterSnapshot &snapshot)
+{
+    checkGuests(plan, repair, snapshot);
+    checkVolumes(plan, repair, snapshot);
+    checkSavedCopies(plan, repair, snapshot);
+    describeGivenUp(plan, repair);
+    describeLoss(plan, repair);
+    describeChoice(plan, repair, brain);
+}
+
+void describeRestarts(ActionPlan &plan, const Repair &repair)
+{
+    const QList<SplitGuest> running = repair.victim.guests.value_or(QList<SplitGuest>());
+    const auto stopsNow = [&running](const StoppedGuest &guest) {
+        const SplitGuest *one = firstWith(running, &SplitGuest::id, guest.id);
+        return one && !one->twice;
+    };
+    const Message waits = Message::tr("Stopped until you restore or drop their saved copies: %1",
+                                      {idsOf(repair.waiting)});
+    const Message restarts = Message::tr("Restarted at the end on the data of %2: %1",
+                                         {idsOf(repair.restarted), repair.keptNode().text()});
+    if (!repair.waiting.isEmpty())
+        warn(plan, "splitbrain.waiting", waits);
+    if (!repair.restarted.isEmpty())
+        warn(plan, "splitbrain.started", restarts);
+    for (const StoppedGuest &guest : repair.stranded)
+        warnNotRestarted(plan, guest);
+    QList<StoppedGuest> down = repair.waiting + repair.stranded + repair.restarted;
+    down.removeIf(std::not_fn(stopsNow));
+    const bool allReturn = std::ranges::none_of(repair.waiting + repair.stranded, stopsNow);
+    if (down.isEmpty())
+        feelNothing(plan);
+    else
+        plan.feels(
+            allReturn ? Harm::Outage : Harm::Down,
+            Message::tr("Guests stopped on %2: %1", {idsOf(down), repair.victimNode().text()}));
+}
+} // namespace Core

@@ -1,0 +1,373 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/repairplan.h"
+
+#include "core/action/drbd/drbddraft.h"
+#include "core/action/splitbrain/closingsteps.h"
+#include "core/action/splitbrain/copyowners.h"
+#include "core/action/splitbrain/discardsteps.h"
+#include "core/action/splitbrain/repairchecks.h"
+#include "core/action/splitbrain/restart.h"
+#include "core/action/splitbrain/rolesteps.h"
+#include "core/action/splitbrain/savesteps.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/model/clusterkind.h"
+#include "core/model/firstof.h"
+#include "core/model/policyoutcome.h"
+#include "core/model/savedcopies.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+// Oldest first. A repair from an earlier release has no record on the nodes yet.
+RepairRecords unfinishedOf(const RepairRequest &request, const ClusterSnapshot &snapshot)
+{
+    RepairRecords records = unfinishedRepairs(snapshot);
+    records.removeIf(
+        [&request](const RepairRecord &one) { return one.resource != request.resource; });
+    if (std::optional<RepairRecord> legacy = legacyRecord(request.past, request.resource, snapshot))
+        records << *legacy;
+    return records;
+}
+
+ActionPlan emptyPlan(const Repair &repair, Message title, const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan = planFor(
+        {.kind = VerbKind::Repair, .node = repair.victimNode(), .resource = repair.resource()},
+        snapshot, std::move(title));
+    plan.touches = nodesOf(snapshot);
+    return plan;
+}
+
+ActionPlan blockedPlan(const RepairRequest &request, const char *id, Message why,
+                       const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan
+        = planFor({.kind = VerbKind::Repair, .node = request.victim, .resource = request.resource},
+                  snapshot, Message::tr("Repair %1", {request.resource.text()}));
+    block(plan, id, std::move(why));
+    return plan;
+}
+
+Repair repairOf(const NodeName &victim, const ResourceName &resource,
+                const ClusterSnapshot &snapshot)
+{
+    Repair repair{.pair = pairOf(snapshot, victim, resource)};
+    repair.use = useOf(snapshot, repair.pair);
+    repair.tool = kindOf(snapshot).haTool();
+    return repair;
+}
+
+void inherit(Repair &repair, const RepairRecords &earlier)
+{
+    RepairRecord &record = *repair.record;
+    for (const RepairRecord &one : earlier) {
+        repair.earlier << std::make_shared<RepairRecord>(one);
+        for (const StoppedGuest &guest : one.stopped) {
+            if (!firstWith(record.stopped, &StoppedGuest::id, guest.id))
+                record.stopped << guest;
+        }
+        for (const NodeName &node : one.demoted) {
+            if (!record.demoted.contains(node))
+                record.demoted << node;
+        }
+    }
+}
+
+void choosePromotions(Repair &repair, const ClusterSnapshot &snapshot)
+{
+    const bool victimStaysPrimary = repair.victimIsPrimary() && repair.isResumed();
+    bool hasPrimary = victimStaysPrimary || repair.pair.peer.role() == Role::Primary;
+    for (const NodeName &node : std::as_const(repair.record->demoted)) {
+        const bool isPrimary = node == repair.victimNode()
+            ? victimStaysPrimary
+            : repair.pair.peer.role() == Role::Primary;
+        if (isPrimary || (hasPrimary && !mayHaveTwoPrimaries(snapshot, node, repair.resource())))
+            continue;
+        repair.promoted << node;
+        hasPrimary = true;
+    }
+}
+
+// A new repair replaces the copies of an attempt at the same resource that discarded nothing.
+bool waitsAfterRepair(int guest, const Repair &repair, const ClusterSnapshot &snapshot)
+{
+    const auto isReplaced = [&](const CopyPart &part) {
+        return !repair.isResumed() && part.record.resource == repair.resource()
+            && part.record.stage == RepairStage::Saved;
+    };
+    // The nodes do not show a record of release 0.1 yet.
+    const bool waitsInRecord = std::ranges::any_of(
+        QList{repair.record} + repair.earlier, [guest](const SharedRecord &record) {
+            return record->revision == 0
+                && firstWith(record->copies, &SavedCopy::owner, CopyOwner{.guest = guest});
+        });
+    return savesDataOf(guest, repair) || waitsInRecord
+        || std::ranges::any_of(savedVersions(snapshot), [&](const SavedVersion &version) {
+               return version.owner.guest == guest && version.blocksStart()
+                   && !std::ranges::all_of(version.parts + version.olderParts, isReplaced);
+           });
+}
+
+void chooseRestarts(Repair &repair, const ClusterSnapshot &snapshot)
+{
+    const QList<SplitGuest> running = repair.victim.guests.value_or(QList<SplitGuest>());
+    const PlannedRoles roles{.resources = {repair.resource()}, .promoted = repair.promoted};
+    for (const StoppedGuest &guest : std::as_const(repair.record->stopped)) {
+        const SplitGuest *stopsNow = firstWith(running, &SplitGuest::id, guest.id);
+        if (!stopsNow && !needsRestart(guest, snapshot))
+            continue;
+        const bool runsElsewhere
+            = stopsNow ? stopsNow->twice : isRunningAnywhere(guest.id, snapshot);
+        std::optional<StoppedGuest> placed = placeRestart(guest, roles, snapshot);
+        // The snapshot still shows the victim as Primary, but this plan demotes it.
+        if (placed && placed->on == repair.victim.node && !repair.promoted.contains(placed->on))
+            placed.reset();
+        if (!runsElsewhere && waitsAfterRepair(guest.id, repair, snapshot))
+            repair.waiting << guest;
+        else if (placed && repair.tool)
+            repair.restarted << *placed;
+        else
+            repair.stranded << guest;
+    }
+}
+
+bool needsInvalidation(const Repair &repair, const ClusterSnapshot &snapshot)
+{
+    if (std::ranges::all_of(repair.pair.volumes, [](const DrbdResource &volume) {
+            return volume.disk == DiskState::Inconsistent;
+        }))
+        return false;
+    const QList<SplitPolicy> policies = knownPolicies(snapshot, repair.resource());
+    return policies.isEmpty() || std::ranges::any_of(policies, [&](const SplitPolicy &policy) {
+               return !optionAgainstKept(repair, policy, snapshot).isEmpty();
+           });
+}
+
+QList<SplitVolume> savedVolumes(const SplitSide &victim, const RepairRequest &request)
+{
+    QList<SplitVolume> saved = victim.mustSave.value_or(QList<SplitVolume>());
+    saved.removeIf([&](const SplitVolume &one) { return request.giveUp.contains(one.path()); });
+    for (const SplitVolume &volume : victim.volumes.value_or(victim.keptOnly)) {
+        const bool wanted = request.save.contains(volume.path())
+            || (volume.onlyHere && !request.giveUp.contains(volume.path()));
+        if (wanted && !saved.contains(volume))
+            saved << volume;
+    }
+    return saved;
+}
+
+// An HA guest that runs on both nodes is disabled on the victim, then enabled on the kept side.
+QList<StoppedGuest> guestsToStop(const Repair &repair)
+{
+    QList<StoppedGuest> stopped;
+    for (const SplitGuest &guest : repair.victim.guests.value_or(QList<SplitGuest>())) {
+        const bool disabled = guest.highlyAvailable && !guest.managedElsewhere;
+        if (guest.twice && !disabled)
+            continue;
+        stopped << StoppedGuest{guest.id, guest.highlyAvailable,
+                                guest.twice ? repair.keptNode() : repair.victimNode()};
+    }
+    return stopped;
+}
+
+// Skips the numbers whose file names a repair of an earlier release has used.
+void chooseNumber(Repair &repair, const RepairRequest &request, const RepairRecords &earlier,
+                  const ClusterSnapshot &snapshot)
+{
+    RepairRecord &record = *repair.record;
+    record.number = nextRecordNumber(repair.resource(), repairRecordsOf(snapshot) + earlier);
+    while (std::ranges::any_of(repair.saved, [&](const SplitVolume &volume) {
+        return request.past.files.contains(copyFileOf(record, volume.path()));
+    }))
+        ++record.number;
+}
+
+Repair newRepair(const RepairRequest &request, const SplitBrain &brain,
+                 const RepairRecords &earlier, const ClusterSnapshot &snapshot)
+{
+    Repair repair = repairOf(request.victim, request.resource, snapshot);
+    repair.use = brain.use;
+    for (const SplitSide &side : brain.sides)
+        (side.node == request.victim ? repair.victim : repair.kept) = side;
+    repair.split
+        = {.discarded = repair.victimNode(), .kept = repair.keptNode(), .since = brain.apart.since};
+    repair.saved = savedVolumes(repair.victim, request);
+    *repair.record = {.resource = request.resource,
+                      .discarded = repair.victimNode(),
+                      .kept = repair.keptNode(),
+                      .splitAt = brain.apart.since,
+                      .folder = request.folder,
+                      .alsoSaved = request.save,
+                      .givenUp = request.giveUp,
+                      .wholeDisks = repair.victim.whole,
+                      .stopped = guestsToStop(repair)};
+    if (repair.victimIsPrimary())
+        repair.record->demoted << repair.victimNode();
+    chooseNumber(repair, request, earlier, snapshot);
+    inherit(repair, earlier);
+    choosePromotions(repair, snapshot);
+    chooseRestarts(repair, snapshot);
+    repair.invalidates = needsInvalidation(repair, snapshot);
+    return repair;
+}
+
+// LVM cannot read a Secondary. Promoting the kept side cannot turn DRBD's policy against it.
+bool needsListing(const Repair &repair)
+{
+    return !repair.victim.whole && !repair.kept.whole && !repair.use.groupsKnown
+        && !repair.victimIsPrimary() && repair.pair.peer.role() == Role::Secondary;
+}
+
+ActionPlan planListing(const Repair &repair, const ClusterSnapshot &snapshot)
+{
+    const QList<Argument> words{repair.resource().text(), repair.keptNode().text()};
+    ActionPlan plan = emptyPlan(
+        repair, Message::tr("Make %1 Primary on %2 to list its volumes", words), snapshot);
+    feelNothing(plan);
+    note(plan, "splitbrain.reading",
+         Message::tr("Both sides of %1 are Secondary, so LVM cannot list the volumes. Nothing is "
+                     "discarded yet. Plan the repair again afterwards.",
+                     words.first(1)));
+    if (repair.pair.own.connection() != DrbdConnection::StandAlone)
+        plan.steps.push_back(disconnectStep(repair.pair.own, repair.resource()));
+    plan.steps.push_back(promoteStep(repair.pair.peer, repair.resource()));
+    plan.steps.push_back(scanStep(repair.keptNode()));
+    return plan;
+}
+
+void addDiscard(ActionPlan &plan, const Repair &repair, std::vector<Step> preparation,
+                const ClusterSnapshot &snapshot)
+{
+    if (std::optional<Step> link = linkStep(repair, snapshot))
+        plan.steps.push_back(*link);
+    append(plan.steps, std::move(preparation));
+    append(plan.steps, discardSteps(repair));
+    append(plan.steps, closingSteps(repair, RepairStage::Discarding));
+}
+
+ActionPlan planNewRepair(const RepairRequest &request, const SplitBrain &brain,
+                         const RepairRecords &earlier, const ClusterSnapshot &snapshot)
+{
+    const Repair repair = newRepair(request, brain, earlier, snapshot);
+    ActionPlan plan = emptyPlan(
+        repair,
+        Message::tr("Repair %1: keep %2, discard %3",
+                    {request.resource.text(), repair.keptNode().text(), request.victim.text()}),
+        snapshot);
+    plan.confirmation = {ConfirmationKind::TypeName, request.victim.text(), true};
+    if (brain.apart.kind != ApartKind::SplitBrain)
+        block(plan, "splitbrain.kind",
+              Message::tr("There is no evidence of a split brain: %1",
+                          {MessageList{brain.apart.reason}}),
+              "", brain.apart.evidence);
+    checkSides(plan, repair);
+    if (plan.blocked())
+        return plan;
+    if (needsListing(repair))
+        return planListing(repair, snapshot);
+    checkHandshake(plan, repair, brain.apart, snapshot);
+    checkSaving(plan, repair, brain, snapshot);
+    describeRestarts(plan, repair);
+    if (repair.tool || !repair.victimIsPrimary())
+        addDiscard(plan, repair, saveSteps(repair), snapshot);
+    return plan;
+}
+
+// The victim has been unwritable since its copies were made, so they need not be made again. The
+// steps check DRBD's UUIDs once more.
+bool canResumeDiscard(const RepairRecord &record, const SplitBrain &brain,
+                      const ClusterSnapshot &snapshot)
+{
+    const DrbdPair pair = pairOf(snapshot, record.discarded, record.resource);
+    if (record.stage == RepairStage::Discarding && pair.own.disk() == DiskState::Inconsistent)
+        return pair.own.role() == Role::Secondary;
+    if (pair.own.disk() != DiskState::Outdated || brain.apart.kind != ApartKind::SplitBrain)
+        return false;
+    const DrbdGenerations *known = freshFact(snapshot, record.discarded, &Machine::drbdGenerations);
+    const DrbdGeneration *now
+        = known ? firstWith(known->list, &DrbdGeneration::resource, record.resource) : nullptr;
+    if (now && !record.generations.contains(withoutRoleBit(now->uuids.front())))
+        return false;
+    return record.stage == RepairStage::Discarding
+        || (record.stage == RepairStage::Saved && writtenTo(pair.volumes) == record.writtenKiB);
+}
+
+// `apart`: the sides are still disconnected, and the discard comes first.
+ActionPlan planResumption(RepairRecords unfinished, const std::optional<SplitBrain> &apart,
+                          const ClusterSnapshot &snapshot)
+{
+    const RepairRecord record = unfinished.takeLast();
+    Repair repair = repairOf(record.discarded, record.resource, snapshot);
+    *repair.record = record;
+    inherit(repair, unfinished);
+    choosePromotions(repair, snapshot);
+    chooseRestarts(repair, snapshot);
+    ActionPlan plan = emptyPlan(
+        repair, Message::tr("Finish the repair of %1", {record.resource.text()}), snapshot);
+    checkSides(plan, repair);
+    if (plan.blocked())
+        return plan;
+    describeRestarts(plan, repair);
+    if (apart) {
+        repair.invalidates = needsInvalidation(repair, snapshot);
+        plan.confirmation = {ConfirmationKind::TypeName, record.discarded.text(), true};
+        checkHandshake(plan, repair, apart->apart, snapshot);
+        std::vector<Step> preparation;
+        if (repair.pair.own.connection() != DrbdConnection::StandAlone)
+            preparation.push_back(disconnectStep(repair.pair.own, record.resource));
+        addDiscard(plan, repair, std::move(preparation), snapshot);
+        return plan;
+    }
+    if (record.stage < RepairStage::Discarding)
+        warn(plan, "splitbrain.outside",
+             Message::tr("%1 was reconnected outside this repair, so Binôme cannot verify which "
+                         "side was kept.",
+                         {record.resource.text()}));
+    if (record.revision == 0)
+        plan.steps.push_back(recordStep(
+            Message::tr("Record the repair on both nodes"), repair.nodes(), {repair.record},
+            [repair](Shell &shell) { return measureLegacyCopies(shell, *repair.record); }));
+    append(plan.steps, closingSteps(repair, record.stage));
+    return plan;
+}
+} // namespace
+
+ActionPlan planRepair(const RepairRequest &request, const ClusterSnapshot &snapshot)
+{
+    const QString resource = request.resource.text();
+    const std::optional<SplitBrain> brain = splitBrainOf(snapshot, request.resource);
+    const RepairRecords unfinished = unfinishedOf(request, snapshot);
+    if (!brain && unfinished.isEmpty())
+        return blockedPlan(
+            request, "splitbrain.unknown",
+            Message::tr("%1 has no split brain and no unfinished repair", {resource}), snapshot);
+    if (!brain)
+        return planResumption(unfinished, std::nullopt, snapshot);
+    const RepairRecord latest = unfinished.isEmpty() ? RepairRecord() : unfinished.last();
+    const bool sameVictim = request.victim.isEmpty() || request.victim == latest.discarded;
+    if (!unfinished.isEmpty() && sameVictim && canResumeDiscard(latest, *brain, snapshot))
+        return planResumption(unfinished, brain, snapshot);
+    if (!request.victim.isEmpty())
+        return planNewRepair(request, *brain, unfinished, snapshot);
+    if (brain->apart.kind != ApartKind::SplitBrain)
+        return blockedPlan(request, "splitbrain.kind",
+                           Message::tr("%1 is disconnected. Reconnect it first.", {resource}),
+                           snapshot);
+    if (unfinished.isEmpty() || latest.stage > RepairStage::Saved)
+        return blockedPlan(
+            request, "splitbrain.choice",
+            Message::tr("%1 has a new split brain. Choose the side to discard.", {resource}),
+            snapshot);
+    return planNewRepair({.resource = request.resource,
+                          .victim = latest.discarded,
+                          .folder = latest.folder,
+                          .save = latest.alsoSaved,
+                          .giveUp = latest.givenUp,
+                          .past = request.past},
+                         *brain, unfinished, snapshot);
+}
+} // namespace Core

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/clustersnapshot.h"
+#include "core/model/hatool.h"
+#include "core/plan/plan.h"
+
+// Starts a guest again that a repair has stopped.
+namespace Core
+{
+// The resources that hold a disk of the guest, as far as that is known.
+QList<ResourceName> resourcesOfGuest(int guest, const ClusterSnapshot &snapshot);
+
+// It still exists, and does not run or has a disabled HA service.
+bool needsRestart(const StoppedGuest &guest, const ClusterSnapshot &snapshot);
+
+// What the plan changes before the start.
+struct PlannedRoles {
+    QList<ResourceName> resources; // will be connected and in sync
+    QList<NodeName> promoted; // will be Primary for them
+};
+// The guest with the node on which all its disks are usable and current. None: there is no such
+// node.
+std::optional<StoppedGuest> placeRestart(StoppedGuest guest, const PlannedRoles &roles,
+                                         const ClusterSnapshot &snapshot);
+void warnNotRestarted(ActionPlan &plan, const StoppedGuest &guest);
+// Fails if a saved copy of the guest awaits a decision when the step begins.
+Step restartStep(const StoppedGuest &guest, const HaTool &tool);
+} // namespace Core

@@ -1,0 +1,205 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/restoreplan.h"
+
+#include "core/action/splitbrain/restoresteps.h"
+#include "core/action/splitbrain/rolesteps.h"
+#include "core/action/steps/guestplan.h"
+#include "core/model/autodiscard.h"
+#include "core/model/divergence.h"
+#include "core/model/firstof.h"
+
+namespace Core
+{
+namespace
+{
+QList<ResourceName> restoredResources(const SavedVersion &version)
+{
+    QList<ResourceName> resources;
+    for (const CopyPart &part : version.parts)
+        resources << part.record.resource;
+    return resources;
+}
+
+// A guest's other disks may be on a resource whose split brain is still to be decided. Where LVM
+// cannot list a resource, the guest is assumed to use it.
+void checkOtherResources(ActionPlan &plan, const Restore &restore, const ClusterSnapshot &snapshot)
+{
+    for (const Apart &apart : apartResources(snapshot)) {
+        const ResourceUse use = useOf(snapshot, apart.resource, apart.minor);
+        const bool used = restoredResources(restore.version).contains(apart.resource)
+            || use.guests.contains(restore.guest()) || (restore.guest() > 0 && !use.guestsKnown);
+        const bool peerIsOff = nodesOff(snapshot).contains(restore.peer);
+        if (used && (apart.kind == ApartKind::SplitBrain || !peerIsOff))
+            block(plan, "restore.apart",
+                  Message::tr("%1 is not connected, and may hold one of the disks. Repair or "
+                              "reconnect it first.",
+                              {apart.resource.text()}),
+                  "", apart.evidence);
+    }
+}
+
+void checkNodes(ActionPlan &plan, const Restore &restore, const ClusterSnapshot &snapshot)
+{
+    if (!restore.decision.nodes.contains(restore.node()))
+        block(plan, "restore.unreachable",
+              Message::tr("%1 holds the copy and is unreachable", {restore.node().text()}));
+    if (!restore.decision.nodes.contains(restore.peer)
+        && !nodesOff(snapshot).contains(restore.peer))
+        block(
+            plan, "restore.unreachable",
+            Message::tr("%1 is unreachable, and may have the volumes open", {restore.peer.text()}));
+}
+
+void checkUnused(ActionPlan &plan, const Restore &restore, const ClusterSnapshot &snapshot)
+{
+    const QString id = restore.version.owner.text();
+    const std::optional<GuestView> guest = guestNumber(restore.guest(), snapshot);
+    if (guest && !guest->hosts.isEmpty())
+        return block(plan, "restore.running",
+                     Message::tr("Guest %1 is running on %2. Stop it first.",
+                                 {id, guest->hosts.first().text()}));
+    if (guest && guest->service && guest->service->state != ServiceState::Disabled
+        && guest->service->state != ServiceState::Failed)
+        block(plan, "restore.running",
+              Message::tr("HA could start guest %1 during the restore. Disable it first.", {id}));
+    if (guest) // the list of volumes may still show it running; the first step checks again
+        return;
+    for (const Teller<LogicalVolumes> &node : tellersOf(snapshot, &Machine::logicalVolumes)) {
+        for (const SavedVolume &saved : restore.version.volumes()) {
+            const LogicalVolume *volume = firstWith(node.told, pathOf, saved.path);
+            if (volume && isOpen(*volume))
+                block(plan, "restore.open",
+                      Message::tr("%1 is in use on %2. Unmount it or stop what uses it.",
+                                  {saved.path, node.machine.name.text()}));
+        }
+    }
+}
+
+// Empty: nothing speaks against the restore.
+Message objectionTo(const Restore &restore, const ClusterSnapshot &snapshot)
+{
+    const SavedVersion &version = restore.version;
+    if (!version.objection.isEmpty())
+        return version.objection;
+    const QList<ResourceName> resources = resourcesOfGuest(restore.guest(), snapshot);
+    for (const AutoDiscard &discard : autoDiscards(snapshot)) {
+        if (discard.node == version.node && resources.contains(discard.resource)
+            && !restoredResources(version).contains(discard.resource))
+            return Message::tr("DRBD discarded the guest's writes to %1, so its disks would not "
+                               "match each other.",
+                               {discard.resource.text()});
+    }
+    return {};
+}
+
+void checkRecommendation(ActionPlan &plan, const Restore &restore, const CopyRequest &request,
+                         const ClusterSnapshot &snapshot)
+{
+    const Message objection = objectionTo(restore, snapshot);
+    if (objection.isEmpty())
+        return note(plan, "restore.recommended",
+                    Message::tr("Recommended: it was written on %1 only, and not since the repair",
+                                {restore.node().text()}));
+    addOwnerFinding(plan, request.force ? Severity::Warning : Severity::Blocker,
+                    "restore.notRecommended", restore.version.owner,
+                    Message::tr("Not recommended. %1", {MessageList{objection}}));
+    plan.confirmation = {ConfirmationKind::TypeName, restore.version.owner.text(), true};
+}
+
+void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSnapshot &snapshot)
+{
+    const SavedVersion &version = restore.version;
+    note(plan, "restore.restored",
+         Message::tr("Restored: %1, saved from %2 on %3",
+                     {listOf(version.volumes(), &SavedVolume::path), version.node.text(),
+                      version.savedAt()}));
+    addOwnerFinding(plan, Severity::Warning, "restore.replaced", version.owner,
+                    Message::tr("Replaced, after being saved beside the copy: the current version "
+                                "(%1)",
+                                {MessageList{currentVersionOf(version, snapshot)}}));
+    for (const CopyPart &older : version.olderParts)
+        addOwnerFinding(
+            plan, Severity::Warning, "restore.older", version.owner,
+            Message::tr("The older copy of %1 is no longer tracked. Its files stay: %2",
+                        {older.record.savedAt, listOf(older.copy.volumes, &SavedVolume::file)}));
+}
+
+// Returns the steps that make the volumes writable on the node, and notes what the peer can open.
+std::vector<Step> prepareResources(ActionPlan &plan, Restore &restore,
+                                   const ClusterSnapshot &snapshot)
+{
+    std::vector<Step> steps;
+    for (const CopyPart &part : std::as_const(restore.version.parts)) {
+        const ResourceName &resource = part.record.resource;
+        const DrbdPair pair = pairOf(snapshot, restore.node(), resource);
+        const QList<Argument> words{resource.text(), restore.node().text(), restore.peer.text()};
+        for (const SavedVolume &saved : part.copy.volumes) {
+            restore.groups << saved.path.section(u'/', 0, 0);
+            if (pair.peer.role() == Role::Primary)
+                restore.groupsOnPeer << restore.groups.last();
+        }
+        if (!pair.trouble.isEmpty())
+            block(plan, "restore.unknown", pair.trouble);
+        else if (pair.own.disk() != DiskState::UpToDate)
+            block(plan, "restore.disk",
+                  Message::tr("%1 is not UpToDate on %2. Wait for the resync.", words.first(2)));
+        else if (pair.own.role() == Role::Primary)
+            continue;
+        else if (pair.peer.role() == Role::Primary
+                 && !mayHaveTwoPrimaries(snapshot, restore.node(), resource))
+            block(
+                plan, "restore.role",
+                Message::tr("%1 must be Primary on %2, which holds the copy. Make it Secondary on "
+                            "%3 first.",
+                            words));
+        else if (pair.peer.state)
+            append(steps,
+                   {onlyIf(seesTogether(restore.node(), restore.peer, resource),
+                           promoteStep(pair.own, resource)),
+                    scanStep(restore.node())});
+        else
+            block(
+                plan, "restore.role",
+                Message::tr("%1 is Secondary on %2. Make it Primary there first.", words.first(2)));
+    }
+    restore.groups.removeDuplicates();
+    restore.groupsOnPeer.removeDuplicates();
+    return steps;
+}
+} // namespace
+
+ActionPlan planRestore(const CopyRequest &request, const ClusterSnapshot &snapshot)
+{
+    const CopyDecision decision = decisionOf(request, snapshot);
+    ActionPlan plan = beginDecisionPlan(
+        VerbKind::RestoreCopy, decision,
+        request.owner.guest > 0
+            ? Message::tr("Restore guest %1 from its saved copy", {request.owner.text()})
+            : Message::tr("Restore %1 from its saved copy", {request.owner.text()}),
+        snapshot);
+    if (decision.versions.size() > 1)
+        block(plan, "restore.which",
+              Message::tr("Both nodes hold a saved copy. Choose the node to restore from."));
+    else if (!decision.versions.isEmpty() && !decision.versions.first().obstacle.isEmpty())
+        block(plan, "restore.impossible", decision.versions.first().obstacle);
+    if (plan.blocked())
+        return plan;
+    Restore restore{.decision = decision, .version = decision.versions.first()};
+    restore.peer = peerOf(snapshot, restore.node());
+    restore.lastStarts = lastStartsOf(restore.guest(), snapshot);
+    checkNodes(plan, restore, snapshot);
+    checkUnused(plan, restore, snapshot);
+    checkOtherResources(plan, restore, snapshot);
+    checkRecommendation(plan, restore, request, snapshot);
+    describeVersions(plan, restore, snapshot);
+    plan.steps = prepareResources(plan, restore, snapshot);
+    for (const FolderNeed &need : folderNeedsOf(restore))
+        checkFolder(plan, need, snapshot);
+    chooseRestart(plan, restore.decision,
+                  {.resources = restoredResources(restore.version), .promoted = {restore.node()}},
+                  snapshot);
+    append(plan.steps, restoreSteps(restore));
+    return plan;
+}
+} // namespace Core

@@ -1,0 +1,300 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/savesteps.h"
+
+#include "core/action/drbd/drbddraft.h"
+#include "core/action/splitbrain/copyowners.h"
+#include "core/action/splitbrain/gueststeps.h"
+#include "core/action/splitbrain/keptproof.h"
+#include "core/action/splitbrain/nodecommands.h"
+#include "core/action/splitbrain/rolesteps.h"
+#include "core/model/firstof.h"
+
+#include <QDir>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// What the steps learn about each saved volume, by its path.
+struct SaveProgress {
+    QMap<QString, DataSource> backingDisks;
+    QMap<QString, SavedVolume> copies;
+};
+using SharedProgress = std::shared_ptr<SaveProgress>;
+
+int minorOf(const SplitVolume &disk)
+{
+    return disk.name.mid(u"drbd"_s.size()).toInt();
+}
+
+Command diskSizeCommand(const QString &device)
+{
+    return {u"blockdev"_s, {u"--getsize64"_s, device}};
+}
+
+Step findDiskStep(const Repair &repair, const SplitVolume &disk, const SharedProgress &progress)
+{
+    const NodeName node = repair.victimNode();
+    const auto find = [=](Shell &shell) -> Expected<void> {
+        const Expected<QString> device
+            = backingDevice(shell, repair.pair.own, repair.resource(), minorOf(disk));
+        const Expected<CommandOutput> size = device.and_then(
+            [&](const QString &path) { return ran(shell, node, diskSizeCommand(path)); });
+        if (!size)
+            return tl::unexpected(size.error());
+        const Bytes bytes{size->out.trimmed().toLongLong()};
+        if (bytes.value <= 0)
+            return refused(
+                Message::tr("%1 does not report the size of %2", {node.text(), *device}));
+        progress->backingDisks.insert(disk.path(), {node, *device, bytes});
+        return {};
+    };
+    return lookStep(
+        {.title = Message::tr("Find the backing disk of %1 on %2", {disk.name, node.text()}),
+         .preview = previewOf(showCommand(repair.pair.own, repair.resource(), minorOf(disk)))
+             + u'\n' + previewOf(diskSizeCommand(u"/dev/DISK"_s))},
+        find);
+}
+
+// The plan rests on a volume list that may be a minute old.
+Expected<void> matchesPlan(const Repair &repair, const LogicalVolume &volume)
+{
+    const QString path = pathOf(volume);
+    const QList<Argument> words{path, repair.victimNode().text()};
+    const SplitVolume *saved = firstWith(repair.saved, &SplitVolume::path, path);
+    if (saved && (saved->size != volume.size || !isPlain(volume)))
+        return unseen(Message::tr(
+            "%1 on %2 has changed since the plan was made. Plan the repair again.", words));
+    const QList<SplitVolume> planned
+        = repair.victim.volumes.value_or(repair.kept.volumes.value_or(QList<SplitVolume>()));
+    if (!firstWith(planned, &SplitVolume::path, path) && !repair.record->givenUp.contains(path))
+        return unseen(Message::tr(
+            "%1 on %2 is not in the plan and would be lost. Plan the repair again.", words));
+    return {};
+}
+
+enum class VolumeUse : quint8 { MayBeOpen, MustBeClosed };
+
+Step checkVolumesStep(const Repair &repair, VolumeUse use)
+{
+    const auto check = [repair, use](Shell &shell) -> Expected<void> {
+        const Expected<LogicalVolumes> volumes
+            = listVolumes(shell, repair.victimNode(), repair.use.groups);
+        if (!volumes)
+            return tl::unexpected(volumes.error());
+        for (const LogicalVolume &volume : *volumes) {
+            if (Expected<void> same = matchesPlan(repair, volume); !same)
+                return same;
+            if (use == VolumeUse::MustBeClosed && isOpen(volume))
+                return unseen(Message::tr("%1 is in use on %2. Unmount it or stop what uses it.",
+                                          {pathOf(volume), repair.victimNode().text()}));
+        }
+        return {};
+    };
+    return lookStep({.title = Message::tr("Check the volumes on %1", {repair.victimNode().text()}),
+                     .preview = previewOf(listVolumesCommand(repair.use.groups)),
+                     .timeout = lvmTimeout},
+                    check);
+}
+
+// An earlier attempt at the same split brain overwrote nothing, so this repair's copies replace
+// its copies. Those of an earlier split brain are still the only ones.
+void takeOver(RepairRecord &earlier, const Repair &repair)
+{
+    const QList<quint64> &victimThen
+        = earlier.discarded == repair.victimNode() ? earlier.generations : earlier.keptGenerations;
+    const QList<quint64> &keptThen
+        = earlier.discarded == repair.victimNode() ? earlier.keptGenerations : earlier.generations;
+    if (victimThen == repair.record->generations && keptThen == repair.record->keptGenerations)
+        earlier.copies.clear();
+    finishRecord(earlier, [](int) { return false; });
+}
+
+Step openRecordStep(const Repair &repair)
+{
+    const auto update = [repair](Shell &shell) -> Expected<void> {
+        const auto own = currentGenerations(shell, repair.victimNode(), repair.resource());
+        const auto kept = own.and_then([&](const QList<quint64> &) {
+            return currentGenerations(shell, repair.keptNode(), repair.resource());
+        });
+        if (!kept)
+            return tl::unexpected(kept.error());
+        repair.record->generations = *own;
+        repair.record->keptGenerations = *kept;
+        for (const SharedRecord &earlier : repair.earlier) {
+            if (Expected<void> measured = measureLegacyCopies(shell, *earlier); !measured)
+                return measured;
+            takeOver(*earlier, repair);
+        }
+        return {};
+    };
+    Step step = recordStep(Message::tr("Record the repair on both nodes"), repair.nodes(),
+                           QList{repair.record} + repair.earlier, update);
+    step.info.preview.prepend(previewOf(generationsCommand(repair.resource())) + u'\n');
+    return step;
+}
+
+// Anything written after this moment is in no copy. The discard checks the counter again.
+Step noteCounterStep(const Repair &repair)
+{
+    const auto note = [repair](const ClusterSnapshot &now) -> Expected<void> {
+        const QList<DrbdResource> volumes = volumesOf(now, repair.victimNode(), repair.resource());
+        repair.record->writtenKiB = volumes.isEmpty() ? std::nullopt : writtenTo(volumes);
+        if (!repair.record->writtenKiB)
+            return untold(Message::tr("%1 does not report DRBD's write counter",
+                                      {repair.victimNode().text()}));
+        if (repair.saved.isEmpty() && repair.victimWroteNothing() && outOfSync(volumes) != Bytes())
+            return unseen(writtenMeanwhile(repair));
+        return unsavedVolumesAreUnused(repair, now);
+    };
+    return lookStep(
+        {.title = Message::tr("Read the write counter on %1", {repair.victimNode().text()}),
+         .preview = repair.pair.look(),
+         .timeout = lvmTimeout},
+        [note](Shell &shell) { return confirmCondition(shell, note); });
+}
+
+// A Secondary cannot be opened, but nothing writes to its backing disk while it is StandAlone.
+Step copyStep(const Repair &repair, const SplitVolume &volume, const SharedProgress &progress)
+{
+    const NodeName node = repair.victimNode();
+    const QString path = volume.path();
+    const CopyJob planned{{node, devicePath(repair.victim.whole ? u"DISK"_s : path), volume.size},
+                          copyFileOf(*repair.record, path)};
+    const auto job = [planned, path, progress] {
+        return CopyJob{progress->backingDisks.value(path, planned.from), planned.to};
+    };
+    const auto verify = [job, path, progress](Shell &shell) {
+        const CopyJob done = job();
+        return verifyCopySize(shell, done)
+            .and_then([&] {
+                return checksumOf(shell, {done.from.node, done.to, done.from.size});
+            })
+            .map([&](const QString &checksum) {
+                progress->copies.insert(path, {path, done.from.size, done.to, checksum});
+            });
+    };
+    return {.info
+            = {.title = Message::tr("Save %1 to %2", {path, planned.to}),
+               .preview = copyPreview(planned),
+               .timeout = copyTimeout,
+               .effect = {EffectKind::SaveCopy, node, volume.guests.value(0), path, planned.to}},
+            .execute = [job](Shell &shell) { return runCopy(shell, job()); },
+            .verify = verify};
+}
+
+Step recordCopiesStep(const Repair &repair, const SharedProgress &progress)
+{
+    const auto update = [repair, progress](Shell &shell) {
+        return confirmCondition(shell, [&](const ClusterSnapshot &now) -> Expected<void> {
+            for (const NodeName &node : repair.nodes()) {
+                if (!answers(machineOf(now, node)))
+                    return untold(Message::tr("%1 is unreachable", {node.text()}));
+            }
+            repair.record->copies = copiesByOwner(repair, progress->copies, now);
+            repair.record->savedAt = QDateTime::currentDateTimeUtc();
+            repair.record->stage = RepairStage::Saved;
+            return {};
+        });
+    };
+    return recordStep(Message::tr("Record the saved copies"), repair.nodes(), {repair.record},
+                      update);
+}
+
+void addCopies(std::vector<Step> &steps, const Repair &repair, const SharedProgress &progress)
+{
+    steps.push_back(noteCounterStep(repair));
+    for (const SplitVolume &volume : repair.saved) {
+        if (!repair.victim.whole)
+            steps.push_back(
+                commandStep({.title = Message::tr("Activate %1", {volume.path()}),
+                             .timeout = lvmTimeout,
+                             .effect = {.kind = EffectKind::Activate, .object = volume.path()}},
+                            repair.victimNode(), activateCommand(volume.path())));
+        steps.push_back(copyStep(repair, volume, progress));
+    }
+    steps.push_back(recordCopiesStep(repair, progress));
+}
+
+void addDemotion(std::vector<Step> &steps, const Repair &repair)
+{
+    if (!repair.victimIsPrimary() && !repair.promotesToRead())
+        return;
+    for (const QString &group : repair.use.groups)
+        steps.push_back(deactivateGroupStep(repair.victimNode(), group));
+    steps.push_back(demoteStep(repair.pair.own, repair.resource()));
+}
+
+void addChecks(std::vector<Step> &steps, const Repair &repair, const SharedProgress &progress)
+{
+    if (repair.victim.whole) {
+        for (const SplitVolume &disk : repair.saved)
+            steps.push_back(findDiskStep(repair, disk, progress));
+    }
+    const auto measured = [progress] {
+        Bytes total;
+        for (const DataSource &disk : std::as_const(progress->backingDisks))
+            total.value += disk.size.value;
+        return total;
+    };
+    if (!repair.saved.isEmpty())
+        steps.push_back(folderStep(folderNeedOf(repair), measured));
+    if (!repair.victim.whole && repair.victimIsPrimary())
+        steps.push_back(checkVolumesStep(repair, VolumeUse::MayBeOpen));
+}
+} // namespace
+
+QString copyFileOf(const RepairRecord &record, const QString &volume)
+{
+    QString name = u"%1-%2-%3"_s.arg(record.resource.text(), record.discarded.text(), volume);
+    if (record.number > 1)
+        name += u"-%1"_s.arg(record.number);
+    return QDir::cleanPath(record.folder + u'/' + name.replace(u'/', u'-') + u".raw"_s);
+}
+
+FolderNeed folderNeedOf(const Repair &repair)
+{
+    FolderNeed need{
+        .node = repair.victimNode(), .folder = repair.record->folder, .groups = repair.use.groups};
+    for (const DrbdResource &volume : repair.pair.volumes)
+        need.drbdDevices << u"drbd%1"_s.arg(volume.minor);
+    for (const SplitVolume &volume : repair.saved) {
+        need.files << copyFileOf(*repair.record, volume.path());
+        if (!repair.victim.whole)
+            need.room.value += volume.size.value;
+    }
+    return need;
+}
+
+std::vector<Step> saveSteps(const Repair &repair)
+{
+    const auto progress = std::make_shared<SaveProgress>();
+    std::vector<Step> steps;
+    addChecks(steps, repair, progress);
+    steps.push_back(openRecordStep(repair));
+    // First, because a side that still waits for its peer is exposed to the after-sb policy as soon
+    // as its role changes.
+    if (repair.pair.own.connection() != DrbdConnection::StandAlone)
+        steps.push_back(disconnectStep(repair.pair.own, repair.resource()));
+    steps.push_back(checksumKeptStep(repair));
+    if (repair.promotesToRead()) {
+        steps.push_back(promoteStep(repair.pair.own, repair.resource()));
+        steps.push_back(scanStep(repair.victimNode()));
+    }
+    for (const SplitGuest &guest : repair.victim.guests.value_or(QList<SplitGuest>()))
+        steps.push_back(stopGuestStep(guest, repair.victimNode(), *repair.tool));
+    if (repair.victim.whole) {
+        addDemotion(steps, repair);
+        addCopies(steps, repair, progress);
+        return steps;
+    }
+    if (repair.victimIsPrimary() || repair.promotesToRead())
+        steps.push_back(checkVolumesStep(repair, VolumeUse::MustBeClosed));
+    addCopies(steps, repair, progress);
+    addDemotion(steps, repair);
+    return steps;
+}
+} // namespace Core
