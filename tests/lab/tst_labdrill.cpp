@@ -46,6 +46,11 @@ void TstLabDrill::theNodeComesBackAndTheOutageIsMeasured()
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
     QVERIFY(lab.settled());
+    // The drill cannot find a lab guest's address, so it waits only for the guest's process. With a
+    // boot this slow, the drill normally ends before the guest answers.
+    QVERIFY2(lab.lab({u"do"_s, u"set"_s, u"guest-boot-time"_s, u"100000"_s}),
+             lab.said().constData());
+    constexpr qint64 bootTime = 10'000; // ms of real time: the lab runs ten times as fast
     const GuestCalls calls(placeOf(lab, 102)); // under HA, on node2
     QVERIFY(OpenLab::within([&] { return calls.heard().contains(102); }));
     Verb verb;
@@ -60,8 +65,12 @@ void TstLabDrill::theNodeComesBackAndTheOutageIsMeasured()
     QCOMPARE(logText(last->result), logText(outcome.result));
     QVERIFY2(logText(last->result).contains(u"102"_s), qPrintable(logText(last->result)));
     QVERIFY(lab.machine(u"node1"_s).running.value->ids.contains(102));
-    const std::optional<GuestOutage> heard = calls.heard().value(102);
-    QVERIFY(heard && heard->until.isValid());
+    std::optional<GuestOutage> heard;
+    QVERIFY(OpenLab::within([&] {
+        heard = calls.heard().value(102);
+        return heard && heard->until.isValid();
+    }));
+    QCOMPARE_GE(heard->from.msecsTo(heard->until), bootTime);
     qInfo("heard from outside: silent for %lld ms; %s", heard->from.msecsTo(heard->until),
           qPrintable(logText(last->result)));
 }
