@@ -15,6 +15,7 @@ work=$(mktemp -d)
 process=
 trap '[ -z "$process" ] || kill "$process" 2>/dev/null || true; rm -rf "$work"' EXIT
 # No settings of this person, and no window that is open already.
+unset BINOME_DATA
 export XDG_CONFIG_HOME=$work/config XDG_DATA_HOME=$work/data
 
 program=("$@")

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "testmain.h"
 
-#include <QFile>
-#include <QTemporaryDir>
+#include "tests/privatedata.h"
+
 #include <QTest>
 #include <QThreadPool>
 
@@ -32,20 +32,13 @@ QString folded(const QString &name)
     return QString(name).remove(u'_').toLower();
 }
 
-// Settings and state of this process and its children alone: programs of tests run side by side,
-// and the lock of whoever acts on a cluster lies there. Nothing of the person's is read or written.
-void moveTo(const QTemporaryDir &home)
+// Hides the user's keychain and running console, unless tst_secrets is allowed to use the keychain.
+void leaveDesktopSession()
 {
-#ifdef Q_OS_WIN
-    qputenv("BINOME_DATA", QFile::encodeName(home.path()));
-#else
-    qputenv("XDG_CONFIG_HOME", QFile::encodeName(home.filePath(QStringLiteral("config"))));
-    qputenv("XDG_DATA_HOME", QFile::encodeName(home.filePath(QStringLiteral("data"))));
-    if (!qEnvironmentVariableIsSet("BINOME_OPEN_KEYRING")) { // tst_secrets may use theirs
-        qunsetenv("DBUS_SESSION_BUS_ADDRESS");
-        qunsetenv("XDG_RUNTIME_DIR");
-    }
-#endif
+    if (qEnvironmentVariableIsSet("BINOME_OPEN_KEYRING"))
+        return;
+    qunsetenv("DBUS_SESSION_BUS_ADDRESS");
+    qunsetenv("XDG_RUNTIME_DIR");
 }
 } // namespace
 
@@ -57,8 +50,8 @@ bool Testing::registerClass(const char *name, Factory factory)
 
 int main(int argc, char **argv)
 {
-    const QTemporaryDir home;
-    moveTo(home);
+    const Testing::PrivateData data;
+    leaveDesktopSession();
     TestApplication app(argc, argv);
     QStringList arguments = QCoreApplication::arguments();
     QString only;

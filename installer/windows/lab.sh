@@ -12,6 +12,7 @@ programs=$(realpath "$1") windows=$(realpath "$2")
 work=$(mktemp -d)
 folder="$work/Données de Zoé"
 export WINEPREFIX=${BINOME_WINEPREFIX:-${XDG_CACHE_HOME:-$HOME/.cache}/binome-windows/wine} # winepath's, too
+export BINOME_DATA=$work/data
 mkdir -p "$folder"
 trap '"$programs/binome-lab" down --dir "$work/lab" >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
 

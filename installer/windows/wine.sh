@@ -7,6 +7,7 @@
 set -uo pipefail
 
 export WINEPREFIX=${BINOME_WINEPREFIX:-${XDG_CACHE_HOME:-$HOME/.cache}/binome-windows/wine}
+unset BINOME_DATA # Wine passes it on, and it would lead out of the prefix
 export WINEDEBUG=${WINEDEBUG:--all} WINEDLLOVERRIDES="mscoree,mshtml="
 (
     flock 9

@@ -14,6 +14,7 @@
 #include "core/store/journal.h"
 #include "core/transport/sshsession.h"
 #include "tests/bench/benchlab.h"
+#include "tests/privatedata.h"
 
 #include <QCoreApplication>
 #include <QTest>
@@ -269,6 +270,7 @@ void measureEmptying(Console &console)
 
 int main(int argc, char **argv)
 {
+    const Testing::PrivateData data;
     QCoreApplication app(argc, argv);
     const int rounds = argc > 1 ? std::max(1, std::atoi(argv[1])) : 10;
     BenchLab lab;

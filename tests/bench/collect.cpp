@@ -12,6 +12,7 @@
 #include "core/transport/sshsession.h"
 #include "tests/bench/asked.h"
 #include "tests/bench/benchlab.h"
+#include "tests/privatedata.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -343,6 +344,7 @@ bool slowedDown(const BenchLab &lab)
 
 int main(int argc, char **argv)
 {
+    const Testing::PrivateData data;
     QCoreApplication app(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
     BenchLab lab;

@@ -7,6 +7,7 @@
 #include "core/session/session.h"
 #include "tests/bench/asked.h"
 #include "tests/bench/benchlab.h"
+#include "tests/privatedata.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -126,6 +127,7 @@ void report(const char *name, const QList<Said> &said, double end)
 
 int main(int argc, char **argv)
 {
+    const Testing::PrivateData data;
     QCoreApplication app(argc, argv);
     const double rate = argc > 1 ? atof(argv[1]) : 300;
     BenchLab lab;

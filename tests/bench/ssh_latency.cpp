@@ -6,13 +6,13 @@
 #include "core/transport/sshsession.h"
 #include "tests/bench/asked.h"
 #include "tests/fake/opensshserver.h"
+#include "tests/privatedata.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
 #include <QEventLoop>
 #include <QFileInfo>
 #include <QFutureWatcher>
-#include <QStandardPaths>
 
 #include <algorithm>
 #include <cstdio>
@@ -144,8 +144,8 @@ void report(const QList<Contender> &contenders)
 
 int main(int argc, char **argv)
 {
+    const Testing::PrivateData data;
     QCoreApplication app(argc, argv);
-    QStandardPaths::setTestModeEnabled(true);
     const int rounds = argc > 1 ? std::max(1, std::atoi(argv[1])) : 20;
     OpenSshServer server;
     if (!server.start())

@@ -15,6 +15,7 @@
 #include "tests/bench/benchlab.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/place.h"
+#include "tests/privatedata.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -213,7 +214,7 @@ bool quietProgram(const BenchLab &lab, int seconds)
     constexpr int warmingUp = 20; // seconds: connections, first pictures, what is read once
     const QTemporaryDir home;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    for (const char *folder : {"XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME"})
+    for (const char *folder : {"BINOME_DATA", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME"})
         environment.insert(QString::fromLatin1(folder), home.path());
     QProcess program;
     program.setProcessEnvironment(environment);
@@ -272,6 +273,7 @@ bool eventsToPixels(const BenchLab &lab, int times)
 
 int main(int argc, char **argv)
 {
+    const Testing::PrivateData data;
     qputenv("QT_QPA_PLATFORM", "offscreen");
     QApplication app(argc, argv);
     startToPainted();

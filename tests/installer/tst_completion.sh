@@ -9,7 +9,8 @@ source_folder=$1
 bin=$2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-export XDG_CONFIG_HOME=$work
+unset BINOME_DATA # the completion must find the default folder
+export XDG_CONFIG_HOME=$work XDG_DATA_HOME=$work
 mkdir -p "$work/binome/clusters"
 : >"$work/binome/clusters/atelier.json"
 : >"$work/binome/clusters/Site de Lyon.json"

@@ -27,7 +27,7 @@ inline CtlRun ctl(const QStringList &arguments, const QString &stateHome = {})
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QStringLiteral("LC_ALL"), QStringLiteral("C.UTF-8"));
     if (!stateHome.isEmpty())
-        environment.insert(QStringLiteral("XDG_DATA_HOME"), stateHome);
+        environment.insert(QStringLiteral("BINOME_DATA"), stateHome + QStringLiteral("/binome"));
     process.setProcessEnvironment(environment);
     process.start(Testing::program("binomectl"), arguments);
     process.closeWriteChannel(); // nobody answers questions

@@ -20,7 +20,7 @@ write_profile()
     done
     say "{\"formatVersion\": 1, \"name\": \"realpair\", \"role\": \"administrator\", \"machines\": [$machines]}" \
         >"$world/profile.json"
-    export XDG_CONFIG_HOME=$world/desk XDG_DATA_HOME=$world/desk LC_ALL=C.UTF-8
+    export BINOME_DATA=$world/desk/binome LC_ALL=C.UTF-8
 }
 ctl() { "$binomectl" "$1" "$world/profile.json" "${@:2}" --lang en 2>&1; }
 act()

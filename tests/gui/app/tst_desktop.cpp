@@ -24,8 +24,7 @@ public:
     Program(const QString &home, const QStringList &arguments)
     {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(u"XDG_CONFIG_HOME"_s, home);
-        environment.insert(u"XDG_DATA_HOME"_s, home);
+        environment.insert(u"BINOME_DATA"_s, home + u"/binome"_s);
         environment.insert(u"XDG_RUNTIME_DIR"_s, home);
         setProcessEnvironment(environment);
         setProcessChannelMode(QProcess::MergedChannels);

@@ -35,8 +35,7 @@ private slots:
         const QTemporaryDir home;
         QProcess program;
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(u"XDG_CONFIG_HOME"_s, home.path());
-        environment.insert(u"XDG_DATA_HOME"_s, home.path());
+        environment.insert(u"BINOME_DATA"_s, home.path());
         program.setProcessEnvironment(environment);
         program.setProcessChannelMode(QProcess::MergedChannels);
         // That the recording is not there is said when the window is up.

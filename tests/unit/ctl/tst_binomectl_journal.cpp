@@ -53,7 +53,7 @@ TstBinomectlJournal::Told TstBinomectlJournal::run(const QStringList &arguments)
 {
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(u"XDG_DATA_HOME"_s, m_home->path());
+    environment.insert(u"BINOME_DATA"_s, m_home->filePath(u"binome"_s));
     process.setProcessEnvironment(environment);
     process.start(Testing::program("binomectl"), QStringList{u"--lang=en"_s} + arguments);
     process.closeWriteChannel();
