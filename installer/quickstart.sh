@@ -147,7 +147,7 @@ failed_tests()
 {
     local code=$1
     say "==> what the failed tests said"
-    grep -h -A 4 '^FAIL!' build/test/Testing/Temporary/LastTest.log | head -n 60 || true
+    grep -h -A 4 '^FAIL!' build/test/Testing/first-run.log | head -n 60 || true
     stopped "$code"
 }
 

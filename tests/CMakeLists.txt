@@ -14,6 +14,8 @@ endif()
 # a TLS server with a key from a text).
 # WAITS: its classes wait for daemons and clocks more than they compute. ctest is given three places
 # a processor, of which they take one and the others three. What may take long begins first.
+# LABELS: the default is the name of the folder. `live` marks tests on a running lab or a real
+# cluster, the only ones that tests/run.sh may retry.
 function(binome_test_folder folder)
     cmake_parse_arguments(arg "WAITS" "TIMEOUT;PRECOMPILED" "LIBS;SOURCES;ENVIRONMENT;LABELS;POSIX_ONLY" ${ARGN})
     file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/tst_*.cpp)

@@ -3,16 +3,72 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # usage: tests/run.sh PRESET
-# Every test of what is built. A few that failed are run once more, one by one: what waited too short beside
-# others on a busy machine passes then, and is named; what is broken fails again.
+# Runs every test of a built preset. Tests with the label `live` depend on daemons and real time, so
+# up to five of them are retried once, alone. Any other failure is final, as is any failure in a
+# build with sanitizers. Leaves in build/PRESET/Testing:
+#   first-run.log   the output of every test in the first run
+#   retry.log       the output of the retried tests
+#   retried.txt     one line per retried test: its name, then "passed" or "failed"
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-log=build/$1/Testing/Temporary/LastTestsFailed.log
+preset=${1:?usage: tests/run.sh PRESET}
+results=build/$preset/Testing
+log=$results/Temporary/LastTest.log
+failures=$results/Temporary/LastTestsFailed.log
+most_retries=5
 
-# Three places a processor: see binome_test_folder in tests/CMakeLists.txt.
-if ctest --preset "$1" --parallel "$((3 * $(nproc)))"; then exit; else code=$?; fi
-if [ ! -s "$log" ] || [ "$(wc -l <"$log")" -gt 5 ]; then exit "$code"; fi
-names=$(sed 's/^[0-9]*://' "$log" | paste -sd ' ')
-printf '==> failed beside others, now each alone: %s\n' "$names"
-ctest --preset "$1" --rerun-failed
-printf '==> passed alone, and failed beside others: %s\n' "$names"
+# Each test must use its own data folder. This one replaces the user's and must stay unused.
+decoy=$(mktemp -d)
+trap 'rm -rf "$decoy"' EXIT
+export BINOME_DATA=$decoy/binome XDG_CONFIG_HOME=$decoy XDG_DATA_HOME=$decoy
+
+failed_tests() { if [ -e "$failures" ]; then sed 's/^[0-9]*://' "$failures"; fi; }
+
+# run_ctest LOG OPTION...: ctest overwrites its own log at each call, and keeps old failures.
+run_ctest()
+{
+    local status=0
+    rm -f "$log" "$failures"
+    ctest --preset "$preset" "${@:2}" || status=$?
+    if [ -e "$log" ]; then cp "$log" "$results/$1"; fi
+    return "$status"
+}
+
+may_retry()
+{
+    local live name
+    if [ $# -eq 0 ] || [ $# -gt "$most_retries" ]; then return 1; fi
+    if grep -q '^BINOME_SANITIZE:[A-Z]*=.' "build/$preset/CMakeCache.txt"; then return 1; fi
+    live=$(ctest --test-dir "build/$preset" --show-only -L '^live$' | sed -n 's/^ *Test *#[0-9]*: //p')
+    for name; do grep -qxF "$name" <<<"$live" || return 1; done
+}
+
+retry()
+{
+    local name outcome status=0
+    printf '==> retrying live tests one at a time: %s\n' "$*"
+    run_ctest retry.log --parallel 1 -R "^($(IFS='|' && printf '%s' "${*//./\\.}"))\$" || status=$?
+    for name; do
+        outcome=passed
+        if grep -qxF "$name" < <(failed_tests); then outcome=failed; fi
+        printf '%s %s\n' "$name" "$outcome" >>"$results/retried.txt"
+        printf '==> %s: retry %s; the first failure is in %s\n' "$name" "$outcome" "$results/first-run.log"
+    done
+    return "$status"
+}
+
+rm -f "$results"/{first-run.log,retry.log,retried.txt}
+status=0
+# Three slots per processor: see binome_test_folder in tests/CMakeLists.txt.
+run_ctest first-run.log --parallel "$((3 * $(nproc)))" || status=$?
+mapfile -t failed < <(failed_tests)
+if may_retry "${failed[@]}"; then
+    status=0
+    retry "${failed[@]}" || status=$?
+fi
+if [ -e "$BINOME_DATA" ]; then
+    printf "==> FAILED: a test wrote to the user's data folder. Set BINOME_DATA in that test.\n"
+    (cd "$decoy" && find binome)
+    exit 1
+fi
+exit "$status"

@@ -64,7 +64,8 @@ if(BINOME_TOGETHER)
     endforeach()
 endif()
 
-binome_test_folder(lab WAITS LIBS binome_core TIMEOUT 1800 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1200000)
+binome_test_folder(lab WAITS LIBS binome_core LABELS lab live TIMEOUT 1800
+    ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1200000)
 if(TARGET lab_tests)
     add_dependencies(lab_tests binome-lab binomectl)
 endif()

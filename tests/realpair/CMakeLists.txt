@@ -7,6 +7,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     foreach(name tst_realpair tst_playedpve)
         add_test(NAME realpair.${name}
                  COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/${name}.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-        set_tests_properties(realpair.${name} PROPERTIES LABELS realpair SKIP_RETURN_CODE 77 TIMEOUT 1800 COST 900)
+        set_tests_properties(realpair.${name} PROPERTIES LABELS "realpair;live"
+            SKIP_RETURN_CODE 77 TIMEOUT 1800 COST 900)
     endforeach()
 endif()

@@ -9,7 +9,7 @@ if(BUILD_GUI)
     find_package(Threads REQUIRED)
     binome_test_folder(windowlab WAITS PRECOMPILED binome_gui LIBS binome_app binome_translations PkgConfig::LIBSSH Threads::Threads
         SOURCES ../fake/sshserver.cpp ../fake/sshserver.h walkhands.cpp TIMEOUT 480
-        ENVIRONMENT QT_QPA_PLATFORM=offscreen)
+        LABELS windowlab live ENVIRONMENT QT_QPA_PLATFORM=offscreen)
     target_compile_definitions(windowlab_tests PRIVATE BINOME_TEST_WIDGETS)
     add_dependencies(windowlab_tests binome-lab)
 endif()
