@@ -1,0 +1,114 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# tst_tidy.sh SOURCE_FOLDER: which sources .ci/tidy checks, and when it reuses a result.
+# shellcheck source=fixture.sh disable=SC2317 # functions are called through expect
+source "${0%/*}/fixture.sh"
+require git python3 clang++ clang-tidy
+
+mkdir -p "$work/project"/{.ci,core,gui} "$work/system"
+cd "$work/project" || exit 1
+cp "$source_folder/.ci/tidy" .ci/
+cp "$source_folder/"{.clang-tidy,.gitignore,cmake/together.cmake} .
+cat >CMakeLists.txt <<END
+cmake_minimum_required(VERSION 3.25)
+project(sample CXX)
+set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+set(BINOME_TOGETHER ON)
+include(together.cmake)
+add_subdirectory(core)
+END
+cat >core/CMakeLists.txt <<END
+file(GLOB sources *.cpp \${CMAKE_SOURCE_DIR}/gui/*.cpp)
+add_library(sample \${sources})
+binome_together(sample)
+target_precompile_headers(sample PRIVATE <stddef.h>)
+target_include_directories(sample PRIVATE \${CMAKE_SOURCE_DIR})
+target_include_directories(sample SYSTEM PRIVATE "$work/system")
+target_compile_options(sample PRIVATE -Wall)
+END
+echo 'int library();' >"$work/system/library.h"
+echo 'int inner();' >core/inner.h
+printf '#include "core/inner.h"\n#include <library.h>\n' >core/a.h
+printf '#include "core/a.h"\nint a() { return inner() + library(); }\n' >core/a.cpp
+echo 'int b() { return 0; }' >core/b.cpp
+echo 'int c() { return 0; }' >gui/c.cpp
+git init -q . && commit
+git rev-parse HEAD >.ci/baseline && commit
+configure() { cmake -G Ninja -B build/test -DCMAKE_CXX_COMPILER=clang++ "$@"; }
+expect passes configure
+
+finding='double half(int n) { return 1.0 * (n / 2); }'
+restore() { git reset -q --hard && git clean -qf; }
+
+# rejects FILE TEXT MESSAGE: the check of the work tree fails once FILE ends in TEXT.
+rejects()
+{
+    echo "$2" >>"$1"
+    fails .ci/tidy && printed "$3"
+    local status=$?
+    restore
+    return "$status"
+}
+
+behaviour "a changed source must pass clang-tidy, also in gui"
+expect rejects gui/c.cpp "$finding" bugprone-integer-division
+behaviour "it must compile without the precompiled header and without its joint unit"
+expect rejects core/b.cpp 'size_t size();' "unknown type name 'size_t'"
+expect rejects core/b.cpp 'int d() { return inner(); }' "undeclared identifier 'inner'"
+behaviour "compiler warnings are errors"
+expect rejects core/b.cpp 'void d() { int unused; }' unused-variable
+expect rejects core/b.cpp 'int n; int d(int n) { return n; }' shadow
+expect rejects core/b.cpp 'int _Name;' reserved-identifier
+behaviour "a header is checked through a source, even one that includes it indirectly"
+expect rejects core/inner.h "inline $finding" 'FAILED: core/a.cpp'
+behaviour "a file that nothing compiles fails"
+expect rejects core/unused.h 'int unused();' 'FAILED: core/unused.h'
+behaviour "a new source is found before it is committed or configured"
+expect rejects gui/new.cpp "$finding" bugprone-integer-division
+expect passes configure
+
+behaviour "a failure is not cached"
+expect rejects gui/c.cpp "$finding" bugprone-integer-division
+
+behaviour "a clone in another folder reuses a pass"
+expect passes .ci/tidy core/a.cpp
+expect printed '1 passed, 0 cached'
+git clone -q . "$work/other clone" && cd "$work/other clone" || exit 1
+expect passes configure
+expect passes .ci/tidy core/a.cpp
+expect printed '0 passed, 1 cached'
+
+behaviour "a change of any input invalidates the pass"
+for file in core/inner.h "$work/system/library.h" .clang-tidy; do
+    echo >>"$file"
+    expect passes .ci/tidy core/a.cpp
+    expect printed '1 passed, 0 cached'
+done
+expect passes configure -DCMAKE_CXX_FLAGS=-DOTHER
+expect passes .ci/tidy core/a.cpp
+expect printed '1 passed, 0 cached'
+restore
+
+behaviour "committed changes count from the baseline, with no time limit"
+echo "$finding" >>gui/c.cpp && commit && commit
+expect fails .ci/tidy --rotate 1
+expect printed 'FAILED: gui/c.cpp'
+expect passes .ci/tidy --since HEAD
+
+behaviour "without a known baseline every source is checked"
+echo 0123456789abcdef >.ci/baseline
+expect fails .ci/tidy
+expect printed '3 required sources'
+restore
+
+behaviour "a finding of the rotation is reported, and fails the next run until it is fixed"
+expect passes .ci/tidy --since HEAD --rotate 300
+expect printed 'warning: gui/c.cpp'
+expect fails .ci/tidy --since HEAD --rotate 300
+expect fails .ci/tidy --since HEAD --rotate 300
+echo 'int c() { return 0; }' >gui/c.cpp && commit
+expect passes .ci/tidy --since HEAD --rotate 300
+
+finish
