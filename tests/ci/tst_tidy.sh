@@ -69,6 +69,13 @@ behaviour "a new source is found before it is committed or configured"
 expect rejects gui/new.cpp "$finding" bugprone-integer-division
 expect passes configure
 
+behaviour "moc runs for the check, and warnings in its output do not count"
+# shellcheck disable=SC2016 # the stub expands it
+echo 'echo "int qt_meta_data_Core__B;" >"$2"' >build/test/moc.sh
+echo '#include "b.moc"' >>core/b.cpp
+expect passes .ci/tidy
+restore
+
 behaviour "a failure is not cached"
 expect rejects gui/c.cpp "$finding" bugprone-integer-division
 
