@@ -40,8 +40,8 @@ Outcome noLongerWatched(int step)
 {
     return {OutcomeKind::NotConfirmed, step,
             error(ErrorKind::Cancelled,
-                  Message::tr("No longer watched, as it was asked: what was sent before goes on by "
-                              "itself, and nothing more is sent"))};
+                  Message::tr("No longer watched, as requested. Commands already sent continue, "
+                              "and any remaining steps were not run."))};
 }
 
 ClusterLock::Setup lockOf(const ActionSetup &setup, const ActionReach &reach)
@@ -370,7 +370,8 @@ std::optional<Outcome> ActionWork::executed(ActionShell &shell, ActionShell &wat
         return Outcome{sending.sent() ? OutcomeKind::NotConfirmed : OutcomeKind::Failed, index,
                        lost};
     // It left and its answer did not come back: what it did is to be seen, never to be repeated.
-    if (!sending.sent() || !leavesOpen(done.error().kind))
+    if (!sending.sent() || !leavesOpen(done.error().kind)
+        || step.info.effect.kind == EffectKind::Check)
         return Outcome{OutcomeKind::Failed, index, done.error()};
     note(ActionWarnings::endUnseen(done.error()));
     const std::optional<Outcome> seen = verified(watching, index, step);

@@ -212,7 +212,8 @@ void append(std::vector<Step> &steps, std::vector<Step> more)
 Step lookStep(StepInfo info, std::function<Expected<void>(Shell &)> look)
 {
     info.effect.kind = EffectKind::Check;
-    return {std::move(info), std::move(look), nothing};
+    // The engine verifies a step whose reply was lost, and there is nothing here to verify.
+    return provenByAnswer({std::move(info), std::move(look), nothing});
 }
 
 Step watchStep(StepInfo info, std::function<Expected<void>(Shell &)> see)
