@@ -11,6 +11,7 @@
 #include "core/ctl/repairstate.h"
 #include "core/ctl/splitsides.h"
 #include "core/model/clusterkind.h"
+#include "core/model/freshfacts.h"
 #include "core/store/journal.h"
 
 #include <QCoreApplication>
@@ -133,6 +134,18 @@ MakePlanner plannerOf(const SplitBrainOptions &options, const ResourceName &reso
     return [planner](Session &) { return planner; };
 }
 
+// Nodes that may have DRBD, and whose state of it is unknown.
+QStringList unreadNodes(const ClusterSnapshot &snapshot)
+{
+    QStringList names;
+    for (const NodeName &node : nodesOf(snapshot)) {
+        const Machine &machine = machineOf(snapshot, node);
+        if (!answers(machine) || machine.providers.isEmpty() || machine.drbd.error)
+            names << node.text();
+    }
+    return names;
+}
+
 // `name`: the cluster as the user typed it, for the suggested commands.
 int showState(const ClusterProfile &profile, const QString &name, bool json)
 {
@@ -140,11 +153,15 @@ int showState(const ClusterProfile &profile, const QString &name, bool json)
     QObject::connect(&cluster, &OneCluster::ready, &cluster, [&cluster, name, json] {
         const SnapshotPtr snapshot = cluster.session().store().current();
         const QList<SplitBrain> all = splitBrains(*snapshot);
+        const QStringList unread = unreadNodes(*snapshot);
+        const bool blind = unread.size() == nodesOf(*snapshot).size();
+        if (!unread.isEmpty())
+            complain(Message::tr("The state of DRBD cannot be read on %1", {unread.join(u", "_s)}));
         if (json)
             writeTo(stdout, sidesDocument(cluster.session().profile().name, all, *snapshot));
-        else
+        else if (!blind)
             say(sidesText(all) + repairStateText(name, *snapshot));
-        QCoreApplication::exit(all.isEmpty() ? Done : NotWell);
+        QCoreApplication::exit(all.isEmpty() && !blind ? Done : NotWell);
     });
     return QCoreApplication::exec();
 }

@@ -24,7 +24,7 @@ QList<EvidenceRef> recordEvidence(const ClusterSnapshot &snapshot)
 Verdict copyVerdict(const SavedVersion &version)
 {
     const MessageList owner{labelOf(version.owner)};
-    const QList<Argument> source{version.node.text(), version.savedAt()};
+    const QList<Argument> source{version.node.text(), datedTime(version.savedAt())};
     if (version.state == CopyState::PartlyRestored)
         return {VerdictState::Bad,
                 Message::tr("%1 is partly restored", {owner}),
@@ -45,18 +45,21 @@ Verdict copyVerdict(const SavedVersion &version)
             {}};
 }
 
-Message remainingWork(const RepairRecord &record)
+Message remainingWork(const RepairRecord &record, const ClusterSnapshot &snapshot)
 {
     QStringList guests;
-    for (const StoppedGuest &guest : record.stopped)
-        guests << QString::number(guest.id);
+    for (const StoppedGuest &guest : record.stopped) {
+        if (!isRunningAnywhere(guest.id, snapshot))
+            guests << QString::number(guest.id);
+    }
     if (guests.isEmpty())
         return Message::tr("If no console is running it, finish the repair.");
-    return Message::tr("Guests to restart: %1. If no console is running it, finish the repair.",
+    return Message::tr("Stopped guests: %1. If no console is running it, finish the repair.",
                        {guests.join(QStringLiteral(", "))});
 }
 
-void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record)
+void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record,
+                      const ClusterSnapshot &snapshot)
 {
     const QString resource = record.resource.text();
     if (record.keptChanged)
@@ -74,7 +77,7 @@ void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record)
         notices << RepairNotice{.kind = NoticeKind::Unfinished,
                                 .verdict = {VerdictState::Warning,
                                             Message::tr("Repair of %1 is not finished", {resource}),
-                                            remainingWork(record),
+                                            remainingWork(record, snapshot),
                                             {}},
                                 .resource = record.resource,
                                 .node = record.discarded};
@@ -82,7 +85,7 @@ void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record)
 
 RepairNotice discardNotice(const AutoDiscard &discard)
 {
-    const QList<Argument> words{discard.amount, discard.resource.text(), discard.at};
+    const QList<Argument> words{discard.amount, discard.resource.text(), datedTime(discard.at)};
     const Message reason = discard.at.isValid()
         ? Message::tr("Its after-sb policy overwrote up to %1 of %2 on %3, without a copy. Check "
                       "the guests, then acknowledge this warning.",
@@ -134,7 +137,7 @@ QList<RepairNotice> repairNotices(const ClusterSnapshot &snapshot)
                                 .node = version.node,
                                 .guest = version.owner.guest};
     for (const RepairRecord &record : repairRecordsOf(snapshot))
-        addRecordNotices(notices, record);
+        addRecordNotices(notices, record, snapshot);
     for (RepairNotice &notice : notices)
         notice.verdict.evidence = recordEvidence(snapshot);
     for (const AutoDiscard &discard : autoDiscards(snapshot))

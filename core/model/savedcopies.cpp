@@ -157,6 +157,11 @@ bool waitsForSavedCopy(int guest, const ClusterSnapshot &snapshot)
     });
 }
 
+QString datedTime(const QDateTime &time)
+{
+    return time.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+}
+
 Message labelOf(const CopyOwner &owner)
 {
     return owner.guest > 0 ? Message::tr("Guest %1", {owner.text()}) : message("%1", {owner.name});
@@ -171,13 +176,16 @@ Message currentVersionOf(const SavedVersion &version, const ClusterSnapshot &sna
         qint64 since = record.savedAt.toSecsSinceEpoch();
         for (const qint64 start : lastStartsOf(copy.owner.guest, snapshot))
             since = std::max(since, start);
-        return Message::tr("written after %1", {QDateTime::fromSecsSinceEpoch(since, Qt::UTC)});
+        return Message::tr("written after %1",
+                           {datedTime(QDateTime::fromSecsSinceEpoch(since, Qt::UTC))});
     }
     if (copy.volumes.constFirst().baseline == absentVolume && copy.volumes.size() == 1)
         return Message::tr("none: the volume existed on %1 only", {version.node.text()});
     if (copy.origin == WriteOrigin::DiscardedSide && record.splitAt.isValid())
-        return Message::tr("from %1, as of the split on %2", {record.kept.text(), record.splitAt});
-    return Message::tr("from %1, as of the repair on %2", {record.kept.text(), record.savedAt});
+        return Message::tr("from %1, as of the split on %2",
+                           {record.kept.text(), datedTime(record.splitAt)});
+    return Message::tr("from %1, as of the repair on %2",
+                       {record.kept.text(), datedTime(record.savedAt)});
 }
 
 bool isRunningAnywhere(int guest, const ClusterSnapshot &snapshot)

@@ -166,7 +166,7 @@ RepairRecord recordFrom(const QJsonValue &json)
 bool isPlausible(const SavedVolume &volume)
 {
     // The characters that LVM allows in a name.
-    static const QRegularExpression path(uR"(\A(drbd\d+|\w[\w+.-]*/[\w+.][\w+.-]*)\z)"_s);
+    static const QRegularExpression path(uR"(\A(drbd\d+|[\w+.][\w+.-]*/[\w+.][\w+.-]*)\z)"_s);
     constexpr qint64 largest = 1LL << 60;
     return path.match(volume.path).hasMatch() && volume.size.value >= 0
         && volume.size.value < largest && (volume.file.isEmpty() || volume.file.startsWith(u'/'));

@@ -92,11 +92,11 @@ ActionPlan beginDecisionPlan(VerbKind kind, const CopyDecision &decision, Messag
     ActionPlan plan = planFor(verb, snapshot, std::move(title));
     plan.touches = decision.nodes;
     feelNothing(plan);
-    if (decision.versions.isEmpty())
+    if (tellersOf(snapshot, &Machine::repairRecords).empty())
+        block(plan, "restore.unreachable", Message::tr("No node reports its repair records"));
+    else if (decision.versions.isEmpty())
         block(plan, "restore.none",
               Message::tr("No saved copy of %1 is recorded", {decision.owner.text()}));
-    else if (decision.nodes.isEmpty())
-        block(plan, "restore.unreachable", Message::tr("No node is reachable"));
     return plan;
 }
 

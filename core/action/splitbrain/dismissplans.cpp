@@ -21,12 +21,12 @@ Expected<void> noUpdate(Shell &)
 void describeDrop(ActionPlan &plan, const SavedVersion &version, const CopyRequest &request,
                   const ClusterSnapshot &snapshot)
 {
-    addOwnerFinding(
-        plan, Severity::Warning, "drop.loss", version.owner,
-        Message::tr("%1 gives up the writes saved from %2 on %3, and keeps the current "
-                    "version (%4)",
-                    {MessageList{labelOf(version.owner)}, version.node.text(), version.savedAt(),
-                     MessageList{currentVersionOf(version, snapshot)}}));
+    addOwnerFinding(plan, Severity::Warning, "drop.loss", version.owner,
+                    Message::tr("%1 gives up the writes saved from %2 on %3, and keeps the current "
+                                "version (%4)",
+                                {MessageList{labelOf(version.owner)}, version.node.text(),
+                                 datedTime(version.savedAt()),
+                                 MessageList{currentVersionOf(version, snapshot)}}));
     QStringList files;
     for (const CopyPart &part : version.parts + version.olderParts) {
         for (const SavedVolume &volume : part.copy.volumes)

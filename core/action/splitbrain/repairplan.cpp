@@ -14,6 +14,7 @@
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/model/policyoutcome.h"
+#include "core/model/repairnotices.h"
 #include "core/model/savedcopies.h"
 
 #include <algorithm>
@@ -218,8 +219,8 @@ Repair newRepair(const RepairRequest &request, const SplitBrain &brain,
 // LVM cannot read a Secondary. Promoting the kept side cannot turn DRBD's policy against it.
 bool needsListing(const Repair &repair)
 {
-    return !repair.victim.whole && !repair.kept.whole && !repair.use.groupsKnown
-        && !repair.victimIsPrimary() && repair.pair.peer.role() == Role::Secondary;
+    return !repair.victim.whole && !repair.kept.whole && !repair.victimIsPrimary()
+        && repair.pair.peer.role() == Role::Secondary;
 }
 
 ActionPlan planListing(const Repair &repair, const ClusterSnapshot &snapshot)
@@ -341,6 +342,16 @@ ActionPlan planRepair(const RepairRequest &request, const ClusterSnapshot &snaps
     const QString resource = request.resource.text();
     const std::optional<SplitBrain> brain = splitBrainOf(snapshot, request.resource);
     const RepairRecords unfinished = unfinishedOf(request, snapshot);
+    // A new record could take the number of an unreadable one, and replace it.
+    const QList<RepairNotice> notices = repairNotices(snapshot);
+    if (const RepairNotice *unreadable
+        = firstWith(notices, &RepairNotice::kind, NoticeKind::Unreadable))
+        return blockedPlan(
+            request, "splitbrain.records",
+            Message::tr("The repair records on %1 cannot be read: %2. Check the files in %3.",
+                        {unreadable->node.text(), MessageList{unreadable->verdict.reason},
+                         QString::fromLatin1(repairRecordFolder)}),
+            snapshot);
     if (!brain && unfinished.isEmpty())
         return blockedPlan(
             request, "splitbrain.unknown",

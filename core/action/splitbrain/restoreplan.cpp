@@ -113,16 +113,16 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
     note(plan, "restore.restored",
          Message::tr("Restored: %1, saved from %2 on %3",
                      {listOf(version.volumes(), &SavedVolume::path), version.node.text(),
-                      version.savedAt()}));
+                      datedTime(version.savedAt())}));
     addOwnerFinding(plan, Severity::Warning, "restore.replaced", version.owner,
                     Message::tr("Replaced, after being saved beside the copy: the current version "
                                 "(%1)",
                                 {MessageList{currentVersionOf(version, snapshot)}}));
     for (const CopyPart &older : version.olderParts)
-        addOwnerFinding(
-            plan, Severity::Warning, "restore.older", version.owner,
-            Message::tr("The older copy of %1 is no longer tracked. Its files stay: %2",
-                        {older.record.savedAt, listOf(older.copy.volumes, &SavedVolume::file)}));
+        addOwnerFinding(plan, Severity::Warning, "restore.older", version.owner,
+                        Message::tr("The older copy of %1 is no longer tracked. Its files stay: %2",
+                                    {datedTime(older.record.savedAt),
+                                     listOf(older.copy.volumes, &SavedVolume::file)}));
 }
 
 // Returns the steps that make the volumes writable on the node, and notes what the peer can open.

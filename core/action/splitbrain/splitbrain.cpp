@@ -84,8 +84,10 @@ bool fencesPeer(const NodeName &node, const ResourceName &resource, const Cluste
 Message whyWholeDisks(const SplitSide &side, const SplitBrain &brain,
                       const ClusterSnapshot &snapshot)
 {
-    if (!brain.usesLvm)
+    if (!kindOf(snapshot).haTool())
         return Message::tr("guests cannot be saved separately on this cluster");
+    if (!brain.usesLvm)
+        return Message::tr("the resource has several volumes or uses DRBD 9");
     if (brain.use.groupsKnown && brain.use.groups.isEmpty())
         return Message::tr("the resource holds no volume group");
     if (std::ranges::any_of(brain.sides, hasSpecialVolumes))

@@ -8,6 +8,7 @@
 #include "core/model/divergence.h"
 #include "core/model/firstof.h"
 #include "core/model/policyoutcome.h"
+#include "core/model/repairnotices.h"
 #include "core/model/resourceuse.h"
 #include "core/model/savedcopies.h"
 
@@ -184,6 +185,10 @@ bool isRestarted(const GuestView &guest, const NodeName &node)
 void checkSavedCopiesOf(ActionPlan &plan, const QList<GuestView> &guests,
                         const ClusterSnapshot &snapshot)
 {
+    for (const RepairNotice &notice : repairNotices(snapshot)) {
+        if (notice.kind == NoticeKind::Unreadable && !guests.isEmpty())
+            warn(plan, "copy.records", notice.verdict.headline, "", notice.verdict.evidence);
+    }
     for (const SavedVersion &version : savedVersions(snapshot)) {
         const GuestView *guest = firstWith(guests, &GuestView::id, version.owner.guest);
         if (!guest || !guest->hosts.isEmpty() || !version.blocksStart())
@@ -191,9 +196,10 @@ void checkSavedCopiesOf(ActionPlan &plan, const QList<GuestView> &guests,
         const Message text = version.state == CopyState::PartlyRestored
             ? Message::tr("Guest %1 is partly restored. Restore it again first.",
                           {version.owner.text()})
-            : Message::tr("Guest %1 would start without the data saved from %2 on %3. Restore or "
-                          "drop that copy first.",
-                          {version.owner.text(), version.node.text(), version.savedAt()});
+            : Message::tr(
+                "Guest %1 would start without the data saved from %2 on %3. Restore or "
+                "drop that copy first.",
+                {version.owner.text(), version.node.text(), datedTime(version.savedAt())});
         addFinding(plan,
                    {.id = QStringLiteral("copy.saved"),
                     .severity = Severity::Blocker,
@@ -248,6 +254,19 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
                  Message::tr("Not known: whether %1 lies on %2, whose copies are not one",
                              {unplaced.join(QStringLiteral(", ")), view.name.text()}),
                  rule, view.evidence);
+    }
+}
+
+void warnOfBootWithoutCopy(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    for (const SavedVersion &version : savedVersions(snapshot)) {
+        const std::optional<GuestView> guest = guestNumber(version.owner.guest, snapshot);
+        if (version.blocksStart() && guest && guest->startsAtBoot && !guest->highlyAvailable
+            && guest->home == node)
+            warn(plan, "copy.saved",
+                 Message::tr("Guest %1 starts when %2 boots, without the data in its saved copy. "
+                             "Restore or drop the copy first.",
+                             {version.owner.text(), node.text()}));
     }
 }
 

@@ -16,6 +16,8 @@ namespace Core
 void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &node,
                    const ClusterSnapshot &snapshot);
 
+// `node` is about to go down. Warns about guests that wait for a saved copy and start at its boot.
+void warnOfBootWithoutCopy(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 // `node` is about to go down while the resource is disconnected. Warns if the after-sb policy may
 // discard either side's writes when it rejoins.
 void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const ReplicationView &view,

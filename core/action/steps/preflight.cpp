@@ -119,6 +119,7 @@ void checkVotes(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
 void checkCopies(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
                  Severity severity)
 {
+    warnOfBootWithoutCopy(plan, node, snapshot);
     for (const ReplicationView &view : replicationOf(snapshot)) {
         warnOfAutomaticDiscard(plan, node, view, snapshot);
         switch (copyOn(node, view)) {
