@@ -451,6 +451,16 @@
     </message>
 </context>
 <context>
+    <name>Gui::RunButtons</name>
+    <message numerus="yes">
+        <source>If you stop waiting, the remaining %n step(s) will not run.</source>
+        <translation>
+            <numerusform>If you stop waiting, the last step will not run.</numerusform>
+            <numerusform>If you stop waiting, the remaining %n steps will not run.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::Tour</name>
     <message numerus="yes">
         <source>%n picture(s) saved in %1</source>

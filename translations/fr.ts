@@ -3261,10 +3261,12 @@
     </message>
     <message>
         <source>not known: how much was written on %1 alone</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>inconnu&#xa0;: combien a été écrit sur %1 seul</translation>
     </message>
     <message>
         <source>%1 that were written on %2 alone</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 écrits sur %2 seul</translation>
     </message>
     <message>
@@ -3289,54 +3291,67 @@
     </message>
     <message>
         <source>This cannot be undone: once %1 is connected, its own writes are overwritten with what %2 has</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Irréversible&#xa0;: dès que %1 est connecté, ses propres écritures sont écrasées par ce que %2 contient</translation>
     </message>
     <message>
         <source>not known to be a split brain: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>rien ne prouve un split-brain&#xa0;: %1</translation>
     </message>
     <message>
         <source>This is no split brain: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Ce n’est pas un split-brain&#xa0;: %1</translation>
     </message>
     <message>
         <source>The copy of %1 is %2: it cannot be the one that is kept</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La copie de %1 est %2&#xa0;: elle ne peut pas être la copie conservée</translation>
     </message>
     <message>
         <source>%1 has no disk to copy to (%2)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 n’a pas de disque où copier (%2)</translation>
     </message>
     <message>
         <source>not known: which volume groups lie on %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>inconnu&#xa0;: quels groupes de volumes sont sur %1</translation>
     </message>
     <message>
         <source>not known: the volumes of %1 on %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>inconnu&#xa0;: les volumes de %1 sur %2</translation>
     </message>
     <message>
         <source>The volume group %1 was changed since: its number is %2 on %3, %4 on %5</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Le groupe de volumes %1 a changé depuis&#xa0;: son numéro est %2 sur %3, %4 sur %5</translation>
     </message>
     <message>
         <source>The volume %1 is on %2 only and would be gone: save it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Le volume %1 n’est que sur %2 et disparaîtrait&#xa0;: le sauver</translation>
     </message>
     <message>
         <source>“%1” is no absolute folder</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>«&#xa0;%1&#xa0;» n’est pas un dossier absolu</translation>
     </message>
     <message>
         <source>%1 (%2) are copied to %3 on %4 before</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 (%2) sont copiés avant dans %3 sur %4</translation>
     </message>
     <message>
         <source>Lost: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Perdu&#xa0;: %1</translation>
     </message>
     <message>
         <source>Neither side is recommended: both hold writes that the other has not</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucun côté n’est recommandé&#xa0;: chacun a des écritures que l’autre n’a pas</translation>
     </message>
     <message>
@@ -3349,18 +3364,22 @@
     </message>
     <message>
         <source>%1 is not apart: nothing to repair</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 n’est pas séparée&#xa0;: rien à réparer</translation>
     </message>
     <message>
         <source>Read the roles of both sides again</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Relire les rôles des deux côtés</translation>
     </message>
     <message>
         <source>Connect and throw away what %1 wrote alone</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Connecter et jeter ce que %1 a écrit seul</translation>
     </message>
     <message>
         <source>Follow the resync until both are UpToDate</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Suivre la resynchronisation jusqu’à UpToDate des deux côtés</translation>
     </message>
     <message>
@@ -3381,6 +3400,7 @@
     </message>
     <message>
         <source>%1 on %2 has another size than the volume</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 sur %2 n’a pas la taille du volume</translation>
     </message>
     <message>
@@ -3401,22 +3421,27 @@
     </message>
     <message>
         <source>Compare the volumes of both sides</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Comparer les volumes des deux côtés</translation>
     </message>
     <message>
         <source>Look for room in %1 on %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Vérifier la place dans %1 sur %2</translation>
     </message>
     <message>
         <source>Not enough room there: %1 are needed, %2 are free</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pas assez de place&#xa0;: il faut %1, %2 sont libres</translation>
     </message>
     <message>
         <source>Activate %1 to read it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Activer %1 pour le lire</translation>
     </message>
     <message>
         <source>Copy %1 (%2) to %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Copier %1 (%2) dans %3</translation>
     </message>
     <message>
@@ -3425,14 +3450,17 @@
     </message>
     <message>
         <source>Let LVM of %1 look at its devices again</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Faire relire ses périphériques à LVM sur %1</translation>
     </message>
     <message>
         <source>See the same volume groups on both sides</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Constater les mêmes groupes de volumes des deux côtés</translation>
     </message>
     <message>
         <source>The volume groups on %1 and %2 are not the same</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Les groupes de volumes de %1 et de %2 ne sont pas les mêmes</translation>
     </message>
     <message>
@@ -3748,10 +3776,12 @@
     </message>
     <message>
         <source>See both sides connected at the end</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Voir les deux côtés connectés à la fin</translation>
     </message>
     <message>
         <source>%1 of %2 are copied</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 sur %2 copiés</translation>
     </message>
     <message>
@@ -5338,6 +5368,7 @@
     </message>
     <message>
         <source>No longer watched, as it was asked: what was sent before goes on by itself, and nothing more is sent</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>N’est plus suivie, comme demandé&#xa0;: ce qui a été envoyé avant se poursuit tout seul, et plus rien n’est envoyé</translation>
     </message>
     <message>
@@ -5701,18 +5732,22 @@
     </message>
     <message>
         <source>not known: the size of %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>inconnu&#xa0;: la taille de %1</translation>
     </message>
     <message>
         <source>At the end %1 is written back from %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>À la fin, %1 est réécrit depuis %2</translation>
     </message>
     <message>
         <source>At the end %1 is written back from %2; what it held until then is in %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>À la fin, %1 est réécrit depuis %2&#xa0;; ce qu’il contenait jusque-là est dans %3</translation>
     </message>
     <message>
         <source>Guest %1 was stopped for a repair that did not end: it starts again on %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1 avait été arrêtée pour une réparation inachevée&#xa0;: elle redémarre sur %2</translation>
     </message>
     <message>
@@ -5721,58 +5756,72 @@
     </message>
     <message>
         <source>%1 holds no volume group, and what %2 wrote to it cannot be copied by this repair: copy /dev/%3 there yourself</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 ne contient pas de groupe de volumes, et cette réparation ne peut pas copier ce que %2 y a écrit&#xa0;: copiez-y /dev/%3 vous-même</translation>
     </message>
     <message>
         <source>%1 on %2 may hold what was written there alone: choose a folder of %2, on a disk of its own with %3 free, to which it is copied before</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 sur %2 peut contenir des données écrites là seulement&#xa0;: choisissez un dossier de %2, sur un autre disque avec %3 libres, où les copier d’abord</translation>
     </message>
     <message>
         <source>Lost without a copy, as you chose: what %1 wrote to %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Perdu sans copie, comme vous l’avez choisi&#xa0;: ce que %1 a écrit dans %2</translation>
     </message>
     <message>
         <source>Overwritten: up to %1 that were written on %2 alone</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Écrasés&#xa0;: jusqu’à %1 écrits sur %2 seulement</translation>
     </message>
     <message>
         <source>Overwritten: %1 that were written on %2 alone</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Écrasés&#xa0;: %1 écrits sur %2 seulement</translation>
     </message>
     <message>
         <source>%1 on %2 lies on %3 itself, whose changes are overwritten: choose a folder on another disk</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 sur %2 se trouve sur %3 même, dont les modifications sont écrasées&#xa0;: choisissez un dossier sur un autre disque</translation>
     </message>
     <message>
         <source>%1 on %2 is there already, from an earlier repair: choose another folder, or move it away</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 existe déjà sur %2, d’une réparation précédente&#xa0;: choisissez un autre dossier, ou déplacez ce fichier</translation>
     </message>
     <message>
         <source>There is no folder %1 on %2 that can be written to: make it, or choose another</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Il n’y a pas sur %2 de dossier %1 accessible en écriture&#xa0;: créez-le, ou choisissez-en un autre</translation>
     </message>
     <message>
         <source>Make %1 again, which only %2 had</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Recréer %1, que seul %2 avait</translation>
     </message>
     <message>
         <source>Guest %1 runs on %2: its volume %3 is left as it is</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1 tourne sur %2&#xa0;: son volume %3 est laissé tel quel</translation>
     </message>
     <message>
         <source>Write %1 back to %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Réécrire %1 dans %2</translation>
     </message>
     <message>
         <source>Somebody wrote to %1 on %2 meanwhile, and no copy has it: nothing was thrown away, plan it again</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Quelqu’un a écrit entre-temps dans %1 sur %2, et aucune copie ne le contient&#xa0;: rien n’a été écrasé, refaites le plan</translation>
     </message>
     <message>
         <source>Make it Primary on %1 to read its volumes</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La passer Primary sur %1 pour lire ses volumes</translation>
     </message>
     <message>
         <source>%1 on %2 has another size than when this was planned: plan it again</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 sur %2 n’a plus la taille prévue au plan&#xa0;: refaites le plan</translation>
     </message>
     <message>
@@ -5862,6 +5911,7 @@
     </message>
     <message>
         <source>Choose whose copy is kept</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Choisir la copie à conserver</translation>
     </message>
     <message>
@@ -6363,14 +6413,17 @@
     </message>
     <message>
         <source>%1 wrote %2 that %3 does not have. Once it is Secondary, DRBD throws them away as soon as the two meet again (after-sb-1pri discard-secondary)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 a écrit %2 que %3 n’a pas. Une fois Secondary, DRBD les écrase dès que les deux se retrouvent (after-sb-1pri discard-secondary)</translation>
     </message>
     <message>
         <source>Make %1 Primary on %2 to see what it holds</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Passer %1 Primary sur %2 pour voir ce qu’elle contient</translation>
     </message>
     <message>
         <source>Both sides of %1 are Secondary, so that nobody can list its volumes. Nothing is thrown away yet: plan the repair again afterwards</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Les deux côtés de %1 sont Secondary, personne ne peut donc lister ses volumes. Rien n’est encore écrasé&#xa0;: refaites ensuite le plan de la réparation</translation>
     </message>
     <message>
@@ -6383,6 +6436,7 @@
     </message>
     <message>
         <source>Guest %1 is being migrated: plan the repair again once it has arrived</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1 est en cours de migration&#xa0;: refaites le plan de la réparation une fois qu’elle est arrivée</translation>
     </message>
     <message>
@@ -6527,6 +6581,7 @@
     </message>
     <message>
         <source>Guest %1, with its disk on %2, runs on %3: nothing was thrown away</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1, dont le disque est sur %2, tourne sur %3&#xa0;: rien n’a été jeté</translation>
     </message>
     <message>
@@ -6539,10 +6594,12 @@
     </message>
     <message>
         <source>tell what each side of a split brain wrote, and repair it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>dire ce que chaque côté d’un split-brain a écrit, et le réparer</translation>
     </message>
     <message>
         <source>With CLUSTER alone nothing is changed; exit status 1: sides are apart. --discard overwrites what NODE wrote alone. Before that its volumes are copied to FOLDER there, on a disk of its own; at the end they are written back where nobody else wrote, unless --leave-copies is given. --save copies more volumes, --give-up loses them without a copy: GROUP/VOLUME, with commas between. --finish does what a repair that stopped half way left, once both sides are together.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Avec CLUSTER seul, rien n’est changé&#xa0;; code de retour 1&#xa0;: des côtés sont séparés. --discard écrase ce que NODE a écrit seul. Avant cela, ses volumes sont copiés là-bas dans FOLDER, sur un autre disque&#xa0;; à la fin ils sont réécrits là où personne d’autre n’a écrit, sauf avec --leave-copies. --save copie d’autres volumes, --give-up les perd sans copie&#xa0;: GROUPE/VOLUME, séparés par des virgules. --finish fait ce qu’une réparation arrêtée à mi-chemin a laissé, une fois les deux côtés réunis.</translation>
     </message>
     <message>
@@ -6555,10 +6612,12 @@
     </message>
     <message>
         <source>The sides of %1 are apart: say which is given up, --discard</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Les côtés de %1 sont séparés&#xa0;: dites lequel est sacrifié, --discard</translation>
     </message>
     <message>
         <source>one CLUSTER is needed; for a repair one RESOURCE too, and --discard or --finish</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>il faut un CLUSTER&#xa0;; pour une réparation, aussi une RESOURCE, et --discard ou --finish</translation>
     </message>
     <message>
@@ -6567,22 +6626,27 @@
     </message>
     <message>
         <source>lost if it is given up: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>perdu s’il est sacrifié&#xa0;: %1</translation>
     </message>
     <message>
         <source>guests that run there: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>VM qui y tournent&#xa0;: %1</translation>
     </message>
     <message>
         <source>copied before: %1 (%2)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>copié avant&#xa0;: %1 (%2)</translation>
     </message>
     <message>
         <source>No resource has sides that are apart.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucune ressource n’a ses côtés séparés.</translation>
     </message>
     <message>
         <source>Recommended to give up: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>À sacrifier de préférence&#xa0;: %1</translation>
     </message>
     <message>
@@ -7558,6 +7622,7 @@
     </message>
     <message>
         <source>Repair %1: keep %2&apos;s copy, overwrite %3&apos;s</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Réparer %1&#xa0;: garder la copie de %2, écraser celle de %3</translation>
     </message>
     <message>
@@ -7806,10 +7871,12 @@
     </message>
     <message>
         <source>The guest of %1 was started while %2 was written back to it: its disk is a mixture of both. Stop it, then finish the repair</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM de %1 a été démarrée pendant que %2 y était réécrit&#xa0;: son disque est un mélange des deux. L’arrêter, puis terminer la réparation</translation>
     </message>
     <message>
         <source>Guest %1 runs on %2, which is a mixture of two copies: it was being written back from %3. Stop the guest first</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1 tourne sur %2, qui est un mélange de deux copies&#xa0;: %3 y était en cours de réécriture. Arrêter d’abord la VM</translation>
     </message>
     <message>
@@ -7854,6 +7921,7 @@
     </message>
     <message>
         <source>nothing, since %1 wrote nothing alone</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>rien, car %1 n’a rien écrit seul</translation>
     </message>
     <message>
@@ -8034,6 +8102,7 @@
     </message>
     <message>
         <source>Guest %1 is not started again, since %2 is Secondary on %3: make it Primary there or migrate the guest, then start it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1 n’est pas redémarrée, car %2 est Secondary sur %3&#xa0;: passez cette ressource en Primary sur ce nœud ou migrez la VM, puis démarrez-la</translation>
     </message>
     <message>
@@ -8170,6 +8239,7 @@
     </message>
     <message>
         <source>Guest %1 belongs to %2 by its configuration or by %4: on %3 its process is ended, for the guest like a power cut</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1 appartient à %2, par sa configuration ou par %4&#xa0;: sur %3, son processus est terminé, pour elle comme une coupure de courant</translation>
     </message>
     <message>
@@ -8246,18 +8316,22 @@
     </message>
     <message>
         <source>Runs on both nodes, stops on %2 and goes on on %3: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Tourne sur les deux nœuds, s’arrête sur %2 et continue sur %3&#xa0;: %1</translation>
     </message>
     <message>
         <source>Stopped on %2, and started again at the end with what %3 has: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrêt sur %2, puis redémarrage à la fin avec ce que %3 contient&#xa0;: %1</translation>
     </message>
     <message>
         <source>Stopped on %2, and started again at the end with what was written there: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrêt sur %2, puis redémarrage à la fin avec ce qui y a été écrit&#xa0;: %1</translation>
     </message>
     <message>
         <source>Down until both copies are the same again: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>À l’arrêt jusqu’à ce que les deux copies soient de nouveau identiques&#xa0;: %1</translation>
     </message>
     <message>
@@ -8270,34 +8344,42 @@
     </message>
     <message>
         <source>%1 is Primary on %2: first stop what uses it there, or move that to the other node, until it is Secondary</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 est Primary sur %2&#xa0;: arrêtez d’abord ce qui l’y utilise, ou déplacez-le sur l’autre nœud, pour qu’elle passe Secondary</translation>
     </message>
     <message>
         <source>%2 may have a third copy of %1: this repair is for two</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%2 détient peut-être une troisième copie de %1&#xa0;: cette réparation n’en gère que deux</translation>
     </message>
     <message>
         <source>%1 on %2 may hold what was written there alone: choose a folder of %2 to which it is copied before</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 sur %2 peut contenir des données écrites là seulement&#xa0;: choisissez un dossier de %2 où les copier d’abord</translation>
     </message>
     <message>
         <source>The whole disks below %1 are copied to %2 on %3 before. Nothing is written back</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Les disques entiers sous %1 sont d’abord copiés dans %2 sur %3. Rien n’est réécrit ensuite</translation>
     </message>
     <message>
         <source>Find the DISK below %1 on %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Trouver le disque (DISK) sous %1 sur %2</translation>
     </message>
     <message>
         <source>%1 does not tell which disk lies below %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 n’indique pas quel disque se trouve sous %2</translation>
     </message>
     <message>
         <source>Copy the DISK below %1 to %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Copier le disque (DISK) sous %1 vers %2</translation>
     </message>
     <message>
         <source>copied before: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>copié avant&#xa0;: %1</translation>
     </message>
     <message>
@@ -8310,6 +8392,7 @@
     </message>
     <message>
         <source>Connect %1 to %2 again</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Reconnecter %1 à %2</translation>
     </message>
     <message>
@@ -8817,6 +8900,823 @@
     <message>
         <source>This console stopped because %1 took over its lease on %2. Check the cluster before you continue.</source>
         <translation>Cette console a interrompu l’action, car %1 a repris son bail sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
+    </message>
+    <message>
+        <source>%1 has written %2 that %3 lacks. Once it is Secondary, DRBD may discard them as soon as the sides connect (%4).</source>
+        <translation>%1 a écrit %2 absents de %3. Une fois Secondary, DRBD peut les abandonner dès la reconnexion (%4).</translation>
+    </message>
+    <message>
+        <source>No longer watched, as requested. Commands already sent continue, and any remaining steps were not run.</source>
+        <translation>Suivi interrompu à votre demande. Les commandes déjà envoyées se poursuivent&#xa0;; les étapes restantes n’ont pas été exécutées.</translation>
+    </message>
+    <message>
+        <source>%1 is Secondary on %2. Make it Primary there first.</source>
+        <translation>%1 est Secondary sur %2. Passez-la d’abord Primary sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>The volume groups on %1 and %2 differ</source>
+        <translation>Les groupes de volumes diffèrent entre %1 et %2</translation>
+    </message>
+    <message>
+        <source>Compare the volume groups of both sides</source>
+        <translation>Comparer les groupes de volumes des deux nœuds</translation>
+    </message>
+    <message>
+        <source>Reconnect %1 to %2</source>
+        <translation>Reconnecter %1 à %2</translation>
+    </message>
+    <message>
+        <source>Guest %1 needs no saved copy after all. Finish the repair to restart it.</source>
+        <translation>La VM %1 n’a finalement pas besoin de sa copie de secours. Terminez la réparation pour la redémarrer.</translation>
+    </message>
+    <message>
+        <source>Check the connection and record the end of the repair</source>
+        <translation>Vérifier la connexion et enregistrer la fin de la réparation</translation>
+    </message>
+    <message>
+        <source>No saved copy of %1 is recorded</source>
+        <translation>Aucune copie de secours de %1 n’est enregistrée</translation>
+    </message>
+    <message>
+        <source>No node is reachable</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Aucun nœud n’est joignable</translation>
+    </message>
+    <message>
+        <source>Guest %1 is then started on %2</source>
+        <translation>La VM %1 est ensuite démarrée sur %2</translation>
+    </message>
+    <message>
+        <source>Record the restart</source>
+        <translation>Enregistrer le redémarrage</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is in RAM, so the copies would be lost at the next boot. Choose a folder on a disk.</source>
+        <translation>%1 sur %2 est en RAM&#xa0;: les copies seraient perdues au prochain démarrage. Choisissez un dossier sur disque.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is on the replicated disk itself. Choose a folder on another disk.</source>
+        <translation>%1 sur %2 se trouve sur le disque répliqué lui-même. Choisissez un dossier sur un autre disque.</translation>
+    </message>
+    <message>
+        <source>Not enough space in %1 on %2: %3 needed, %4 free on %5. Free some space or choose another folder.</source>
+        <translation>Espace insuffisant dans %1 sur %2&#xa0;: %3 nécessaires, %4 libres sur %5. Libérez de l’espace ou choisissez un autre dossier.</translation>
+    </message>
+    <message>
+        <source>%1 does not report the free space in %2</source>
+        <translation>%1 n’indique pas l’espace libre de %2</translation>
+    </message>
+    <message>
+        <source>The folder %1 on %2 is missing or not writable. Create it or choose another.</source>
+        <translation>Le dossier %1 sur %2 est absent ou en lecture seule. Créez-le ou choisissez-en un autre.</translation>
+    </message>
+    <message>
+        <source>%1 already exists on %2. Move it away or choose another folder.</source>
+        <translation>%1 existe déjà sur %2. Déplacez ce fichier ou choisissez un autre dossier.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an absolute path</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un chemin absolu</translation>
+    </message>
+    <message>
+        <source>Check the folder %1 on %2</source>
+        <translation>Vérifier le dossier %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 was written to on %2 during the repair, and no copy holds those writes. Nothing was discarded. Plan the repair again.</source>
+        <translation>Des écritures ont eu lieu dans %1 sur %2 pendant la réparation et ne figurent dans aucune copie. Rien n’a été écrasé. Relancez la réparation.</translation>
+    </message>
+    <message>
+        <source>The replication link is down: %1 cannot reach %2. Restore the link first.</source>
+        <translation>Le lien de réplication est coupé&#xa0;: %1 ne joint pas %2. Rétablissez d’abord le lien.</translation>
+    </message>
+    <message>
+        <source>DRBD is overwriting %1 on %2, the side to keep, and the disconnect failed. Disconnect it by hand now.</source>
+        <translation>DRBD est en train d’écraser %1 sur %2, le nœud à conserver, et la déconnexion a échoué. Déconnectez la ressource à la main immédiatement.</translation>
+    </message>
+    <message>
+        <source>DRBD began to overwrite %1 on %2, the side to keep, and was disconnected. Check the data on %2 before you reconnect.</source>
+        <translation>DRBD a commencé à écraser %1 sur %2, le nœud à conserver, et a été déconnecté. Vérifiez les données de %2 avant de reconnecter.</translation>
+    </message>
+    <message>
+        <source>%1 and not connected</source>
+        <translation>%1 et déconnecté</translation>
+    </message>
+    <message>
+        <source>Mark %1 as Outdated on %2</source>
+        <translation>Marquer %1 Outdated sur %2</translation>
+    </message>
+    <message>
+        <source>Record the start of the discard</source>
+        <translation>Enregistrer le début de l’écrasement</translation>
+    </message>
+    <message>
+        <source>Invalidate %1 on %2</source>
+        <translation>Invalider %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Connect %1 on %2 if it is StandAlone</source>
+        <translation>Connecter %1 sur %2 si elle est StandAlone</translation>
+    </message>
+    <message>
+        <source>The running option “%1” could make DRBD overwrite %2. Nothing was discarded. Finish the repair to use a full resync instead.</source>
+        <translation>L’option active «&#xa0;%1&#xa0;» pourrait amener DRBD à écraser %2. Rien n’a été écrasé. Terminez la réparation pour passer par une resynchronisation complète.</translation>
+    </message>
+    <message>
+        <source>The sides of %1 did not connect. Check the replication link and the kernel log, then finish the repair.</source>
+        <translation>Les deux côtés de %1 ne se sont pas connectés. Vérifiez le lien de réplication et le journal du noyau, puis terminez la réparation.</translation>
+    </message>
+    <message>
+        <source>Connect %1 and discard its changes</source>
+        <translation>Connecter %1 en abandonnant ses modifications</translation>
+    </message>
+    <message>
+        <source>Test the replication link</source>
+        <translation>Tester le lien de réplication</translation>
+    </message>
+    <message>
+        <source>Wait until both sides are UpToDate</source>
+        <translation>Attendre que les deux nœuds soient UpToDate</translation>
+    </message>
+    <message>
+        <source>%1 gives up the writes saved from %2 on %3, and keeps the current version (%4)</source>
+        <translation>%1&#xa0;: abandon des écritures sauvegardées depuis %2 le %3&#xa0;; la version actuelle est conservée (%4)</translation>
+    </message>
+    <message>
+        <source>The files stay on %1 until you delete them: %2</source>
+        <translation>Les fichiers restent sur %1 jusqu’à ce que vous les supprimiez&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The disks mix two versions. Restore the copy again, unless you have repaired them by hand.</source>
+        <translation>Les disques mélangent deux versions. Relancez la restauration, sauf si vous les avez réparés à la main.</translation>
+    </message>
+    <message>
+        <source>Drop the saved copy of guest %1</source>
+        <translation>Abandonner la copie de secours de la VM %1</translation>
+    </message>
+    <message>
+        <source>Drop the saved copy of %1</source>
+        <translation>Abandonner la copie de secours de %1</translation>
+    </message>
+    <message>
+        <source>Record that the copy is dropped</source>
+        <translation>Enregistrer l’abandon de la copie</translation>
+    </message>
+    <message>
+        <source>Acknowledge the data warnings of %1</source>
+        <translation>Acquitter les alertes de données de %1</translation>
+    </message>
+    <message>
+        <source>%1 has no warning to acknowledge</source>
+        <translation>%1 n’a aucune alerte à acquitter</translation>
+    </message>
+    <message>
+        <source>Record the acknowledgement</source>
+        <translation>Enregistrer l’acquittement</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable</source>
+        <translation>%1 est injoignable</translation>
+    </message>
+    <message>
+        <source>%1 does not report the size of %2</source>
+        <translation>%1 n’indique pas la taille de %2</translation>
+    </message>
+    <message>
+        <source>%1 is being written to on %2, so no checksum is taken</source>
+        <translation>Des écritures sont en cours dans %1 sur %2&#xa0;: aucune somme de contrôle n’est calculée</translation>
+    </message>
+    <message>
+        <source>The resync of %1 ran in the wrong direction and overwrote %2.</source>
+        <translation>La resynchronisation de %1 s’est faite dans le mauvais sens et a écrasé %2.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 changed during the repair. Check whether something wrote to it, then finish the repair.</source>
+        <translation>%1 sur %2 a changé pendant la réparation. Vérifiez si quelque chose y a écrit, puis terminez la réparation.</translation>
+    </message>
+    <message>
+        <source>%2 was the source of the resync of %1. It is in use, so no checksum was compared.</source>
+        <translation>%2 a bien été la source de la resynchronisation de %1. Ses données sont en cours d’utilisation&#xa0;: aucune somme de contrôle n’a été comparée.</translation>
+    </message>
+    <message>
+        <source>%1 was the source of the resync. Unchanged by checksum: %2</source>
+        <translation>%1 a bien été la source de la resynchronisation. Sommes de contrôle inchangées&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Checksum the idle data on %1</source>
+        <translation>Calculer les sommes de contrôle des données inactives de %1</translation>
+    </message>
+    <message>
+        <source>Verify that the data on %1 is unchanged</source>
+        <translation>Vérifier que les données de %1 sont inchangées</translation>
+    </message>
+    <message>
+        <source>Record the result of the resync</source>
+        <translation>Enregistrer le résultat de la resynchronisation</translation>
+    </message>
+    <message>
+        <source>Unexpected output from “%1” on %2</source>
+        <translation>Sortie inattendue de «&#xa0;%1&#xa0;» sur %2</translation>
+    </message>
+    <message>
+        <source>Copied %1 of %2</source>
+        <translation>%1 copiés sur %2</translation>
+    </message>
+    <message>
+        <source>The copy %1 on %2 is incomplete: %3 instead of %4</source>
+        <translation>La copie %1 sur %2 est incomplète&#xa0;: %3 au lieu de %4</translation>
+    </message>
+    <message>
+        <source>Computing the checksum of %1 (%2) on %3</source>
+        <translation>Calcul de la somme de contrôle de %1 (%2) sur %3</translation>
+    </message>
+    <message>
+        <source>%1 does not report the backing disk of drbd%2</source>
+        <translation>%1 n’indique pas le disque sous-jacent de drbd%2</translation>
+    </message>
+    <message>
+        <source>%1 does not show the updated repair record yet</source>
+        <translation>L’état de la réparation n’est pas encore à jour sur %1</translation>
+    </message>
+    <message>
+        <source>Guest %1 runs on both nodes. It is stopped on %2 and keeps running on %3.</source>
+        <translation>La VM %1 tourne sur les deux nœuds. Elle est arrêtée sur %2 et continue sur %3.</translation>
+    </message>
+    <message>
+        <source>Guest %1 is managed on %3, so its process on %2 is killed without a shutdown.</source>
+        <translation>La VM %1 est gérée sur %3&#xa0;: son processus sur %2 est tué sans arrêt propre.</translation>
+    </message>
+    <message>
+        <source>%1 is Primary on %2. Stop or move what uses it there until it is Secondary.</source>
+        <translation>%1 est Primary sur %2. Arrêtez ou déplacez ce qui l’utilise, jusqu’à ce qu’elle soit Secondary.</translation>
+    </message>
+    <message>
+        <source>It is unknown which guests on %2 have disks on %1</source>
+        <translation>Impossible de savoir quelles VM de %2 ont des disques sur %1</translation>
+    </message>
+    <message>
+        <source>Guest %1 is being migrated. Plan the repair again afterwards.</source>
+        <translation>La VM %1 est en cours de migration. Relancez la réparation ensuite.</translation>
+    </message>
+    <message>
+        <source>%2 may hold a third copy of %1. The repair supports two copies only.</source>
+        <translation>%2 détient peut-être une troisième copie de %1. La réparation ne gère que deux copies.</translation>
+    </message>
+    <message>
+        <source>%1 is in use on %2. Unmount it or stop what uses it.</source>
+        <translation>%1 est utilisé sur %2. Démontez-le ou arrêtez ce qui l’utilise.</translation>
+    </message>
+    <message>
+        <source>The volumes of %1 on %2 are unknown</source>
+        <translation>Les volumes de %1 sur %2 sont inconnus</translation>
+    </message>
+    <message>
+        <source>The volume group %1 was changed during the split: its sequence number is %2 on %3 and %4 on %5.</source>
+        <translation>Le groupe de volumes %1 a été modifié pendant la coupure&#xa0;: numéro de séquence %2 sur %3, %4 sur %5.</translation>
+    </message>
+    <message>
+        <source>Not saved, because their guests have run on %2 only: %1</source>
+        <translation>Non sauvegardés, car leurs VM n’ont tourné que sur %2&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 may hold writes that exist on %2 only. Choose a folder on %2 for the copies.</source>
+        <translation>%1 peut contenir des écritures présentes uniquement sur %2. Choisissez un dossier de %2 pour les copies.</translation>
+    </message>
+    <message>
+        <source>Saved to %3 on %2 first: %1</source>
+        <translation>Sauvegarde préalable dans %3 sur %2&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Whole disks are saved, because %1. Binôme cannot restore a single guest from such a copy.</source>
+        <translation>Les disques entiers sont sauvegardés, car %1. Binôme ne peut pas restaurer une VM seule depuis une telle copie.</translation>
+    </message>
+    <message>
+        <source>Given up without a copy: the writes of %1 to %2</source>
+        <translation>Abandon sans copie&#xa0;: les écritures de %1 dans %2</translation>
+    </message>
+    <message>
+        <source>Guest %1 cannot be restored, because only some of its disks are saved.</source>
+        <translation>La VM %1 ne pourra pas être restaurée, car seule une partie de ses disques est sauvegardée.</translation>
+    </message>
+    <message>
+        <source>%1 has written nothing since the split</source>
+        <translation>%1 n’a rien écrit depuis la coupure</translation>
+    </message>
+    <message>
+        <source>Up to %1 written on %2 since the split are overwritten</source>
+        <translation>Jusqu’à %1 écrits sur %2 depuis la coupure seront écrasés</translation>
+    </message>
+    <message>
+        <source>No side is recommended: each has writes that the other lacks</source>
+        <translation>Aucun nœud n’est recommandé&#xa0;: chacun a des écritures qui manquent à l’autre</translation>
+    </message>
+    <message>
+        <source>The after-sb options of %1 differ between the nodes, so DRBD would refuse to connect. Make them the same first.</source>
+        <translation>Les options after-sb de %1 diffèrent entre les nœuds&#xa0;: DRBD refuserait la connexion. Alignez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>DRBD&apos;s after-sb policy is unknown and could overwrite %1. To prevent that, %2 is invalidated and gets a full resync.</source>
+        <translation>La politique after-sb de DRBD est inconnue et pourrait écraser %1. Pour l’éviter, %2 est invalidé et entièrement resynchronisé.</translation>
+    </message>
+    <message>
+        <source>The option “%3” could make DRBD overwrite %1. To prevent that, %2 is invalidated and gets a full resync.</source>
+        <translation>L’option «&#xa0;%3&#xa0;» pourrait amener DRBD à écraser %1. Pour l’éviter, %2 est invalidé et entièrement resynchronisé.</translation>
+    </message>
+    <message>
+        <source>%1 has no disk to resync to (%2)</source>
+        <translation>%1 n’a pas de disque à resynchroniser (%2)</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is %2, so it cannot be the side that is kept</source>
+        <translation>Le disque de %1 est %2&#xa0;: ce nœud ne peut pas être conservé</translation>
+    </message>
+    <message>
+        <source>The replication link is down. Restore it first.</source>
+        <translation>Le lien de réplication est coupé. Rétablissez-le d’abord.</translation>
+    </message>
+    <message>
+        <source>The discard cannot be undone: the data on %1 is overwritten with that of %2</source>
+        <translation>Opération irréversible&#xa0;: les données de %1 sont écrasées par celles de %2</translation>
+    </message>
+    <message>
+        <source>Stopped until you restore or drop their saved copies: %1</source>
+        <translation>Arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Restarted at the end on the data of %2: %1</source>
+        <translation>Redémarrées à la fin avec les données de %2&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Guests stopped on %2: %1</source>
+        <translation>VM arrêtées sur %2&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Repair %1</source>
+        <translation>Réparer %1</translation>
+    </message>
+    <message>
+        <source>Make %1 Primary on %2 to list its volumes</source>
+        <translation>Passer %1 Primary sur %2 pour lister ses volumes</translation>
+    </message>
+    <message>
+        <source>Both sides of %1 are Secondary, so LVM cannot list the volumes. Nothing is discarded yet. Plan the repair again afterwards.</source>
+        <translation>%1 est Secondary sur les deux nœuds&#xa0;: LVM ne peut pas lister les volumes. Rien n’est écrasé pour l’instant. Relancez la réparation ensuite.</translation>
+    </message>
+    <message>
+        <source>Repair %1: keep %2, discard %3</source>
+        <translation>Réparer %1&#xa0;: conserver %2, écraser %3</translation>
+    </message>
+    <message>
+        <source>There is no evidence of a split brain: %1</source>
+        <translation>Rien ne prouve un split-brain&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 was reconnected outside this repair, so Binôme cannot verify which side was kept.</source>
+        <translation>%1 a été reconnectée en dehors de cette réparation&#xa0;: Binôme ne peut pas vérifier quel nœud a été conservé.</translation>
+    </message>
+    <message>
+        <source>Record the repair on both nodes</source>
+        <translation>Enregistrer la réparation sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>%1 has no split brain and no unfinished repair</source>
+        <translation>%1 n’a ni split-brain ni réparation inachevée</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected. Reconnect it first.</source>
+        <translation>%1 est déconnectée. Reconnectez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>%1 has a new split brain. Choose the side to discard.</source>
+        <translation>%1 est de nouveau en split-brain. Choisissez le nœud à écraser.</translation>
+    </message>
+    <message>
+        <source>Guest %1 is not restarted, because its storage is not usable on its node. Make DRBD Primary there, then start the guest.</source>
+        <translation>La VM %1 n’est pas redémarrée, car son stockage est inutilisable sur son nœud. Passez-y DRBD Primary, puis démarrez la VM.</translation>
+    </message>
+    <message>
+        <source>Guest %1 has a saved copy. Restore it or drop it first.</source>
+        <translation>La VM %1 a une copie de secours. Restaurez-la ou abandonnez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>%1 is not connected, and may hold one of the disks. Repair or reconnect it first.</source>
+        <translation>%1 est déconnectée et contient peut-être l’un des disques. Réparez-la ou reconnectez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>%1 holds the copy and is unreachable</source>
+        <translation>%1 détient la copie et est injoignable</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable, and may have the volumes open</source>
+        <translation>%1 est injoignable et utilise peut-être les volumes</translation>
+    </message>
+    <message>
+        <source>Guest %1 is running on %2. Stop it first.</source>
+        <translation>La VM %1 tourne sur %2. Arrêtez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>HA could start guest %1 during the restore. Disable it first.</source>
+        <translation>La HA pourrait démarrer la VM %1 pendant la restauration. Désactivez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>DRBD discarded the guest&apos;s writes to %1, so its disks would not match each other.</source>
+        <translation>DRBD a abandonné les écritures de la VM dans %1&#xa0;: ses disques seraient incohérents entre eux.</translation>
+    </message>
+    <message>
+        <source>Recommended: it was written on %1 only, and not since the repair</source>
+        <translation>Recommandé&#xa0;: les écritures n’ont eu lieu que sur %1, et aucune depuis la réparation</translation>
+    </message>
+    <message>
+        <source>Not recommended. %1</source>
+        <translation>Déconseillé. %1</translation>
+    </message>
+    <message>
+        <source>Restored: %1, saved from %2 on %3</source>
+        <translation>Restauration de %1, sauvegarde de %2 du %3</translation>
+    </message>
+    <message>
+        <source>Replaced, after being saved beside the copy: the current version (%1)</source>
+        <translation>La version actuelle (%1) est sauvegardée à côté de la copie, puis remplacée</translation>
+    </message>
+    <message>
+        <source>The older copy of %1 is no longer tracked. Its files stay: %2</source>
+        <translation>L’ancienne copie du %1 n’est plus suivie. Ses fichiers sont conservés&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not UpToDate on %2. Wait for the resync.</source>
+        <translation>%1 n’est pas UpToDate sur %2. Attendez la fin de la resynchronisation.</translation>
+    </message>
+    <message>
+        <source>%1 must be Primary on %2, which holds the copy. Make it Secondary on %3 first.</source>
+        <translation>%1 doit être Primary sur %2, qui détient la copie. Passez-la d’abord Secondary sur %3.</translation>
+    </message>
+    <message>
+        <source>Restore guest %1 from its saved copy</source>
+        <translation>Restaurer la VM %1 depuis sa copie de secours</translation>
+    </message>
+    <message>
+        <source>Restore %1 from its saved copy</source>
+        <translation>Restaurer %1 depuis sa copie de secours</translation>
+    </message>
+    <message>
+        <source>Both nodes hold a saved copy. Choose the node to restore from.</source>
+        <translation>Les deux nœuds détiennent une copie de secours. Choisissez celle à restaurer.</translation>
+    </message>
+    <message>
+        <source>Guest %1 was started during the restore. Stop it, then plan the restore again.</source>
+        <translation>La VM %1 a été démarrée pendant la restauration. Arrêtez-la, puis relancez la restauration.</translation>
+    </message>
+    <message>
+        <source>%1 now has a snapshot or is a thin volume, which a restore could overflow. Remove the snapshot or restore it by hand.</source>
+        <translation>%1 a désormais un snapshot ou est un volume thin, qu’une restauration pourrait saturer. Supprimez le snapshot ou restaurez à la main.</translation>
+    </message>
+    <message>
+        <source>The volume group %1 needs %2 for the restored volumes, but only %3 are free.</source>
+        <translation>Le groupe de volumes %1 a besoin de %2 pour les volumes restaurés, mais n’a que %3 de libres.</translation>
+    </message>
+    <message>
+        <source>Check that the volumes are not in use</source>
+        <translation>Vérifier que les volumes ne sont pas utilisés</translation>
+    </message>
+    <message>
+        <source>The copy %1 on %2 has changed since it was saved</source>
+        <translation>La copie %1 sur %2 a changé depuis sa sauvegarde</translation>
+    </message>
+    <message>
+        <source>Verify the copy %1</source>
+        <translation>Vérifier la copie %1</translation>
+    </message>
+    <message>
+        <source>%1 has been written to since the repair, so the saved copy is no longer the newest data. Nothing was restored.</source>
+        <translation>%1 a été modifié depuis la réparation&#xa0;: la copie de secours n’est plus la version la plus récente. Rien n’a été restauré.</translation>
+    </message>
+    <message>
+        <source>Check for writes since the repair, and record the attempt</source>
+        <translation>Rechercher des écritures depuis la réparation et enregistrer la tentative</translation>
+    </message>
+    <message>
+        <source>Save the current %1 to %2</source>
+        <translation>Sauvegarder la version actuelle de %1 dans %2</translation>
+    </message>
+    <message>
+        <source>Record the start of the restore</source>
+        <translation>Enregistrer le début de la restauration</translation>
+    </message>
+    <message>
+        <source>%1 is smaller than its saved copy</source>
+        <translation>%1 est plus petit que sa copie de secours</translation>
+    </message>
+    <message>
+        <source>Create or extend %1 if it is smaller than %2</source>
+        <translation>Créer ou agrandir %1 s’il fait moins de %2</translation>
+    </message>
+    <message>
+        <source>%1 differs from its saved copy after the restore</source>
+        <translation>%1 diffère de sa copie de secours après la restauration</translation>
+    </message>
+    <message>
+        <source>Write %1 to %2</source>
+        <translation>Écrire %1 dans %2</translation>
+    </message>
+    <message>
+        <source>Record the end of the restore</source>
+        <translation>Enregistrer la fin de la restauration</translation>
+    </message>
+    <message>
+        <source>Rescan the volume groups on %1</source>
+        <translation>Relire les groupes de volumes sur %1</translation>
+    </message>
+    <message>
+        <source>Find the backing disk of %1 on %2</source>
+        <translation>Trouver le disque sous-jacent de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 on %2 has changed since the plan was made. Plan the repair again.</source>
+        <translation>%1 sur %2 a changé depuis l’établissement du plan. Relancez la réparation.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is not in the plan and would be lost. Plan the repair again.</source>
+        <translation>%1 sur %2 ne figure pas dans le plan et serait perdu. Relancez la réparation.</translation>
+    </message>
+    <message>
+        <source>Check the volumes on %1</source>
+        <translation>Vérifier les volumes sur %1</translation>
+    </message>
+    <message>
+        <source>%1 does not report DRBD&apos;s write counter</source>
+        <translation>%1 n’indique pas le compteur d’écritures de DRBD</translation>
+    </message>
+    <message>
+        <source>Read the write counter on %1</source>
+        <translation>Relever le compteur d’écritures sur %1</translation>
+    </message>
+    <message>
+        <source>Save %1 to %2</source>
+        <translation>Sauvegarder %1 dans %2</translation>
+    </message>
+    <message>
+        <source>Record the saved copies</source>
+        <translation>Enregistrer les copies de secours</translation>
+    </message>
+    <message>
+        <source>Activate %1</source>
+        <translation>Activer %1</translation>
+    </message>
+    <message>
+        <source>guests cannot be saved separately on this cluster</source>
+        <translation>les VM ne peuvent pas être sauvegardées séparément sur ce cluster</translation>
+    </message>
+    <message>
+        <source>the resource holds no volume group</source>
+        <translation>la ressource ne contient aucun groupe de volumes</translation>
+    </message>
+    <message>
+        <source>the volume group contains snapshots or thin volumes</source>
+        <translation>le groupe de volumes contient des snapshots ou des volumes thin</translation>
+    </message>
+    <message>
+        <source>this side cannot safely be promoted to read its volumes</source>
+        <translation>ce nœud ne peut pas passer Primary sans risque pour lire ses volumes</translation>
+    </message>
+    <message>
+        <source>The amount written on %1 since the split is unknown</source>
+        <translation>Le volume écrit sur %1 depuis la coupure est inconnu</translation>
+    </message>
+    <message>
+        <source>nothing: %1 has not written since the split</source>
+        <translation>rien&#xa0;: %1 n’a pas écrit depuis la coupure</translation>
+    </message>
+    <message>
+        <source>%1 written on %2 since the split</source>
+        <translation>%1 écrits sur %2 depuis la coupure</translation>
+    </message>
+    <message>
+        <source>Guest %1 is partly restored. Restore it again first.</source>
+        <translation>La VM %1 est partiellement restaurée. Relancez d’abord la restauration.</translation>
+    </message>
+    <message>
+        <source>Guest %1 would start without the data saved from %2 on %3. Restore or drop that copy first.</source>
+        <translation>La VM %1 démarrerait sans les données sauvegardées depuis %2 le %3. Restaurez ou abandonnez d’abord cette copie.</translation>
+    </message>
+    <message>
+        <source>When %1 rejoins, DRBD may discard what %2 has written to %3 since the link was lost, without a copy (%4). Repair or reconnect %3 first.</source>
+        <translation>Au retour de %1, DRBD peut abandonner sans copie ce que %2 a écrit dans %3 depuis la coupure du lien (%4). Réparez ou reconnectez d’abord %3.</translation>
+    </message>
+    <message>
+        <source>show and repair a split brain, and restore saved copies</source>
+        <translation>afficher et réparer un split-brain, restaurer les copies de secours</translation>
+    </message>
+    <message>
+        <source>With CLUSTER alone, lists split brains, unfinished repairs and saved copies; exit status 1 means that a resource is disconnected. --discard saves the volumes of NODE to FOLDER on that node, overwrites them from the other node, and verifies that the other node did not change. --save adds volumes and --give-up leaves them out (GROUP/VOLUME, separated by commas). A guest whose data was saved stays stopped until --restore writes its copy back or --drop gives it up; NAME is a guest ID or a volume. --force proceeds when that is not recommended. --finish resumes an interrupted repair. --acknowledge clears the warning about writes that DRBD discarded. --leave-copies is the default.</source>
+        <translation>Avec CLUSTER seul, liste les split-brains, les réparations inachevées et les copies de secours&#xa0;; le code de retour 1 signale une ressource déconnectée. --discard sauvegarde les volumes de NODE dans FOLDER sur ce nœud, les écrase depuis l’autre nœud et vérifie que celui-ci n’a pas changé. --save ajoute des volumes et --give-up en exclut (GROUP/VOLUME, séparés par des virgules). Une VM dont les données ont été sauvegardées reste arrêtée jusqu’à ce que --restore réécrive sa copie ou que --drop l’abandonne&#xa0;; NAME est un numéro de VM ou un volume. --force passe outre lorsque l’opération est déconseillée. --finish reprend une réparation interrompue. --acknowledge acquitte l’alerte sur les écritures abandonnées par DRBD. --leave-copies est le comportement par défaut.</translation>
+    </message>
+    <message>
+        <source>%1: copy saved from %2 on %3</source>
+        <translation>%1&#xa0;: copie sauvegardée depuis %2 le %3</translation>
+    </message>
+    <message>
+        <source>Current version: %1</source>
+        <translation>Version actuelle&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>A restore is recommended.</source>
+        <translation>La restauration est recommandée.</translation>
+    </message>
+    <message>
+        <source>give only one of --discard, --finish, --acknowledge, --restore and --drop</source>
+        <translation>une seule option parmi --discard, --finish, --acknowledge, --restore et --drop</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER, and a RESOURCE with --discard, --finish or --acknowledge</source>
+        <translation>CLUSTER est attendu, ainsi que RESOURCE avec --discard, --finish ou --acknowledge</translation>
+    </message>
+    <message>
+        <source>--force and --from require --restore or --drop</source>
+        <translation>--force et --from nécessitent --restore ou --drop</translation>
+    </message>
+    <message>
+        <source>overwritten if discarded: %1</source>
+        <translation>écrasé si ce nœud est sacrifié&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>running guests: %1</source>
+        <translation>VM en marche&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>saved first: %1 (%2)</source>
+        <translation>sauvegarde préalable&#xa0;: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>saved first: %1</source>
+        <translation>sauvegarde préalable&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>No resource is disconnected.</source>
+        <translation>Aucune ressource n’est déconnectée.</translation>
+    </message>
+    <message>
+        <source>Recommended side to discard: %1</source>
+        <translation>Nœud à écraser recommandé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Restore the replication link, then choose the side to keep</source>
+        <translation>Rétablissez le lien de réplication, puis choisissez le nœud à conserver</translation>
+    </message>
+    <message>
+        <source>Choose the side to keep</source>
+        <translation>Choisissez le nœud à conserver</translation>
+    </message>
+    <message>
+        <source>%1 is partly restored</source>
+        <translation>%1&#xa0;: restauration partielle</translation>
+    </message>
+    <message>
+        <source>Its disks mix two versions. Restore it again.</source>
+        <translation>Ses disques mélangent deux versions. Relancez la restauration.</translation>
+    </message>
+    <message>
+        <source>%1 has unrestored writes</source>
+        <translation>%1&#xa0;: écritures non restaurées</translation>
+    </message>
+    <message>
+        <source>It is in use without the writes saved from %1 on %2. Recover what you need, then drop the copy.</source>
+        <translation>En service sans les écritures sauvegardées depuis %1 le %2. Récupérez ce qu’il vous faut, puis abandonnez la copie.</translation>
+    </message>
+    <message>
+        <source>%1 has newer saved data</source>
+        <translation>%1&#xa0;: copie de secours plus récente</translation>
+    </message>
+    <message>
+        <source>%1 has a saved copy</source>
+        <translation>%1&#xa0;: copie de secours en attente</translation>
+    </message>
+    <message>
+        <source>The copy was saved from %1 on %2. Restore it or drop it.</source>
+        <translation>La copie a été sauvegardée depuis %1 le %2. Restaurez-la ou abandonnez-la.</translation>
+    </message>
+    <message>
+        <source>If no console is running it, finish the repair.</source>
+        <translation>Si aucune console ne l’exécute, terminez la réparation.</translation>
+    </message>
+    <message>
+        <source>Stopped guests: %1. If no console is running it, finish the repair.</source>
+        <translation>VM arrêtées&#xa0;: %1. Si aucune console ne l’exécute, terminez la réparation.</translation>
+    </message>
+    <message>
+        <source>Kept data of %1 changed</source>
+        <translation>Données conservées de %1 modifiées</translation>
+    </message>
+    <message>
+        <source>The data on %1 differs from before the repair. Check it, then acknowledge this warning.</source>
+        <translation>Les données de %1 ne sont plus celles d’avant la réparation. Vérifiez-les, puis acquittez cette alerte.</translation>
+    </message>
+    <message>
+        <source>Repair of %1 is not finished</source>
+        <translation>Réparation de %1 inachevée</translation>
+    </message>
+    <message>
+        <source>Its after-sb policy overwrote up to %1 of %2 on %3, without a copy. Check the guests, then acknowledge this warning.</source>
+        <translation>Sa politique after-sb a écrasé sans copie jusqu’à %1 de %2 le %3. Vérifiez les VM, puis acquittez cette alerte.</translation>
+    </message>
+    <message>
+        <source>Its after-sb policy overwrote up to %1 of %2, without a copy. Check the guests, then acknowledge this warning.</source>
+        <translation>Sa politique after-sb a écrasé sans copie jusqu’à %1 de %2. Vérifiez les VM, puis acquittez cette alerte.</translation>
+    </message>
+    <message>
+        <source>DRBD discarded writes of %1</source>
+        <translation>Écritures de %1 abandonnées par DRBD</translation>
+    </message>
+    <message>
+        <source>Repair records unreadable on %1</source>
+        <translation>État des réparations illisible sur %1</translation>
+    </message>
+    <message>
+        <source>The repair of %1 is not finished. Finish it first.</source>
+        <translation>La réparation de %1 est inachevée. Terminez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>The copy is an image of the whole disk. Extract the data you need by hand, then drop the copy.</source>
+        <translation>La copie est une image du disque entier. Extrayez-en à la main les données utiles, puis abandonnez-la.</translation>
+    </message>
+    <message>
+        <source>%1 was not saved, so a restore would mix old and new disks.</source>
+        <translation>%1 n’a pas été sauvegardé&#xa0;: une restauration mélangerait anciens et nouveaux disques.</translation>
+    </message>
+    <message>
+        <source>The disks have been in use since the repair. A restore replaces those newer writes.</source>
+        <translation>Les disques ont servi depuis la réparation. Une restauration remplace ces écritures plus récentes.</translation>
+    </message>
+    <message>
+        <source>The guest&apos;s HA state has changed since the repair, so it may have run again.</source>
+        <translation>L’état HA de la VM a changé depuis la réparation&#xa0;: elle a peut-être tourné entre-temps.</translation>
+    </message>
+    <message>
+        <source>There is no evidence that it was written on %1 only. The version from %2 may be newer.</source>
+        <translation>Rien ne prouve que les écritures n’ont eu lieu que sur %1. La version de %2 est peut-être plus récente.</translation>
+    </message>
+    <message>
+        <source>The repair recorded no checksum, so later writes to the disks cannot be ruled out.</source>
+        <translation>La réparation n’a pas enregistré de somme de contrôle&#xa0;: des écritures ultérieures ne sont pas exclues.</translation>
+    </message>
+    <message>
+        <source>Both nodes hold a saved copy of it.</source>
+        <translation>Les deux nœuds en détiennent une copie de secours.</translation>
+    </message>
+    <message>
+        <source>Guest %1</source>
+        <translation>VM %1</translation>
+    </message>
+    <message>
+        <source>a mixture left by an interrupted restore</source>
+        <translation>mélange laissé par une restauration interrompue</translation>
+    </message>
+    <message>
+        <source>written after %1</source>
+        <translation>modifiée après le %1</translation>
+    </message>
+    <message>
+        <source>none: the volume existed on %1 only</source>
+        <translation>aucune&#xa0;: le volume n’existait que sur %1</translation>
+    </message>
+    <message>
+        <source>from %1, as of the split on %2</source>
+        <translation>celle de %1, à la coupure du %2</translation>
+    </message>
+    <message>
+        <source>from %1, as of the repair on %2</source>
+        <translation>celle de %1, à la réparation du %2</translation>
+    </message>
+    <message>
+        <source>a row of “df -P -T -k”</source>
+        <translation>une ligne de «&#xa0;df -P -T -k&#xa0;»</translation>
+    </message>
+    <message>
+        <source>a repair record in format 1</source>
+        <translation>un état de réparation au format 1</translation>
+    </message>
+    <message>
+        <source>a task ID that starts with “UPID:”</source>
+        <translation>un identifiant de tâche commençant par «&#xa0;UPID:&#xa0;»</translation>
+    </message>
+    <message>
+        <source>No node reports its repair records</source>
+        <translation>Aucun nœud n’indique l’état de ses réparations</translation>
+    </message>
+    <message>
+        <source>The repair records on %1 cannot be read: %2. Check the files in %3.</source>
+        <translation>L’état des réparations est illisible sur %1&#xa0;: %2. Vérifiez les fichiers de %3.</translation>
+    </message>
+    <message>
+        <source>the resource has several volumes or uses DRBD 9</source>
+        <translation>la ressource a plusieurs volumes ou utilise DRBD 9</translation>
+    </message>
+    <message>
+        <source>Guest %1 starts when %2 boots, without the data in its saved copy. Restore or drop the copy first.</source>
+        <translation>La VM %1 démarre avec %2, sans les données de sa copie de secours. Restaurez ou abandonnez d’abord la copie.</translation>
+    </message>
+    <message>
+        <source>The state of DRBD cannot be read on %1</source>
+        <translation>L’état de DRBD est illisible sur %1</translation>
     </message>
 </context>
 <context>
@@ -12862,6 +13762,65 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
 </context>
 <context>
+    <name>Gui::RepairFollowUp</name>
+    <message>
+        <source>Saved version</source>
+        <translation>Version sauvegardée</translation>
+    </message>
+    <message>
+        <source>from %1, saved on %2</source>
+        <translation>celle de %1, sauvegardée le %2</translation>
+    </message>
+    <message>
+        <source>Current version</source>
+        <translation>Version actuelle</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Fichiers</translation>
+    </message>
+    <message>
+        <source>A restore is recommended: the saved copy holds the newest data.</source>
+        <translation>La restauration est recommandée&#xa0;: la copie de secours contient les données les plus récentes.</translation>
+    </message>
+    <message>
+        <source>A restore is not recommended. %1</source>
+        <translation>La restauration est déconseillée. %1</translation>
+    </message>
+    <message>
+        <source>Finish the repair of %1…</source>
+        <translation>Terminer la réparation de %1…</translation>
+    </message>
+    <message>
+        <source>Repair of %1 is not finished</source>
+        <translation>Réparation de %1 inachevée</translation>
+    </message>
+    <message>
+        <source>If no console is running it, finish it. It continues where it stopped.</source>
+        <translation>Si aucune console ne l’exécute, terminez-la. Elle reprend là où elle s’est arrêtée.</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Restaurer…</translation>
+    </message>
+    <message>
+        <source>Restore anyway…</source>
+        <translation>Restaurer quand même…</translation>
+    </message>
+    <message>
+        <source>Drop the copy…</source>
+        <translation>Abandonner la copie…</translation>
+    </message>
+    <message>
+        <source>%1: saved copy</source>
+        <translation>%1&#xa0;: copie de secours</translation>
+    </message>
+    <message>
+        <source>Acknowledge…</source>
+        <translation>Acquitter…</translation>
+    </message>
+</context>
+<context>
     <name>Gui::ReplayBar</name>
     <message>
         <source>× %1</source>
@@ -13071,6 +14030,13 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <source>It cannot be called back: %1.</source>
         <translation>Elle ne peut pas être annulée&#xa0;: %1.</translation>
     </message>
+    <message numerus="yes">
+        <source>If you stop waiting, the remaining %n step(s) will not run.</source>
+        <translation>
+            <numerusform>Si vous cessez d’attendre, %n étape restante ne sera pas exécutée.</numerusform>
+            <numerusform>Si vous cessez d’attendre, les %n étapes restantes ne seront pas exécutées.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::SecretPrompt</name>
@@ -13228,40 +14194,20 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::SplitBrainCard</name>
     <message>
-        <source>Changed since they parted</source>
-        <translation>Écrit depuis la séparation</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>État</translation>
-    </message>
-    <message>
-        <source>Guests running there</source>
-        <translation>VM qui y tournent</translation>
     </message>
     <message>
         <source>Volume groups</source>
         <translation>Groupes de volumes</translation>
     </message>
     <message>
-        <source>Volumes only there</source>
-        <translation>Volumes propres à ce côté</translation>
-    </message>
-    <message>
         <source>Last write seen</source>
         <translation>Dernière écriture vue</translation>
     </message>
     <message>
-        <source>Lost if discarded</source>
-        <translation>Perdu si sacrifié</translation>
-    </message>
-    <message>
         <source>Discarding changes is no answer to it.</source>
         <translation>Sacrifier une copie n’y répondrait pas.</translation>
-    </message>
-    <message>
-        <source>Discard the changes of %1</source>
-        <translation>Sacrifier les écritures de&#xa0;%1</translation>
     </message>
     <message>
         <source>overwritten</source>
@@ -13270,6 +14216,26 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>kept</source>
         <translation>conservé</translation>
+    </message>
+    <message>
+        <source>Written since the split</source>
+        <translation>Écrit depuis la coupure</translation>
+    </message>
+    <message>
+        <source>Running guests</source>
+        <translation>VM en marche</translation>
+    </message>
+    <message>
+        <source>Volumes on this side only</source>
+        <translation>Volumes propres à ce nœud</translation>
+    </message>
+    <message>
+        <source>Overwritten if discarded</source>
+        <translation>Écrasé si ce nœud est sacrifié</translation>
+    </message>
+    <message>
+        <source>Keep %1, discard %2</source>
+        <translation>Conserver %1, écraser %2</translation>
     </message>
 </context>
 <context>
@@ -13283,16 +14249,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Établir le plan de réparation de&#xa0;%1…</translation>
     </message>
     <message>
-        <source>Its sides are not apart any more.</source>
-        <translation>Ses deux côtés ne sont plus séparés.</translation>
-    </message>
-    <message>
         <source>Now: %1</source>
         <translation>Maintenant&#xa0;:&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>Choose first whose changes are discarded, for one resource at least.</source>
-        <translation>Choisir d’abord quelle copie est sacrifiée, pour une ressource au moins.</translation>
     </message>
     <message>
         <source>Split brain</source>
@@ -13301,26 +14259,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>1. Is it a split brain?</source>
         <translation>1. Est-ce un split-brain&#xa0;?</translation>
-    </message>
-    <message>
-        <source>2. Whose changes are given up?</source>
-        <translation>2. Quelle copie sacrifier&#xa0;?</translation>
-    </message>
-    <message>
-        <source>3. Repair, one resource after the other</source>
-        <translation>3. Réparer, une ressource après l’autre</translation>
-    </message>
-    <message>
-        <source>No resource is apart any more.</source>
-        <translation>Plus aucune ressource n’est séparée.</translation>
-    </message>
-    <message>
-        <source>What proves it, in the words of the nodes.</source>
-        <translation>Ce qui l’établit, dans les termes des nœuds.</translation>
-    </message>
-    <message>
-        <source>Each plan is shown whole before anything is sent, and reads the roles once more just before it discards.</source>
-        <translation>Chaque plan est montré en entier avant tout envoi, et relit les rôles juste avant de sacrifier.</translation>
     </message>
     <message>
         <source>Back</source>
@@ -13339,47 +14277,83 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Fermer</translation>
     </message>
     <message>
-        <source>Its repair stopped half way: what it had stopped has not been started again.</source>
-        <translation>Sa réparation s’est arrêtée à mi-chemin&#xa0;: ce qu’elle avait arrêté n’a pas été redémarré.</translation>
+        <source>Written on %1 since the split: %2</source>
+        <translation>Écrit sur %1 depuis la coupure&#xa0;: %2</translation>
     </message>
     <message>
-        <source>Finish the repair of %1…</source>
-        <translation>Terminer la réparation de %1…</translation>
+        <source>The resource is connected again.</source>
+        <translation>La ressource est de nouveau connectée.</translation>
     </message>
     <message>
-        <source>Both sides went on alone. What is discarded is gone for ever, unless it is copied first.</source>
-        <translation>Les deux côtés ont continué seuls. Ce qui est sacrifié est perdu pour toujours, sauf si c’est copié avant.</translation>
+        <source>Choose the side to keep for at least one resource.</source>
+        <translation>Choisissez le nœud à conserver pour au moins une ressource.</translation>
+    </message>
+    <message>
+        <source>After the split brain</source>
+        <translation>Après le split-brain</translation>
+    </message>
+    <message>
+        <source>All resources are connected. Nothing is left to do.</source>
+        <translation>Toutes les ressources sont connectées. Il ne reste rien à faire.</translation>
+    </message>
+    <message>
+        <source>All resources are connected. These items need a decision.</source>
+        <translation>Toutes les ressources sont connectées. Ces points attendent une décision.</translation>
+    </message>
+    <message>
+        <source>The evidence from the nodes.</source>
+        <translation>Les preuves relevées sur les nœuds.</translation>
+    </message>
+    <message>
+        <source>2. Which side do you keep?</source>
+        <translation>2. Quel nœud conserver&#xa0;?</translation>
+    </message>
+    <message>
+        <source>The other side is saved to files first, then overwritten.</source>
+        <translation>L’autre nœud est d’abord sauvegardé dans des fichiers, puis écrasé.</translation>
+    </message>
+    <message>
+        <source>3. Repair and restore</source>
+        <translation>3. Réparer et restaurer</translation>
+    </message>
+    <message>
+        <source>Repair each resource. Its saved copies then appear here.</source>
+        <translation>Réparez chaque ressource. Ses copies de secours apparaissent ensuite ici.</translation>
     </message>
 </context>
 <context>
     <name>Gui::SplitBrainSaving</name>
     <message>
-        <source>Copied first, because %1 may have written to it alone:</source>
-        <translation>Copié d’abord, car %1 a pu y écrire seul&#xa0;:</translation>
-    </message>
-    <message>
-        <source>Nothing has to be copied first. Tick what you want to keep all the same:</source>
-        <translation>Rien n’a besoin d’être copié d’abord. Cochez ce que vous voulez garder malgré tout&#xa0;:</translation>
-    </message>
-    <message>
-        <source>Lost for ever: what %1 wrote to %2</source>
-        <translation>Perdu pour toujours&#xa0;: ce que %1 a écrit dans %2</translation>
-    </message>
-    <message>
-        <source>Folder on %1 for the copies, on a disk of its own:</source>
-        <translation>Dossier de %1 pour les copies, sur un autre disque&#xa0;:</translation>
-    </message>
-    <message>
         <source>for example %1</source>
         <translation>par exemple %1</translation>
     </message>
     <message>
-        <source>Write the copies back at the end, so that the guests of %1 go on with what they wrote</source>
-        <translation>Réécrire les copies à la fin, pour que les VM de %1 continuent avec ce qu’elles ont écrit</translation>
-    </message>
-    <message>
         <source>Choose a folder on %1 for the copies first.</source>
         <translation>Choisissez d’abord un dossier de %1 pour les copies.</translation>
+    </message>
+    <message>
+        <source>Volumes of %1 to save first:</source>
+        <translation>Volumes de %1 à sauvegarder d’abord&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Nothing needs saving. Select any volume you want to keep:</source>
+        <translation>Aucune sauvegarde n’est nécessaire. Cochez les volumes à garder malgré tout&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Lost without a copy: the writes of %1 to %2</source>
+        <translation>Perdu sans copie&#xa0;: les écritures de %1 dans %2</translation>
+    </message>
+    <message>
+        <source>Folder on %1 for the copies (on a local disk, not on DRBD):</source>
+        <translation>Dossier de %1 pour les copies (sur un disque local, hors DRBD)&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Whole disks are saved. You extract the data you need from them by hand.</source>
+        <translation>Les disques entiers sont sauvegardés. Vous en extrayez à la main les données utiles.</translation>
+    </message>
+    <message>
+        <source>Guests whose disks are saved stay stopped until you restore or drop their copies in the next step.</source>
+        <translation>Les VM dont les disques sont sauvegardés restent arrêtées jusqu’à ce que vous restauriez ou abandonniez leur copie, à l’étape suivante.</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actioncenter.h"
 
+#include "gui/actions/repairoffer.h"
 #include "gui/base/openbox.h"
 
 #include <algorithm>
@@ -132,23 +133,26 @@ void ActionCenter::compare(const QString &cluster)
     }
 }
 
-// A guest that was to be stopped for a moment stays so when a later step fails.
+// A guest that was to be stopped for a moment stays so when a later step fails. A repair leaves
+// guests stopped on purpose, and leads on to their restores.
 void ActionCenter::tellStopped(const Entry &entry) const
 {
     const auto &outcome = entry.record->outcome();
-    if (!entry.dialog || entry.dialog->record() != entry.record.get() || !outcome
-        || outcome->kind == Core::OutcomeKind::Done)
+    if (!entry.dialog || entry.dialog->record() != entry.record.get() || !outcome)
+        return;
+    const bool repairs = isPartOfRepair(entry.record->plan());
+    if (outcome->kind == Core::OutcomeKind::Done && !repairs)
         return;
     ClusterView view;
     view.snapshot = m_clusters.value(entry.record->cluster()).facts->snapshot();
     view.guests = Core::guestsOf(*view.snapshot);
     QStringList stopped;
-    std::optional<ActionOffer> start;
+    std::optional<ActionOffer> start = repairs ? nextRepairOffer(*view.snapshot) : std::nullopt;
     for (const Core::GuestView &guest : view.guests) {
         if (guest.state != Core::GuestState::Stopped || !entry.ran.contains(guest.id))
             continue;
         stopped << Core::longGuestName(guest.id, guest.name);
-        if (!start)
+        if (!start && !repairs)
             start = offerOf(guest.highlyAvailable ? Core::VerbKind::EnableService
                                                   : Core::VerbKind::StartGuest,
                             guestSubject(guest.id), view);

@@ -252,10 +252,10 @@ void ActionDialog::updateEnded()
 {
     const Core::Outcome outcome = m_record->outcome().value_or(Core::Outcome());
     QString sentence = ActionText::explanation(outcome, m_plan, m_record->notes());
-    if (m_startOffer) {
+    if (!m_stopped.isEmpty())
         sentence += u' ' + tr("Stopped since this action: %1.").arg(m_stopped.join(u", "));
+    if (m_startOffer)
         m_start->setText(Core::rendered(m_startOffer->plan.title) + u'…');
-    }
     m_notice->show(ActionText::judged(outcome).tone, ActionText::headline(outcome, m_plan),
                    sentence);
     const bool silent = m_output->document()->isEmpty();

@@ -53,6 +53,8 @@ QString RunButtons::followStop()
                        : tr("It is being cancelled.");
     if (!m_record->cancellable())
         return tr("Past the point of no return: it can no longer be cancelled.");
+    if (const int left = int(plan.steps.size()) - step - 1; plan.watches(step) && left > 0)
+        return tr("If you stop waiting, the remaining %n step(s) will not run.", nullptr, left);
     if (plan.watches(step))
         return tr(
             "Nothing more is sent: Binôme only waits for the result. You may stop waiting, so "

@@ -3,6 +3,7 @@
 #include "gui/base/clusterview.h"
 
 #include "core/model/nextfailure.h"
+#include "core/model/repairnotices.h"
 
 #include <algorithm>
 
@@ -24,9 +25,10 @@ void grow(ClusterView &view, const Core::AgeOf &age)
     view.health.nextFailure = Core::nextFailureVerdict(view.health.failures, age);
 }
 
-bool isSplit(const ClusterView &view)
+bool needsAssistant(const ClusterView &view)
 {
-    return std::ranges::count(view.apart, Core::ApartKind::SplitBrain, &Core::Apart::kind) > 0;
+    return std::ranges::count(view.apart, Core::ApartKind::SplitBrain, &Core::Apart::kind) > 0
+        || !Core::repairNotices(*view.snapshot).isEmpty();
 }
 
 const Core::GuestView *guestOf(const ClusterView &view, int id)

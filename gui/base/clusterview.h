@@ -23,7 +23,8 @@ ClusterView viewOf(const Core::SnapshotPtr &snapshot, const Core::AgeOf &age = {
 Core::AgeOf agesOf(const ClusterSource &source); // which has to outlive it
 void grow(ClusterView &view, const Core::AgeOf &age); // older: what time alone changes
 
-bool isSplit(const ClusterView &view); // a split brain is proven, of one resource at least
+// A split brain is proven, or one has left something to decide.
+bool needsAssistant(const ClusterView &view);
 const Core::GuestView *guestOf(const ClusterView &view, int id); // null: none of that number
 // Runs away from where it lives; null: it does not, or nobody knows.
 const Core::GuestHome *awayOf(const ClusterView &view, const Core::GuestView &guest);

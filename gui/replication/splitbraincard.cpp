@@ -27,16 +27,16 @@ struct Line {
 QList<Line> comparison(const Core::SplitBrain &split)
 {
     namespace W = SplitBrainWords;
-    QList<Line> lines{{SplitBrainCard::tr("Changed since they parted"), W::changed},
+    QList<Line> lines{{SplitBrainCard::tr("Written since the split"), W::changed},
                       {SplitBrainCard::tr("State"), W::state},
-                      {SplitBrainCard::tr("Guests running there"), W::guests},
+                      {SplitBrainCard::tr("Running guests"), W::guests},
                       {SplitBrainCard::tr("Volume groups"),
                        [split](const Core::SplitSide &side) { return W::groups(split, side); }},
-                      {SplitBrainCard::tr("Volumes only there"), W::onlyHere},
+                      {SplitBrainCard::tr("Volumes on this side only"), W::onlyHere},
                       {SplitBrainCard::tr("Last write seen"), W::lastWrite},
-                      {SplitBrainCard::tr("Lost if discarded"),
+                      {SplitBrainCard::tr("Overwritten if discarded"),
                        [](const Core::SplitSide &side) { return Core::rendered(side.loss); }}};
-    if (split.whole) // LVM has no part in it
+    if (!split.usesLvm) // LVM has no part in it
         lines.remove(3, 2);
     return lines;
 }
@@ -82,10 +82,13 @@ QLayout *SplitBrainCard::sides()
     grid->setColumnStretch(1, 1);
     grid->setColumnStretch(2, 1);
     for (int i = 0; i < int(m_split.sides.size()); ++i) {
+        // The button stands above the side that it keeps, and its id is the discarded side.
         const QString node = m_split.sides[i].node.text();
-        auto *radio = new QRadioButton(tr("Discard the changes of %1").arg(node));
-        radio->setObjectName(QStringLiteral("discard/%1/%2").arg(m_split.resource.text(), node));
-        m_choice->addButton(radio, i);
+        const int other = int(m_split.sides.size()) - 1 - i;
+        const QString victim = m_split.sides[other].node.text();
+        auto *radio = new QRadioButton(tr("Keep %1, discard %2").arg(node, victim));
+        radio->setObjectName(QStringLiteral("discard/%1/%2").arg(m_split.resource.text(), victim));
+        m_choice->addButton(radio, other);
         grid->addWidget(radio, 0, i + 1);
         m_marks << new Badge(m_theme);
         m_marks.last()->setObjectName(
@@ -171,7 +174,7 @@ void SplitBrainCard::update()
         m_marks[i]->show(lost ? tr("overwritten") : tr("kept"), lost ? Tone::Bad : Tone::Ok);
     }
     if (m_saving)
-        m_saving->tell(m_split, side);
+        m_saving->tell(side);
     if (side)
         emit chosen();
 }
@@ -186,20 +189,20 @@ QWidget *SplitBrainCard::saving() const
     return m_saving;
 }
 
-void SplitBrainCard::take(const Core::SplitBrainWish &wish)
+void SplitBrainCard::take(const Core::RepairRequest &request)
 {
     if (m_saving)
-        m_saving->take(wish);
-    choose(wish.victim);
+        m_saving->take(request);
+    choose(request.victim);
 }
 
-Core::SplitBrainWish SplitBrainCard::wish() const
+Core::RepairRequest SplitBrainCard::request() const
 {
     const Core::SplitSide *side = chosenSide();
     if (!side)
         return {};
-    Core::SplitBrainWish wish{m_split.resource, side->node, {}, {}};
-    m_saving->put(wish);
-    return wish;
+    Core::RepairRequest request{.resource = m_split.resource, .victim = side->node};
+    m_saving->put(request);
+    return request;
 }
 } // namespace Gui

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/action/splitbrain/repairplan.h"
 #include "core/action/splitbrain/splitbrain.h"
 #include "gui/base/theme.h"
 
@@ -28,8 +29,8 @@ public:
     // Only a proven split brain is repaired by discarding; none: the person has not chosen.
     std::optional<Core::NodeName> victim() const;
     void choose(const Core::NodeName &victim);
-    Core::SplitBrainWish wish() const;
-    void take(const Core::SplitBrainWish &wish); // as it was chosen before
+    Core::RepairRequest request() const;
+    void take(const Core::RepairRequest &request); // as it was chosen before
     QString missing() const; // what a repair needs beside the choice; empty: nothing
     QWidget *saving() const; // where that is chosen
     const Core::SplitBrain &split() const { return m_split; }

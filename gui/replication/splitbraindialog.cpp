@@ -34,13 +34,6 @@ QVBoxLayout *addCard(QVBoxLayout &box, std::initializer_list<Placed> parts)
     return in;
 }
 
-QPushButton *planButton(const char *name, const Core::ResourceName &resource, const QString &text)
-{
-    auto *made = new QPushButton(text);
-    made->setObjectName(QString::fromLatin1(name) + resource.text());
-    made->setAutoDefault(false);
-    return made;
-}
 } // namespace
 
 SplitBrainDialog::SplitBrainDialog(const Theme &theme, const ClusterSource &source, QWidget *parent)
@@ -71,6 +64,7 @@ SplitBrainDialog::SplitBrainDialog(const Theme &theme, const ClusterSource &sour
     connect(&theme, &Theme::changed, this, &SplitBrainDialog::refill);
     resize(860, 640);
     m_splits = told();
+    m_followUp = followUp();
     whenLanguageChanges(this, [this] { refill(); });
 }
 
@@ -101,15 +95,20 @@ QList<Core::SplitBrain> SplitBrainDialog::told()
     return now;
 }
 
+RepairFollowUp::Items SplitBrainDialog::followUp() const
+{
+    const Core::SnapshotPtr snapshot = m_source.snapshot();
+    return RepairFollowUp::itemsOf(*snapshot, m_memory.unfinished(m_cluster, *snapshot));
+}
+
 // Figures change with every answer while guests write. What a person clicks or types into stays
 // where it is; it is built again only when other sides are apart.
 void SplitBrainDialog::take()
 {
     const QList<Core::SplitBrain> before = std::exchange(m_splits, told());
-    const QList<Core::ResourceName> rests
-        = std::exchange(m_rests, m_memory.unfinished(m_cluster, *m_source.snapshot()));
+    const RepairFollowUp::Items items = std::exchange(m_followUp, followUp());
     tellProgress();
-    if (m_rests != rests)
+    if (m_followUp != items && page() != Choice)
         return refill();
     if (m_splits == before || (page() == Choice && showChoices()))
         return;
@@ -141,7 +140,7 @@ void SplitBrainDialog::keepChoices()
 {
     for (const SplitBrainCard *card : std::as_const(m_cards)) {
         if (card->victim())
-            m_wishes.insert(card->split().resource, card->wish());
+            m_requests.insert(card->split().resource, card->request());
     }
 }
 
@@ -154,10 +153,10 @@ void SplitBrainDialog::refill()
         clear(*box);
     QVBoxLayout &box = *m_boxes[page()];
     if (page() != Choice)
-        addRests(box);
+        addFollowUp(box);
     if (page() == Repair) {
-        for (const Core::SplitBrainWish &wish : std::as_const(m_wishes))
-            addRepair(box, wish);
+        for (const Core::RepairRequest &request : std::as_const(m_requests))
+            addRepair(box, request);
     } else {
         for (const Core::SplitBrain &split : std::as_const(m_splits))
             page() == Choice ? addChoice(box, split) : addEvidence(box, split);
@@ -166,20 +165,15 @@ void SplitBrainDialog::refill()
     retranslate();
 }
 
-void SplitBrainDialog::addRests(QVBoxLayout &box)
+void SplitBrainDialog::addFollowUp(QVBoxLayout &box)
 {
-    for (const Core::ResourceName &resource : std::as_const(m_rests)) {
-        QPushButton *plan
-            = planButton("finish/", resource, tr("Finish the repair of %1…").arg(resource.text()));
-        connect(plan, &QPushButton::clicked, this, [this, resource] {
-            emit repairWanted({resource, {}, {}, {}});
-        });
-        addCard(box,
-                {textLabel(resource.text(), "title"),
-                 textLabel(tr("Its repair stopped half way: what it had stopped has not been "
-                              "started again.")),
-                 {plan, 0, Qt::AlignLeft}});
-    }
+    if (m_followUp.isEmpty())
+        return;
+    auto *followUp = new RepairFollowUp(m_followUp);
+    connect(followUp, &RepairFollowUp::planWanted, this, &SplitBrainDialog::planWanted);
+    connect(followUp, &RepairFollowUp::finishWanted, this,
+            [this](const Core::ResourceName &resource) { emit repairWanted({resource}); });
+    box.addWidget(followUp);
 }
 
 void SplitBrainDialog::addEvidence(QVBoxLayout &box, const Core::SplitBrain &split)
@@ -188,6 +182,11 @@ void SplitBrainDialog::addEvidence(QVBoxLayout &box, const Core::SplitBrain &spl
                               {SplitBrainCard::head(m_theme, split),
                                textLabel(Core::rendered(split.apart.reason)),
                                textLabel(SplitBrainWords::since(split.apart, m_source), "muted")});
+    for (const Core::SplitSide &side : split.sides) {
+        if (split.apart.kind == Core::ApartKind::SplitBrain)
+            in->addWidget(textLabel(tr("Written on %1 since the split: %2")
+                                        .arg(side.node.text(), SplitBrainWords::changed(side))));
+    }
     for (const Core::EvidenceRef &ref : split.apart.evidence) {
         const QStringList lines
             = quotedLines(ref, m_source).split(u'\n', Qt::SkipEmptyParts).mid(0, quotedShown);
@@ -200,9 +199,9 @@ void SplitBrainDialog::addEvidence(QVBoxLayout &box, const Core::SplitBrain &spl
 void SplitBrainDialog::addChoice(QVBoxLayout &box, const Core::SplitBrain &split)
 {
     auto *made = new SplitBrainCard(m_theme, split);
-    const auto wish = m_wishes.constFind(split.resource);
-    if (wish != m_wishes.cend())
-        made->take(*wish);
+    const auto request = m_requests.constFind(split.resource);
+    if (request != m_requests.cend())
+        made->take(*request);
     connect(made, &SplitBrainCard::chosen, this, [this] {
         keepChoices();
         updateButtons();
@@ -222,20 +221,22 @@ void SplitBrainDialog::showSaving(const SplitBrainCard &card)
     });
 }
 
-void SplitBrainDialog::addRepair(QVBoxLayout &box, const Core::SplitBrainWish &wish)
+void SplitBrainDialog::addRepair(QVBoxLayout &box, const Core::RepairRequest &request)
 {
-    const auto split = std::find_if(m_splits.cbegin(), m_splits.cend(),
-                                    [&](const auto &one) { return one.resource == wish.resource; });
-    m_progress.insert(wish.resource, textLabel(progressOf(wish.resource), "muted"));
-    QPushButton *plan = planButton("repair/", wish.resource,
-                                   tr("Plan the repair of %1…").arg(wish.resource.text()));
+    const auto split = std::find_if(m_splits.cbegin(), m_splits.cend(), [&](const auto &one) {
+        return one.resource == request.resource;
+    });
+    m_progress.insert(request.resource, textLabel(progressOf(request.resource), "muted"));
+    auto *plan = new QPushButton(tr("Plan the repair of %1…").arg(request.resource.text()));
+    plan->setObjectName(QStringLiteral("repair/") + request.resource.text());
+    plan->setAutoDefault(false);
     plan->setEnabled(split != m_splits.cend());
-    plan->setToolTip(plan->isEnabled() ? QString() : tr("Its sides are not apart any more."));
-    connect(plan, &QPushButton::clicked, this, [this, wish] { emit repairWanted(wish); });
+    plan->setToolTip(plan->isEnabled() ? QString() : tr("The resource is connected again."));
+    connect(plan, &QPushButton::clicked, this, [this, request] { emit repairWanted(request); });
     addCard(box,
-            {textLabel(wish.resource.text(), "title"),
-             textLabel(tr("Discard the changes of %1").arg(wish.victim.text())),
-             m_progress[wish.resource],
+            {textLabel(request.resource.text(), "title"),
+             textLabel(tr("Discard the changes of %1").arg(request.victim.text())),
+             m_progress[request.resource],
              {plan, 0, Qt::AlignLeft}});
 }
 
@@ -254,15 +255,14 @@ QString SplitBrainDialog::missing() const
         if (const QString missing = card->missing(); !missing.isEmpty())
             return missing;
     }
-    return m_wishes.isEmpty() ? tr("Choose first whose changes are discarded, for one resource at "
-                                   "least.")
-                              : QString();
+    return m_requests.isEmpty() ? tr("Choose the side to keep for at least one resource.")
+                                : QString();
 }
 
 void SplitBrainDialog::updateButtons()
 {
     m_back->setVisible(page() != Evidence);
-    m_next->setVisible(page() != Repair);
+    m_next->setVisible(page() == Choice || (page() == Evidence && !m_splits.isEmpty()));
     const QString missing = this->missing();
     m_next->setEnabled(page() == Evidence ? !m_splits.isEmpty() : missing.isEmpty());
     m_next->setToolTip(missing);
@@ -273,17 +273,21 @@ void SplitBrainDialog::updateButtons()
 void SplitBrainDialog::retranslate()
 {
     setWindowTitle(tr("Split brain"));
-    const QString titles[] = {tr("1. Is it a split brain?"), tr("2. Whose changes are given up?"),
-                              tr("3. Repair, one resource after the other")};
-    const QString intros[] = {
-        m_splits.isEmpty() ? tr("No resource is apart any more.")
-                           : tr("What proves it, in the words of the nodes."),
-        tr("Both sides went on alone. What is discarded is gone for ever, unless it is copied "
-           "first."),
-        tr("Each plan is shown whole before anything is sent, and reads the roles once more just "
-           "before it discards.")};
-    m_title->setText(titles[page()]);
-    m_intro->setText(intros[page()]);
+    if (page() == Evidence && m_splits.isEmpty()) {
+        m_title->setText(tr("After the split brain"));
+        m_intro->setText(m_followUp.isEmpty()
+                             ? tr("All resources are connected. Nothing is left to do.")
+                             : tr("All resources are connected. These items need a decision."));
+    } else if (page() == Evidence) {
+        m_title->setText(tr("1. Is it a split brain?"));
+        m_intro->setText(tr("The evidence from the nodes."));
+    } else if (page() == Choice) {
+        m_title->setText(tr("2. Which side do you keep?"));
+        m_intro->setText(tr("The other side is saved to files first, then overwritten."));
+    } else {
+        m_title->setText(tr("3. Repair and restore"));
+        m_intro->setText(tr("Repair each resource. Its saved copies then appear here."));
+    }
     m_next->setText(page() == Evidence ? tr("Compare the sides") : tr("Go to the repair"));
     updateButtons();
 }

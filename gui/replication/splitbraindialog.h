@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/action/splitbrain/repairplan.h"
 #include "core/action/splitbrain/splitbrain.h"
 #include "gui/base/clustersource.h"
 #include "gui/base/theme.h"
 #include "gui/replication/lastwrites.h"
+#include "gui/replication/repairfollowup.h"
 #include "gui/replication/splitbrainmemory.h"
 
 #include <QDialog>
@@ -20,9 +22,8 @@ namespace Gui
 {
 class SplitBrainCard;
 
-// After the sides of a resource went on alone: is it a split brain, what does each choice lose, and
-// the repair of one resource after the other. Follows the cluster while it is open. Not modal;
-// changes nothing itself: the plan of a choice is asked for by a signal.
+// The split-brain assistant: the evidence, the choice of side, the repair, and then the restores.
+// It follows the cluster while it is open. It is not modal, and asks for plans by signals.
 class SplitBrainDialog : public QDialog
 {
     Q_OBJECT
@@ -32,25 +33,26 @@ public:
     // The source outlives it.
     SplitBrainDialog(const Theme &theme, const ClusterSource &source, QWidget *parent = nullptr);
 
-    // Repairs that stopped half way are offered, too.
     void setMemory(const SplitBrainMemory &memory, const QString &cluster);
     void showPage(Page page);
     Page page() const;
     const QList<Core::SplitBrain> &splits() const { return m_splits; }
 
 signals:
-    void repairWanted(const Core::SplitBrainWish &wish);
+    void repairWanted(const Core::RepairRequest &request);
+    void planWanted(const Core::Planner &planner);
 
 private:
     QList<Core::SplitBrain> told(); // what the cluster says now
+    RepairFollowUp::Items followUp() const;
     void take();
     bool showChoices();
     void refill();
     void retranslate();
     void addEvidence(QVBoxLayout &box, const Core::SplitBrain &split);
     void addChoice(QVBoxLayout &box, const Core::SplitBrain &split);
-    void addRepair(QVBoxLayout &box, const Core::SplitBrainWish &wish);
-    void addRests(QVBoxLayout &box);
+    void addRepair(QVBoxLayout &box, const Core::RepairRequest &request);
+    void addFollowUp(QVBoxLayout &box);
     void showSaving(const SplitBrainCard &card);
     void tellProgress();
     void keepChoices();
@@ -64,9 +66,9 @@ private:
     SplitBrainMemory m_memory;
     QString m_cluster; // by its profile's name
     QList<Core::SplitBrain> m_splits;
-    QList<Core::ResourceName> m_rests; // together again, and their repair has not ended
+    RepairFollowUp::Items m_followUp;
     // By resource, what was chosen; kept after its sides are together again.
-    QMap<Core::ResourceName, Core::SplitBrainWish> m_wishes;
+    QMap<Core::ResourceName, Core::RepairRequest> m_requests;
     QList<SplitBrainCard *> m_cards;
     QMap<Core::ResourceName, QLabel *> m_progress; // on the last page
     QLabel *m_title;

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/splitbrainmemory.h"
 
-#include "core/action/drbd/splitbrainfinish.h"
-#include "core/action/splitbrain/repairplan.h"
+#include "core/action/splitbrain/splitbrain.h"
 #include "core/model/clusterkind.h"
 #include "core/plan/verbs.h"
 
@@ -49,13 +48,13 @@ void SplitBrainMemory::take(const QList<Core::JournalEntry> &entries)
 }
 
 Core::Planner SplitBrainMemory::planner(const QString &cluster,
-                                        const Core::SplitBrainWish &wish) const
+                                        const Core::RepairRequest &request) const
 {
-    return [cluster, wish, shared = m_shared](const Core::ClusterSnapshot &now) {
-        Core::SplitBrainWish whole = wish;
-        whole.past = Core::splitBrainPast(shared->now(), cluster, wish.resource,
+    return [cluster, request, shared = m_shared](const Core::ClusterSnapshot &now) {
+        Core::RepairRequest whole = request;
+        whole.past = Core::splitBrainPast(shared->now(), cluster, request.resource,
                                           Core::kindOf(now).haTool());
-        return Core::planSplitBrain(whole, now);
+        return Core::planRepair(whole, now);
     };
 }
 
@@ -71,7 +70,7 @@ QList<Core::ResourceName> SplitBrainMemory::unfinished(const QString &cluster,
             continue;
         const Core::SplitBrainPast past
             = Core::splitBrainPast(entries, cluster, resource, Core::kindOf(snapshot).haTool());
-        if (!Core::stillLeft(past, snapshot, resource).leftNothing())
+        if (Core::legacyRecord(past, resource, snapshot))
             found << resource;
     }
     return found;

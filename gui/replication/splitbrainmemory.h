@@ -2,29 +2,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/splitbrain/splitbrain.h"
+#include "core/action/splitbrain/repairplan.h"
 
 #include <memory>
 
 namespace Gui
 {
-// What the journal tells of earlier repairs, for every plan of a repair, also one that is made
-// again long after its window was closed. Main thread; its planners may be called by any.
+// Supplies repair plans with what release 0.1 left unfinished, which only the audit log knows.
+// Main thread; its planners may be called from any thread, also after their window has closed.
 class SplitBrainMemory
 {
 public:
     SplitBrainMemory();
     void take(const QList<Core::JournalEntry> &entries); // the newest first
-    // cluster: by its profile's name, as the journal knows it; a snapshot has that of cluster.conf.
-    Core::Planner planner(const QString &cluster, const Core::SplitBrainWish &wish) const;
-    // Resources whose sides are together again while a repair of theirs has not ended.
+    // `cluster`: the profile's name, which the audit log uses.
+    Core::Planner planner(const QString &cluster, const Core::RepairRequest &request) const;
+    // Connected resources with such a repair.
     QList<Core::ResourceName> unfinished(const QString &cluster,
                                          const Core::ClusterSnapshot &snapshot) const;
 
 private:
     struct Shared;
     std::shared_ptr<Shared> m_shared;
-    // Looked through. The list itself, so that no other one can come to lie where it lay.
+    // Holding the list keeps another one from reusing its address.
     QList<Core::JournalEntry> m_taken;
 };
 } // namespace Gui

@@ -15,41 +15,34 @@ namespace Gui
 {
 SplitBrainSaving::SplitBrainSaving(const Core::ResourceName &resource, QWidget *parent)
     : QWidget(parent), m_intro(textLabel()), m_list(inColumn({}, 4)), m_lost(textLabel()),
-      m_where(textLabel()), m_folder(new QLineEdit), m_back(new QCheckBox)
+      m_where(textLabel()), m_folder(new QLineEdit), m_afterwards(textLabel({}, "muted"))
 {
     m_lost->setObjectName(QStringLiteral("errorText"));
     m_folder->setObjectName(QStringLiteral("folder/") + resource.text());
-    m_back->setObjectName(QStringLiteral("back/") + resource.text());
-    m_back->setChecked(true);
     m_where->setBuddy(m_folder);
-    setLayout(inColumn({m_intro, m_list, m_lost, m_where, m_folder, m_back}, 8, {0, 8, 0, 0}));
+    setLayout(
+        inColumn({m_intro, m_list, m_lost, m_where, m_folder, m_afterwards}, 8, {0, 8, 0, 0}));
     connect(m_folder, &QLineEdit::textChanged, this, &SplitBrainSaving::changed);
-    connect(m_back, &QCheckBox::toggled, this, &SplitBrainSaving::changed);
     hide();
 }
 
-QList<SplitBrainSaving::Offer> SplitBrainSaving::offersOf(const Core::SplitBrain &split,
-                                                          const Core::SplitSide &victim)
+QList<SplitBrainSaving::Offer> SplitBrainSaving::offersOf(const Core::SplitSide &victim)
 {
     const auto must = victim.mustSave.value_or(QList<Core::SplitVolume>());
     QList<Offer> offers;
-    for (const Core::SplitVolume &volume : victim.volumes.value_or(must))
-        offers << Offer{volume, must.contains(volume),
-                        Core::mayPutBack(split, victim.node, volume)};
-    const bool wrote = !victim.lost || victim.lost->value > 0;
-    if (!split.whole && split.use.groupsKnown && split.use.groups.isEmpty()
-        && wrote) // the device itself
-        offers << Offer{{{}, Core::deviceOn(victim.node, split), {}, {}}, true, false};
+    for (const Core::SplitVolume &volume : victim.volumes.value_or(must + victim.keptOnly))
+        offers << Offer{volume, must.contains(volume) || volume.onlyHere};
     return offers;
 }
 
 // Ticks stay where they are while figures change.
-void SplitBrainSaving::tell(const Core::SplitBrain &split, const Core::SplitSide *victim)
+void SplitBrainSaving::tell(const Core::SplitSide *victim)
 {
     setVisible(victim != nullptr);
     if (!victim)
         return;
-    const QList<Offer> offers = offersOf(split, *victim);
+    const QList<Offer> offers = offersOf(*victim);
+    m_whole = victim->whole;
     if (m_victim != victim->node && !m_restoring)
         m_ticks.clear();
     m_restoring = false;
@@ -95,40 +88,28 @@ QStringList SplitBrainSaving::paths(bool must, bool ticked) const
     return found;
 }
 
-QStringList SplitBrainSaving::returning() const
-{
-    QStringList found;
-    for (const Offer &offer : m_offers) {
-        if (offer.must && offer.returns && isTicked(offer.volume.path()))
-            found << offer.volume.path();
-    }
-    return found;
-}
-
 void SplitBrainSaving::retell()
 {
     const QString node = m_victim.text();
     const bool any = std::any_of(m_offers.cbegin(), m_offers.cend(),
                                  [](const Offer &offer) { return offer.must; });
-    m_intro->setText(any ? tr("Copied first, because %1 may have written to it alone:").arg(node)
-                         : tr("Nothing has to be copied first. Tick what you want to keep all the "
-                              "same:"));
+    m_intro->setText(any ? tr("Volumes of %1 to save first:").arg(node)
+                         : tr("Nothing needs saving. Select any volume you want to keep:"));
     m_intro->setVisible(!m_offers.isEmpty());
     const QStringList lost = paths(true, false);
-    m_lost->setText(
-        tr("Lost for ever: what %1 wrote to %2").arg(node, lost.join(QStringLiteral(", "))));
+    m_lost->setText(tr("Lost without a copy: the writes of %1 to %2")
+                        .arg(node, lost.join(QStringLiteral(", "))));
     m_lost->setVisible(!lost.isEmpty());
     const bool saves = !paths(true, true).isEmpty() || !paths(false, true).isEmpty();
-    m_where->setText(tr("Folder on %1 for the copies, on a disk of its own:").arg(node));
+    m_where->setText(tr("Folder on %1 for the copies (on a local disk, not on DRBD):").arg(node));
     m_folder->setPlaceholderText(tr("for example %1").arg(QStringLiteral("/var/lib/vz/dump")));
     m_where->setVisible(saves);
     m_folder->setVisible(saves);
-    const QStringList back = returning();
-    m_back->setText(tr("Write the copies back at the end, so that the guests of %1 go on with what "
-                       "they wrote")
-                        .arg(node));
-    m_back->setToolTip(back.join(QStringLiteral(", ")));
-    m_back->setVisible(!back.isEmpty());
+    m_afterwards->setText(
+        m_whole ? tr("Whole disks are saved. You extract the data you need from them by hand.")
+                : tr("Guests whose disks are saved stay stopped until you restore or drop their "
+                     "copies in the next step."));
+    m_afterwards->setVisible(saves);
 }
 
 QString SplitBrainSaving::missing() const
@@ -138,22 +119,20 @@ QString SplitBrainSaving::missing() const
         : QString();
 }
 
-void SplitBrainSaving::take(const Core::SplitBrainWish &wish)
+void SplitBrainSaving::take(const Core::RepairRequest &request)
 {
     m_restoring = true;
-    for (const QString &path : wish.save)
+    for (const QString &path : request.save)
         m_ticks.insert(path, true);
-    for (const QString &path : wish.giveUp)
+    for (const QString &path : request.giveUp)
         m_ticks.insert(path, false);
-    m_folder->setText(wish.saveFolder);
-    m_back->setChecked(wish.saveFolder.isEmpty() || !wish.putBack.isEmpty());
+    m_folder->setText(request.folder);
 }
 
-void SplitBrainSaving::put(Core::SplitBrainWish &wish) const
+void SplitBrainSaving::put(Core::RepairRequest &request) const
 {
-    wish.save = paths(false, true);
-    wish.giveUp = paths(true, false);
-    wish.saveFolder = m_folder->isHidden() ? QString() : m_folder->text().trimmed();
-    wish.putBack = m_back->isChecked() ? returning() : QStringList();
+    request.save = paths(false, true);
+    request.giveUp = paths(true, false);
+    request.folder = m_folder->isHidden() ? QString() : m_folder->text().trimmed();
 }
 } // namespace Gui

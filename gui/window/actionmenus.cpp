@@ -181,7 +181,7 @@ void ActionMenus::fill(Inspector &inspector, const Subject &subject)
 QList<InspectorAction> ActionMenus::buttonsOf(const Subject &subject, const OpenCluster &cluster)
 {
     QList<InspectorAction> buttons;
-    if (isData(subject) && isSplit(cluster.view))
+    if (isData(subject) && needsAssistant(cluster.view))
         buttons << InspectorAction{tr("Repair…"), tr("Repair a split brain…"), whyNoSplitBrain(),
                                    [this] { openSplitBrain(); }};
     for (const MainOffer &main : mainOffers(subject, cluster.view))
@@ -259,7 +259,7 @@ QString ActionMenus::whyNoSplitBrain()
     if (!cluster)
         return OpenClusters::whyNone();
     m_repairs.take(m_journal.entries());
-    return Core::splitBrains(*cluster->view.snapshot).isEmpty()
+    return cluster->view.apart.isEmpty() && !needsAssistant(cluster->view)
             && m_repairs.unfinished(cluster->name, *cluster->view.snapshot).isEmpty()
         ? tr("Every resource whose state is known is connected.")
         : QString();
@@ -278,8 +278,12 @@ void ActionMenus::openSplitBrain()
     dialog->setMemory(m_repairs, cluster->name);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &SplitBrainDialog::repairWanted, &m_center,
-            [this, name = cluster->name](const Core::SplitBrainWish &wish) {
-                m_center.ask(name, m_repairs.planner(name, wish));
+            [this, name = cluster->name](const Core::RepairRequest &request) {
+                m_center.ask(name, m_repairs.planner(name, request));
+            });
+    connect(dialog, &SplitBrainDialog::planWanted, &m_center,
+            [this, name = cluster->name](const Core::Planner &planner) {
+                m_center.ask(name, planner);
             });
     m_splitBrain = dialog;
     dialog->show();

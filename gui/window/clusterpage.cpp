@@ -134,7 +134,7 @@ void ClusterPage::refresh()
         m_replication->curves().setSource(nullptr, nullptr);
         return m_timeline->show(nullptr, {});
     }
-    m_banner->offerRepair(isSplit(cluster->view));
+    m_banner->offerRepair(needsAssistant(cluster->view));
     showVerdicts();
     m_picture.show(cluster->view, *cluster->source);
     for (const TablePanel *table : std::as_const(m_tables))

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/actionrunner.h"
+#include "core/action/steps/guestplan.h"
+#include "core/model/savedcopies.h"
 #include "core/store/journal.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/base/storesource.h"
@@ -17,6 +19,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QTemporaryDir>
 
 using namespace Gui;
 using namespace Qt::StringLiterals;
@@ -29,6 +32,7 @@ private slots:
     void init();
     void cleanup();
     void theAssistantRepairsBothAndTheJournalTells();
+    void aRepairLeadsToTheRecommendedRestore();
 
 private:
     bool split(const QString &resource) const; // and everything the choice needs is known
@@ -37,6 +41,7 @@ private:
     QJsonArray marks(const QString &resource, const QString &node); // of its volumes' bytes
     void choose(SplitBrainDialog &assistant, const QString &resource, const QString &victim);
     void repair(SplitBrainDialog &assistant, const QString &resource, const QString &victim);
+    void confirm(ActionDialog &plan, const QString &reason); // and wait until it is done
     QString outcomeOf(const ActionDialog &dialog) const;
 
     std::unique_ptr<Testing::OpenLab> m_lab;
@@ -133,30 +138,32 @@ QString TstRepair::outcomeOf(const ActionDialog &dialog) const
     return told;
 }
 
+void TstRepair::confirm(ActionDialog &plan, const QString &reason)
+{
+    QVERIFY2(!plan.plan().blocked(), qPrintable(plan.whyNot()));
+    // A plan that changed meanwhile is read and confirmed again.
+    for (int times = 0; times < 5 && (times == 0 || plan.asking()); ++times) {
+        plan.findChild<QLineEdit *>(u"typedName"_s)->setText(plan.plan().confirmation.expected);
+        plan.findChild<QLineEdit *>(u"reason"_s)->setText(reason);
+        QVERIFY2(plan.whyNot().isEmpty(), qPrintable(plan.whyNot()));
+        plan.confirm();
+        m_lab->within([&] { return plan.asking() || plan.record()->outcome(); });
+    }
+    QVERIFY2(!plan.asking(), "the plan changes again and again");
+    QVERIFY2(plan.record()->outcome() && plan.record()->outcome()->kind == Core::OutcomeKind::Done,
+             qPrintable(outcomeOf(plan)));
+}
+
 void TstRepair::repair(SplitBrainDialog &assistant, const QString &resource, const QString &victim)
 {
     QVERIFY(m_lab->within(
         [&] { return assistant.findChild<QPushButton *>(u"repair/"_s + resource) != nullptr; }));
     assistant.findChild<QPushButton *>(u"repair/"_s + resource)->click();
-    auto *plan = m_window->findChild<ActionDialog *>();
+    const QPointer<ActionDialog> plan = m_window->findChild<ActionDialog *>();
     QVERIFY(plan);
-    QVERIFY2(!plan->plan().blocked(), qPrintable(plan->whyNot()));
-    // As a person does: a plan that changed meanwhile is looked at and confirmed again.
-    for (int times = 0; times < 5 && (times == 0 || plan->asking()); ++times) {
-        plan->findChild<QLineEdit *>(u"typedName"_s)->setText(plan->plan().confirmation.expected);
-        plan->findChild<QLineEdit *>(u"reason"_s)
-            ->setText(u"the copy of %1 is older"_s.arg(victim));
-        QVERIFY2(plan->whyNot().isEmpty(), qPrintable(plan->whyNot()));
-        plan->confirm();
-        m_lab->within([&] { return plan->asking() || plan->record()->outcome(); });
-    }
-    QVERIFY2(!plan->asking(), "the plan changes again and again");
-    QVERIFY2(plan->record()->outcome()
-                 && plan->record()->outcome()->kind == Core::OutcomeKind::Done,
-             qPrintable(outcomeOf(*plan)));
-    const QPointer<ActionDialog> closed = plan;
+    confirm(*plan, u"the copy of %1 is older"_s.arg(victim));
     plan->close();
-    QVERIFY(m_lab->within([&] { return !closed; }));
+    QVERIFY(m_lab->within([&] { return !plan; }));
 }
 
 void TstRepair::theAssistantRepairsBothAndTheJournalTells()
@@ -195,6 +202,44 @@ void TstRepair::theAssistantRepairsBothAndTheJournalTells()
     QVERIFY(m_lab->within(
         [this] { return m_window->journal().story().contains(u"the copy of node1 is older"_s); }));
     QVERIFY(m_window->journal().story().contains(u"discard-my-data"_s));
+}
+
+// Guest 102 runs on node1 and guest 103 on node2, and both have their disks on r2.
+void TstRepair::aRepairLeadsToTheRecommendedRestore()
+{
+    const QTemporaryDir folder;
+    QVERIFY(m_lab->lab({u"do"_s, u"service-migrate"_s, u"102"_s, u"node1"_s}));
+    const auto runsOn = [this](int id, const QString &node) {
+        const std::optional<Core::GuestView> guest = Core::guestNumber(id, *m_lab->snapshot());
+        return guest && guest->hosts == QList{Core::NodeName(node)} && guest->movingTo.isEmpty();
+    };
+    QVERIFY(m_lab->askedWithin([&] { return runsOn(102, u"node1"_s); }));
+    QVERIFY(m_lab->lab({u"do"_s, u"split-brain"_s, u"r2"_s, u"4096"_s, u"4096"_s}));
+    QVERIFY(m_lab->askedWithin([this] { return split(u"r2"_s); }));
+    m_window->actions().action(ActionId::SplitBrain)->trigger();
+    auto *assistant = m_window->findChild<SplitBrainDialog *>();
+    assistant->showPage(SplitBrainDialog::Choice);
+    assistant->findChild<QRadioButton *>(u"discard/r2/node2"_s)->click();
+    assistant->findChild<QLineEdit *>(u"folder/r2"_s)->setText(folder.path());
+    // Whether or not its migration is known to have ended before the split.
+    assistant->findChild<QCheckBox *>(u"save/drbd2vg/vm-102-disk-1"_s)->setChecked(false);
+    assistant->showPage(SplitBrainDialog::Repair);
+    assistant->findChild<QPushButton *>(u"repair/r2"_s)->click();
+    auto *repairDialog = m_window->findChild<ActionDialog *>();
+    confirm(*repairDialog, u"node1 has the file server"_s);
+    QVERIFY(Core::waitsForSavedCopy(103, *m_lab->snapshot()));
+
+    auto *next = repairDialog->findChild<QPushButton *>(u"start"_s);
+    QVERIFY(
+        m_lab->within([&] { return next->text() == u"Restore guest 103 from its saved copy…"_s; }));
+    QVERIFY(m_lab->within(
+        [&] { return assistant->findChild<QPushButton *>(u"restore/103"_s) != nullptr; }));
+    next->click();
+    ActionDialog *restoreDialog = m_window->findChildren<ActionDialog *>().constLast();
+    QCOMPARE(restoreDialog->plan().verb->kind, Core::VerbKind::RestoreCopy);
+    confirm(*restoreDialog, {});
+    QVERIFY(runsOn(103, u"node2"_s));
+    QVERIFY(Core::savedVersions(*m_lab->snapshot()).isEmpty());
 }
 
 BINOME_TEST(TstRepair)

@@ -90,8 +90,8 @@ void TstReplicationOffers::theWindowOpensThePlanOfTheRepair()
     assistant->findChild<QPushButton *>(u"repair/r1"_s)->click();
     const auto *plan = window.findChild<ActionDialog *>();
     QVERIFY(plan);
-    const SplitBrainWish wish{r1, SampleCluster::node(2), {}, {}};
-    QVERIFY(plan->plan().sameAs(planSplitBrain(wish, *facts.snapshot())));
+    const RepairRequest request{r1, SampleCluster::node(2)};
+    QVERIFY(plan->plan().sameAs(planRepair(request, *facts.snapshot())));
 }
 
 void TstReplicationOffers::withoutSplitTheAssistantIsOffWithItsReason()

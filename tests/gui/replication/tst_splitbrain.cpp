@@ -121,8 +121,10 @@ void TstSplitBrain::bothSidesStandBesideEachOther()
     QVERIFY(open.allText().contains(u"2.0 GiB"_s));
     QVERIFY(open.radio(u"discard/r1/node1"_s));
     QVERIFY(open.radio(u"discard/r1/node2"_s));
-    const int left = open.radio(u"discard/r1/node1"_s)->mapTo(&open.dialog, QPoint()).x();
-    const int right = open.radio(u"discard/r1/node2"_s)->mapTo(&open.dialog, QPoint()).x();
+    // Each button stands above the side that it keeps.
+    QCOMPARE(open.radio(u"discard/r1/node2"_s)->text(), u"Keep node1, discard node2"_s);
+    const int left = open.radio(u"discard/r1/node2"_s)->mapTo(&open.dialog, QPoint()).x();
+    const int right = open.radio(u"discard/r1/node1"_s)->mapTo(&open.dialog, QPoint()).x();
     QVERIFY(left < right);
 }
 
@@ -146,9 +148,9 @@ void TstSplitBrain::theChoiceBecomesTheWish()
     QTRY_VERIFY(open.button(u"repair/r1"_s));
     open.button(u"repair/r1"_s)->click();
     QCOMPARE(open.wanted.size(), 1);
-    const auto wish = open.wanted.first().first().value<SplitBrainWish>();
-    QCOMPARE(wish.resource, r1);
-    QCOMPARE(wish.victim, SampleCluster::node(2));
+    const auto request = open.wanted.first().first().value<RepairRequest>();
+    QCOMPARE(request.resource, r1);
+    QCOMPARE(request.victim, SampleCluster::node(2));
 }
 
 void TstSplitBrain::aChoiceSurvivesNewsAndPages()
@@ -233,19 +235,23 @@ void TstSplitBrain::aTickThatIsTakenAwayIsALossByName()
     open.button(u"next"_s)->click();
     open.radio(u"discard/r1/node2"_s)->click();
     open.dialog.findChild<QLineEdit *>(u"folder/r1"_s)->setText(u"/saved"_s);
-    auto *tick = open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-100-disk-1"_s);
+    // Guest 100 has run on node1 only, so its disk is offered but not selected.
+    QVERIFY(!open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-100-disk-1"_s)->isChecked());
+    QVERIFY(!open.allText().contains(u"Lost without a copy"_s));
+    auto *tick = open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-101-disk-1"_s);
     QVERIFY(tick && tick->isChecked());
+    open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-100-disk-1"_s)->click();
     tick->click();
-    QTRY_VERIFY(
-        open.allText().contains(u"Lost for ever: what node2 wrote to r1vg/vm-100-disk-1"_s));
+    QTRY_VERIFY(open.allText().contains(
+        u"Lost without a copy: the writes of node2 to r1vg/vm-101-disk-1"_s));
     open.button(u"next"_s)->click();
     open.button(u"back"_s)->click(); // it is remembered
     open.button(u"next"_s)->click();
     open.button(u"repair/r1"_s)->click();
-    const auto wish = open.wanted.first().first().value<SplitBrainWish>();
-    QCOMPARE(wish.giveUp, QStringList{u"r1vg/vm-100-disk-1"_s});
-    QCOMPARE(wish.saveFolder, u"/saved"_s);
-    QCOMPARE(wish.putBack, QStringList{u"r1vg/vm-101-disk-1"_s}); // 100 runs on node1
+    const auto request = open.wanted.first().first().value<RepairRequest>();
+    QCOMPARE(request.giveUp, QStringList{u"r1vg/vm-101-disk-1"_s});
+    QCOMPARE(request.folder, u"/saved"_s);
+    QCOMPARE(request.save, QStringList{u"r1vg/vm-100-disk-1"_s});
 }
 
 void TstSplitBrain::aRepairThatStoppedHalfWayIsFinished()
@@ -261,8 +267,8 @@ void TstSplitBrain::aRepairThatStoppedHalfWayIsFinished()
     QPushButton *finish = open.button(u"finish/r1"_s);
     QVERIFY(finish);
     finish->click();
-    const auto wish = open.wanted.first().first().value<SplitBrainWish>();
-    const ActionPlan plan = memory.planner(half.cluster, wish)(now);
+    const auto request = open.wanted.first().first().value<RepairRequest>();
+    const ActionPlan plan = memory.planner(half.cluster, request)(now);
     QVERIFY(std::any_of(plan.steps.cbegin(), plan.steps.cend(), [](const Step &step) {
         return step.info.preview == u"drbdadm primary r1"_s;
     }));

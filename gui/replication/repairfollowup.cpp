@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/replication/repairfollowup.h"
+
+#include "core/action/splitbrain/dismissplans.h"
+#include "core/action/splitbrain/restoreplan.h"
+#include "gui/base/widgets.h"
+
+#include <QFormLayout>
+#include <QFrame>
+#include <QLabel>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace Gui
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+QWidget *followUpCard(std::initializer_list<Placed> parts)
+{
+    auto *frame = new QFrame;
+    frame->setObjectName(u"panelCard"_s);
+    frame->setLayout(inColumn(parts, 8, {16, 12, 16, 12}));
+    return frame;
+}
+
+QPushButton *followUpButton(const QString &name, const QString &text)
+{
+    auto *button = new QPushButton(text);
+    button->setObjectName(name);
+    button->setAutoDefault(false);
+    return button;
+}
+
+QLayout *versionTable(const RepairFollowUp::Copy &copy)
+{
+    const Core::SavedVersion &version = copy.version;
+    QStringList files;
+    for (const Core::SavedVolume &volume : version.volumes())
+        files << volume.file;
+    files.removeAll(QString());
+    auto *table = new QFormLayout;
+    const auto addRow = [table](const QString &name, const QString &value) {
+        QLabel *label = textLabel(name, "muted");
+        label->setWordWrap(false);
+        QLabel *text = textLabel(value);
+        text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        table->addRow(label, text);
+    };
+    addRow(RepairFollowUp::tr("Saved version"),
+           RepairFollowUp::tr("from %1, saved on %2")
+               .arg(version.node.text(), Core::datedTime(version.savedAt())));
+    addRow(RepairFollowUp::tr("Current version"), Core::rendered(copy.current));
+    addRow(RepairFollowUp::tr("Files"), files.join(u'\n'));
+    return table;
+}
+
+QString adviceOn(const Core::SavedVersion &version)
+{
+    if (!version.obstacle.isEmpty())
+        return Core::rendered(version.obstacle);
+    if (version.isRecommended())
+        return RepairFollowUp::tr(
+            "A restore is recommended: the saved copy holds the newest data.");
+    return RepairFollowUp::tr("A restore is not recommended. %1")
+        .arg(Core::rendered(version.objection));
+}
+} // namespace
+
+RepairFollowUp::Items RepairFollowUp::itemsOf(const Core::ClusterSnapshot &snapshot,
+                                              const QList<Core::ResourceName> &fromAuditLog)
+{
+    Items items{.unfinished = fromAuditLog};
+    for (const Core::RepairNotice &notice : Core::repairNotices(snapshot)) {
+        if (notice.kind == Core::NoticeKind::Unfinished
+            && !items.unfinished.contains(notice.resource))
+            items.unfinished << notice.resource;
+        else if (notice.needsAcknowledgement())
+            items.warnings << notice;
+    }
+    for (const Core::SavedVersion &version : Core::savedVersions(snapshot))
+        items.copies << Copy{version, Core::currentVersionOf(version, snapshot)};
+    std::stable_partition(items.copies.begin(), items.copies.end(),
+                          [](const Copy &copy) { return copy.version.isRecommended(); });
+    return items;
+}
+
+RepairFollowUp::RepairFollowUp(const Items &items, QWidget *parent) : QWidget(parent)
+{
+    QVBoxLayout *cards = inColumn({}, 12);
+    for (const Core::ResourceName &resource : items.unfinished)
+        cards->addWidget(unfinishedCard(resource));
+    for (const Copy &copy : items.copies)
+        cards->addWidget(copyCard(copy));
+    for (const Core::RepairNotice &notice : items.warnings)
+        cards->addWidget(warningCard(notice));
+    setLayout(cards);
+}
+
+QWidget *RepairFollowUp::planButton(const QString &name, const QString &text,
+                                    const Core::Planner &planner)
+{
+    QPushButton *button = followUpButton(name, text);
+    connect(button, &QPushButton::clicked, this, [this, planner] { emit planWanted(planner); });
+    return button;
+}
+
+QWidget *RepairFollowUp::unfinishedCard(const Core::ResourceName &resource)
+{
+    QPushButton *finish = followUpButton(u"finish/"_s + resource.text(),
+                                         tr("Finish the repair of %1…").arg(resource.text()));
+    connect(finish, &QPushButton::clicked, this, [this, resource] { emit finishWanted(resource); });
+    return followUpCard(
+        {textLabel(tr("Repair of %1 is not finished").arg(resource.text()), "title"),
+         textLabel(tr("If no console is running it, finish it. It continues where it stopped.")),
+         {finish, 0, Qt::AlignLeft}});
+}
+
+QWidget *RepairFollowUp::copyCard(const Copy &copy)
+{
+    const Core::SavedVersion &version = copy.version;
+    const Core::CopyRequest request{
+        .owner = version.owner, .from = version.node, .force = !version.isRecommended()};
+    const QString name = version.owner.text();
+    QWidget *restore = planButton(
+        u"restore/"_s + name, version.isRecommended() ? tr("Restore…") : tr("Restore anyway…"),
+        [request](const Core::ClusterSnapshot &now) { return Core::planRestore(request, now); });
+    restore->setEnabled(version.obstacle.isEmpty());
+    // The plan warns about a partly restored guest, and asks for its name.
+    QWidget *drop = planButton(u"drop/"_s + name, tr("Drop the copy…"),
+                               [request](const Core::ClusterSnapshot &now) {
+                                   return Core::planDrop({request.owner, request.from, true}, now);
+                               });
+    return followUpCard(
+        {textLabel(tr("%1: saved copy").arg(Core::rendered(Core::labelOf(version.owner))), "title"),
+         textLabel(adviceOn(version)), versionTable(copy), inRow({restore, drop, space})});
+}
+
+QWidget *RepairFollowUp::warningCard(const Core::RepairNotice &notice)
+{
+    QWidget *acknowledge
+        = planButton(u"acknowledge/"_s + notice.resource.text(), tr("Acknowledge…"),
+                     [resource = notice.resource](const Core::ClusterSnapshot &now) {
+                         return Core::planAcknowledgeLoss(resource, now);
+                     });
+    return followUpCard({textLabel(Core::rendered(notice.verdict.headline), "title"),
+                         textLabel(Core::rendered(notice.verdict.reason)),
+                         {acknowledge, 0, Qt::AlignLeft}});
+}
+} // namespace Gui
