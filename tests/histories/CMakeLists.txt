@@ -4,4 +4,5 @@ if(WIN32) # the laboratory is POSIX only
     return()
 endif()
 binome_test_folder(histories LIBS binome_core binome_labmech TIMEOUT 120
-    SOURCES virtualcluster.cpp virtualfiles.cpp writebook.cpp repairhistory.cpp)
+    SOURCES history.cpp operator.cpp oracle.cpp oraclerules.cpp randomevents.cpp randomhistory.cpp
+        virtualcluster.cpp virtualconsole.cpp virtualfiles.cpp virtualprobes.cpp writebook.cpp)

@@ -1,44 +1,60 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/histories/repairhistory.h"
+#include "tests/histories/randomhistory.h"
 #include "tests/testmain.h"
 
+#include <QMap>
 #include <QTest>
 
 #include <algorithm>
 
-// Whatever happens and whatever the operator chooses: no write of the side that is kept is lost,
-// and one of the other side only by a choice that named its volume.
-// BINOME_HISTORIES=20000 plays as many; BINOME_HISTORY=SEED plays one again and tells its story;
-// both: as many from that one on.
+using namespace Histories;
+using namespace Qt::StringLiterals;
+
+// Random histories under the rules in oracle.h.
+// BINOME_HISTORIES=20000 plays that many, starting from the seed BINOME_HISTORY or from 1.
+// BINOME_HISTORY=SEED alone plays one and prints its story with every command.
 class TstRepairHistories : public QObject
 {
     Q_OBJECT
 private slots:
-    void nothingIsLostUnnamed();
+    void nothingIsLostWithoutAChoice();
 };
 
-void TstRepairHistories::nothingIsLostUnnamed()
+void TstRepairHistories::nothingIsLostWithoutAChoice()
 {
-    constexpr int usual = 40; // a few seconds
+    constexpr int usualCount = 60;
     const quint64 first = std::max(qEnvironmentVariable("BINOME_HISTORY").toULongLong(), 1ULL);
     const int wanted = qEnvironmentVariableIntValue("BINOME_HISTORIES");
-    const bool one = qEnvironmentVariableIsSet("BINOME_HISTORY") && wanted <= 0;
-    const int count = one ? 1 : (wanted > 0 ? wanted : usual);
-    int repairs = 0;
+    const bool replay = qEnvironmentVariableIsSet("BINOME_HISTORY") && wanted <= 0;
+    int count = wanted > 0 ? wanted : usualCount;
+    if (replay)
+        count = 1;
+    using enum Choice::Kind;
+    QMap<Choice::Kind, int> done;
+    int failed = 0;
     for (quint64 seed = first; seed < first + quint64(count); ++seed) {
-        Histories::RepairHistory history(seed);
-        const QString lost = history.play();
-        repairs += history.repairs();
-        const QString story = history.story().join(u'\n');
-        if (one)
-            qInfo().noquote() << story;
-        QVERIFY2(
-            lost.isEmpty(),
-            qPrintable(QStringLiteral("BINOME_HISTORY=%1: %2\n%3").arg(seed).arg(lost, story)));
+        RandomHistory random(seed);
+        if (replay)
+            random.history().logCommands();
+        const QString faults = random.play();
+        if (replay)
+            qInfo().noquote() << random.history().story();
+        if (!faults.isEmpty())
+            qWarning().noquote() << u"BINOME_HISTORY=%1: %2"_s.arg(seed).arg(faults);
+        failed += !faults.isEmpty();
+        for (const Choice::Kind kind :
+             {Repair, Finish, RecommendedRestore, ForcedRestore, Drop, Acknowledge})
+            done[kind] += random.history().doneCount(kind);
     }
-    qInfo("%d histories, %d repairs that overwrote a side", count, repairs);
-    QVERIFY(one || repairs >= count / 4); // the histories have to be about something
+    qInfo("%d histories. Done: %d repairs, %d finished later, %d recommended restores, %d forced "
+          "restores, %d drops, %d acknowledgements",
+          count, done[Repair], done[Finish], done[RecommendedRestore], done[ForcedRestore],
+          done[Drop], done[Acknowledge]);
+    QCOMPARE(failed, 0);
+    // Histories in which every plan is blocked would pass too.
+    QVERIFY(count < usualCount
+            || (done[Repair] > count / 2 && done[RecommendedRestore] > count / 8));
 }
 
 BINOME_TEST(TstRepairHistories)

@@ -3,58 +3,46 @@
 #pragma once
 
 #include "core/plan/plan.h"
+#include "mechanisms/simulation.h"
 #include "mechanisms/virtualfence.h"
 #include "tests/histories/virtualfiles.h"
-#include "tests/histories/writebook.h"
+#include "tests/histories/virtualprobes.h"
+
+#include <QMap>
+#include <QString>
+
+#include <array>
+#include <functional>
 
 namespace Histories
 {
-// How a command ends that does not end well.
-enum class Mishap { None, NotSent, AnswerLost, Refused };
-
-// The laboratory's mechanisms on virtual time, as an action's thread reaches a cluster: commands
-// are run by its renderers, and pictures are read from what the tools print.
-class VirtualCluster : public Core::Shell
+// The lab's mechanisms in virtual time, with small disks so that copies take few commands.
+class VirtualCluster
 {
 public:
-    VirtualCluster();
+    explicit VirtualCluster(quint64 seed);
 
-    Core::Expected<Core::CommandOutput> run(const Core::NodeName &on,
-                                            const Core::Command &asked) override;
-    Core::Expected<Core::PowerState> power(const Core::BmcWay &) override { return unasked(); }
-    Core::Expected<void> setPower(const Core::BmcWay &, Core::PowerState) override
-    {
-        return unasked();
-    }
-    Core::Expected<void> order(const Core::BmcWay &, Core::BmcOrder) override { return unasked(); }
-    Core::SnapshotPtr freshSnapshot() override;
-    bool sleepFor(std::chrono::milliseconds time) override;
-    void tell(const Core::StepProgress &) override { }
-
-    void giveTime(std::chrono::seconds limit); // to the part of a step that begins now
-    bool event(const QString &words); // true: it happened
+    // A command that a node runs detached from the connection can be asked for its result again.
+    Core::CommandOutput run(int node, const Core::Command &command);
+    bool apply(const QString &event); // false: the lab refused it
     void pass(double seconds);
     double now() { return double(m_simulation.queue().now().count()) / 1000.0; }
-    const Lab::World &world() const { return m_simulation.world(); }
-    const WriteBook &book() const { return m_book; }
-    const VirtualFiles &files() const { return m_files; }
 
-    // What befalls each command before it is run; none: nothing does.
-    std::function<Mishap(const Core::NodeName &, const QString &line)> mishap;
-    QStringList sent; // "node2# drbdadm secondary r1"
+    Core::SnapshotPtr snapshot();
+    void setActionRunning(bool running);
+
+    const Lab::World &world() const { return m_simulation.world(); }
+    Lab::Replication &replication() { return m_simulation.replication(); }
+    VirtualFiles &files() { return m_files; }
 
 private:
-    static tl::unexpected<Core::Error> unasked();
-    Core::CommandOutput obeyed(int node, const Core::Command &command);
-    void tellNode(Core::ClusterSnapshot &snapshot, int node);
-    Core::DrbdLog logOf(int node);
-    std::string out(int node, const std::vector<std::string> &words);
+    Core::CommandOutput execute(int node, const Core::Command &command);
 
     Lab::VirtualFence m_fence;
     Lab::Simulation m_simulation;
-    WriteBook m_book;
     VirtualFiles m_files;
-    QMap<QString, Core::CommandOutput> m_ended; // what nodes carried out by themselves, by its key
-    double m_deadline = 0;
+    std::array<VirtualProbes, 2> m_probes;
+    Core::SnapshotPtr m_snapshot; // null: something may have changed
+    QMap<QString, Core::CommandOutput> m_taskResults; // by the task's key
 };
 } // namespace Histories

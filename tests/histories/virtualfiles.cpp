@@ -2,134 +2,207 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/histories/virtualfiles.h"
 
+#include <QCryptographicHash>
+
+#include <algorithm>
+
 namespace Histories
 {
+using Core::CommandOutput;
 using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr qint64 roomKiB = 1LL << 30; // for all copies that a history can make
+constexpr qint64 pieceBytes = 1LL << 30;
 
-Core::CommandOutput said(int status, const QByteArray &words = {})
+CommandOutput success(const QByteArray &output = {})
 {
-    Core::CommandOutput output;
-    output.exitCode = status;
-    (status ? output.err : output.out) = words;
-    return output;
+    return {0, output, {}, {}};
 }
 
-QString operandOf(const QStringList &words, const QString &name)
+CommandOutput failed(const QString &path, const char *reason)
 {
-    for (const QString &word : words) {
-        if (word.startsWith(name + u'='))
-            return word.mid(name.size() + 1);
+    return {1, {}, path.toUtf8() + ": " + reason + '\n', {}};
+}
+
+CommandOutput missing(const QString &path)
+{
+    return failed(path, "No such file or directory");
+}
+
+QString operandOf(const QStringList &operands, const QString &name)
+{
+    for (const QString &operand : operands) {
+        if (operand.startsWith(name + u'='))
+            return operand.mid(name.size() + 1);
     }
     return {};
 }
 
-qint64 mebibytesOf(const QStringList &words, const QString &name)
+qsizetype piecesIn(qint64 bytes)
 {
-    return operandOf(words, name).toLongLong() << 20;
+    return (bytes + pieceBytes - 1) / pieceBytes;
+}
+
+// dd is called with bs=1M count=1024.
+qsizetype pieceOf(const QStringList &operands)
+{
+    return piecesIn(operandOf(operands, u"skip"_s).toLongLong() << 20);
 }
 } // namespace
 
-bool VirtualFiles::knows(const QString &program)
-{
-    return QStringList{u"dd"_s, u"stat"_s, u"cmp"_s, u"df"_s, u"test"_s}.contains(program);
-}
-
-Core::CommandOutput VirtualFiles::run(int node, const Core::Command &command)
+std::optional<CommandOutput> VirtualFiles::run(int node, const Core::Command &command)
 {
     const QStringList &words = command.arguments;
-    if (command.program == u"dd"_s)
+    if (command.program == u"sh")
+        return runScript(node, command);
+    if (command.program == u"dd")
         return copy(node, words);
-    if (command.program == u"cmp"_s)
-        return compare(node, words);
-    if (command.program == u"df"_s)
-        return said(0,
-                    "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sda3 9 9 "
-                        + QByteArray::number(roomKiB) + " 9% /\n");
-    if (command.program == u"test"_s && words.first() == u"!"_s) // "! -e FILE"
-        return said(m_files.contains({node, words.last()}) ? 1 : 0);
-    if (command.program == u"test"_s)
-        return said(words.last().startsWith(u"/saved"_s) ? 0 : 1);
-    const auto file = m_files.constFind({node, words.last()});
-    return file == m_files.cend() ? said(1, "stat: cannot stat: No such file or directory\n")
-                                  : said(0, QByteArray::number(file->size) + '\n');
+    if (command.program == u"test")
+        return test(node, words);
+    if (command.program != u"stat")
+        return std::nullopt;
+    const std::optional<Image> file = imageAt(node, words.last());
+    return file ? success(QByteArray::number(file->size) + '\n') : missing(words.last());
+}
+
+// "sh -c SCRIPT NAME ARGUMENT...". The scripts themselves run in tests/lab.
+std::optional<CommandOutput> VirtualFiles::runScript(int node, const Core::Command &command)
+{
+    const QString script = command.arguments.value(1);
+    const QStringList arguments = command.arguments.mid(3);
+    if (script.contains(u"exec dd"))
+        return copy(node, arguments);
+    if (script.contains(u"sha256sum"))
+        return checksum(node, arguments.value(0),
+                        (arguments.value(1).toLongLong() << 20)
+                            + arguments.value(2).toLongLong() * 4096);
+    if (arguments.value(0) == u"/var/lib/binome") {
+        m_records[node][arguments.value(1)] = command.input;
+        return success();
+    }
+    for (const Lab::Resource &resource : m_simulation.world().resources) {
+        if (arguments.value(0) == u"/sys/block/drbd%1/size"_s.arg(resource.minor))
+            return success(QByteArray::number(quint64(resource.sizeKiB) * 2) + '\n');
+    }
+    return std::nullopt;
+}
+
+// "! -e FILE" or "-w FOLDER".
+CommandOutput VirtualFiles::test(int node, const QStringList &words) const
+{
+    const bool holds = words.first() == u"!" ? !m_copies.contains({node, words.last()})
+                                             : !words.last().startsWith(u"/nowhere");
+    return {holds ? 0 : 1, {}, {}, {}};
 }
 
 Lab::Resource *VirtualFiles::resourceAt(const QString &path)
 {
+    const std::string group = path.section(u'/', 2, 2).toStdString();
     for (Lab::Resource &resource : m_simulation.changeWorld().resources) {
-        if (path.section(u'/', 2, 2) == QString::fromStdString(resource.volumeGroup))
+        if (group == resource.volumeGroup || "/dev/" + group == resource.backingDisk)
             return &resource;
     }
     return nullptr;
 }
 
-Lab::LogicalVolume *VirtualFiles::volumeAt(int node, const QString &path)
+std::optional<VirtualFiles::Image> VirtualFiles::imageAt(int node, const QString &path)
 {
-    Lab::Resource *const resource = resourceAt(path);
+    if (const auto file = m_copies.constFind({node, path}); file != m_copies.cend())
+        return *file;
+    const Lab::Resource *const resource = resourceAt(path);
+    if (!resource)
+        return std::nullopt;
+    const Lab::DrbdSide &side = resource->side(node);
+    Image image;
     const std::string name = path.section(u'/', 3).toStdString();
-    const bool there = resource && resource->side(node).role == Lab::Role::Primary
-        && resource->side(node).active.count(name);
-    return there ? resource->side(node).group.find(name) : nullptr;
-}
-
-Core::CommandOutput VirtualFiles::copy(int node, const QStringList &words)
-{
-    const QString from = operandOf(words, u"if"_s);
-    const QString to = operandOf(words, u"of"_s);
-    return to.startsWith(u"/dev/"_s) ? writeBack(node, from, to, words)
-                                     : save(node, from, to, words);
-}
-
-Core::CommandOutput VirtualFiles::save(int node, const QString &volume, const QString &file,
-                                       const QStringList &words)
-{
-    const Lab::LogicalVolume *const there = volumeAt(node, volume);
-    const bool first = operandOf(words, u"conv"_s).contains(u"excl"_s);
-    if (!there)
-        return said(1, "dd: opening `" + volume.toUtf8() + "': No such file or directory\n");
-    if (first && m_files.contains({node, file}))
-        return said(1, "dd: opening `" + file.toUtf8() + "': File exists\n");
-    VirtualFile &copy = m_files[{node, file}];
-    const qint64 whole = qint64(there->sizeKiB) * 1024;
-    copy.begun = first ? there->mark : copy.begun;
-    copy.size = std::min(whole, mebibytesOf(words, u"seek"_s) + (1LL << 30));
-    copy.mark = copy.size == whole && copy.begun == there->mark ? there->mark : 0;
-    return said(0);
-}
-
-// Half of it is neither the old content nor the new one.
-Core::CommandOutput VirtualFiles::writeBack(int node, const QString &file, const QString &volume,
-                                            const QStringList &words)
-{
-    const auto copy = m_files.constFind({node, file});
-    const Lab::LogicalVolume *const there = volumeAt(node, volume);
-    if (!there || copy == m_files.cend())
-        return said(1, "dd: opening: No such file or directory\n");
-    const bool last = mebibytesOf(words, u"seek"_s) + (1LL << 30) >= copy->size;
-    m_simulation.replication().overwrite(*resourceAt(volume), node, there->name,
-                                         last && copy->mark ? copy->mark : ++m_torn);
-    return said(0);
-}
-
-Core::CommandOutput VirtualFiles::compare(int node, const QStringList &words)
-{
-    const auto file = m_files.constFind({node, words.value(words.size() - 2)});
-    const Lab::LogicalVolume *const there = volumeAt(node, words.last());
-    const bool same = there && file != m_files.cend() && file->mark == there->mark;
-    return said(same ? 0 : 1);
-}
-
-QList<std::uint64_t> VirtualFiles::contents() const
-{
-    QList<std::uint64_t> marks;
-    for (const VirtualFile &file : m_files) {
-        if (file.mark != 0)
-            marks << file.mark;
+    if (name.empty()) {
+        image.size = qint64(resource->backingKiB()) * 1024;
+        image.pieces.fill(Lab::markOf(side.group), piecesIn(image.size));
+        for (const Lab::LogicalVolume &volume : side.group.volumes)
+            image.volumes << volume.mark;
+        image.complete = side.disk >= Lab::Disk::Outdated;
+        return image;
     }
-    return marks;
+    const Lab::LogicalVolume *const volume = Lab::groupSeen(*resource, node).find(name);
+    if (!volume || !side.active.contains(name))
+        return std::nullopt;
+    image.size = qint64(volume->sizeKiB) * 1024;
+    image.pieces.fill(volume->mark, piecesIn(image.size));
+    image.volumes << volume->mark;
+    return image;
+}
+
+CommandOutput VirtualFiles::copy(int node, const QStringList &operands)
+{
+    const QString from = operandOf(operands, u"if"_s);
+    const std::optional<Image> source = imageAt(node, from);
+    if (!source)
+        return missing(from);
+    if (pieceOf(operands) >= source->pieces.size())
+        return success(); // dd copies nothing from beyond the end
+    return operandOf(operands, u"of"_s).startsWith(u"/dev/") ? restore(node, *source, operands)
+                                                             : save(node, *source, operands);
+}
+
+CommandOutput VirtualFiles::save(int node, const Image &device, const QStringList &operands)
+{
+    const QString path = operandOf(operands, u"of"_s);
+    if (operandOf(operands, u"conv"_s).contains(u"excl") && m_copies.contains({node, path}))
+        return failed(path, "File exists");
+    const qsizetype piece = pieceOf(operands);
+    Image &file = m_copies[{node, path}];
+    file.pieces.resize(piece + 1);
+    file.pieces[piece] = device.pieces[piece];
+    file.size = std::min(device.size, (piece + 1) * pieceBytes);
+    file.volumes = device.volumes;
+    file.complete = device.complete && file.size == device.size;
+    return success();
+}
+
+// Until its last piece is written, the volume has neither the old content nor the new one.
+CommandOutput VirtualFiles::restore(int node, const Image &file, const QStringList &operands)
+{
+    const QString path = operandOf(operands, u"of"_s);
+    const std::optional<Image> target = imageAt(node, path);
+    if (!target)
+        return missing(path);
+    const qsizetype piece = pieceOf(operands);
+    if (piece >= target->pieces.size())
+        return failed(path, "No space left on device");
+    if (onRestore)
+        onRestore(path.section(u'/', 2).toStdString(), file.pieces.first());
+    const bool whole = file.complete && file.isConsistent() && piece + 1 == file.pieces.size();
+    m_simulation.replication().overwrite(*resourceAt(path), node,
+                                         path.section(u'/', 3).toStdString(),
+                                         whole ? file.pieces.first() : ++m_lastTornMark);
+    return success();
+}
+
+CommandOutput VirtualFiles::checksum(int node, const QString &path, qint64 bytes)
+{
+    const std::optional<Image> image = imageAt(node, path);
+    if (!image)
+        return missing(path);
+    const qint64 read = std::min(bytes, image->size);
+    QByteArray data = QByteArray::number(read);
+    for (const Mark piece : image->pieces.first(piecesIn(read)))
+        data += ' ' + QByteArray::number(quint64(piece));
+    return success(QCryptographicHash::hash(data, QCryptographicHash::Sha256).toHex() + "  -\n");
+}
+
+QList<Mark> VirtualFiles::savedContents() const
+{
+    QList<Mark> contents;
+    for (const Image &file : m_copies) {
+        if (file.complete && file.isConsistent())
+            contents << file.volumes;
+    }
+    return contents;
+}
+
+QByteArray VirtualFiles::recordsOn(int node) const
+{
+    return m_records.value(node).values().join();
 }
 } // namespace Histories

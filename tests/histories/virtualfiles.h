@@ -4,41 +4,58 @@
 
 #include "core/base/command.h"
 #include "mechanisms/simulation.h"
+#include "tests/histories/writebook.h"
 
+#include <QByteArray>
+#include <QList>
 #include <QMap>
 #include <QString>
+#include <QStringList>
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
 
 namespace Histories
 {
-// A copy of a volume on a node's disk.
-struct VirtualFile {
-    std::uint64_t mark = 0; // of the content; 0: parts of several, or not all of it
-    std::uint64_t begun = 0; // of the first part
-    qint64 size = 0; // bytes
-};
-
-// The programs that deal with copies (dd, stat, ls, cmp, df, test), on files that are not there.
+// The files of both nodes, and the commands that read and write them: dd, stat, test, checksums
+// and the repair records.
 class VirtualFiles
 {
 public:
     explicit VirtualFiles(Lab::Simulation &simulation) : m_simulation(simulation) { }
-    static bool knows(const QString &program);
-    Core::CommandOutput run(int node, const Core::Command &command);
-    QList<std::uint64_t> contents() const; // of every whole copy
+
+    // Nothing for a command that is not about files.
+    std::optional<Core::CommandOutput> run(int node, const Core::Command &command);
+    QList<Mark> savedContents() const; // of every complete and consistent copy
+    QByteArray recordsOn(int node) const;
+
+    // Called before each piece of a copy is written to "GROUP/VOLUME".
+    std::function<void(const std::string &volume, Mark content)> onRestore;
 
 private:
-    Core::CommandOutput copy(int node, const QStringList &words);
-    Core::CommandOutput save(int node, const QString &volume, const QString &file,
-                             const QStringList &words);
-    Core::CommandOutput writeBack(int node, const QString &file, const QString &volume,
-                                  const QStringList &words);
-    Core::CommandOutput compare(int node, const QStringList &words);
+    // A device, or a copy of one.
+    struct Image {
+        qint64 size = 0; // bytes
+        QList<Mark> pieces; // what the device held when each GiB was read
+        QList<Mark> volumes; // the contents in it: several for a whole disk
+        bool complete = true;
+        bool isConsistent() const { return pieces.count(pieces.first()) == pieces.size(); }
+    };
+
+    std::optional<Core::CommandOutput> runScript(int node, const Core::Command &command);
+    Core::CommandOutput copy(int node, const QStringList &operands);
+    Core::CommandOutput save(int node, const Image &device, const QStringList &operands);
+    Core::CommandOutput restore(int node, const Image &file, const QStringList &operands);
+    Core::CommandOutput checksum(int node, const QString &path, qint64 bytes);
+    Core::CommandOutput test(int node, const QStringList &words) const;
+    std::optional<Image> imageAt(int node, const QString &path);
     Lab::Resource *resourceAt(const QString &path);
-    // Of an active volume of that node; null: there is no such device.
-    Lab::LogicalVolume *volumeAt(int node, const QString &path);
 
     Lab::Simulation &m_simulation;
-    QMap<std::pair<int, QString>, VirtualFile> m_files; // by node and path
-    std::uint64_t m_torn = 0;
+    QMap<std::pair<int, QString>, Image> m_copies; // by node and path
+    QMap<int, QMap<QString, QByteArray>> m_records; // by node and file name
+    Mark m_lastTornMark = 0;
 };
 } // namespace Histories

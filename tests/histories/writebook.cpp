@@ -4,22 +4,40 @@
 
 namespace Histories
 {
-void WriteBook::write(const Lab::VolumeWrite &write, double now)
+void WriteBook::record(const std::string &volume, int node, Mark before, Mark after)
 {
-    for (const Lab::VolumeWrite::Copy &copy : write.copies)
-        m_parent[copy.after] = copy.before;
-    m_writes << GuestWrite{write, now};
+    if (!m_positions.contains(before)) {
+        m_positions[before] = {.branch = m_branches.size()};
+        m_branches.push_back({.volume = volume, .tip = before});
+    }
+    std::size_t branch = m_positions.at(before).branch;
+    if (m_branches[branch].tip != before) {
+        branch = m_branches.size();
+        m_branches.push_back({.volume = volume, .base = before});
+    }
+    m_branches[branch].tip = after;
+    m_branches[branch].node = node;
+    m_positions.emplace(after, Position{branch, m_positions.size(), node});
 }
 
-std::unordered_set<std::uint64_t> WriteBook::heldBy(const QList<std::uint64_t> &contents) const
+bool WriteBook::includes(Mark content, Mark write) const
 {
-    std::unordered_set<std::uint64_t> held;
-    for (std::uint64_t content : contents) {
-        while (content != 0 && held.insert(content).second) {
-            const auto parent = m_parent.find(content);
-            content = parent == m_parent.end() ? 0 : parent->second;
-        }
+    if (content == write)
+        return true;
+    const auto wanted = m_positions.find(write);
+    auto position = m_positions.find(content);
+    while (wanted != m_positions.end() && position != m_positions.end()) {
+        if (position->second.branch == wanted->second.branch)
+            return position->second.sequence >= wanted->second.sequence;
+        const std::optional<Mark> &base = m_branches[position->second.branch].base;
+        position = base ? m_positions.find(*base) : m_positions.end();
     }
-    return held;
+    return false;
+}
+
+int WriteBook::writerOf(Mark write) const
+{
+    const auto position = m_positions.find(write);
+    return position == m_positions.end() ? 0 : position->second.node;
 }
 } // namespace Histories

@@ -2,35 +2,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "mechanisms/replication.h"
-
-#include <QList>
-
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
 #include <unordered_map>
-#include <unordered_set>
+#include <vector>
 
 namespace Histories
 {
-struct GuestWrite {
-    Lab::VolumeWrite write;
-    double at = 0; // s of virtual time
-    // The only side whose disk got it; 0: both did.
-    int alone() const { return write.copies.size() == 1 ? write.copies.front().node : 0; }
-};
+// The lab's name for the content of a volume. Every write gives the volume a new one.
+using Mark = std::uint64_t;
 
-// Which content came out of which. The laboratory gives each content of a volume a mark and each
-// write a new one, and tells each as it happens, so that a content holds all writes on the way to
-// it.
+// Records which content each write was applied to, and so which writes a content includes.
 class WriteBook
 {
 public:
-    void write(const Lab::VolumeWrite &write, double now);
-    // Everything that went into these contents, by the mark behind each write.
-    std::unordered_set<std::uint64_t> heldBy(const QList<std::uint64_t> &contents) const;
-    const QList<GuestWrite> &writes() const { return m_writes; }
+    // Consecutive writes to one volume. A write to any older content starts a new branch.
+    struct Branch {
+        std::string volume; // "GROUP/VOLUME"
+        std::optional<Mark> base; // none for the first content of a volume
+        Mark tip = 0;
+        int node = 0; // wrote the tip
+    };
+
+    void record(const std::string &volume, int node, Mark before, Mark after);
+    bool includes(Mark content, Mark write) const;
+    int writerOf(Mark write) const; // the node; 0 if no write produced this content
+    const std::vector<Branch> &branches() const { return m_branches; }
 
 private:
-    std::unordered_map<std::uint64_t, std::uint64_t> m_parent;
-    QList<GuestWrite> m_writes;
+    struct Position {
+        std::size_t branch = 0;
+        std::size_t sequence = 0; // increases along a branch
+        int node = 0;
+    };
+
+    std::vector<Branch> m_branches;
+    std::unordered_map<Mark, Position> m_positions;
 };
 } // namespace Histories

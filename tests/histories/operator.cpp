@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/histories/operator.h"
+
+#include "core/action/splitbrain/dismissplans.h"
+#include "core/action/splitbrain/repairplan.h"
+#include "core/action/splitbrain/restoreplan.h"
+
+#include <algorithm>
+
+namespace Histories
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+bool hasFinding(const ActionPlan &plan, QStringView id)
+{
+    return std::ranges::any_of(plan.findings, [id](const Finding &one) { return one.id == id; });
+}
+
+// With two Secondaries, the first plan only promotes a side so that LVM can list the volumes.
+Outcome runRepair(History &history, const RepairRequest &request, const Choice &choice)
+{
+    const ActionPlan plan = planRepair(request, *history.snapshot());
+    if (!hasFinding(plan, u"splitbrain.reading"))
+        return history.act(plan, choice);
+    const Choice listing{.kind = Choice::Kind::ListVolumes, .resource = choice.resource};
+    Outcome listed = history.act(plan, listing);
+    if (listed.kind != OutcomeKind::Done)
+        return listed;
+    return history.act(planRepair(request, *history.snapshot()), choice);
+}
+} // namespace
+
+Outcome repair(History &history, const RepairOptions &options)
+{
+    history.log(u"repair %1, discard node%2, save to “%3”, give up “%4”"_s.arg(
+        options.resource, QString::number(options.discardedNode), options.folder,
+        options.givenUp.join(u' ')));
+    return runRepair(history,
+                     {.resource = ResourceName(options.resource),
+                      .victim = nodeName(options.discardedNode),
+                      .folder = options.folder,
+                      .giveUp = options.givenUp},
+                     {.kind = Choice::Kind::Repair,
+                      .resource = options.resource,
+                      .discardedNode = options.discardedNode,
+                      .givenUp = options.givenUp});
+}
+
+Outcome finish(History &history, const QString &resource)
+{
+    history.log(u"finish "_s + resource);
+    return runRepair(history, {.resource = ResourceName(resource)},
+                     {.kind = Choice::Kind::Finish, .resource = resource});
+}
+
+Outcome restore(History &history, const SavedVersion &version)
+{
+    const ActionPlan plan = planRestore(
+        {.owner = version.owner, .from = version.node, .force = true}, *history.snapshot());
+    const bool forced = hasFinding(plan, u"restore.notRecommended");
+    history.log(u"restore %1 from %2%3"_s.arg(version.owner.text(), version.node.text(),
+                                              forced ? u", forced"_s : QString()));
+    return history.act(
+        plan,
+        {.kind = forced ? Choice::Kind::ForcedRestore : Choice::Kind::RecommendedRestore,
+         .owner = version.owner.text()});
+}
+
+Outcome drop(History &history, const SavedVersion &version)
+{
+    history.log(u"drop %1 from %2"_s.arg(version.owner.text(), version.node.text()));
+    return history.act(planDrop({.owner = version.owner, .from = version.node, .force = true},
+                                *history.snapshot()),
+                       {.kind = Choice::Kind::Drop, .owner = version.owner.text()});
+}
+
+Outcome acknowledge(History &history, const QString &resource)
+{
+    history.log(u"acknowledge "_s + resource);
+    return history.act(planAcknowledgeLoss(ResourceName(resource), *history.snapshot()),
+                       {.kind = Choice::Kind::Acknowledge, .resource = resource});
+}
+
+void restoreRecommended(History &history)
+{
+    for (const SavedVersion &version : savedVersions(*history.snapshot())) {
+        if (version.isRecommended())
+            restore(history, version);
+    }
+}
+} // namespace Histories

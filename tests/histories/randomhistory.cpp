@@ -1,0 +1,219 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/histories/randomhistory.h"
+
+#include "core/action/splitbrain/splitbrain.h"
+#include "core/model/repairnotices.h"
+#include "tests/histories/operator.h"
+#include "tests/histories/randomevents.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+
+namespace Histories
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr int commandsOfAnAction = 50; // about as many as the longest has
+constexpr int roundsToSettle = 15;
+
+bool isInSync(const Lab::Resource &resource)
+{
+    return std::ranges::all_of(resource.sides, [](const Lab::DrbdSide &side) {
+        return side.connection == Lab::Connection::Connected && side.disk == Lab::Disk::UpToDate;
+    });
+}
+
+bool hasSplitBrain(const QString &resource, const ClusterSnapshot &snapshot)
+{
+    const std::optional<SplitBrain> brain = splitBrainOf(snapshot, ResourceName(resource));
+    return brain && brain->apart.kind == ApartKind::SplitBrain;
+}
+
+bool isUnfinished(const QString &resource, const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(unfinishedRepairs(snapshot), [&](const RepairRecord &record) {
+        return record.resource.text() == resource;
+    });
+}
+} // namespace
+
+void RandomHistory::live(int events)
+{
+    for (; events > 0; --events) {
+        m_history.happen(randomEvent(m_dice, m_history.world()));
+        m_history.pass(m_dice.between(1, 20));
+    }
+}
+
+void RandomHistory::demoteSomething()
+{
+    const QString resource = m_dice.resource();
+    for (const QString &event : demotionOf(resource, m_dice.between(1, 2), m_history.world())) {
+        m_history.happen(event);
+        m_history.pass(event.startsWith(u"service") ? 12 : 1);
+    }
+}
+
+// Roles change before the sides meet, where the policy decides, and afterwards.
+void RandomHistory::split()
+{
+    m_history.happen(u"cut drbd"_s);
+    m_history.pass(15);
+    live(m_dice.below(5));
+    while (m_dice.chance(15))
+        demoteSomething();
+    m_history.happen(u"heal drbd"_s);
+    m_history.pass(10);
+    while (m_dice.chance(35))
+        demoteSomething();
+}
+
+void RandomHistory::planDisturbance()
+{
+    constexpr std::array mishaps{Mishap::NotSent, Mishap::ReplyLost, Mishap::Fails, Mishap::Killed,
+                                 Mishap::Killed};
+    constexpr std::array names{"none", "not sent", "reply lost", "fails", "console killed"};
+    const int mishapAt = m_dice.chance(55) ? m_dice.below(commandsOfAnAction) : -1;
+    const int eventAt = m_dice.chance(45) ? m_dice.below(commandsOfAnAction) : -1;
+    const Mishap mishap = mishaps.at(size_t(m_dice.below(mishaps.size())));
+    m_history.disturbance = [=, this, count = -1](const Command &command) mutable {
+        if (++count == eventAt) {
+            m_history.log(u"  meanwhile, before: "_s + QString::fromUtf8(shownLine(command)));
+            live(1);
+        }
+        if (count != mishapAt)
+            return Mishap::None;
+        m_history.log(u"  %1: %2"_s.arg(QLatin1String(names.at(size_t(mishap))),
+                                        QString::fromUtf8(shownLine(command))));
+        return mishap;
+    };
+}
+
+void RandomHistory::repairCarelessly(const QString &resource)
+{
+    RepairOptions options{.resource = resource, .discardedNode = m_dice.between(1, 2)};
+    const Lab::Resource &split = *m_history.world().resource(resource.toStdString());
+    for (const Lab::LogicalVolume &volume : split.side(options.discardedNode).group.volumes) {
+        if (m_dice.chance(6))
+            options.givenUp << QString::fromStdString(split.volumeGroup + '/' + volume.name);
+    }
+    if (m_dice.chance(5))
+        options.folder = m_dice.oneOf({QString(), u"/nowhere"_s, u"/run/saved"_s});
+    repair(m_history, options);
+}
+
+void RandomHistory::decide(const SavedVersion &version)
+{
+    if (version.isRecommended()) {
+        restore(m_history, version);
+        return;
+    }
+    if (!version.obstacle.isEmpty() || m_dice.chance(50)) {
+        drop(m_history, version);
+        return;
+    }
+    if (const Lab::Guest *const guest = m_history.world().guest(version.owner.guest)) {
+        for (const QString &event : stopOf(*guest))
+            m_history.happen(event);
+        m_history.pass(12);
+    }
+    restore(m_history, version);
+}
+
+void RandomHistory::actCarelessly()
+{
+    const SnapshotPtr now = m_history.snapshot();
+    const QList<SavedVersion> versions = savedVersions(*now);
+    const QString first = m_dice.resource();
+    planDisturbance();
+    if (!versions.isEmpty() && m_dice.chance(55))
+        return decide(versions.at(m_dice.below(versions.size())));
+    for (const QString &resource : {first, first == u"r1" ? u"r2"_s : u"r1"_s}) {
+        const bool split = hasSplitBrain(resource, *now);
+        if (isUnfinished(resource, *now) && (!split || m_dice.chance(60))) {
+            finish(m_history, resource);
+            return;
+        }
+        if (split)
+            return repairCarelessly(resource);
+    }
+    m_history.disturbance = {};
+}
+
+void RandomHistory::settleResource(const QString &resource)
+{
+    if (isUnfinished(resource, *m_history.snapshot())
+        && finish(m_history, resource).kind == OutcomeKind::Done)
+        return;
+    const Lab::Resource &state = *m_history.world().resource(resource.toStdString());
+    if (hasSplitBrain(resource, *m_history.snapshot())) {
+        const int discarded = m_dice.between(1, 2);
+        if (!state.side(discarded).mounted.empty())
+            m_history.happen(u"volume-unmount node%1 drbd1vg/backup"_s.arg(discarded));
+        repair(m_history, {.resource = resource, .discardedNode = discarded});
+        if (isInSync(state) || m_dice.chance(70))
+            return;
+    }
+    for (const int node : {1, 2}) {
+        const QString side = u" node%1 %2"_s.arg(node).arg(resource);
+        if (!Lab::connected(state.side(node).connection))
+            m_history.happen(u"drbd-adjust"_s + side);
+        else if (isInSync(state) && state.side(node).role != Lab::Role::Primary)
+            m_history.happen(u"drbd-primary"_s + side);
+    }
+}
+
+bool RandomHistory::isSettled()
+{
+    return std::ranges::all_of(m_history.world().resources, isInSync)
+        && repairNotices(*m_history.snapshot()).isEmpty();
+}
+
+bool RandomHistory::settle()
+{
+    m_history.happen(u"heal drbd"_s);
+    for (int round = 0; round < roundsToSettle; ++round) {
+        m_history.pass(30);
+        if (isSettled())
+            return true;
+        settleResource(u"r1"_s);
+        settleResource(u"r2"_s);
+        if (!std::ranges::all_of(m_history.world().resources, isInSync))
+            continue;
+        restoreRecommended(m_history);
+        for (const SavedVersion &version : savedVersions(*m_history.snapshot()))
+            decide(version);
+        for (const RepairNotice &notice : repairNotices(*m_history.snapshot())) {
+            if (notice.needsAcknowledgement())
+                acknowledge(m_history, notice.resource.text());
+        }
+    }
+    return isSettled();
+}
+
+QString RandomHistory::play()
+{
+    for (const QString &event : randomSetup(m_dice))
+        m_history.happen(event);
+    m_history.pass(5);
+    live(m_dice.below(4));
+    for (int splits = m_dice.chance(30) ? 2 : 1; splits > 0; --splits) {
+        split();
+        for (int actions = m_dice.between(1, 4); actions > 0; --actions) {
+            actCarelessly();
+            if (m_dice.chance(40))
+                live(m_dice.between(1, 2));
+        }
+    }
+    const bool settled = settle();
+    QString faults = m_history.faults();
+    if (faults.isEmpty() && !settled)
+        return u"the operator could not settle the cluster"_s;
+    return faults;
+}
+} // namespace Histories

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/savedcopies.h"
+#include "tests/histories/dice.h"
+#include "tests/histories/history.h"
+
+#include <QString>
+
+namespace Histories
+{
+// One history from its seed. The replication link fails, people move and stop guests, and Binôme's
+// actions are disturbed at any command. At the end an undisturbed operator settles everything.
+class RandomHistory
+{
+public:
+    explicit RandomHistory(quint64 seed) : m_dice(seed), m_history(seed) { }
+
+    // The oracle's faults, or that the operator could not finish. Empty: the history passes.
+    QString play();
+    History &history() { return m_history; }
+
+private:
+    void live(int events);
+    void split();
+    void demoteSomething();
+    void planDisturbance();
+    void actCarelessly();
+    void repairCarelessly(const QString &resource);
+    void decide(const Core::SavedVersion &version);
+    void settleResource(const QString &resource);
+    bool isSettled();
+    bool settle();
+
+    Dice m_dice;
+    History m_history;
+};
+} // namespace Histories

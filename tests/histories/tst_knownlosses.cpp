@@ -1,0 +1,169 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/histories/history.h"
+#include "tests/histories/operator.h"
+#include "tests/testmain.h"
+
+#include <QTest>
+
+using namespace Histories;
+using namespace Qt::StringLiterals;
+using Core::OutcomeKind;
+
+#define VERIFY_NO_FAULT(history)                                                                   \
+    QVERIFY2((history).faults().isEmpty(),                                                         \
+             qPrintable(u'\n' + (history).faults() + u'\n' + (history).story()))
+
+// Histories in which a repair has lost data on real DRBD. Guests 100 and 101 have their disks on
+// r1, and the repair keeps node1.
+class TstKnownLosses : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void thePolicyCannotReverseTheResync_data();
+    void thePolicyCannotReverseTheResync();
+    void anUnwrittenKeptSideIsKept();
+    void aStoppedGuestOfTheKeptSideKeepsItsDisk();
+    void aMountedVolumeOfTheKeptSideIsNotOverwritten();
+    void anOldCopyNeverReplacesNewerData();
+    void anInterruptedRepairNamesTheWaitingGuest();
+    void aGuestComesBackWithAllItsDisks();
+
+private:
+    static void play(History &history, const QStringList &events)
+    {
+        for (const QString &event : events) {
+            QVERIFY2(history.happen(event), qPrintable(history.story()));
+            history.pass(20);
+        }
+    }
+    // Guest 100 writes on node1 and guest 101 on node2.
+    static void split(History &history, const QStringList &meanwhile = {})
+    {
+        if (!Lab::runsOn(*history.world().guest(101), 2))
+            play(history, {u"service-migrate 101 node2"_s});
+        play(history, QStringList{u"cut drbd"_s} + meanwhile + QStringList{u"heal drbd"_s});
+    }
+    static OutcomeKind repairAndRestore(History &history)
+    {
+        const OutcomeKind outcome = repair(history, {u"r1"_s}).kind;
+        restoreRecommended(history);
+        history.pass(20);
+        return outcome;
+    }
+    static void repairUntilResynced(History &history)
+    {
+        history.disturbance = [&history](const Core::Command &) {
+            const Lab::DrbdSide &side = history.world().resource("r1")->side(2);
+            return side.connection == Lab::Connection::Connected ? Mishap::Killed : Mishap::None;
+        };
+        QCOMPARE(repair(history, {u"r1"_s}).kind, OutcomeKind::Unknown);
+    }
+    static Mark content(const History &history, int node, const char *volume)
+    {
+        return history.world().resource("r1")->side(node).group.find(volume)->mark;
+    }
+};
+
+void TstKnownLosses::thePolicyCannotReverseTheResync_data()
+{
+    QTest::addColumn<QString>("policy");
+    for (const char *policy : {"discard-least-changes", "discard-node-node1"})
+        QTest::newRow(policy) << QString::fromLatin1(policy);
+}
+
+void TstKnownLosses::thePolicyCannotReverseTheResync()
+{
+    QFETCH(QString, policy);
+    History history;
+    play(history, {u"drbd-option r1 after-sb-0pri "_s + policy, u"set guest-write-rate 101:512"_s});
+    split(history);
+    play(history,
+         {u"service-disable 100"_s, u"service-disable 101"_s, u"drbd-secondary node1 r1"_s});
+    const OutcomeKind outcome = repair(history, {u"r1"_s}).kind;
+    VERIFY_NO_FAULT(history);
+    QCOMPARE(outcome, OutcomeKind::Done);
+}
+
+// With discard-zero-changes, DRBD prefers the side that was written to.
+void TstKnownLosses::anUnwrittenKeptSideIsKept()
+{
+    History history;
+    play(history, {u"service-disable 100"_s});
+    split(history);
+    play(history, {u"drbd-secondary node1 r1"_s});
+    const Mark kept = content(history, 1, "vm-101-disk-1");
+    const OutcomeKind outcome = repair(history, {u"r1"_s}).kind;
+    VERIFY_NO_FAULT(history);
+    QCOMPARE(outcome, OutcomeKind::Done);
+    QCOMPARE(content(history, 1, "vm-101-disk-1"), kept);
+}
+
+void TstKnownLosses::aStoppedGuestOfTheKeptSideKeepsItsDisk()
+{
+    History history;
+    split(history);
+    play(history, {u"service-disable 100"_s});
+    const Mark kept = content(history, 1, "vm-100-disk-1");
+    const OutcomeKind outcome = repairAndRestore(history);
+    VERIFY_NO_FAULT(history);
+    QCOMPARE(outcome, OutcomeKind::Done);
+    QCOMPARE(content(history, 2, "vm-100-disk-1"), kept);
+    QVERIFY2(Lab::runsOn(*history.world().guest(101), 2), qPrintable(history.story()));
+}
+
+void TstKnownLosses::aMountedVolumeOfTheKeptSideIsNotOverwritten()
+{
+    History history;
+    play(history,
+         {u"volume-create node1 drbd1vg/backup 1"_s, u"volume-mount node1 drbd1vg/backup"_s});
+    split(history, {u"volume-write node1 drbd1vg/backup 64"_s});
+    const OutcomeKind outcome = repairAndRestore(history);
+    VERIFY_NO_FAULT(history);
+    QCOMPARE(outcome, OutcomeKind::Done);
+}
+
+void TstKnownLosses::anOldCopyNeverReplacesNewerData()
+{
+    History history;
+    split(history);
+    repairUntilResynced(history);
+    play(history, {u"drbd-primary node2 r1"_s, u"service-enable 101 node2"_s});
+    split(history);
+    play(history, {u"service-disable 101"_s});
+    const Mark newest = content(history, 2, "vm-101-disk-1");
+    const OutcomeKind outcome = repairAndRestore(history);
+    VERIFY_NO_FAULT(history);
+    QCOMPARE(outcome, OutcomeKind::Done);
+    QVERIFY2(content(history, 1, "vm-101-disk-1") == newest
+                 || Lab::hostOf(*history.world().guest(101)) != 0,
+             qPrintable(history.story()));
+}
+
+void TstKnownLosses::anInterruptedRepairNamesTheWaitingGuest()
+{
+    History history;
+    split(history);
+    repairUntilResynced(history);
+    VERIFY_NO_FAULT(history);
+    QCOMPARE(finish(history, u"r1"_s).kind, OutcomeKind::Done);
+    QCOMPARE(Lab::hostOf(*history.world().guest(101)), 0);
+    restoreRecommended(history);
+    VERIFY_NO_FAULT(history);
+    QVERIFY2(Lab::runsOn(*history.world().guest(101), 2), qPrintable(history.story()));
+}
+
+void TstKnownLosses::aGuestComesBackWithAllItsDisks()
+{
+    History history;
+    play(history, {u"guest-add-disk 101 r1 1"_s});
+    split(history, {u"volume-extend node2 drbd1vg/vm-101-disk-2 2"_s});
+    const OutcomeKind outcome = repairAndRestore(history);
+    VERIFY_NO_FAULT(history);
+    QCOMPARE(outcome, OutcomeKind::Done);
+    QVERIFY2(Lab::runsOn(*history.world().guest(101), 2), qPrintable(history.story()));
+}
+
+BINOME_TEST(TstKnownLosses)
+#include "tst_knownlosses.moc"

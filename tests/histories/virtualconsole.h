@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+#include "core/store/outcome.h"
+#include "tests/histories/virtualcluster.h"
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+
+namespace Histories
+{
+enum class Mishap : std::uint8_t {
+    None,
+    NotSent, // the connection is lost before the command leaves
+    ReplyLost, // the command runs, and the connection is lost before its reply
+    Fails, // the command exits with an error and changes nothing
+    Killed, // the console's process ends before the command
+};
+
+// Runs one plan by the rules of Core::ActionWork, on one thread and in virtual time. It remembers
+// nothing afterwards, so every action of a history is that of another console.
+class VirtualConsole : public Core::Shell
+{
+public:
+    explicit VirtualConsole(VirtualCluster &cluster) : m_cluster(cluster) { }
+
+    Core::Outcome runPlan(const Core::ActionPlan &plan);
+
+    std::function<Mishap(const Core::Command &)> beforeCommand;
+    // For each command that runs; a detached task appears as a person would type it.
+    std::function<void(int node, const Core::Command &)> onCommand;
+    std::function<void()> afterChange; // a command has run, or time has passed
+
+    Core::Expected<Core::CommandOutput> run(const Core::NodeName &on,
+                                            const Core::Command &command) override;
+    bool sent() const override { return m_sent; }
+    Core::Expected<Core::PowerState> power(const Core::BmcWay &) override;
+    Core::Expected<void> setPower(const Core::BmcWay &, Core::PowerState) override;
+    Core::Expected<void> order(const Core::BmcWay &, Core::BmcOrder) override;
+    Core::SnapshotPtr freshSnapshot() override { return m_cluster.snapshot(); }
+    bool sleepFor(std::chrono::milliseconds time) override;
+    void tell(const Core::StepProgress &) override { }
+
+private:
+    Core::Outcome runStep(const Core::Step &step, int index);
+    void begin(const Core::StepInfo &step);
+
+    VirtualCluster &m_cluster;
+    double m_began = 0; // seconds of virtual time
+    double m_deadline = 0;
+    bool m_sent = false;
+    bool m_killed = false;
+};
+} // namespace Histories
