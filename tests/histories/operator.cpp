@@ -46,7 +46,7 @@ Outcome repair(History &history, const RepairOptions &options)
                       .giveUp = options.givenUp},
                      {.kind = Choice::Kind::Repair,
                       .resource = options.resource,
-                      .discardedNode = options.discardedNode,
+                      .node = options.discardedNode,
                       .givenUp = options.givenUp});
 }
 
@@ -75,7 +75,7 @@ Outcome drop(History &history, const SavedVersion &version)
     history.log(u"drop %1 from %2"_s.arg(version.owner.text(), version.node.text()));
     return history.act(planDrop({.owner = version.owner, .from = version.node, .force = true},
                                 *history.snapshot()),
-                       {.kind = Choice::Kind::Drop, .owner = version.owner.text()});
+                       {.kind = Choice::Kind::Drop, .node = nodeNumber(version.node), .owner = version.owner.text()});
 }
 
 Outcome acknowledge(History &history, const QString &resource)

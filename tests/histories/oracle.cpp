@@ -38,22 +38,30 @@ void Oracle::actionBegins(const Choice &choice)
     const Lab::Resource *const resource = m_world.resource(choice.resource.toStdString());
     if (choice.kind == Choice::Kind::Repair) {
         ResourceState &state = m_resources[resource->name];
-        const bool resumesDiscard = state.discardedNode == choice.discardedNode
-            && resource->side(choice.discardedNode).disk != Lab::Disk::UpToDate;
+        const bool resumesDiscard = state.discardedNode == choice.node
+            && resource->side(choice.node).disk != Lab::Disk::UpToDate;
         state.givenUp = resumesDiscard ? state.givenUp + choice.givenUp : choice.givenUp;
-        state.discardedNode = choice.discardedNode;
-        const Lab::DrbdSide &kept = resource->side(Lab::World::peerOf(choice.discardedNode));
+        state.discardedNode = choice.node;
+        const Lab::DrbdSide &kept = resource->side(Lab::World::peerOf(choice.node));
         for (const Lab::LogicalVolume &volume : kept.group.volumes)
             action.keptContents[resource->volumeGroup + '/' + volume.name] = volume.mark;
     } else if (choice.kind == Choice::Kind::Drop) {
-        std::erase_if(m_lastWrites, [&](const auto &entry) {
-            const bool ownsResource = choice.owner.toStdString() == resourceOf(entry.first).name
-                && !guestOf(entry.first);
-            return entry.second.offDisks && (ownerOf(entry.first) == choice.owner || ownsResource);
-        });
+        recordDrop(choice);
     } else if (choice.kind == Choice::Kind::Acknowledge) {
         std::erase_if(m_policyLosses,
                       [resource](const auto &loss) { return loss.first == resource->name; });
+    }
+}
+
+// A copy can be dropped before its side is discarded. The choice then covers the later loss.
+void Oracle::recordDrop(const Choice &choice)
+{
+    const QList<Mark> dropped = m_cluster.files().savedContents(choice.node);
+    for (auto &[volume, last] : m_lastWrites) {
+        const bool wholeDisk
+            = !guestOf(volume) && choice.owner.toStdString() == resourceOf(volume).name;
+        if (ownerOf(volume) == choice.owner || wholeDisk)
+            last.dropped = last.dropped || includesAny(dropped, last.mark);
     }
 }
 
@@ -144,10 +152,16 @@ bool Oracle::isOnADisk(const std::string &volume, Mark write) const
     });
 }
 
+bool Oracle::includesAny(const QList<Mark> &contents, Mark write) const
+{
+    return std::ranges::any_of(contents,
+                               [&](Mark content) { return m_book.includes(content, write); });
+}
+
 bool Oracle::isInACopy(Mark write) const
 {
-    return std::ranges::any_of(m_cluster.files().savedContents(),
-                               [&](Mark content) { return m_book.includes(content, write); });
+    const VirtualFiles &files = m_cluster.files();
+    return includesAny(files.savedContents(1) + files.savedContents(2), write);
 }
 
 bool Oracle::isGivenUp(const std::string &volume, Mark write)

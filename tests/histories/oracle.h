@@ -34,7 +34,7 @@ struct Choice {
     };
     Kind kind = Kind::Repair;
     QString resource = {};
-    int discardedNode = 0; // of a repair
+    int node = 0; // that a repair discards, or that holds the copy to drop
     QStringList givenUp = {}; // "GROUP/VOLUME", or "drbd1" for a whole disk
     QString owner = {}; // of a restore or a drop: a guest's number or "GROUP/VOLUME"
 };
@@ -74,6 +74,7 @@ private:
     };
     struct LastWrite {
         Mark mark = 0;
+        bool dropped = false; // with its saved copy
         bool offDisks = false;
         bool byPolicy = false; // it left the disks outside a repair
     };
@@ -91,6 +92,7 @@ private:
         bool wroteUnderGuest = false;
     };
 
+    void recordDrop(const Choice &choice);
     void recordWrite(const Lab::VolumeWrite &write);
     void recordRestore(const std::string &volume, Mark content);
     void followGuests();
@@ -108,6 +110,7 @@ private:
     QString ownerOf(const std::string &volume) const;
     Mark contentSeen(const std::string &volume, int node) const;
     bool isOnADisk(const std::string &volume, Mark write) const;
+    bool includesAny(const QList<Mark> &contents, Mark write) const;
     bool isInACopy(Mark write) const;
     bool isGivenUp(const std::string &volume, Mark write);
     bool isOutsideRepair(const std::string &volume);

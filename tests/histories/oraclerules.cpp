@@ -136,14 +136,13 @@ void Oracle::followLastWrites()
 {
     for (auto entry = m_lastWrites.begin(); entry != m_lastWrites.end();) {
         auto &[volume, last] = *entry;
-        if (isOnADisk(volume, last.mark)) {
-            last = {.mark = last.mark};
-        } else if (!last.offDisks && isGivenUp(volume, last.mark)) {
+        const bool wasOffDisks = std::exchange(last.offDisks, !isOnADisk(volume, last.mark));
+        const bool leaves = last.offDisks && !wasOffDisks;
+        if ((last.offDisks && last.dropped) || (leaves && isGivenUp(volume, last.mark))) {
             entry = m_lastWrites.erase(entry);
             continue;
-        } else if (!last.offDisks) {
-            last = {.mark = last.mark, .offDisks = true, .byPolicy = isOutsideRepair(volume)};
         }
+        last.byPolicy = leaves ? isOutsideRepair(volume) : last.byPolicy && last.offDisks;
         ++entry;
     }
 }

@@ -191,12 +191,12 @@ CommandOutput VirtualFiles::checksum(int node, const QString &path, qint64 bytes
     return success(QCryptographicHash::hash(data, QCryptographicHash::Sha256).toHex() + "  -\n");
 }
 
-QList<Mark> VirtualFiles::savedContents() const
+QList<Mark> VirtualFiles::savedContents(int node) const
 {
     QList<Mark> contents;
-    for (const Image &file : m_copies) {
-        if (file.complete && file.isConsistent())
-            contents << file.volumes;
+    for (auto file = m_copies.cbegin(); file != m_copies.cend(); ++file) {
+        if (file.key().first == node && file->complete && file->isConsistent())
+            contents << file->volumes;
     }
     return contents;
 }

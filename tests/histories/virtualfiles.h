@@ -28,7 +28,7 @@ public:
 
     // Nothing for a command that is not about files.
     std::optional<Core::CommandOutput> run(int node, const Core::Command &command);
-    QList<Mark> savedContents() const; // of every complete and consistent copy
+    QList<Mark> savedContents(int node) const; // of every complete and consistent copy
     QByteArray recordsOn(int node) const;
 
     // Called before each piece of a copy is written to "GROUP/VOLUME".
