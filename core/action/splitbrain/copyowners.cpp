@@ -49,6 +49,17 @@ bool isUnchangedSinceEarlierRepair(const SavedCopy &copy, const ClusterSnapshot 
     });
 }
 
+// A copy from another resource says nothing about the guest's writes to this one.
+bool waitsForCopyOf(const ResourceName &resource, int guest, const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(savedVersions(snapshot), [&](const SavedVersion &version) {
+        return version.owner.guest == guest && version.state == CopyState::Waiting
+            && std::ranges::any_of(version.parts, [&resource](const CopyPart &part) {
+                   return part.record.resource == resource;
+               });
+    });
+}
+
 bool wasStopped(const SavedCopy &copy, const Repair &repair)
 {
     return repair.victim.guests
@@ -68,7 +79,7 @@ QList<SavedCopy> guestCopies(const Repair &repair, const QMap<QString, SavedVolu
                 copy.volumes << withBaseline(
                     files.value(volume.path(), {volume.path(), volume.size, {}}), repair);
         }
-        const bool idle = repair.victim.whole ? waitsForSavedCopy(guest, snapshot)
+        const bool idle = repair.victim.whole ? waitsForCopyOf(repair.resource(), guest, snapshot)
                                               : isUnchangedSinceEarlierRepair(copy, snapshot);
         if (wasStopped(copy, repair) || (copy.origin != WriteOrigin::KeptSide && !idle))
             copies << copy;
