@@ -10,6 +10,8 @@
 #include "core/action/splitbrain/restart.h"
 #include "core/action/splitbrain/rolesteps.h"
 #include "core/action/splitbrain/savesteps.h"
+#include "core/action/splitbrain/writeorigin.h"
+#include "core/action/steps/guestplan.h"
 #include "core/action/steps/outageestimate.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
@@ -160,6 +162,25 @@ QList<SplitVolume> savedVolumes(const SplitSide &victim, const RepairRequest &re
     return saved;
 }
 
+// HA would restart a guest that has crashed or powered off, and after the discard it would run on
+// stale data. So such a guest is disabled like one that runs on the victim.
+void addDormantGuests(Repair &repair, const ClusterSnapshot &snapshot)
+{
+    if (!repair.tool || !repair.victim.guests)
+        return;
+    for (const int id : std::as_const(repair.use.guests)) {
+        const std::optional<GuestView> guest = guestNumber(id, snapshot);
+        if (!guest || !guest->hosts.isEmpty() || !guest->service
+            || guest->service->state == ServiceState::Disabled
+            || guest->service->state == ServiceState::Failed)
+            continue;
+        if (savesDataOf(id, repair)
+            && writeOriginOf(id, repair.split, snapshot) != WriteOrigin::KeptSide)
+            *repair.victim.guests << SplitGuest{
+                .id = id, .name = guest->name, .highlyAvailable = true};
+    }
+}
+
 // An HA guest that runs on both nodes is disabled on the victim, then enabled on the kept side.
 QList<StoppedGuest> guestsToStop(const Repair &repair)
 {
@@ -196,6 +217,7 @@ Repair newRepair(const RepairRequest &request, const SplitBrain &brain,
     repair.split
         = {.discarded = repair.victimNode(), .kept = repair.keptNode(), .since = brain.apart.since};
     repair.saved = savedVolumes(repair.victim, request);
+    addDormantGuests(repair, snapshot);
     *repair.record = {.resource = request.resource,
                       .discarded = repair.victimNode(),
                       .kept = repair.keptNode(),
