@@ -20,17 +20,32 @@ bool hasFinding(const ActionPlan &plan, QStringView id)
     return std::ranges::any_of(plan.findings, [id](const Finding &one) { return one.id == id; });
 }
 
+// Finishing an early interruption plans the whole repair again, and names what it gives up.
+Choice choiceIn(const ActionPlan &plan, Choice choice)
+{
+    if (choice.kind != Choice::Kind::Finish || !plan.verb || !hasFinding(plan, u"splitbrain.loss"))
+        return choice;
+    choice.kind = Choice::Kind::Repair;
+    choice.node = nodeNumber(plan.verb->node);
+    for (const Finding &finding : plan.findings) {
+        if (finding.id == u"splitbrain.givenup")
+            choice.givenUp << logText(finding.text).section(u' ', -1);
+    }
+    return choice;
+}
+
 // With two Secondaries, the first plan only promotes a side so that LVM can list the volumes.
 Outcome runRepair(History &history, const RepairRequest &request, const Choice &choice)
 {
-    const ActionPlan plan = planRepair(request, *history.snapshot());
-    if (!hasFinding(plan, u"splitbrain.reading"))
-        return history.act(plan, choice);
-    const Choice listing{.kind = Choice::Kind::ListVolumes, .resource = choice.resource};
-    Outcome listed = history.act(plan, listing);
-    if (listed.kind != OutcomeKind::Done)
-        return listed;
-    return history.act(planRepair(request, *history.snapshot()), choice);
+    ActionPlan plan = planRepair(request, *history.snapshot());
+    if (hasFinding(plan, u"splitbrain.reading")) {
+        Outcome listed
+            = history.act(plan, {.kind = Choice::Kind::ListVolumes, .resource = choice.resource});
+        if (listed.kind != OutcomeKind::Done)
+            return listed;
+        plan = planRepair(request, *history.snapshot());
+    }
+    return history.act(plan, choiceIn(plan, choice));
 }
 } // namespace
 
@@ -75,7 +90,9 @@ Outcome drop(History &history, const SavedVersion &version)
     history.log(u"drop %1 from %2"_s.arg(version.owner.text(), version.node.text()));
     return history.act(planDrop({.owner = version.owner, .from = version.node, .force = true},
                                 *history.snapshot()),
-                       {.kind = Choice::Kind::Drop, .node = nodeNumber(version.node), .owner = version.owner.text()});
+                       {.kind = Choice::Kind::Drop,
+                        .node = nodeNumber(version.node),
+                        .owner = version.owner.text()});
 }
 
 Outcome acknowledge(History &history, const QString &resource)

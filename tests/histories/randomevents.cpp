@@ -4,6 +4,7 @@
 
 #include "mechanisms/guesthost.h"
 
+#include <algorithm>
 #include <array>
 
 // Each statement rolls the dice at most once: compilers evaluate arguments in different orders.
@@ -42,6 +43,13 @@ QString diskOf(const Lab::Guest &guest, Dice &dice, const Lab::World &world)
     return QString::fromStdString(world.resource(disk.resource)->volumeGroup + '/' + disk.volume);
 }
 
+bool isSplitEverywhere(const Lab::World &world)
+{
+    return std::ranges::none_of(world.resources, [](const Lab::Resource &resource) {
+        return Lab::connected(resource.side(1).connection);
+    });
+}
+
 QString startEvent(Dice &dice, const Lab::Guest &guest)
 {
     if (guest.vmid == guestOutsideHa)
@@ -65,7 +73,8 @@ QString guestEvent(Dice &dice, const Lab::World &world)
         return stopOf(guest).first();
     if (roll < 67) // powered off from inside, which leaves no task
         return u"guest-shutdown %1"_s.arg(guest.vmid);
-    if (roll < 75) // perhaps a second time
+    // A second process, during a split only: one that is older leaves no evidence of its writes.
+    if (roll < 75 && isSplitEverywhere(world))
         return u"guest-start %1 %2"_s.arg(guest.vmid).arg(node);
     if (roll < 85) {
         const QString disk = diskOf(guest, dice, world);
@@ -87,6 +96,9 @@ QStringList randomSetup(Dice &dice)
 {
     QStringList events;
     for (const QString &resource : {u"r1"_s, u"r2"_s}) {
+        // Busy guests would slow a full resync down to an hour.
+        events << u"drbd-option %1 c-min-rate 1048576"_s.arg(resource)
+               << u"drbd-syncer node1 "_s + resource << u"drbd-syncer node2 "_s + resource;
         if (dice.chance(70))
             events << policySetup(dice, resource);
     }

@@ -109,14 +109,14 @@ void RandomHistory::repairCarelessly(const QString &resource)
 
 void RandomHistory::decide(const SavedVersion &version)
 {
-    if (version.isRecommended()) {
-        restore(m_history, version);
-        return;
-    }
-    if (!version.obstacle.isEmpty() || m_dice.chance(50)) {
+    const bool forced = !version.isRecommended();
+    if (forced && (!version.obstacle.isEmpty() || m_dice.chance(50))) {
         drop(m_history, version);
         return;
     }
+    if (!forced && restore(m_history, version).kind != OutcomeKind::Refused)
+        return;
+    // The plan is blocked while the guest runs or HA may start it.
     if (const Lab::Guest *const guest = m_history.world().guest(version.owner.guest)) {
         for (const QString &event : stopOf(*guest))
             m_history.happen(event);

@@ -29,6 +29,8 @@ private slots:
     void anOldCopyNeverReplacesNewerData();
     void anInterruptedRepairNamesTheWaitingGuest();
     void aGuestComesBackWithAllItsDisks();
+    void haDoesNotRestartACrashedGuestOnStaleData();
+    void aWholeDiskCopyCountsBesideAnotherCopy();
 
 private:
     static void play(History &history, const QStringList &events)
@@ -163,6 +165,32 @@ void TstKnownLosses::aGuestComesBackWithAllItsDisks()
     VERIFY_NO_FAULT(history);
     QCOMPARE(outcome, OutcomeKind::Done);
     QVERIFY2(Lab::runsOn(*history.world().guest(101), 2), qPrintable(history.story()));
+}
+
+void TstKnownLosses::haDoesNotRestartACrashedGuestOnStaleData()
+{
+    History history;
+    split(history);
+    QVERIFY(history.happen(u"guest-stop 101"_s));
+    const OutcomeKind outcome = repair(history, {u"r1"_s}).kind;
+    history.pass(120);
+    VERIFY_NO_FAULT(history);
+    QCOMPARE(outcome, OutcomeKind::Done);
+    QCOMPARE(Lab::hostOf(*history.world().guest(101)), 0);
+}
+
+// The snapshot makes the repair of r2 save the whole disk.
+void TstKnownLosses::aWholeDiskCopyCountsBesideAnotherCopy()
+{
+    History history;
+    play(history,
+         {u"guest-add-disk 101 r2 1"_s, u"volume-create node1 drbd2vg/snapshot 1"_s,
+          u"volume-type drbd2vg/snapshot snapshot"_s});
+    split(history);
+    QCOMPARE(repair(history, {u"r1"_s}).kind, OutcomeKind::Done);
+    QCOMPARE(repair(history, {u"r2"_s}).kind, OutcomeKind::Done);
+    restoreRecommended(history);
+    VERIFY_NO_FAULT(history);
 }
 
 BINOME_TEST(TstKnownLosses)
