@@ -7,6 +7,8 @@
 #include "core/action/splitbrain/splitbrain.h"
 #include "tests/lab/openlab.h"
 
+#include <QDir>
+#include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -21,12 +23,13 @@ inline const Core::ResourceName r1(QStringLiteral("r1"));
 inline const Core::ResourceName r2(QStringLiteral("r2"));
 
 // What the victim wrote is given up by name, so that nothing is copied.
-inline Core::SplitBrainWish losing(const Core::ResourceName &resource, const Core::NodeName &victim)
+inline Core::RepairRequest losing(const Core::ResourceName &resource, const Core::NodeName &victim)
 {
-    Core::SplitBrainWish wish{resource, victim, {}, {}};
+    Core::RepairRequest request{.resource = resource, .victim = victim};
     for (int guest = 100; guest <= 103; ++guest)
-        wish.giveUp << QStringLiteral("drbd%1vg/vm-%2-disk-1").arg(guest < 102 ? 1 : 2).arg(guest);
-    return wish;
+        request.giveUp
+            << QStringLiteral("drbd%1vg/vm-%2-disk-1").arg(guest < 102 ? 1 : 2).arg(guest);
+    return request;
 }
 
 class SplitLab : public OpenLab
@@ -92,9 +95,37 @@ public:
         return brain;
     }
 
-    static Core::Planner repair(const Core::SplitBrainWish &wish)
+    // Splits r2, and lets guest 103 write on node2 for a moment.
+    bool splitUnderGuest103()
     {
-        return [wish](const Core::ClusterSnapshot &now) { return planSplitBrain(wish, now); };
+        return split(r2, 4096, 4096) && event(QStringLiteral("set guest-write-rate 103:64"))
+            && labSays([this] { return markOf103(node1) != markOf103(node2); })
+            && event(QStringLiteral("set guest-write-rate 103:0")) && seen(r2);
+    }
+    QString markOf103(const Core::NodeName &node)
+    {
+        for (const QJsonValue volume : marks(r2, node)) {
+            if (volume[QStringLiteral("name")].toString() == u"vm-103-disk-1")
+                return volume[QStringLiteral("mark")].toString();
+        }
+        return {};
+    }
+    bool runs(int guest, const Core::NodeName &node) const
+    {
+        return QFile::exists(QStringLiteral("%1/nodes/%2/var/run/qemu-server/%3.pid")
+                                 .arg(folder(), node.text(), QString::number(guest)));
+    }
+    // Creates it, on node2's data partition.
+    QString copyFolder() const
+    {
+        QString path = folder() + QStringLiteral("/nodes/node2/var/lib/vz/saved");
+        QDir().mkpath(path);
+        return path;
+    }
+
+    static Core::Planner repair(const Core::RepairRequest &request)
+    {
+        return [request](const Core::ClusterSnapshot &now) { return planRepair(request, now); };
     }
 
 private:

@@ -12,6 +12,8 @@
 #include <QElapsedTimer>
 #include <QStandardPaths>
 
+#include <algorithm>
+
 using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
@@ -30,11 +32,26 @@ bool isNeverTogether(const ClusterSnapshot &now)
     return true;
 }
 
-// Before this step runs, the replication cable is out, and both sides know it.
-Planner cutBefore(size_t step, const QString &folder)
+bool isWaitingForPeer(const ClusterSnapshot &now)
 {
-    return [step, folder](const ClusterSnapshot &now) {
+    const auto side = sideOf(now, node2, r1);
+    return side && side->disk == DiskState::Outdated && !side->peers.isEmpty()
+        && side->peers.first().connection == DrbdConnection::WFConnection;
+}
+
+int firstStepOf(EffectKind kind, const ActionPlan &plan)
+{
+    const auto step
+        = std::ranges::find(plan.steps, kind, [](const Step &one) { return one.info.effect.kind; });
+    return int(step - plan.steps.begin());
+}
+
+// Before the first step of that kind runs, the replication cable is out, and both sides know it.
+Planner cutBefore(EffectKind kind, const QString &folder)
+{
+    return [kind, folder](const ClusterSnapshot &now) {
         ActionPlan plan = repairR1(now);
+        const auto step = size_t(firstStepOf(kind, plan));
         if (step >= plan.steps.size())
             return plan;
         auto &execute = plan.steps[step].execute;
@@ -102,21 +119,20 @@ private:
 
 void TstLabApart::theLinkMayBeCutAtEachStep_data()
 {
-    QTest::addColumn<int>("step");
-    QTest::addColumn<bool>("ends"); // else it stops before the second side is Primary
-    QTest::newRow("compare the volumes") << 0 << true;
-    QTest::newRow("deactivate") << 1 << true;
-    QTest::newRow("secondary") << 2 << true;
-    QTest::newRow("read again") << 3 << true;
-    QTest::newRow("discard") << 4 << true;
-    QTest::newRow("connect the kept side") << 5 << true;
-    QTest::newRow("follow the resync") << 6 << true;
-    QTest::newRow("primary") << 7 << false;
+    QTest::addColumn<EffectKind>("kind");
+    QTest::addColumn<bool>("ends"); // otherwise it stops, and is run again once the link is back
+    QTest::newRow("test the link") << EffectKind::Check << false;
+    QTest::newRow("record the repair") << EffectKind::Record << true;
+    QTest::newRow("secondary") << EffectKind::Demote << true;
+    QTest::newRow("outdate") << EffectKind::Outdate << true;
+    QTest::newRow("connect the kept side") << EffectKind::Connect << true;
+    QTest::newRow("discard") << EffectKind::Discard << true;
+    QTest::newRow("primary") << EffectKind::Promote << false;
 }
 
 void TstLabApart::theLinkMayBeCutAtEachStep()
 {
-    QFETCH(int, step);
+    QFETCH(EffectKind, kind);
     QFETCH(bool, ends);
     if (!m_cut) {
         m_cut = std::make_unique<SplitLab>();
@@ -125,28 +141,23 @@ void TstLabApart::theLinkMayBeCutAtEachStep()
     SplitLab &lab = *m_cut;
     const auto before = parted(lab);
     QVERIFY2(before, lab.said().constData());
-    const ActionRunPtr run = lab.underWay(cutBefore(size_t(step), lab.folder()));
-    // Healed when the run can go no further without the link; one that ends has to end first.
-    QVERIFY(OpenLab::within([&] {
-        return run->outcome()
-            || (ends && run->step() >= std::max(step, 5) && isNeverTogether(*lab.snapshot()));
-    }));
-    if (run->step() < 6 && !run->outcome())
+    const ActionRunPtr run = lab.underWay(cutBefore(kind, lab.folder()));
+    QVERIFY(OpenLab::within(
+        [&] { return run->outcome() || (ends && isWaitingForPeer(*lab.snapshot())); }));
+    if (kind != EffectKind::Promote)
         QVERIFY(untouched(lab, *before)); // nothing is gone while the two cannot talk
     QVERIFY(lab.lab({u"heal"_s, u"drbd"_s}));
     const Outcome outcome = outcomeOf(run);
     const JournalEntry story = lab.story();
     QCOMPARE(story.outcome->kind, outcome.kind);
-    QVERIFY(ranOn(story, node2, u"--discard-my-data"_s));
+    QCOMPARE(ranOn(story, node2, u"--discard-my-data"_s), kind != EffectKind::Check);
     QCOMPARE(ranOn(story, node2, u"drbdadm primary"_s), ends);
     if (ends) {
         DONE(outcome);
     } else {
         QVERIFY2(outcome.kind == OutcomeKind::Failed || outcome.kind == OutcomeKind::NotConfirmed,
                  why(outcome).constData());
-        QVERIFY(OpenLab::labSays(
-            [&] { return lab.copy(r1, node2)[u"connection"_s].toString() == u"Connected"_s; }));
-        QVERIFY(lab.event(u"drbd-primary node2 r1"_s)); // for those that come after
+        DONE(lab.done(repairR1));
     }
     QVERIFY2(lab.whole(r1), lab.said().constData());
     QVERIFY(keptOnly(lab, *before));
@@ -198,7 +209,7 @@ void TstLabApart::aSilentSideIsNeverSacrificed()
     QVERIFY(brain);
     QVERIFY(!brain->proposed);
     for (const NodeName &victim : {node1, node2}) {
-        const ActionPlan plan = planSplitBrain({r1, victim, {}, {}}, *lab.snapshot());
+        const ActionPlan plan = planRepair({r1, victim, {}, {}}, *lab.snapshot());
         QVERIFY2(plan.blocked(), told(plan).constData());
         const Outcome refused = outcomeOf(lab.begun(SplitLab::repair({r1, victim, {}, {}})));
         QVERIFY2(refused.kind == OutcomeKind::Refused, why(refused).constData());
@@ -224,7 +235,7 @@ void TstLabApart::sidesThatDisagreeAreNotRepaired()
     QVERIFY(brain);
     QVERIFY(!brain->proposed);
     for (const NodeName &victim : {node1, node2}) {
-        const ActionPlan plan = planSplitBrain({r1, victim, {}, {}}, *lab.snapshot());
+        const ActionPlan plan = planRepair({r1, victim, {}, {}}, *lab.snapshot());
         QVERIFY2(plan.blocked(), told(plan).constData());
         QVERIFY2(told(plan).contains("Connected"), told(plan).constData());
     }
@@ -294,8 +305,8 @@ void TstLabApart::minorsWithoutNamesAreNotTouched()
     }));
     QVERIFY(!splitBrainOf(*lab.snapshot(), r1));
     for (const QString &name : {u"r1"_s, u"drbd1"_s}) {
-        const SplitBrainWish wish{ResourceName(name), node2, {}, {}};
-        const ActionPlan plan = planSplitBrain(wish, *lab.snapshot());
+        const RepairRequest wish{ResourceName(name), node2, {}, {}};
+        const ActionPlan plan = planRepair(wish, *lab.snapshot());
         QVERIFY2(plan.blocked(), told(plan).constData());
         QCOMPARE(outcomeOf(lab.begun(SplitLab::repair(wish))).kind, OutcomeKind::Refused);
     }

@@ -1,11 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/drbd/drbdpair.h"
 #include "core/action/splitbrain/repairplan.h"
+#include "core/action/splitbrain/restoreplan.h"
+#include "core/model/repairnotices.h"
+#include "core/model/savedcopies.h"
 #include "core/model/verifyrun.h"
 #include "tests/lab/splitlab.h"
 #include "tests/testmain.h"
 
-#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 
@@ -33,8 +36,8 @@ class TstLabSplitBrain : public QObject
     Q_OBJECT
 private slots:
     void eachResourceIsRepairedFromItsOwnSide();
-    void aGuestOfTheVictimIsSavedAndComesBack();
-    void whatAGuestWroteIsWrittenBack();
+    void aGuestOfTheVictimWaitsUntilItIsRestored();
+    void thePolicyCannotOverwriteASecondaryThatIsKept();
     void aLinkCutDuringTheResyncIsWaitedFor();
     void aVerificationFindsBlocksThatARepairCopies();
 
@@ -55,12 +58,12 @@ void TstLabSplitBrain::eachResourceIsRepairedFromItsOwnSide()
     const auto second = lab.seen(r2);
     QVERIFY(first && second);
     QVERIFY(!first->proposed && !second->proposed); // both sides wrote
-    QVERIFY(planSplitBrain({r1, node2, {}, {}}, *lab.snapshot()).blocked());
+    QVERIFY(planRepair({r1, node2, {}, {}}, *lab.snapshot()).blocked());
     QCOMPARE(first->sides[1].lost, std::optional(fromKiB(8192)));
     const QJsonArray kept1 = lab.marks(r1, node1);
     const QJsonArray kept2 = lab.marks(r2, node2);
     QVERIFY(!kept1.isEmpty() && lab.marks(r1, node2) != kept1);
-    const ActionPlan plan = planSplitBrain(losing(r1, node2), *lab.snapshot());
+    const ActionPlan plan = planRepair(losing(r1, node2), *lab.snapshot());
     QVERIFY2(!plan.blocked(), told(plan).constData());
     DONE(lab.done(SplitLab::repair(losing(r1, node2))));
     DONE(lab.done(SplitLab::repair(losing(r2, node1))));
@@ -71,68 +74,51 @@ void TstLabSplitBrain::eachResourceIsRepairedFromItsOwnSide()
     QCOMPARE(lab.marks(r2, node1), kept2);
 }
 
-void TstLabSplitBrain::aGuestOfTheVictimIsSavedAndComesBack()
+void TstLabSplitBrain::aGuestOfTheVictimWaitsUntilItIsRestored()
 {
     SplitLab lab;
-    QVERIFY2(lab.quiet(), lab.said().constData());
-    QVERIFY(lab.lab({u"do"_s, u"service-migrate"_s, u"101"_s, u"node2"_s}));
-    QVERIFY(OpenLab::within([&] {
-        const auto running = lab.machine(u"node2"_s).running.value.value_or(RunningGuests());
-        return running.ids.contains(101);
-    }));
-    QVERIFY(OpenLab::within([&] {
-        const auto running = lab.machine(u"node1"_s).running.value.value_or(RunningGuests());
-        return !running.ids.contains(101);
-    }));
-    QVERIFY(lab.lab({u"do"_s, u"split-brain"_s, u"r1"_s, u"40960"_s, u"8192"_s}));
-    const auto brain = lab.seen(r1);
-    QVERIFY(brain);
-    QVERIFY(!brain->proposed); // guests of both sides
-    QVERIFY(planSplitBrain({r1, node2, {}, {}}, *lab.snapshot()).blocked());
-    const QString folder = lab.folder() + u"/nodes/node2/var/saved"_s;
-    QVERIFY(QDir().mkpath(folder));
-    const QJsonArray kept = lab.marks(r1, node1);
-    const QJsonArray lost = lab.marks(r1, node2);
-    SplitBrainWish wish{r1, node2, folder, {}};
-    wish.giveUp = {u"drbd1vg/vm-100-disk-1"_s}; // there is no room for both
-    DONE(lab.done(SplitLab::repair(wish)));
-    QVERIFY2(lab.whole(r1), lab.said().constData());
-    QCOMPARE(lab.marks(r1, node1), kept);
-    QCOMPARE(lab.marks(r1, node2), kept);
-    QVERIFY(lab.machine(u"node2"_s).running.value->ids.contains(101));
-    const QString saved
-        = folder + u"/r1-node2-"_s + brain->use.groups.first() + u"-vm-101-disk-1.raw"_s;
-    QFile file(saved);
-    QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(saved));
-    const QByteArray line = file.readLine();
-    for (const QJsonValue one : lost) {
-        if (one[u"name"_s].toString() == u"vm-101-disk-1"_s)
-            QVERIFY(line.contains(one[u"mark"_s].toString().toUtf8()));
-    }
+    QVERIFY2(lab.quiet() && lab.splitUnderGuest103(), lab.said().constData());
+    QVERIFY(planRepair({.resource = r2, .victim = node2}, *lab.snapshot()).blocked()); // no folder
+    const QJsonArray kept = lab.marks(r2, node1);
+    const QString newest = lab.markOf103(node2);
+    DONE(lab.done(SplitLab::repair({.resource = r2,
+                                    .victim = node2,
+                                    .folder = lab.copyFolder(),
+                                    .giveUp = {u"drbd2vg/vm-102-disk-1"_s}})));
+    QVERIFY2(lab.whole(r2), lab.said().constData());
+    QCOMPARE(lab.marks(r2, node1), kept);
+    QCOMPARE(lab.marks(r2, node2), kept);
+    QVERIFY(lab.runs(102, node2) && !lab.runs(103, node2));
+
+    const QList<SavedVersion> versions = savedVersions(*lab.snapshot());
+    QCOMPARE(versions.size(), 1);
+    QVERIFY2(versions.first().isRecommended(), qPrintable(logText(versions.first().objection)));
+    const QFileInfo copy(versions.first().volumes().first().file);
+    QVERIFY(copy.exists() && !(copy.permissions() & (QFile::ReadGroup | QFile::ReadOther)));
+
+    DONE(lab.done(
+        [](const ClusterSnapshot &now) { return planRestore({.owner = {.guest = 103}}, now); }));
+    QCOMPARE(lab.markOf103(node1), newest);
+    QCOMPARE(lab.markOf103(node2), newest);
+    QVERIFY(lab.runs(103, node2));
+    QVERIFY(repairNotices(*lab.snapshot()).isEmpty());
 }
 
-// One writer a volume: nothing is lost on either side.
-void TstLabSplitBrain::whatAGuestWroteIsWrittenBack()
+// With two Secondaries, discard-zero-changes would make the unwritten node1 the target.
+void TstLabSplitBrain::thePolicyCannotOverwriteASecondaryThatIsKept()
 {
     SplitLab lab;
-    QVERIFY2(lab.quiet(), lab.said().constData());
-    QVERIFY(lab.split(r2, 4096, 20480) && lab.seen(r2));
-    const QString folder = lab.folder() + u"/nodes/node2/var/saved"_s;
-    QVERIFY(QDir().mkpath(folder));
+    QVERIFY2(lab.quiet() && lab.event(u"set resync-rate 1048576"_s), lab.said().constData());
+    QVERIFY(lab.split(r2, 0, 4096) && lab.seen(r2));
+    QVERIFY(OpenLab::labSays([&] { return lab.event(u"drbd-secondary node1 r2"_s); }));
+    QVERIFY(OpenLab::within([&] {
+        const auto side = sideOf(*lab.snapshot(), node1, r2);
+        return side && side->role == Role::Secondary;
+    }));
     const QJsonArray kept = lab.marks(r2, node1);
-    const QJsonArray lost = lab.marks(r2, node2);
-    SplitBrainWish wish{r2, node2, folder, {}};
-    wish.giveUp = {u"drbd2vg/vm-102-disk-1"_s}; // there is no room for both
-    wish.putBack = {u"drbd2vg/vm-103-disk-1"_s};
-    DONE(lab.done(SplitLab::repair(wish)));
-    QVERIFY2(lab.whole(r2), lab.said().constData());
-    const QJsonArray now = lab.marks(r2, node1);
-    QCOMPARE(lab.marks(r2, node2), now);
-    for (qsizetype i = 0; i < now.size(); ++i) {
-        const bool returned = now[i][u"name"_s].toString() == u"vm-103-disk-1"_s;
-        QCOMPARE(now[i][u"mark"_s], (returned ? lost : kept)[i][u"mark"_s]);
-    }
-    QVERIFY(lab.machine(u"node2"_s).running.value->ids.contains(103));
+    DONE(lab.done(SplitLab::repair(losing(r2, node2))));
+    for (const NodeName &node : {node1, node2})
+        QCOMPARE(lab.marks(r2, node).first()[u"mark"_s], kept.first()[u"mark"_s]);
 }
 
 void TstLabSplitBrain::aLinkCutDuringTheResyncIsWaitedFor()

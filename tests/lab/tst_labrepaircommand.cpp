@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/lab/ctlrun.h"
+#include "tests/lab/midway.h"
+#include "tests/lab/splitlab.h"
+#include "tests/testmain.h"
+
+#include <QTest>
+
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+// binomectl split-brain. Guest 103 has written on node2, which the repair discards.
+class TstLabRepairCommand : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aSecondConsoleRestoresTheCopy();
+    void aDroppedCopyRestartsTheGuestOnTheKeptData();
+    void aSecondConsoleFinishesAKilledRepair();
+
+private:
+    static QStringList repairWords(const SplitLab &lab)
+    {
+        return {u"split-brain"_s, u"r2"_s,          u"--discard"_s, u"node2"_s,
+                u"--folder"_s,    lab.copyFolder(), u"--give-up"_s, u"drbd2vg/vm-102-disk-1"_s};
+    }
+    // It shares no audit log with the console of act().
+    static CtlRun secondConsole(const SplitLab &lab, const QStringList &words)
+    {
+        return ctl(actionWords(lab, QStringList{u"split-brain"_s} + words),
+                   lab.folder() + u"/second"_s);
+    }
+};
+
+void TstLabRepairCommand::aSecondConsoleRestoresTheCopy()
+{
+    SplitLab lab;
+    QVERIFY2(lab.quiet() && lab.splitUnderGuest103(), lab.said().constData());
+    lab.close();
+    const QString kept = lab.markOf103(node1);
+    const QString newest = lab.markOf103(node2);
+    const CtlRun repaired = act(lab, repairWords(lab) << u"--leave-copies"_s);
+    QVERIFY2(repaired.exit == 0 && repaired.out.contains("--restore 103"),
+             repaired.told().constData());
+    QCOMPARE(lab.markOf103(node2), kept);
+    QVERIFY(!lab.runs(103, node2));
+
+    const CtlRun restored = secondConsole(lab, {u"--restore"_s, u"103"_s});
+    QVERIFY2(restored.exit == 0, restored.told().constData());
+    QCOMPARE(lab.markOf103(node1), newest);
+    QVERIFY(lab.runs(103, node2));
+}
+
+void TstLabRepairCommand::aDroppedCopyRestartsTheGuestOnTheKeptData()
+{
+    SplitLab lab;
+    QVERIFY2(lab.quiet() && lab.splitUnderGuest103(), lab.said().constData());
+    lab.close();
+    const QString kept = lab.markOf103(node1);
+    const CtlRun repaired = act(lab, repairWords(lab));
+    QVERIFY2(repaired.exit == 0, repaired.told().constData());
+
+    const CtlRun dropped = act(lab, {u"split-brain"_s, u"--drop"_s, u"103"_s});
+    QVERIFY2(dropped.exit == 0, dropped.told().constData());
+    QCOMPARE(lab.markOf103(node2), kept);
+    QVERIFY(lab.runs(103, node2));
+    const CtlRun refused = act(lab, {u"split-brain"_s, u"--restore"_s, u"103"_s});
+    QVERIFY2(refused.exit != 0 && refused.told().contains("No saved copy of 103"),
+             refused.told().constData());
+}
+
+void TstLabRepairCommand::aSecondConsoleFinishesAKilledRepair()
+{
+    SplitLab lab;
+    QVERIFY2(lab.quiet() && lab.splitUnderGuest103(), lab.said().constData());
+    lab.close();
+    const QString kept = lab.markOf103(node1);
+    QVERIFY(lab.event(u"set resync-rate 1"_s)); // so that the repair cannot end before it is killed
+    MidwayConsole first(lab, repairWords(lab));
+    QVERIFY(OpenLab::labSays(
+        [&] { return lab.copy(r2, node2)[u"connection"_s].toString() == u"SyncTarget"; }));
+    QVERIFY(first.died());
+    QVERIFY(lab.event(u"set resync-rate 102400"_s));
+
+    const CtlRun shown = secondConsole(lab, {});
+    QVERIFY2(shown.out.contains("--finish") && shown.out.contains("103"), shown.told().constData());
+    CtlRun finished; // refused until the lease of the killed console has expired
+    QVERIFY(OpenLab::labSays([&] {
+        finished = secondConsole(lab, {u"r2"_s, u"--finish"_s});
+        return !lab.copy(r2, node2)[u"role"_s].toString().startsWith(u"Secondary");
+    }));
+    QVERIFY2(finished.exit == 0, finished.told().constData());
+    QVERIFY2(lab.whole(r2), lab.said().constData());
+    QCOMPARE(lab.markOf103(node2), kept);
+    QVERIFY(lab.runs(102, node2) && !lab.runs(103, node2));
+}
+
+BINOME_TEST(TstLabRepairCommand)
+#include "tst_labrepaircommand.moc"
