@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/savedcopies.h"
 #include "tests/histories/history.h"
 #include "tests/histories/operator.h"
 #include "tests/testmain.h"
@@ -31,6 +32,7 @@ private slots:
     void aGuestComesBackWithAllItsDisks();
     void haDoesNotRestartACrashedGuestOnStaleData();
     void aWholeDiskCopyCountsBesideAnotherCopy();
+    void finishingStartsNoGuestWhoseCopyIsUndecided();
 
 private:
     static void play(History &history, const QStringList &events)
@@ -190,6 +192,20 @@ void TstKnownLosses::aWholeDiskCopyCountsBesideAnotherCopy()
     QCOMPARE(repair(history, {u"r1"_s}).kind, OutcomeKind::Done);
     QCOMPARE(repair(history, {u"r2"_s}).kind, OutcomeKind::Done);
     restoreRecommended(history);
+    VERIFY_NO_FAULT(history);
+}
+
+// The larger volume has another checksum, so the copy counts as superseded.
+void TstKnownLosses::finishingStartsNoGuestWhoseCopyIsUndecided()
+{
+    History history;
+    split(history);
+    repairUntilResynced(history);
+    play(history, {u"volume-extend node1 drbd1vg/vm-101-disk-1 3"_s});
+    finish(history, u"r1"_s);
+    for (const Core::SavedVersion &version : Core::savedVersions(*history.snapshot()))
+        restore(history, version);
+    QCOMPARE(finish(history, u"r1"_s).kind, OutcomeKind::Done);
     VERIFY_NO_FAULT(history);
 }
 

@@ -88,8 +88,10 @@ void addWitnesses(std::vector<Step> &steps, const Repair &repair)
 // Every guest that the repair leaves stopped must be visible as waiting for its copy.
 Expected<void> waitingGuestsAreVisible(const Repair &repair, const ClusterSnapshot &now)
 {
+    const QList<SavedVersion> versions = savedVersions(now);
     for (const StoppedGuest &guest : repair.waiting) {
-        if (!waitsForSavedCopy(guest.id, now) && !isRunningAnywhere(guest.id, now))
+        if (!firstWith(versions, &SavedVersion::owner, CopyOwner{.guest = guest.id})
+            && !isRunningAnywhere(guest.id, now))
             return unseen(
                 Message::tr("Guest %1 needs no saved copy after all. Finish the repair to "
                             "restart it.",

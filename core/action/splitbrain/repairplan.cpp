@@ -101,10 +101,11 @@ bool waitsAfterRepair(int guest, const Repair &repair, const ClusterSnapshot &sn
         return !repair.isResumed() && part.record.resource == repair.resource()
             && part.record.stage == RepairStage::Saved;
     };
-    // The nodes do not show a record of release 0.1 yet.
+    // This repair's own copy counts even if the disks have changed since, because the guest's last
+    // writes may still be in it. The nodes do not show a record of release 0.1 yet.
     const bool waitsInRecord = std::ranges::any_of(
-        QList{repair.record} + repair.earlier, [guest](const SharedRecord &record) {
-            return record->revision == 0
+        QList{repair.record} + repair.earlier, [&](const SharedRecord &record) {
+            return (record == repair.record || record->revision == 0)
                 && firstWith(record->copies, &SavedCopy::owner, CopyOwner{.guest = guest});
         });
     return savesDataOf(guest, repair) || waitsInRecord
