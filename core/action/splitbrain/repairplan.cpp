@@ -10,6 +10,8 @@
 #include "core/action/splitbrain/restart.h"
 #include "core/action/splitbrain/rolesteps.h"
 #include "core/action/splitbrain/savesteps.h"
+#include "core/action/splitbrain/writeorigin.h"
+#include "core/action/steps/guestplan.h"
 #include "core/action/steps/outageestimate.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
@@ -100,10 +102,11 @@ bool waitsAfterRepair(int guest, const Repair &repair, const ClusterSnapshot &sn
         return !repair.isResumed() && part.record.resource == repair.resource()
             && part.record.stage == RepairStage::Saved;
     };
-    // The nodes do not show a record of release 0.1 yet.
+    // This repair's own copy counts even if the disks have changed since, because the guest's last
+    // writes may still be in it. The nodes do not show a record of release 0.1 yet.
     const bool waitsInRecord = std::ranges::any_of(
-        QList{repair.record} + repair.earlier, [guest](const SharedRecord &record) {
-            return record->revision == 0
+        QList{repair.record} + repair.earlier, [&](const SharedRecord &record) {
+            return (record == repair.record || record->revision == 0)
                 && firstWith(record->copies, &SavedCopy::owner, CopyOwner{.guest = guest});
         });
     return savesDataOf(guest, repair) || waitsInRecord
@@ -161,6 +164,25 @@ QList<SplitVolume> savedVolumes(const SplitSide &victim, const RepairRequest &re
     return saved;
 }
 
+// HA would restart a guest that has crashed or powered off, and after the discard it would run on
+// stale data. So such a guest is disabled like one that runs on the victim.
+void addDormantGuests(Repair &repair, const ClusterSnapshot &snapshot)
+{
+    if (!repair.tool || !repair.victim.guests)
+        return;
+    for (const int id : std::as_const(repair.use.guests)) {
+        const std::optional<GuestView> guest = guestNumber(id, snapshot);
+        if (!guest || !guest->hosts.isEmpty() || !guest->service
+            || guest->service->state == ServiceState::Disabled
+            || guest->service->state == ServiceState::Failed)
+            continue;
+        if (savesDataOf(id, repair)
+            && writeOriginOf(id, repair.split, snapshot) != WriteOrigin::KeptSide)
+            *repair.victim.guests << SplitGuest{
+                .id = id, .name = guest->name, .highlyAvailable = true};
+    }
+}
+
 // An HA guest that runs on both nodes is disabled on the victim, then enabled on the kept side.
 QList<StoppedGuest> guestsToStop(const Repair &repair)
 {
@@ -197,6 +219,7 @@ Repair newRepair(const RepairRequest &request, const SplitBrain &brain,
     repair.split
         = {.discarded = repair.victimNode(), .kept = repair.keptNode(), .since = brain.apart.since};
     repair.saved = savedVolumes(repair.victim, request);
+    addDormantGuests(repair, snapshot);
     *repair.record = {.resource = request.resource,
                       .discarded = repair.victimNode(),
                       .kept = repair.keptNode(),
