@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/action/splitbrain/repairplan.h"
 #include "core/action/splitbrain/splitbrain.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/unit/drbdsample.h"
@@ -38,6 +39,7 @@ inline ClusterSnapshot split()
     for (const int minor : {1, 2}) {
         part(s, minor, alone, alone);
         tellSplit(s, minor);
+        drbd(s, 1, minor).counters.dw = drbd(s, 2, minor).counters.dw = 65536;
         wrote(s, minor, minor == 1 ? 40 * mib : 0, minor == 1 ? 0 : 40 * mib);
     }
     return s;
@@ -61,28 +63,13 @@ inline ClusterSnapshot bothWrote()
     return s;
 }
 
-inline SplitBrainWish wish(int victim, const ResourceName &resource = r1)
+inline RepairRequest discarding(int victim, const ResourceName &resource = r1)
 {
-    return {resource, node(victim), {}, {}};
+    return {.resource = resource, .victim = node(victim)};
 }
-inline SplitBrainWish saving(int victim)
+inline RepairRequest saving(int victim)
 {
-    return {r1, node(victim), QStringLiteral("/var/saved"), {}};
-}
-
-// A folder with room, and copies of the right size.
-inline void giveRoom(Testing::FakeShell &shell)
-{
-    shell.answers[QStringLiteral("df -P -k -- /var/saved")]
-        = {0,
-           "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sda3 99 9 90000000 "
-           "10% /\n",
-           {},
-           {}};
-    for (const char *name : {"node2-r1vg-vm-100", "node2-r1vg-vm-101", "node1-r1vg-vm-101"})
-        shell.answers[QStringLiteral("stat -c %s -- /var/saved/r1-%1-disk-1.raw")
-                          .arg(QLatin1StringView(name))]
-            = {0, QByteArray::number(8LL << 30) + '\n', {}, {}};
+    return {.resource = r1, .victim = node(victim), .folder = QStringLiteral("/var/saved")};
 }
 
 inline QByteArray why(const Testing::FakeRun &run)

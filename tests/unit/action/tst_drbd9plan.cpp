@@ -7,6 +7,8 @@
 #include "tests/unit/machineroot.h"
 #include "tests/unit/splitsample.h"
 
+#include <QRegularExpression>
+
 using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
@@ -235,19 +237,20 @@ void TstDrbd9Plan::aSplitBrainIsOneOfAllVolumes()
 
 void TstDrbd9Plan::aSecondaryIsSavedWholeAndFindsItsWitnessAgain()
 {
-    const SplitBrainWish saving{Sample::r1, n2, u"/var/saved"_s, {}};
+    const RepairRequest saving{Sample::r1, n2, u"/var/saved"_s};
     ClusterSnapshot now = split();
-    QVERIFY(Sample::has(planSplitBrain(saving, now), Severity::Blocker, "splitbrain.primary"));
+    QVERIFY(Sample::has(planRepair(saving, now), Severity::Blocker, "splitbrain.primary"));
 
     for (DrbdResource &volume : now.machines[n2].drbd.value->resources)
         volume.role = Role::Secondary;
-    const ActionPlan plan = planSplitBrain(saving, now);
+    const ActionPlan plan = planRepair(saving, now);
     QVERIFY2(!plan.blocked(), Sample::words(plan).constData());
     QCOMPARE(Sample::previews(plan).filter(u"of=/var/saved/r1-n2-drbd"_s).size(), 2);
-    QCOMPARE(Sample::previews(plan).filter(u"drbdadm"_s),
-             QStringList({u"drbdadm connect --discard-my-data r1:n1"_s, u"drbdadm connect r1:n2"_s,
+    QCOMPARE(Sample::previews(plan).filter(QRegularExpression(u"^drbdadm (?!get-gi)"_s)),
+             QStringList({u"drbdadm outdate r1"_s, u"drbdadm invalidate r1"_s, u"drbdadm connect r1:n2"_s,
+                          u"drbdadm connect --discard-my-data r1:n1"_s,
                           u"drbdadm connect r1:witness"_s}));
-    QCOMPARE(Sample::previews(plan).last(), u"drbdsetup status r1"_s);
+    QVERIFY(Sample::previews(plan).contains(u"drbdsetup status r1"_s));
 }
 
 // A peer that neither side sees may have one.
@@ -256,7 +259,7 @@ void TstDrbd9Plan::aThirdCopyForbidsTheRepair()
     ClusterSnapshot now = split();
     for (DrbdResource &volume : now.machines[n1].drbd.value->resources)
         volume.peers.last().disk = DiskState::Unknown;
-    QVERIFY(Sample::has(planSplitBrain({Sample::r1, n2, u"/var/saved"_s, {}}, now),
+    QVERIFY(Sample::has(planRepair({Sample::r1, n2, u"/var/saved"_s}, now),
                         Severity::Blocker, "splitbrain.third"));
 }
 

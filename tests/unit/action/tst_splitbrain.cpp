@@ -4,7 +4,7 @@
 #include "core/action/splitbrain/repairplan.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "tests/testmain.h"
-#include "tests/unit/splitsample.h"
+#include "tests/unit/repairshell.h"
 
 #include <QTest>
 
@@ -15,7 +15,7 @@ namespace
 {
 struct Case {
     const char *name;
-    SplitBrainWish wish;
+    RepairRequest wish;
     Change change; // of bothWrote()
     Severity severity;
     const char *finding;
@@ -79,16 +79,6 @@ QList<Case> notKnownEnough()
         {"guests not known", saving(2),
          [](ClusterSnapshot &s) { s.machines[node(2)].running = {}; }, blocker,
          "splitbrain.guests"},
-        {"guests not known where a copy is to be written back",
-         {r1,
-          node(2),
-          QStringLiteral("/var/saved"),
-          {},
-          {},
-          {QStringLiteral("r1vg/vm-101-disk-1")}},
-         [](ClusterSnapshot &s) { s.machines[node(1)].running = {}; },
-         blocker,
-         "splitbrain.guests"},
         {"volume groups not known", saving(2),
          [](ClusterSnapshot &s) {
              for (const int id : {1, 2})
@@ -109,27 +99,28 @@ QList<Case> knownAndUnwise()
     const auto blocker = Severity::Blocker;
     const auto warning = Severity::Warning;
     return {
-        {"a guest wrote and nothing is saved", wish(2), [](auto &) {}, blocker, "splitbrain.save"},
+        {"a guest wrote and nothing is saved", discarding(2), [](auto &) {}, blocker, "splitbrain.save"},
         {"no absolute folder",
          {r1, node(2), QStringLiteral("saved"), {}},
          [](auto &) {},
          blocker,
          "splitbrain.save"},
-        {"a volume only on the victim, which wrote nothing", wish(2),
+        {"a volume only on the victim, which wrote nothing", discarding(2),
          [](ClusterSnapshot &s) {
              s = split();
              *s.machines[node(2)].logicalVolumes.value
                  << logicalVolume("vm-109-disk-1", "r1vg", false);
          },
-         blocker, "splitbrain.onlyhere"},
+         blocker, "splitbrain.save"},
         {"a device without volumes that was written to", saving(2),
          [](ClusterSnapshot &s) {
              for (const int id : {1, 2})
                  s.machines[node(id)].physicalVolumes.value->clear();
+             secondarySides(s);
          },
-         blocker, "splitbrain.volumes"},
+         warning, "splitbrain.whole"},
         {"a loss that was named",
-         {r1, node(2), QStringLiteral("/var/saved"), {}, {QStringLiteral("r1vg/vm-100-disk-1")}},
+         {r1, node(2), QStringLiteral("/var/saved"), {}, {QStringLiteral("r1vg/vm-101-disk-1")}},
          [](auto &) {},
          warning,
          "splitbrain.givenup"},
@@ -157,7 +148,7 @@ QList<Case> knownAndUnwise()
         {"groups changed since", saving(2),
          [](ClusterSnapshot &s) { s.machines[node(2)].volumeGroups.value->first().seqno = 9; },
          warning, "splitbrain.seqno"},
-        {"guests stop", saving(2), [](auto &) {}, warning, "splitbrain.guests"},
+        {"guests stop", saving(2), [](auto &) {}, warning, "splitbrain.waiting"},
         {"what is lost", saving(2), [](auto &) {}, warning, "splitbrain.loss"},
         {"nobody recommends it", saving(2), [](auto &) {}, warning, "splitbrain.choice"},
         {"no undo", saving(2), [](auto &) {}, warning, "splitbrain.final"},
@@ -170,7 +161,6 @@ class TstSplitBrain : public QObject
     Q_OBJECT
 private slots:
     void eachResourceHasItsOwnVictim();
-    void aDeviceIsCalledAsItsNodeNumbersIt();
     void theLossIsToldPerSide();
     void guestsOfBothSidesLeaveTheChoiceToAPerson();
     void theVictimIsProposed_data();
@@ -204,16 +194,6 @@ void TstSplitBrain::eachResourceHasItsOwnVictim()
     QCOMPARE(all[1].proposed, std::optional(node(1)));
 }
 
-void TstSplitBrain::aDeviceIsCalledAsItsNodeNumbersIt()
-{
-    ClusterSnapshot s = split();
-    drbd(s, 2, 1).minor = 7;
-    const std::optional<SplitBrain> brain = splitBrainOf(s, r1);
-    QVERIFY(brain);
-    QCOMPARE(deviceOn(node(1), *brain), QStringLiteral("drbd1"));
-    QCOMPARE(deviceOn(node(2), *brain), QStringLiteral("drbd7"));
-}
-
 void TstSplitBrain::theLossIsToldPerSide()
 {
     const SplitBrain brain = *splitBrainOf(bothWrote(), r1);
@@ -221,9 +201,7 @@ void TstSplitBrain::theLossIsToldPerSide()
     QCOMPARE(brain.sides[1].lost, std::optional(Bytes{3 * mib}));
     QCOMPARE(brain.sides[1].guests->first().id, 101);
     QVERIFY(brain.sides[1].guests->first().highlyAvailable);
-    QCOMPARE(
-        pathsOf(brain.sides[1]),
-        QStringList({QStringLiteral("r1vg/vm-100-disk-1"), QStringLiteral("r1vg/vm-101-disk-1")}));
+    QCOMPARE(pathsOf(brain.sides[1]), QStringList{QStringLiteral("r1vg/vm-101-disk-1")});
     QCOMPARE(brain.use.groups, QStringList{QStringLiteral("r1vg")});
     QCOMPARE(brain.sides[0].seqno.value(QStringLiteral("r1vg")), 7u);
 }
@@ -327,7 +305,7 @@ void TstSplitBrain::findings()
     const Case one = (notKnownEnough() + knownAndUnwise())[row];
     ClusterSnapshot s = bothWrote();
     one.change(s);
-    const ActionPlan plan = planSplitBrain(one.wish, s);
+    const ActionPlan plan = planRepair(one.wish, s);
     QVERIFY2(has(plan, one.severity, one.finding), words(plan).constData());
     QCOMPARE(plan.blocked(), one.severity == Severity::Blocker);
 }
@@ -341,8 +319,8 @@ void TstSplitBrain::whoeverStoppedTheGuestItsWritesAreSaved()
     const SplitBrain brain = *splitBrainOf(s, r1);
     QVERIFY2(!brain.proposed, qPrintable(logText(brain.why)));
     QVERIFY(pathsOf(brain.sides[1]).contains(QStringLiteral("r1vg/vm-101-disk-1")));
-    QVERIFY(planSplitBrain(wish(2), s).blocked());
-    const ActionPlan plan = planSplitBrain(saving(2), s);
+    QVERIFY(planRepair(discarding(2), s).blocked());
+    const ActionPlan plan = planRepair(saving(2), s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     QVERIFY2(previews(plan).filter(QStringLiteral("if=/dev/r1vg/vm-101-disk-1")).size() == 1,
              words(plan).constData());
@@ -354,15 +332,15 @@ void TstSplitBrain::aSecondaryIsReadBeforeItIsOverwritten()
     stopGuests(s, 2);
     drbd(s, 2, 1).role = Role::Secondary;
     s.machines[node(2)].logicalVolumes.value->clear();
-    QVERIFY(planSplitBrain(wish(2), s).blocked());
-    const QStringList steps = previews(planSplitBrain(saving(2), s));
+    QVERIFY(planRepair(discarding(2), s).blocked());
+    const QStringList steps = previews(planRepair(saving(2), s));
     const qsizetype raised = steps.indexOf(QStringLiteral("drbdadm primary r1"));
     const qsizetype lowered = steps.indexOf(QStringLiteral("drbdadm secondary r1"));
     QVERIFY2(raised >= 0 && raised < lowered, qPrintable(steps.join(u'\n')));
     QCOMPARE(steps.lastIndexOf(QStringLiteral("drbdadm primary r1")), raised); // as it was found
     for (const int id : {1, 2}) // and nobody can list them
         s.machines[node(id)].logicalVolumes = {};
-    QVERIFY(has(planSplitBrain(saving(2), s), Severity::Blocker, "splitbrain.volumes"));
+    QVERIFY(has(planRepair(saving(2), s), Severity::Blocker, "splitbrain.volumes"));
 }
 
 // After two repairs that stopped half way, one of each side.
@@ -375,7 +353,7 @@ void TstSplitBrain::whereNobodyCanReadASideIsMadePrimaryFirst()
         s.machines[node(id)].physicalVolumes.value->clear();
         s.machines[node(id)].logicalVolumes.value->clear();
     }
-    const ActionPlan plan = planSplitBrain(saving(2), s);
+    const ActionPlan plan = planRepair(saving(2), s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     const QStringList steps = previews(plan);
     QVERIFY2(steps.contains(QStringLiteral("drbdadm primary r1")), words(plan).constData());
@@ -384,27 +362,27 @@ void TstSplitBrain::whereNobodyCanReadASideIsMadePrimaryFirst()
 
 void TstSplitBrain::whatWroteNothingNeedsNoCopy()
 {
-    const ActionPlan plan = planSplitBrain(wish(2), split());
+    const ActionPlan plan = planRepair(discarding(2), split());
     QVERIFY2(!plan.blocked(), words(plan).constData());
-    QVERIFY(previews(plan).filter(QStringLiteral("dd ")).isEmpty());
+    QVERIFY(previews(plan).filter(QStringLiteral("of=")).isEmpty());
 }
 
 void TstSplitBrain::anUnknownVictimIsBlocked()
 {
-    SplitBrainWish stranger = wish(2);
+    RepairRequest stranger = discarding(2);
     stranger.victim = NodeName(QStringLiteral("node7"));
-    QVERIFY(planSplitBrain(stranger, split()).blocked());
+    QVERIFY(planRepair(stranger, split()).blocked());
 }
 
 void TstSplitBrain::aResourceThatIsConnectedIsNotRepaired()
 {
-    QVERIFY(planSplitBrain(wish(2), whole()).blocked());
+    QVERIFY(planRepair(discarding(2), whole()).blocked());
     QVERIFY(splitBrains(whole()).isEmpty());
 }
 
 void TstSplitBrain::theNameAndAReasonAreAskedFor()
 {
-    const Confirmation asked = planSplitBrain(wish(2), split()).confirmation;
+    const Confirmation asked = planRepair(discarding(2), split()).confirmation;
     QCOMPARE(asked.kind, ConfirmationKind::TypeName);
     QCOMPARE(asked.expected, QStringLiteral("node2"));
     QVERIFY(asked.reason);
@@ -414,10 +392,10 @@ void TstSplitBrain::approvalStandsWhileGuestsWrite()
 {
     ClusterSnapshot later = bothWrote();
     wrote(later, 1, 60 * mib, 4 * mib);
-    const ActionPlan shown = planSplitBrain(saving(2), bothWrote());
-    QVERIFY(planSplitBrain(saving(2), later).sameAs(shown));
+    const ActionPlan shown = planRepair(saving(2), bothWrote());
+    QVERIFY(planRepair(saving(2), later).sameAs(shown));
     wrote(later, 1, 60 * mib, 500 * mib);
-    QVERIFY(!planSplitBrain(saving(2), later).sameAs(shown));
+    QVERIFY(!planRepair(saving(2), later).sameAs(shown));
 }
 
 void TstSplitBrain::aSmallLossIsNotToldAsALargeOne()
@@ -425,7 +403,7 @@ void TstSplitBrain::aSmallLossIsNotToldAsALargeOne()
     ClusterSnapshot s = bothWrote();
     for (const auto &[exact, told] : {std::pair(mib * 11 / 10, 2), {3 * mib, 4}, {9 * mib, 16}}) {
         wrote(s, 1, 40 * mib, exact);
-        const ActionPlan plan = planSplitBrain(saving(2), s);
+        const ActionPlan plan = planRepair(saving(2), s);
         const auto loss
             = std::find_if(plan.findings.cbegin(), plan.findings.cend(), [](const Finding &one) {
                   return one.id == QStringLiteral("splitbrain.loss");
@@ -437,17 +415,17 @@ void TstSplitBrain::aSmallLossIsNotToldAsALargeOne()
 
 void TstSplitBrain::theCopyThatIsKeptIsNamed()
 {
-    QCOMPARE(rendered(planSplitBrain(saving(2), bothWrote()).title),
-             QStringLiteral("Repair r1: keep node1's copy, overwrite node2's"));
+    QCOMPARE(rendered(planRepair(saving(2), bothWrote()).title),
+             QStringLiteral("Repair r1: keep node1, discard node2"));
 }
 
 void TstSplitBrain::whoIsDownMeanwhileIsSaidFirst()
 {
-    const ActionPlan both = planSplitBrain(saving(2), bothWrote());
+    const ActionPlan both = planRepair(saving(2), bothWrote());
     QVERIFY(both.felt);
     QCOMPARE(rendered(both.felt->text),
-             QStringLiteral("Down until both copies are the same again: 101"));
-    const ActionPlan idle = planSplitBrain(wish(2), split());
+             QStringLiteral("Guests stopped on node2: 101"));
+    const ActionPlan idle = planRepair(discarding(2), split());
     QVERIFY(idle.felt);
     QCOMPARE(idle.felt->harm, Harm::None);
 }

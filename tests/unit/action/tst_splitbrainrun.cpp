@@ -1,23 +1,28 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/splitbrain/dismissplans.h"
 #include "core/action/splitbrain/repairplan.h"
+#include "core/model/savedcopies.h"
 #include "core/stack/pve3/clusvcadm.h"
 #include "tests/testmain.h"
-#include "tests/unit/splitsample.h"
+#include "tests/unit/repairshell.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Core;
 using namespace Testing;
 using namespace Sample;
+using namespace Qt::StringLiterals;
 
 namespace
 {
 QStringList withoutReports(const QStringList &sent)
 {
+    static const QRegularExpression report(u"# (lvs|vgs|cat|drbdsetup|drbdadm get-gi) |sha256sum"_s);
     QStringList left;
     for (const QString &line : sent) {
-        if (!line.contains(QStringLiteral("# lvs ")) && !line.contains(QStringLiteral("# vgs ")))
+        if (!line.contains(report))
             left << line;
     }
     return left;
@@ -58,7 +63,6 @@ private slots:
     void theOrderIsThatOfTheTrade();
     void aSideThatWaitsReconnectsByItself();
     void eachReleaseHasItsWords();
-    void guestsOfTheVictimAreSavedStoppedAndStartedAgain();
     void rgmanagersWordIsUnderstood();
     void aGuestOutsideHaIsShutDown();
     void aGuestThatRunsTwiceGoesOnWhereItIsKept_data();
@@ -66,20 +70,24 @@ private slots:
     void theOnlyProcessOfAGuestIsNotTakenForTheSecond();
     void aGuestOfTheOtherNodeStartsThereAgain();
     void aVolumeIsCopiedPieceByPiece();
+    void aRepairSavesTheVictimAndKeepsTheOtherSide();
+    void aGuestThatStayedOnTheKeptSideIsSavedOnlyOnRequest();
+    void anInterruptedRepairIsFinishedFromTheRecord_data();
+    void anInterruptedRepairIsFinishedFromTheRecord();
 };
 
 void TstSplitBrainRun::theOrderIsThatOfTheTrade()
 {
-    const ActionPlan plan = planSplitBrain(wish(2), split());
+    const ActionPlan plan = planRepair(discarding(2), split());
     QVERIFY2(!plan.blocked(), words(plan).constData());
-    FakeShell shell(split());
+    RepairShell shell(split());
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), why(run).constData());
     QCOMPARE(withoutReports(shell.sent),
              QStringList({QStringLiteral("node2# vgchange -an r1vg"),
                           QStringLiteral("node2# drbdadm secondary r1"),
-                          QStringLiteral("node2# drbdadm -- --discard-my-data connect r1"),
-                          QStringLiteral("node1# drbdadm connect r1"),
+                          QStringLiteral("node2# drbdadm outdate r1"),
+                          QStringLiteral("node1# drbdadm connect r1"), discard,
                           QStringLiteral("node2# drbdadm primary r1"),
                           QStringLiteral("node2# vgscan")}));
     const QString name = QStringLiteral("r1");
@@ -96,61 +104,31 @@ void TstSplitBrainRun::theOrderIsThatOfTheTrade()
 void TstSplitBrainRun::aSideThatWaitsReconnectsByItself()
 {
     ClusterSnapshot s = split();
-    part(s, 1, waits, waits);
-    const QStringList steps = previews(planSplitBrain(wish(2), s));
-    QVERIFY(steps.contains(QStringLiteral("drbdadm disconnect r1")));
-    QVERIFY(!steps.contains(QStringLiteral("drbdadm connect r1")));
-    FakeShell shell(s);
-    const FakeRun run = runPlan(planSplitBrain(wish(2), s), shell);
-    QVERIFY2(run.done(), why(run).constData());
+    part(s, 1, waits, alone);
+    RepairShell shell(s);
+    VERIFY_DONE(shell.repair(discarding(2)));
+    QVERIFY(!shell.hasSent("node1# drbdadm connect"));
 }
 
 void TstSplitBrainRun::eachReleaseHasItsWords()
 {
     ClusterSnapshot s = split();
     s.machines[node(2)].drbd.value->version = QStringLiteral("8.4.11-1");
-    QVERIFY(previews(planSplitBrain(wish(2), s))
-                .contains(QStringLiteral("drbdadm connect --discard-my-data r1")));
+    QCOMPARE(previews(planRepair(discarding(2), s)).filter(QStringLiteral("drbdadm connect --discard-my-data r1")).size(), 1);
     s.machines[node(1)].drbd.value->version = QStringLiteral("8.3.13");
-    QVERIFY(previews(planSplitBrain(wish(1, r2), s))
-                .contains(QStringLiteral("drbdadm -- --discard-my-data connect r2")));
-}
-
-void TstSplitBrainRun::guestsOfTheVictimAreSavedStoppedAndStartedAgain()
-{
-    const ActionPlan plan = planSplitBrain(saving(2), bothWrote());
-    QVERIFY2(!plan.blocked(), words(plan).constData());
-    FakeShell shell(bothWrote());
-    giveRoom(shell);
-    const FakeRun run = runPlan(plan, shell);
-    QVERIFY2(run.done(), why(run).constData());
-    const QStringList sent = withoutReports(shell.sent);
-    const qsizetype stop = sent.indexOf(QStringLiteral("node2# clusvcadm -d pvevm:101"));
-    QVERIFY(sent.indexOf(QStringLiteral("node2# df -P -k -- /var/saved")) < stop);
-    QCOMPARE(sent.last(), QStringLiteral("node2# clusvcadm -e pvevm:101 -m node2"));
-    const QString copy = QStringLiteral(
-        "node2# dd 'if=/dev/r1vg/vm-101-disk-1' "
-        "'of=/var/saved/r1-node2-r1vg-vm-101-disk-1.raw' 'bs=1M' 'count=1024' 'skip=0' 'seek=0' "
-        "'conv=excl,fsync'");
-    QVERIFY2(sent.contains(copy), qPrintable(sent.join(u'\n')));
-    QVERIFY(stop < sent.indexOf(QStringLiteral("node2# lvchange -ay r1vg/vm-101-disk-1")));
-    QVERIFY(sent.indexOf(copy) < sent.indexOf(QStringLiteral("node2# vgchange -an r1vg")));
-    QCOMPARE(shell.picture.machines[node(1)].running.value->ids, QList<int>{100});
-    QVERIFY(shell.picture.machines[node(2)].running.value->ids.contains(101));
+    QCOMPARE(previews(planRepair(discarding(1, r2), s)).filter(QStringLiteral("drbdadm -- --discard-my-data connect r2")).size(), 1);
 }
 
 void TstSplitBrainRun::rgmanagersWordIsUnderstood()
 {
     const QString disable = QStringLiteral("clusvcadm -d pvevm:101");
-    const ActionPlan plan = planSplitBrain(saving(2), bothWrote());
+    const ActionPlan plan = planRepair(saving(2), bothWrote());
     QVERIFY2(has(plan, Severity::Note, "service.killed"), words(plan).constData());
-    FakeShell frozen(bothWrote());
-    giveRoom(frozen);
+    RepairShell frozen(bothWrote());
     frozen.answers[disable].exitCode = 245;
     const FakeRun refused = runPlan(plan, frozen);
     QVERIFY2(why(refused).contains("frozen"), why(refused).constData());
-    FakeShell shell(bothWrote()); // disabled, with something left over
-    giveRoom(shell);
+    RepairShell shell(bothWrote()); // disabled, with something left over
     shell.beforeCommand = [disable, obeyed = false](FakeShell &to, const QString &line) mutable {
         if (obeyed || line != disable)
             return;
@@ -169,9 +147,11 @@ void TstSplitBrainRun::aGuestOutsideHaIsShutDown()
         s.machines[node(id)].ha.value->services.removeIf(
             [](const HaService &one) { return one.guest == 101; });
     s.configuration->haGuests.removeIf([](const HaGuest &one) { return one.vmid == 101; });
-    const QStringList steps = previews(planSplitBrain(saving(2), s));
-    QVERIFY(steps.contains(QStringLiteral("qm shutdown 101 -timeout 120 -forceStop 1")));
-    QVERIFY(steps.contains(QStringLiteral("qm start 101")));
+    RepairShell shell(s);
+    VERIFY_DONE(shell.repair());
+    QVERIFY(shell.hasSent("node2# qm shutdown 101 -timeout 120 -forceStop 1"));
+    VERIFY_DONE(shell.perform(planDrop({.owner = {.guest = 101}}, shell.picture)));
+    QVERIFY(shell.hasSent("node2# qm start 101"));
 }
 
 // qm finds no file of it on the other node, and rgmanager stops the one that it knows: the good
@@ -201,10 +181,9 @@ void TstSplitBrainRun::aGuestThatRunsTwiceGoesOnWhereItIsKept()
     setOwner(s, 101, home);
     if (!managed)
         takeOutOfHa(s, 101, home);
-    const ActionPlan plan = planSplitBrain(saving(2), s);
+    const ActionPlan plan = planRepair(saving(2), s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
-    FakeShell shell(s);
-    giveRoom(shell);
+    RepairShell shell(s);
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), why(run).constData());
     QStringList told;
@@ -222,9 +201,8 @@ void TstSplitBrainRun::theOnlyProcessOfAGuestIsNotTakenForTheSecond()
     ClusterSnapshot s = bothWrote();
     s.machines[node(1)].running.value->ids << 101;
     setOwner(s, 101, 1);
-    const ActionPlan plan = planSplitBrain(saving(2), s);
-    FakeShell shell(s);
-    giveRoom(shell);
+    const ActionPlan plan = planRepair(saving(2), s);
+    RepairShell shell(s);
     shell.picture.machines[node(1)].running.value->ids.removeAll(101); // it died meanwhile
     QVERIFY(!runPlan(plan, shell).done());
     QVERIFY(shell.picture.machines[node(2)].running.value->ids.contains(101));
@@ -234,28 +212,81 @@ void TstSplitBrainRun::aGuestOfTheOtherNodeStartsThereAgain()
 {
     ClusterSnapshot s = bothWrote();
     takeOutOfHa(s, 101, 1);
-    const ActionPlan plan = planSplitBrain(saving(2), s);
-    FakeShell shell(s);
-    giveRoom(shell);
+    const ActionPlan plan = planRepair(saving(2), s);
+    RepairShell shell(s);
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), why(run).constData());
     QVERIFY(shell.sent.contains(QStringLiteral("node2# ") + endsProcess));
+    VERIFY_DONE(shell.perform(planDrop({.owner = {.guest = 101}}, shell.picture)));
     QVERIFY(shell.sent.contains(QStringLiteral("node1# qm start 101")));
 }
 
 void TstSplitBrainRun::aVolumeIsCopiedPieceByPiece()
 {
-    FakeShell shell(bothWrote());
-    giveRoom(shell);
-    const FakeRun run = runPlan(planSplitBrain(saving(2), bothWrote()), shell);
+    RepairShell shell(bothWrote());
+    const FakeRun run = runPlan(planRepair(saving(2), bothWrote()), shell);
     QVERIFY2(run.done(), why(run).constData());
-    const QStringList parts = shell.sent.filter(QStringLiteral("# dd "));
-    QCOMPARE(parts.size(), 16); // of two volumes of 8 GiB
+    const QStringList parts = shell.sent.filter(QStringLiteral("of=/var/saved"));
+    QCOMPARE(parts.size(), 8); // 1 GiB each
     QVERIFY(parts.first().contains(QStringLiteral("'skip=0' 'seek=0' 'conv=excl,fsync'")));
     QVERIFY(parts.last().contains(QStringLiteral("'skip=7168' 'seek=7168' 'conv=notrunc,fsync'")));
     QVERIFY(std::any_of(shell.told.cbegin(), shell.told.cend(), [](const StepProgress &one) {
-        return one.fraction == 0.5 && one.text.source == QByteArray("%1 of %2 are copied");
+        return one.fraction == 0.5 && one.text.source == QByteArray("Copied %1 of %2");
     }));
+}
+
+void TstSplitBrainRun::aRepairSavesTheVictimAndKeepsTheOtherSide()
+{
+    RepairShell shell;
+    VERIFY_DONE(shell.repair());
+    QCOMPARE(shell.read(node(2), copy101), "node2");
+    for (const int id : {1, 2}) {
+        QCOMPARE(shell.read(node(id), disk100), "node1");
+        QCOMPARE(shell.read(node(id), disk101), "node1");
+    }
+    QVERIFY(!shell.hasSent("of=/dev/"));
+    QVERIFY(shell.runs(1, 100));
+    QVERIFY(!shell.runs(2, 101));
+    QVERIFY(waitsForSavedCopy(101, shell.picture));
+    QVERIFY(unfinishedRepairs(shell.picture).isEmpty());
+}
+
+void TstSplitBrainRun::aGuestThatStayedOnTheKeptSideIsSavedOnlyOnRequest()
+{
+    const ActionPlan plan = planRepair(saving(2), bothWrote());
+    VERIFY_FINDING(plan, Note, "splitbrain.unsaved");
+    QVERIFY(!has(plan, Severity::Warning, "splitbrain.givenup"));
+    QVERIFY(previews(plan).filter(u"if="_s + disk100).isEmpty());
+    RepairRequest request = saving(2);
+    request.save = {u"r1vg/vm-100-disk-1"_s};
+    QCOMPARE(previews(planRepair(request, bothWrote())).filter(u"if="_s + disk100).size(), 1);
+}
+
+void TstSplitBrainRun::anInterruptedRepairIsFinishedFromTheRecord_data()
+{
+    QTest::addColumn<int>("at");
+    const int steps = int(planRepair(saving(2), bothWrote()).steps.size());
+    for (int i = 0; i < steps; ++i)
+        QTest::addRow("before step %d", i) << i;
+}
+
+void TstSplitBrainRun::anInterruptedRepairIsFinishedFromTheRecord()
+{
+    QFETCH(const int, at);
+    RepairShell shell;
+    ActionPlan plan = planRepair(saving(2), shell.picture);
+    plan.steps.erase(plan.steps.begin() + at, plan.steps.end());
+    VERIFY_DONE(shell.perform(plan));
+    const bool recorded = !unfinishedRepairs(shell.picture).isEmpty();
+    QVERIFY(recorded || shell.runs(2, 101));
+    VERIFY_DONE(shell.repair(recorded ? RepairRequest{.resource = r1} : saving(2)));
+    QVERIFY(unfinishedRepairs(shell.picture).isEmpty());
+    QCOMPARE(shell.side(node(2), u"r1"_s).role, Role::Primary);
+    QCOMPARE(shell.read(node(1), disk100), "node1");
+    const QList<SavedVersion> versions = savedVersions(shell.picture);
+    QCOMPARE(versions.size(), 1);
+    QVERIFY2(versions.first().isRecommended(), qPrintable(logText(versions.first().objection)));
+    QCOMPARE(shell.read(node(2), versions.first().volumes().constFirst().file), "node2");
 }
 
 BINOME_TEST(TstSplitBrainRun)

@@ -1,14 +1,18 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/repairplan.h"
+#include "core/model/health.h"
+#include "core/model/repairnotices.h"
+#include "core/model/savedcopies.h"
 #include "tests/testmain.h"
-#include "tests/unit/splitsample.h"
+#include "tests/unit/repairshell.h"
 
 #include <QTest>
 
 using namespace Core;
 using namespace Testing;
 using namespace Sample;
+using namespace Qt::StringLiterals;
 
 namespace
 {
@@ -38,17 +42,19 @@ private slots:
     void aMissingAnswerIsAskedForAgain();
     void guestsThatAreNotToldOnceAreAskedForAgain();
     void aNewVolumeStopsIt();
-    void noRoomStopsIt();
     void aCopyOfAnEarlierRepairStopsIt();
     void aShortCopyStopsIt();
     void noSecondPrimaryWithoutTheLink();
-    void aKeptSideThatWaitsNoMoreStopsIt();
+    void aKeptSideThatStoppedWaitingIsConnected();
+    void aResyncInTheWrongDirectionIsDisconnected();
+    void anUnobservedWrongDirectionFailsTheProof();
+    void aChangedChecksumLeavesALastingWarning();
 };
 
 void TstSplitBrainStops::cancelledBeforeAnythingIsThrownAway_data()
 {
     QTest::addColumn<int>("at");
-    const int steps = stepsBefore(planSplitBrain(saving(2), bothWrote()));
+    const int steps = stepsBefore(planRepair(saving(2), bothWrote()));
     for (int i = 0; i <= steps; ++i)
         QTest::addRow("step %d", i) << i;
 }
@@ -56,9 +62,8 @@ void TstSplitBrainStops::cancelledBeforeAnythingIsThrownAway_data()
 void TstSplitBrainStops::cancelledBeforeAnythingIsThrownAway()
 {
     QFETCH(int, at);
-    FakeShell shell(bothWrote());
-    giveRoom(shell);
-    const FakeRun run = runPlan(planSplitBrain(saving(2), bothWrote()), shell, at);
+    RepairShell shell(bothWrote());
+    const FakeRun run = runPlan(planRepair(saving(2), bothWrote()), shell, at);
     QCOMPARE(run.step, at);
     QCOMPARE(run.error->kind, ErrorKind::Cancelled);
     QVERIFY(!shell.sent.contains(discard));
@@ -70,7 +75,7 @@ void TstSplitBrainStops::aLinkCutAtAnyStepStopsThere_data()
 {
     QTest::addColumn<int>("victim"); // whose link is cut
     QTest::addColumn<int>("at");
-    const int steps = int(planSplitBrain(saving(2), bothWrote()).steps.size());
+    const int steps = int(planRepair(saving(2), bothWrote()).steps.size());
     for (const int id : {1, 2}) {
         for (int i = 0; i < steps; ++i)
             QTest::addRow("node%d, step %d", id, i) << id << i;
@@ -83,9 +88,8 @@ void TstSplitBrainStops::aLinkCutAtAnyStepStopsThere()
 {
     QFETCH(int, victim);
     QFETCH(int, at);
-    const ActionPlan plan = planSplitBrain(saving(2), bothWrote());
-    FakeShell shell(bothWrote());
-    giveRoom(shell);
+    const ActionPlan plan = planRepair(saving(2), bothWrote());
+    RepairShell shell(bothWrote());
     ActionPlan cut = plan;
     cut.steps[size_t(at)].execute
         = [execute = plan.steps[size_t(at)].execute, node = node(victim)](Shell &to) {
@@ -93,14 +97,8 @@ void TstSplitBrainStops::aLinkCutAtAnyStepStopsThere()
               return execute(to);
           };
     const FakeRun run = runPlan(cut, shell);
-    const int last = int(plan.steps.size()) - 1;
-    if (victim == 2) {
-        QCOMPARE(run.step, at);
-        QVERIFY(!run.done());
-    } else {
-        QVERIFY(run.step >= at);
-        QVERIFY(!run.done() || at >= last - 2); // what is left is done on node2 alone
-    }
+    QVERIFY(!run.done());
+    QVERIFY(run.step >= at);
     if (at <= stepsBefore(plan))
         QVERIFY(!shell.sent.contains(discard));
 }
@@ -110,8 +108,8 @@ void TstSplitBrainStops::changedRolesStopIt_data()
     QTest::addColumn<int>("what");
     int row = 0;
     for (const char *name :
-         {"the victim is Primary again", "the kept side is Secondary now",
-          "the kept copy is poor now", "they are connected now", "a guest started on the victim",
+         {"the victim is Primary again",
+          "the kept copy is poor now", "they are connected now", "something wrote on the victim",
           "the victim fell silent", "the kept side fell silent"})
         QTest::newRow(name) << row++;
 }
@@ -119,17 +117,16 @@ void TstSplitBrainStops::changedRolesStopIt_data()
 void TstSplitBrainStops::changedRolesStopIt()
 {
     QFETCH(int, what);
-    const ActionPlan plan = planSplitBrain(wish(2), split());
-    FakeShell shell(split());
+    const ActionPlan plan = planRepair(discarding(2), split());
+    RepairShell shell(split());
     const QString name = QStringLiteral("r1");
     const std::function<void(FakeShell &)> changes[]{
         [name](FakeShell &to) { to.side(node(2), name).role = Role::Primary; },
-        [name](FakeShell &to) { to.side(node(1), name).role = Role::Secondary; },
         [name](FakeShell &to) { to.side(node(1), name).disk = DiskState::Inconsistent; },
         [name](FakeShell &to) {
             to.side(node(1), name).peers.first().connection = DrbdConnection::Connected;
         },
-        [](FakeShell &to) { to.picture.machines[node(2)].running.value->ids << 100; },
+        [name](FakeShell &to) { to.side(node(2), name).counters.dw = 70000; },
         [](FakeShell &to) { to.cut << node(2); },
         [](FakeShell &to) { to.cut << node(1); },
     };
@@ -149,8 +146,8 @@ void TstSplitBrainStops::changedRolesStopIt()
 
 void TstSplitBrainStops::aSecondSplitBrainIsTold()
 {
-    const ActionPlan plan = planSplitBrain(wish(2), split());
-    FakeShell shell(split());
+    const ActionPlan plan = planRepair(discarding(2), split());
+    RepairShell shell(split());
     shell.beforeLook = [](FakeShell &to) {
         const QString name = QStringLiteral("r1");
         if (to.side(node(2), name).peers.first().connection == DrbdConnection::SyncTarget) {
@@ -168,13 +165,12 @@ void TstSplitBrainStops::aSecondSplitBrainIsTold()
 
 void TstSplitBrainStops::aSilentSideIsNotTakenForGood()
 {
-    FakeShell shell(split());
+    RepairShell shell(split());
     shell.beforeLook = [](FakeShell &to) {
-        if (to.sent.contains(QStringLiteral("node1# drbdadm connect r1")) && to.cut.isEmpty()
-            && to.looks > 6)
+        if (to.sent.contains(discard) && to.cut.isEmpty())
             to.cut << node(1);
     };
-    const FakeRun run = runPlan(planSplitBrain(wish(2), split()), shell);
+    const FakeRun run = runPlan(planRepair(discarding(2), split()), shell);
     QVERIFY(!run.done());
     QVERIFY(!shell.sent.contains(QStringLiteral("node2# drbdadm primary r1")));
 }
@@ -182,7 +178,7 @@ void TstSplitBrainStops::aSilentSideIsNotTakenForGood()
 // A busy node misses a beat now and then: nothing is known by it, and nothing is lost by asking.
 void TstSplitBrainStops::aMissingAnswerIsAskedForAgain()
 {
-    FakeShell shell(split());
+    RepairShell shell(split());
     shell.patience = 1000;
     shell.beforeLook = [](FakeShell &to) {
         to.cut.clear();
@@ -190,14 +186,14 @@ void TstSplitBrainStops::aMissingAnswerIsAskedForAgain()
             to.cut << node(to.looks % 4 == 1 ? 1 : 2);
     };
     shell.beforeCommand = [](FakeShell &to, const QString &) { to.cut.clear(); };
-    const FakeRun run = runPlan(planSplitBrain(wish(2), split()), shell);
+    const FakeRun run = runPlan(planRepair(discarding(2), split()), shell);
     QVERIFY2(run.done(), why(run).constData());
 }
 
 // A question that timed out on a slow node is no guest that runs.
 void TstSplitBrainStops::guestsThatAreNotToldOnceAreAskedForAgain()
 {
-    FakeShell shell(split());
+    RepairShell shell(split());
     const auto told = shell.picture.machines[node(2)].running;
     shell.beforeLook = [&told](FakeShell &to) {
         auto &running = to.picture.machines[node(2)].running;
@@ -205,41 +201,26 @@ void TstSplitBrainStops::guestsThatAreNotToldOnceAreAskedForAgain()
         if (to.looks % 2 == 1)
             running.value.reset();
     };
-    const FakeRun run = runPlan(planSplitBrain(wish(2), split()), shell);
+    const FakeRun run = runPlan(planRepair(discarding(2), split()), shell);
     QVERIFY2(run.done(), why(run).constData());
 }
 
 void TstSplitBrainStops::aNewVolumeStopsIt()
 {
-    FakeShell shell(split());
+    RepairShell shell(split());
     *shell.picture.machines[node(2)].logicalVolumes.value
         << logicalVolume("vm-109-disk-1", "r1vg", false);
-    const FakeRun run = runPlan(planSplitBrain(wish(2), split()), shell);
+    const FakeRun run = runPlan(planRepair(discarding(2), split()), shell);
     QCOMPARE(run.step, 0);
     QVERIFY2(why(run).contains("vm-109-disk-1"), why(run).constData());
-}
-
-void TstSplitBrainStops::noRoomStopsIt()
-{
-    FakeShell shell(bothWrote());
-    giveRoom(shell);
-    shell.answers[QStringLiteral("df -P -k -- /var/saved")]
-        = {0,
-           "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sda3 99 9 90 10% /\n",
-           {},
-           {}};
-    const FakeRun run = runPlan(planSplitBrain(saving(2), bothWrote()), shell);
-    QCOMPARE(run.error->kind, ErrorKind::Refused);
-    QVERIFY(shell.sent.filter(QStringLiteral("# clusvcadm ")).isEmpty()); // nobody was stopped
 }
 
 void TstSplitBrainStops::aCopyOfAnEarlierRepairStopsIt()
 {
     const QString file = QStringLiteral("/var/saved/r1-node2-r1vg-vm-101-disk-1.raw");
-    FakeShell shell(bothWrote());
-    giveRoom(shell);
+    RepairShell shell(bothWrote());
     shell.answers[QStringLiteral("test '!' -e ") + file] = {1, {}, {}, {}};
-    const FakeRun run = runPlan(planSplitBrain(saving(2), bothWrote()), shell);
+    const FakeRun run = runPlan(planRepair(saving(2), bothWrote()), shell);
     QVERIFY2(why(run).contains(file.toUtf8()), why(run).constData());
     QVERIFY(shell.sent.filter(QStringLiteral("# clusvcadm ")).isEmpty()); // nobody was stopped
     QVERIFY(shell.sent.filter(QStringLiteral("# ls ")).isEmpty()); // nor is the folder told
@@ -247,11 +228,10 @@ void TstSplitBrainStops::aCopyOfAnEarlierRepairStopsIt()
 
 void TstSplitBrainStops::aShortCopyStopsIt()
 {
-    FakeShell shell(bothWrote());
-    giveRoom(shell);
+    RepairShell shell(bothWrote());
     shell.answers[QStringLiteral("stat -c %s -- /var/saved/r1-node2-r1vg-vm-101-disk-1.raw")]
         = {0, "4096\n", {}, {}};
-    const FakeRun run = runPlan(planSplitBrain(saving(2), bothWrote()), shell);
+    const FakeRun run = runPlan(planRepair(saving(2), bothWrote()), shell);
     QVERIFY(!run.done());
     QVERIFY(!shell.sent.contains(QStringLiteral("node2# vgchange -an r1vg")));
 }
@@ -259,7 +239,7 @@ void TstSplitBrainStops::aShortCopyStopsIt()
 // Two Primaries that are not connected are the next split brain.
 void TstSplitBrainStops::noSecondPrimaryWithoutTheLink()
 {
-    ActionPlan plan = planSplitBrain(wish(2), split());
+    ActionPlan plan = planRepair(discarding(2), split());
     for (Step &step : plan.steps) {
         if (step.info.preview != QStringLiteral("drbdadm primary r1"))
             continue;
@@ -273,26 +253,56 @@ void TstSplitBrainStops::noSecondPrimaryWithoutTheLink()
             return execute(to);
         };
     }
-    FakeShell shell(split());
+    RepairShell shell(split());
     const FakeRun run = runPlan(plan, shell);
     QVERIFY(!run.done());
     QVERIFY(!shell.sent.contains(QStringLiteral("node2# drbdadm primary r1")));
 }
 
-// The plan counts on the kept side to connect by itself; it met its peer meanwhile and refused it.
-void TstSplitBrainStops::aKeptSideThatWaitsNoMoreStopsIt()
+// The kept side met its peer after the plan was made, and refused it.
+void TstSplitBrainStops::aKeptSideThatStoppedWaitingIsConnected()
 {
     ClusterSnapshot s = split();
-    part(s, 1, waits, waits);
-    FakeShell shell(s);
-    shell.beforeCommand = [](FakeShell &to, const QString &line) {
-        if (line == QStringLiteral("drbdadm secondary r1"))
-            to.side(node(1), QStringLiteral("r1")).peers.first().connection = alone;
-    };
-    const FakeRun run = runPlan(planSplitBrain(wish(2), s), shell);
-    QVERIFY(!run.done());
-    QVERIFY2(run.error->kind == ErrorKind::Stale, why(run).constData());
-    QVERIFY(shell.sent.filter(QStringLiteral("--discard-my-data")).isEmpty());
+    part(s, 1, waits, alone);
+    RepairShell shell(s);
+    shell.before(u"drbdadm secondary"_s, [&shell] { peerIn(shell.picture, 1, 1).connection = alone; });
+    VERIFY_DONE(shell.repair(discarding(2)));
+    QVERIFY(shell.hasSent("node1# drbdadm connect r1"));
+}
+
+void TstSplitBrainStops::aResyncInTheWrongDirectionIsDisconnected()
+{
+    RepairShell shell;
+    shell.reverses = true;
+    VERIFY_FAILS(shell.repair(), "began to overwrite r1 on node1");
+    QVERIFY(shell.hasSent("node1# drbdadm disconnect r1"));
+    QCOMPARE(peerIn(shell.picture, 1, 1).connection, alone);
+    QCOMPARE(peerIn(shell.picture, 2, 1).connection, alone);
+    QCOMPARE(repairNotices(shell.picture).value(0).kind, NoticeKind::KeptChanged);
+}
+
+// A short resync can end between two polls.
+void TstSplitBrainStops::anUnobservedWrongDirectionFailsTheProof()
+{
+    RepairShell shell;
+    shell.before(u"get-gi"_s, [&shell, victim = shell.uuids[node(2)]] {
+        if (shell.sent.contains(discard))
+            shell.uuids[node(1)] = victim;
+    });
+    VERIFY_FAILS(shell.repair(), "wrong direction");
+    QCOMPARE(repairNotices(shell.picture).value(0).kind, NoticeKind::KeptChanged);
+}
+
+void TstSplitBrainStops::aChangedChecksumLeavesALastingWarning()
+{
+    RepairShell shell;
+    shell.before(u"--discard-my-data"_s, [&shell] { shell.write(node(1), disk101, "damaged"); });
+    VERIFY_FAILS(shell.repair(), "r1vg/vm-101-disk-1 on node1 changed");
+    VERIFY_DONE(shell.repair({.resource = r1}));
+    const Verdict data = healthOf(shell.picture).data;
+    QCOMPARE(data.state, VerdictState::Bad);
+    QCOMPARE(rendered(data.headline), u"Kept data of r1 changed"_s);
+    QVERIFY(!savedVersions(shell.picture).constFirst().isRecommended());
 }
 
 BINOME_TEST(TstSplitBrainStops)

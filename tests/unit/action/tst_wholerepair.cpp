@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/repairplan.h"
+#include "core/action/splitbrain/restoreplan.h"
 #include "core/parse/drbdadm.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "tests/testmain.h"
-#include "tests/unit/splitsample.h"
+#include "tests/unit/repairshell.h"
 
 #include <QTest>
 
@@ -51,23 +52,8 @@ ClusterSnapshot demoted()
     return s;
 }
 
-struct Pair : FakeShell {
-    Pair() : FakeShell(demoted())
-    {
-        giveRoom(*this);
-        answers[u"drbdsetup show r1"_s] = {0, shown, {}, {}};
-        setSize(3LL << 29);
-    }
-    void setSize(qint64 bytes)
-    {
-        answers[u"blockdev --getsize64 /dev/vdb"_s]
-            = answers[u"stat -c %s -- /var/saved/r1-node2-drbd1.raw"_s]
-            = {0, QByteArray::number(bytes) + '\n', {}, {}};
-    }
-    FakeRun repair(const SplitBrainWish &wish = saving(2))
-    {
-        return runPlan(planSplitBrain(wish, picture), *this);
-    }
+struct Pair : RepairShell {
+    Pair() : RepairShell(demoted()) { fileBytes = 3LL << 29; }
 };
 } // namespace
 
@@ -86,24 +72,24 @@ private slots:
     void theWholeDiskIsCopiedBeforeItIsOverwritten()
     {
         Pair pair;
-        QVERIFY(!planSplitBrain(saving(2), pair.picture).blocked());
+        QVERIFY(!planRepair(saving(2), pair.picture).blocked());
         const FakeRun run = pair.repair();
         QVERIFY2(run.done(), why(run).constData());
         const QStringList copies
-            = pair.sent.filter(u"node2# dd 'if=/dev/vdb' 'of=/var/saved/r1-node2-drbd1.raw'"_s);
+            = pair.sent.filter(u"dd 'if=/dev/vdb' 'of=/var/saved/r1-node2-drbd1.raw'"_s);
         QCOMPARE(copies.size(), 2); // a GiB each
         QCOMPARE(copies.filter(u"iflag=direct"_s), copies);
         QVERIFY(pair.sent.indexOf(copies.last()) < pair.sent.indexOf(discard));
-        QCOMPARE(pair.sent.filter(u"drbdadm"_s),
-                 QStringList({discard, u"node1# drbdadm connect r1"_s}));
+        QVERIFY(!pair.hasSent("drbdadm primary") && !pair.hasSent("drbdadm secondary"));
+        QVERIFY(pair.sent.contains(discard));
     }
 
     void withoutAFolderOnlyWhatIsGivenUpByNameIsLost()
     {
-        QVERIFY(has(planSplitBrain(wish(2), demoted()), Severity::Blocker, "splitbrain.save"));
-        SplitBrainWish givenUp = wish(2);
+        QVERIFY(has(planRepair(discarding(2), demoted()), Severity::Blocker, "splitbrain.save"));
+        RepairRequest givenUp = discarding(2);
         givenUp.giveUp = {u"drbd1"_s};
-        const ActionPlan plan = planSplitBrain(givenUp, demoted());
+        const ActionPlan plan = planRepair(givenUp, demoted());
         QVERIFY2(!plan.blocked() && has(plan, Severity::Warning, "splitbrain.givenup"),
                  words(plan).constData());
     }
@@ -112,9 +98,9 @@ private slots:
     {
         QTest::addColumn<QString>("trouble");
         QTest::addColumn<QByteArray>("said");
-        QTest::newRow("too large") << u"room"_s << QByteArray("Not enough room");
-        QTest::newRow("no disk is told") << u"disk"_s << QByteArray("which disk");
-        QTest::newRow("Primary for a moment") << u"written"_s << QByteArray("Somebody wrote");
+        QTest::newRow("too large") << u"room"_s << QByteArray("Not enough space");
+        QTest::newRow("no disk is told") << u"disk"_s << QByteArray("backing disk");
+        QTest::newRow("Primary for a moment") << u"written"_s << QByteArray("was written to");
         QTest::newRow("Primary again") << u"promoted"_s << QByteArray("Primary");
     }
     void nothingIsDiscardedWithoutItsCopy()
@@ -123,14 +109,14 @@ private slots:
         QFETCH(QByteArray, said);
         Pair pair;
         if (trouble == u"room")
-            pair.setSize(1LL << 40);
+            pair.fileBytes = 1LL << 40;
         if (trouble == u"disk")
-            pair.answers[u"drbdsetup show r1"_s].out.clear();
+            pair.answers[u"drbdsetup show r1"_s].exitCode = 0;
         pair.beforeCommand = [&trouble](FakeShell &shell, const QString &line) {
             DrbdResource &victim = drbd(shell.picture, 2, 1);
-            if (line.startsWith(u"dd ") && trouble == u"written")
+            if (line.contains(u"of=/var/saved") && trouble == u"written")
                 *victim.counters.dw += 4;
-            if (line.startsWith(u"dd ") && trouble == u"promoted")
+            if (line.contains(u"of=/var/saved") && trouble == u"promoted")
                 victim.role = Role::Primary;
         };
         const FakeRun run = pair.repair();
@@ -150,7 +136,51 @@ private slots:
         const SplitBrain brain = splitBrainOf(s, r1).value();
         QCOMPARE(brain.sides.last().lost, Bytes{40 * mib});
         QVERIFY(!brain.proposed);
-        QVERIFY(has(planSplitBrain(wish(2), s), Severity::Blocker, "splitbrain.save"));
+        QVERIFY(has(planRepair(discarding(2), s), Severity::Blocker, "splitbrain.save"));
+    }
+
+    void snapshotsAndThinVolumesAreDetectedInThePlan_data()
+    {
+        QTest::addColumn<QString>("attributes");
+        QTest::addColumn<int>("on");
+        QTest::newRow("snapshot") << u"swi-a-s---"_s << 2;
+        QTest::newRow("origin") << u"owi-a-s---"_s << 2;
+        QTest::newRow("thin pool") << u"twi-aotz--"_s << 2;
+        QTest::newRow("thin volume") << u"Vwi-a-tz--"_s << 2;
+        QTest::newRow("snapshot on the kept side") << u"swi-a-s---"_s << 1;
+    }
+    void snapshotsAndThinVolumesAreDetectedInThePlan()
+    {
+        QFETCH(const QString, attributes);
+        QFETCH(const int, on);
+        RepairShell shell;
+        LogicalVolume special = logicalVolume("special", "r1vg", true);
+        special.attributes = attributes;
+        *shell.picture.machines[node(on)].logicalVolumes.value << special;
+        VERIFY_FINDING(planRepair(saving(2), shell.picture), Warning, "splitbrain.whole");
+        VERIFY_DONE(shell.repair());
+        QCOMPARE(shell.read(node(2), u"/var/saved/r1-node2-drbd1.raw"_s), "node2");
+        QVERIFY(!shell.hasSent("node2# lvchange"));
+        VERIFY_FINDING(planRestore({.owner = {.guest = 101}, .force = true}, shell.picture), Blocker, "restore.impossible");
+    }
+
+    void aSecondaryKeptSideIsProvedByItsBackingDisk()
+    {
+        Pair pair;
+        drbd(pair.picture, 1, 1).role = Role::Secondary;
+        pair.before(u"--discard-my-data"_s, [&pair] { pair.write(node(1), u"/dev/vdb"_s, "damaged"); });
+        VERIFY_FAILS(pair.repair(), "drbd1 on node1 changed");
+    }
+
+    // A promotion while disconnected would call the fence-peer handler.
+    void aSecondaryWithFencingIsNotPromotedToBeRead()
+    {
+        ClusterSnapshot s = bothWrote();
+        secondarySides(s);
+        setOption(s, 2, "disk/fencing", "resource-and-stonith");
+        const ActionPlan plan = planRepair(saving(2), s);
+        VERIFY_FINDING(plan, Warning, "splitbrain.whole");
+        QVERIFY(!previews(plan).contains(u"drbdadm primary r1"_s));
     }
 };
 

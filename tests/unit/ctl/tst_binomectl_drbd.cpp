@@ -4,12 +4,14 @@
 #include "core/ctl/splitbrain.h"
 #include "core/ctl/splitsides.h"
 #include "core/ctl/verbs.h"
+#include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QProcess>
 #include <QTest>
 
 using namespace Core;
@@ -26,13 +28,15 @@ private slots:
     void peopleReadWhatIsCopied();
     void wrongWords_data();
     void wrongWords();
+    void invalidRepairOptionsAreExplained_data();
+    void invalidRepairOptionsAreExplained();
 };
 
 namespace
 {
 QJsonObject sideOfR1(const ClusterSnapshot &snapshot, int side)
 {
-    const QByteArray document = Ctl::sidesDocument(u"pair"_s, splitBrains(snapshot));
+    const QByteArray document = Ctl::sidesDocument(u"pair"_s, splitBrains(snapshot), snapshot);
     const QJsonArray resources
         = QJsonDocument::fromJson(document).object()[u"resources"_s].toArray();
     return resources.first().toObject()[u"sides"_s].toArray().at(side).toObject();
@@ -45,7 +49,9 @@ void TstBinomectlDrbd::eachSideTellsWhatWouldBeLost()
     QCOMPARE(second[u"node"_s].toString(), Sample::node(2).text());
     QCOMPARE(second[u"writtenAlone"_s].toInteger(), 3 * Sample::mib);
     QCOMPARE(second[u"guests"_s].toArray().size(), 1);
-    QCOMPARE(second[u"volumes"_s].toArray().first().toObject()[u"mustSave"_s].toBool(), true);
+    const QJsonArray volumes = second[u"volumes"_s].toArray();
+    QCOMPARE(volumes.at(0)[u"mustSave"_s].toBool(true), false); // guest 100 stayed on node1
+    QCOMPARE(volumes.at(1)[u"mustSave"_s].toBool(), true);
 }
 
 void TstBinomectlDrbd::whatIsNotKnownIsNull()
@@ -58,7 +64,7 @@ void TstBinomectlDrbd::whatIsNotKnownIsNull()
 void TstBinomectlDrbd::peopleReadWhatIsCopied()
 {
     const QString text = Ctl::sidesText(splitBrains(Sample::bothWrote()));
-    QVERIFY2(text.contains(u"copied before: r1vg/vm-101-disk-1"_s), qPrintable(text));
+    QVERIFY2(text.contains(u"saved first: r1vg/vm-101-disk-1"_s), qPrintable(text));
     QVERIFY(Ctl::sidesText({}).contains(u"No resource"_s));
 }
 
@@ -83,6 +89,38 @@ void TstBinomectlDrbd::wrongWords()
     QFETCH(const QStringList, words);
     const bool drbd = words.first() == u"drbd"_s;
     QCOMPARE((drbd ? Ctl::runDrbd : Ctl::runSplitBrain)(words.mid(1)), int(Ctl::WrongUsage));
+}
+
+void TstBinomectlDrbd::invalidRepairOptionsAreExplained_data()
+{
+    QTest::addColumn<QString>("arguments");
+    QTest::addColumn<QByteArray>("error");
+    const std::pair<const char *, const char *> rows[]{
+        {"--restore 101 --drop 101", "only one of"},
+        {"r1 --acknowledge --finish", "only one of"},
+        {"r1 --discard node2 --restore 101", "only one of"},
+        {"--acknowledge", "expected CLUSTER"},
+        {"r1 --restore 101", "expected CLUSTER"},
+        {"r1 --discard node2 --force", "require --restore or --drop"},
+        {"--from node2", "require --restore or --drop"},
+        {"--restore", "--restore needs"},
+        {"--drop", "--drop needs"},
+        {"--drop 101 --from", "--from needs"}};
+    for (const auto &[arguments, error] : rows)
+        QTest::newRow(arguments) << QString::fromLatin1(arguments) << QByteArray(error);
+}
+
+// An unknown cluster has the same exit status, so the message is compared too.
+void TstBinomectlDrbd::invalidRepairOptionsAreExplained()
+{
+    QFETCH(const QString, arguments);
+    QFETCH(const QByteArray, error);
+    QProcess process;
+    process.start(Testing::program("binomectl"), QStringList{u"split-brain"_s, u"pair"_s} + arguments.split(u' '));
+    QVERIFY(process.waitForFinished());
+    QCOMPARE(process.exitCode(), int(Ctl::WrongUsage));
+    const QByteArray printed = process.readAllStandardError();
+    QVERIFY2(printed.contains(error), printed.constData());
 }
 
 BINOME_TEST(TstBinomectlDrbd)
