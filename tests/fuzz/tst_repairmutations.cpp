@@ -20,8 +20,24 @@ constexpr int rounds = 2000;
 
 QByteArray damaged(QByteArray text, QRandomGenerator &random)
 {
-    static const QByteArrayList pieces{"\"", "{", "]", ":", ";", " ", "\n", "\r\n", "-", "/", "%", "\xFF", "-1", "1e999", "null",
-                                       QByteArray(1, '\0'), QByteArray(15, '9'), QByteArray(30, '9')};
+    static const QByteArrayList pieces{"\"",
+                                       "{",
+                                       "]",
+                                       ":",
+                                       ";",
+                                       " ",
+                                       "\n",
+                                       "\r\n",
+                                       "-",
+                                       "/",
+                                       "%",
+                                       "\xFF",
+                                       "-1",
+                                       "1e999",
+                                       "null",
+                                       QByteArray(1, '\0'),
+                                       QByteArray(15, '9'),
+                                       QByteArray(30, '9')};
     for (int edits = random.bounded(1, 6); edits > 0; --edits) {
         const qsizetype at = random.bounded(int(text.size()) + 1);
         const qsizetype size = std::min<qsizetype>(text.size() - at, random.bounded(8));
@@ -36,7 +52,8 @@ template <typename Parser> void fuzz(Parser parse, const QByteArray &sample)
     QVERIFY(parse(sample) && !parse(sample)->isEmpty());
     constexpr qsizetype huge = 1 << 20;
     QByteArrayList inputs{QByteArray(huge, '['), QByteArray(huge, '\0'), sample.repeated(2000),
-                          "a" + QByteArray(4000, ' ') + "b", sample.chopped(1) + QByteArray(huge, '9')};
+                          "a" + QByteArray(4000, ' ') + "b",
+                          sample.chopped(1) + QByteArray(huge, '9')};
     for (qsizetype size = 0; size < sample.size(); ++size)
         inputs << sample.first(size);
     QRandomGenerator random(seed);
@@ -44,7 +61,9 @@ template <typename Parser> void fuzz(Parser parse, const QByteArray &sample)
         inputs << damaged(sample, random);
     for (const QByteArray &input : std::as_const(inputs)) {
         const auto result = parse(input);
-        QVERIFY2(result || (result.error().kind == ErrorKind::ParseFailed && !result.error().what.isEmpty()),
+        QVERIFY2(result
+                     || (result.error().kind == ErrorKind::ParseFailed
+                         && !result.error().what.isEmpty()),
                  input.left(1000).constData());
     }
 }
@@ -57,7 +76,8 @@ class TstRepairMutations : public QObject
 private slots:
     void repairRecords()
     {
-        const SavedVolume volume{QStringLiteral("vg/vm-101"), Bytes{4096}, QStringLiteral("/a.raw")};
+        const SavedVolume volume{QStringLiteral("vg/vm-101"), Bytes{4096},
+                                 QStringLiteral("/a.raw")};
         const RepairRecord record{.resource = ResourceName(QStringLiteral("r1")),
                                   .number = 1,
                                   .revision = 1,
@@ -70,21 +90,24 @@ private slots:
 
     void fileSystems()
     {
-        fuzz(parseDf, "nas:/a nfs4 - - - - /mnt/nas\n"
-                      "Filesystem Type 1024-blocks Used Available Capacity Mounted on\n"
-                      "/dev/sda1 ext4 900 100 800 12% /\n");
+        fuzz(parseDf,
+             "nas:/a nfs4 - - - - /mnt/nas\n"
+             "Filesystem Type 1024-blocks Used Available Capacity Mounted on\n"
+             "/dev/sda1 ext4 900 100 800 12% /\n");
     }
 
     void taskIndex()
     {
-        fuzz(parseTaskIndex, "UPID:n1:0A:0B:52665A10:qmstart:100:root@pam: 52665A12 OK\n"
-                             "UPID:n1:0A:0B:52665B10:qmshutdown:100:root@pam: 1 52665B12 OK\n");
+        fuzz(parseTaskIndex,
+             "UPID:n1:0A:0B:52665A10:qmstart:100:root@pam: 52665A12 OK\n"
+             "UPID:n1:0A:0B:52665B10:qmshutdown:100:root@pam: 1 52665B12 OK\n");
     }
 
     void splitPolicies()
     {
-        fuzz(parseSplitPolicies, "resource r1\nafter-sb-0pri discard-zero-changes;\n"
-                                 "after-sb-1pri consensus\nresource r2\n");
+        fuzz(parseSplitPolicies,
+             "resource r1\nafter-sb-0pri discard-zero-changes;\n"
+             "after-sb-1pri consensus\nresource r2\n");
     }
 };
 

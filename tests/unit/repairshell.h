@@ -12,23 +12,23 @@
 
 #include <functional>
 
-#define VERIFY_DONE(expression) \
-    do { \
-        const Testing::FakeRun finished = (expression); \
-        QVERIFY2(finished.done(), Sample::why(finished).constData()); \
+#define VERIFY_DONE(expression)                                                                    \
+    do {                                                                                           \
+        const Testing::FakeRun finished = (expression);                                            \
+        QVERIFY2(finished.done(), Sample::why(finished).constData());                              \
     } while (false)
 
-#define VERIFY_FAILS(expression, text) \
-    do { \
-        const QByteArray reason = Sample::why(expression); \
-        QVERIFY2(reason.contains(text), reason.constData()); \
+#define VERIFY_FAILS(expression, text)                                                             \
+    do {                                                                                           \
+        const QByteArray reason = Sample::why(expression);                                         \
+        QVERIFY2(reason.contains(text), reason.constData());                                       \
     } while (false)
 
-#define VERIFY_FINDING(expression, severity, id) \
-    do { \
-        const Core::ActionPlan checked = (expression); \
-        QVERIFY2(Sample::has(checked, Core::Severity::severity, id), \
-                 Sample::words(checked).constData()); \
+#define VERIFY_FINDING(expression, severity, id)                                                   \
+    do {                                                                                           \
+        const Core::ActionPlan checked = (expression);                                             \
+        QVERIFY2(Sample::has(checked, Core::Severity::severity, id),                               \
+                 Sample::words(checked).constData());                                              \
     } while (false)
 
 namespace Sample
@@ -87,7 +87,8 @@ public:
     {
         if (plan.blocked())
             return {.error = Error{ErrorKind::Refused,
-                                   message("Blocked: %1", {QString::fromUtf8(words(plan))}), {}}};
+                                   message("Blocked: %1", {QString::fromUtf8(words(plan))}),
+                                   {}}};
         return runPlan(plan, *this);
     }
     Testing::FakeRun repair(const RepairRequest &request = saving(2))
@@ -114,7 +115,9 @@ public:
     bool hasSent(const char *text) const { return !sent.filter(QLatin1String(text)).isEmpty(); }
     bool runs(int id, int guest) const
     {
-        return picture.machines[node(id)].running.value.value_or(RunningGuests()).ids.contains(guest);
+        return picture.machines[node(id)]
+            .running.value.value_or(RunningGuests())
+            .ids.contains(guest);
     }
 
     bool reverses = false; // DRBD's policy overrides --discard-my-data
@@ -169,7 +172,8 @@ private:
     void apply(const NodeName &on, const Command &command)
     {
         const QStringList &words = command.arguments;
-        for (const RepairRecord &record : parseRepairRecords(command.input).value_or(RepairRecords()))
+        for (const RepairRecord &record :
+             parseRepairRecords(command.input).value_or(RepairRecords()))
             store(on, record);
         if (command.program == u"lvchange" || command.program == u"lvextend")
             changeVolume(on, words);

@@ -247,8 +247,8 @@ void TstDrbd9Plan::aSecondaryIsSavedWholeAndFindsItsWitnessAgain()
     QVERIFY2(!plan.blocked(), Sample::words(plan).constData());
     QCOMPARE(Sample::previews(plan).filter(u"of=/var/saved/r1-n2-drbd"_s).size(), 2);
     QCOMPARE(Sample::previews(plan).filter(QRegularExpression(u"^drbdadm (?!get-gi)"_s)),
-             QStringList({u"drbdadm outdate r1"_s, u"drbdadm invalidate r1"_s, u"drbdadm connect r1:n2"_s,
-                          u"drbdadm connect --discard-my-data r1:n1"_s,
+             QStringList({u"drbdadm outdate r1"_s, u"drbdadm invalidate r1"_s,
+                          u"drbdadm connect r1:n2"_s, u"drbdadm connect --discard-my-data r1:n1"_s,
                           u"drbdadm connect r1:witness"_s}));
     QVERIFY(Sample::previews(plan).contains(u"drbdsetup status r1"_s));
 }
@@ -259,8 +259,8 @@ void TstDrbd9Plan::aThirdCopyForbidsTheRepair()
     ClusterSnapshot now = split();
     for (DrbdResource &volume : now.machines[n1].drbd.value->resources)
         volume.peers.last().disk = DiskState::Unknown;
-    QVERIFY(Sample::has(planRepair({Sample::r1, n2, u"/var/saved"_s}, now),
-                        Severity::Blocker, "splitbrain.third"));
+    QVERIFY(Sample::has(planRepair({Sample::r1, n2, u"/var/saved"_s}, now), Severity::Blocker,
+                        "splitbrain.third"));
 }
 
 BINOME_TEST(TstDrbd9Plan)

@@ -99,7 +99,8 @@ QList<Case> knownAndUnwise()
     const auto blocker = Severity::Blocker;
     const auto warning = Severity::Warning;
     return {
-        {"a guest wrote and nothing is saved", discarding(2), [](auto &) {}, blocker, "splitbrain.save"},
+        {"a guest wrote and nothing is saved", discarding(2), [](auto &) {}, blocker,
+         "splitbrain.save"},
         {"no absolute folder",
          {r1, node(2), QStringLiteral("saved"), {}},
          [](auto &) {},
@@ -423,8 +424,7 @@ void TstSplitBrain::whoIsDownMeanwhileIsSaidFirst()
 {
     const ActionPlan both = planRepair(saving(2), bothWrote());
     QVERIFY(both.felt);
-    QCOMPARE(rendered(both.felt->text),
-             QStringLiteral("Guests stopped on node2: 101"));
+    QCOMPARE(rendered(both.felt->text), QStringLiteral("Guests stopped on node2: 101"));
     const ActionPlan idle = planRepair(discarding(2), split());
     QVERIFY(idle.felt);
     QCOMPARE(idle.felt->harm, Harm::None);

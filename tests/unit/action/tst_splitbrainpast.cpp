@@ -104,7 +104,8 @@ private slots:
             effects << step.effect;
         QCOMPARE(effects.size(), entry.steps.size());
         QVERIFY(effects.contains(StepEffect{EffectKind::StopGuest, node(2), 101}));
-        QVERIFY(effects.contains(StepEffect{EffectKind::SaveCopy, node(2), 101, u"r1vg/vm-101-disk-1"_s, copy101}));
+        QVERIFY(effects.contains(
+            StepEffect{EffectKind::SaveCopy, node(2), 101, u"r1vg/vm-101-disk-1"_s, copy101}));
         QVERIFY(effects.contains(StepEffect{EffectKind::Demote, node(2), 0, u"r1"_s}));
         QVERIFY(effects.contains(StepEffect{EffectKind::Discard, node(2), 0, u"r1"_s}));
     }
@@ -112,8 +113,9 @@ private slots:
     void aMissingOrLaterEffectIsUnknown()
     {
         QJsonObject line = QJsonDocument::fromJson(intendLine(repairUntil({}))).object();
-        line[u"steps"] = QJsonArray{QJsonObject{{u"preview"_s, u"vgscan"_s}},
-                                    QJsonObject{{u"effect"_s, QJsonObject{{u"kind"_s, u"later"_s}}}}};
+        line[u"steps"]
+            = QJsonArray{QJsonObject{{u"preview"_s, u"vgscan"_s}},
+                         QJsonObject{{u"effect"_s, QJsonObject{{u"kind"_s, u"later"_s}}}}};
         const JournalEntry entry = readBack(QJsonDocument(line).toJson(QJsonDocument::Compact));
         QCOMPARE(entry.steps.size(), 2);
         for (const JournalStep &step : entry.steps)
@@ -156,8 +158,10 @@ private slots:
         QVERIFY(!shell.hasSent("of=/dev/") && !shell.hasSent("--discard-my-data"));
         QCOMPARE(drbd(shell.picture, 2, 1).role, Role::Primary);
         QVERIFY(waitsForSavedCopy(101, shell.picture));
-        VERIFY_FINDING(planRestore({.owner = {.guest = 101}}, shell.picture), Blocker, "restore.notRecommended");
-        VERIFY_DONE(shell.perform(planRestore({.owner = {.guest = 101}, .force = true}, shell.picture)));
+        VERIFY_FINDING(planRestore({.owner = {.guest = 101}}, shell.picture), Blocker,
+                       "restore.notRecommended");
+        VERIFY_DONE(
+            shell.perform(planRestore({.owner = {.guest = 101}, .force = true}, shell.picture)));
         QCOMPARE(shell.read(node(1), disk101), "saved");
         QVERIFY(shell.runs(2, 101));
     }
@@ -172,7 +176,8 @@ private slots:
     void aFailedStartKeepsTheCopy()
     {
         const JournalEntry repair = repairUntil(u"cat"_s);
-        const JournalEntry start = entryOf({.kind = VerbKind::EnableService}, {enable101}, enable101);
+        const JournalEntry start
+            = entryOf({.kind = VerbKind::EnableService}, {enable101}, enable101);
         QCOMPARE(pastOf({repair}).returns.size(), 1);
         QCOMPARE(pastOf({start, repair}), pastOf({repair}));
     }
@@ -199,7 +204,8 @@ private slots:
 
     void aCopyStaysOnTheNodeThatSavedIt()
     {
-        const JournalEntry other = entryOf(verb(VerbKind::Repair, 1), legacyCommands, u"clusvcadm"_s);
+        const JournalEntry other
+            = entryOf(verb(VerbKind::Repair, 1), legacyCommands, u"clusvcadm"_s);
         const SplitBrainPast past = pastOf({other, repairUntil(u"cat"_s)});
         QCOMPARE(past.returns.size(), 1);
         QCOMPARE(past.returns.first().on, node(2));
@@ -233,7 +239,8 @@ private slots:
         ClusterSnapshot now = whole();
         setRoles(now, 1, there, Role::Primary);
         stopGuests(now, 1);
-        const SplitBrainPast past{.stopped = {{101, service, node(service ? 1 : 2)}}, .victim = node(2)};
+        const SplitBrainPast past{.stopped = {{101, service, node(service ? 1 : 2)}},
+                                  .victim = node(2)};
         const ActionPlan plan = planRepair({.resource = r1, .past = past}, now);
         QVERIFY2(!plan.blocked(), words(plan).constData());
         QCOMPARE(previews(plan).filter(u"101"_s), start);
@@ -242,7 +249,8 @@ private slots:
 
     void anotherClusterIsIgnored()
     {
-        QCOMPARE(splitBrainPast({repairUntil(u"cat"_s)}, u"training"_s, r1, &clusvcadm()), SplitBrainPast());
+        QCOMPARE(splitBrainPast({repairUntil(u"cat"_s)}, u"training"_s, r1, &clusvcadm()),
+                 SplitBrainPast());
     }
 };
 

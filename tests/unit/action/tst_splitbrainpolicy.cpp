@@ -98,7 +98,8 @@ private slots:
         QTest::addColumn<bool>("keptWrote");
         QTest::addColumn<bool>("expected");
         const auto row = [](const char *policy, bool keptWrote, bool expected) {
-            QTest::addRow("%s, %d", policy, int(keptWrote)) << QByteArray(policy) << keptWrote << expected;
+            QTest::addRow("%s, %d", policy, int(keptWrote))
+                << QByteArray(policy) << keptWrote << expected;
         };
         row("disconnect", false, false);
         row("discard-zero-changes", true, false);
@@ -182,7 +183,8 @@ private slots:
         ClusterSnapshot s = whole();
         addRgmanager(s);
         setPolicy(s, "discard-zero-changes", "discard-secondary");
-        QVERIFY(!has(planVerb(verb(VerbKind::RebootNode, 2), s), Severity::Warning, "drbd.discards"));
+        QVERIFY(
+            !has(planVerb(verb(VerbKind::RebootNode, 2), s), Severity::Warning, "drbd.discards"));
     }
 
     void eitherNodesLogNamesTheLoser()

@@ -17,28 +17,35 @@ namespace
 {
 // Nodes keep such files across upgrades. Never edit this one to make a test pass.
 constexpr auto formatOne
-    = R"({"format":1,"resource":"r1","number":2,"revision":5,"stage":"discarding",)"
-      R"("discarded":"node2","kept":"node1","splitAt":"2014-05-13T16:53:20Z",)"
-      R"("savedAt":"2014-05-13T16:54:20Z","folder":"/var/saved","alsoSaved":["vg/a"],)"
-      R"("givenUp":["vg/b"],"wholeDisks":true,"stopped":[{"guest":101,"ha":true,"node":"node2"}],)"
-      R"("demoted":["node2"],"copies":[{"guest":101,"name":"","origin":"discarded","volumes":)"
-      R"([{"path":"vg/vm-101","bytes":8589934592,"file":"/var/saved/a.raw","sha256":"aa",)"
-      R"("baseline":"bb"}],"lastStarts":{"node2":7},"lastTransition":8,"superseded":true,)"
-      R"("restoring":true}],"generations":["f415e1c150eb441a"],"keptGenerations":["a0"],)"
-      R"("writtenKiB":3072,"keptChecksums":{"vg/vm-101":"bb"},"keptWrittenKiB":0,)"
-      R"("keptStarts":{"100":{"node1":9}},"keptChanged":true})";
+    = "{'format':1,'resource':'r1','number':2,'revision':5,'stage':'discarding',"
+      "'discarded':'node2','kept':'node1','splitAt':'2014-05-13T16:53:20Z',"
+      "'savedAt':'2014-05-13T16:54:20Z','folder':'/var/saved','alsoSaved':['vg/a'],"
+      "'givenUp':['vg/b'],'wholeDisks':true,'stopped':[{'guest':101,'ha':true,'node':'node2'}],"
+      "'demoted':['node2'],'copies':[{'guest':101,'name':'','origin':'discarded','volumes':"
+      "[{'path':'vg/vm-101','bytes':8589934592,'file':'/var/saved/a.raw','sha256':'aa',"
+      "'baseline':'bb'}],'lastStarts':{'node2':7},'lastTransition':8,'superseded':true,"
+      "'restoring':true}],'generations':['f415e1c150eb441a'],'keptGenerations':['a0'],"
+      "'writtenKiB':3072,'keptChecksums':{'vg/vm-101':'bb'},'keptWrittenKiB':0,"
+      "'keptStarts':{'100':{'node1':9}},'keptChanged':true}";
+
+// moc does not understand raw strings that contain quotation marks.
+QByteArray json(QByteArray text)
+{
+    return text.replace('\'', '"');
+}
 
 constexpr qint64 splitSecond = 1'400'000'000;
 
 RepairRecord fullRecord()
 {
-    const SavedCopy copy{.owner = {.guest = 101},
-                         .origin = WriteOrigin::DiscardedSide,
-                         .volumes = {{u"vg/vm-101"_s, Bytes{8LL << 30}, u"/var/saved/a.raw"_s, u"aa"_s, u"bb"_s}},
-                         .lastStarts = {{node(2), 7}},
-                         .lastTransition = 8,
-                         .superseded = true,
-                         .restoring = true};
+    const SavedCopy copy{
+        .owner = {.guest = 101},
+        .origin = WriteOrigin::DiscardedSide,
+        .volumes = {{u"vg/vm-101"_s, Bytes{8LL << 30}, u"/var/saved/a.raw"_s, u"aa"_s, u"bb"_s}},
+        .lastStarts = {{node(2), 7}},
+        .lastTransition = 8,
+        .superseded = true,
+        .restoring = true};
     return {.resource = r1,
             .number = 2,
             .revision = 5,
@@ -82,37 +89,41 @@ class TstSplitBrainRecord : public QObject
 private slots:
     void formatOneAlwaysOpens()
     {
-        QCOMPARE(parseRepairRecords(formatOne).value_or(RepairRecords()), RepairRecords{fullRecord()});
+        QCOMPARE(parseRepairRecords(json(formatOne)).value_or(RepairRecords()),
+                 RepairRecords{fullRecord()});
     }
 
     void recordsSurviveARoundTrip()
     {
-        const RepairRecord minimal{.resource = r2, .number = 1, .revision = 1, .folder = u"/a\n\"é"_s};
+        const RepairRecord minimal{
+            .resource = r2, .number = 1, .revision = 1, .folder = u"/a\n\"é"_s};
         const QByteArray lines = repairRecordLine(fullRecord()) + repairRecordLine(minimal);
-        QCOMPARE(parseRepairRecords(lines).value_or(RepairRecords()), RepairRecords({fullRecord(), minimal}));
-        QCOMPARE(QJsonDocument::fromJson(repairRecordLine(fullRecord())), QJsonDocument::fromJson(formatOne));
+        QCOMPARE(parseRepairRecords(lines).value_or(RepairRecords()),
+                 RepairRecords({fullRecord(), minimal}));
+        QCOMPARE(QJsonDocument::fromJson(repairRecordLine(fullRecord())),
+                 QJsonDocument::fromJson(json(formatOne)));
     }
 
     void anImplausibleRecordIsRefused_data()
     {
         QTest::addColumn<QByteArray>("text");
         const std::pair<const char *, const char *> edits[]{
-            {R"("format":1)", R"("format":2)"},
-            {R"("resource":"r1")", R"("resource":"")"},
-            {R"("number":2)", R"("number":0)"},
-            {R"("revision":5)", R"("revision":2147483647)"},
-            {R"("discarding")", R"("later")"},
-            {R"("path":"vg/vm-101")", R"("path":"../sda")"},
-            {R"("path":"vg/vm-101")", R"("path":"-f/vm")"},
-            {R"("path":"vg/vm-101")", R"("path":"sda")"},
+            {"'format':1", "'format':2"},
+            {"'resource':'r1'", "'resource':''"},
+            {"'number':2", "'number':0"},
+            {"'revision':5", "'revision':2147483647"},
+            {"'discarding'", "'later'"},
+            {"'path':'vg/vm-101'", "'path':'../sda'"},
+            {"'path':'vg/vm-101'", "'path':'-f/vm'"},
+            {"'path':'vg/vm-101'", "'path':'sda'"},
             {"8589934592", "-1"},
             {"/var/saved/a.raw", "a.raw"},
-            {R"("guest":101,"name")", R"("guest":0,"name")"},
-            {R"("guest":101,"ha")", R"("guest":-1,"ha")"},
-            {R"("volumes")", R"("none")"},
-            {R"("keptChanged":true})", R"("keptCha)"}};
+            {"'guest':101,'name'", "'guest':0,'name'"},
+            {"'guest':101,'ha'", "'guest':-1,'ha'"},
+            {"'volumes'", "'none'"},
+            {"'keptChanged':true}", "'keptCha"}};
         for (const auto &[from, to] : edits)
-            QTest::newRow(to) << QByteArray(formatOne).replace(from, to);
+            QTest::newRow(to) << json(QByteArray(formatOne).replace(from, to));
     }
     void anImplausibleRecordIsRefused()
     {
@@ -146,9 +157,11 @@ private slots:
         QFETCH(const QString, origin);
         ClusterSnapshot s = bothWrote();
         for (const int id : {1, 2})
-            s.machines[node(id)].running.value->ids = (runningOn & id) != 0 ? QList{101} : QList<int>();
+            s.machines[node(id)].running.value->ids
+                = (runningOn & id) != 0 ? QList{101} : QList<int>();
         logTasks(s, tasks);
-        const SplitFacts facts{node(2), node(1), QDateTime::fromSecsSinceEpoch(splitSecond, Qt::UTC)};
+        const SplitFacts facts{node(2), node(1),
+                               QDateTime::fromSecsSinceEpoch(splitSecond, Qt::UTC)};
         QCOMPARE(word(writeOriginOf(101, facts, s)), origin);
     }
 
@@ -188,8 +201,10 @@ private slots:
         QTest::newRow("tmpfs") << u"tmpfs"_s << u"tmpfs"_s << enough << QByteArray("in RAM");
         QTest::newRow("ramfs") << u"none"_s << u"ramfs"_s << 0 << QByteArray("in RAM");
         QTest::newRow("zram") << u"/dev/zram0"_s << u"ext4"_s << enough << QByteArray("in RAM");
-        QTest::newRow("short") << u"/dev/sda3"_s << u"ext4"_s << enough - 1 << QByteArray("Not enough space");
-        QTest::newRow("replicated") << u"/dev/mapper/r1vg-backup"_s << u"ext4"_s << enough << QByteArray("replicated disk");
+        QTest::newRow("short") << u"/dev/sda3"_s << u"ext4"_s << enough - 1
+                               << QByteArray("Not enough space");
+        QTest::newRow("replicated")
+            << u"/dev/mapper/r1vg-backup"_s << u"ext4"_s << enough << QByteArray("replicated disk");
     }
     void anUnsuitableFolderIsRefusedInThePlanAndOnTheNode()
     {
@@ -198,7 +213,8 @@ private slots:
         QFETCH(const int, freeKiB);
         QFETCH(const QByteArray, error);
         RepairShell shell;
-        shell.folderRow = u"%1 %2 99 9 %3 10% /var\n"_s.arg(device, type, QString::number(freeKiB)).toUtf8();
+        shell.folderRow
+            = u"%1 %2 99 9 %3 10% /var\n"_s.arg(device, type, QString::number(freeKiB)).toUtf8();
         VERIFY_FAILS(shell.repair(), error);
         QVERIFY(shell.runs(2, 101));
         shell.picture.machines[node(2)].fileSystems

@@ -32,7 +32,8 @@ ClusterSnapshot withTwoDisks()
     for (const int id : {1, 2}) {
         Machine &machine = s.machines[node(id)];
         *machine.logicalVolumes.value << logicalVolume("vm-101-disk-2", "r1vg", id == 2);
-        machine.guestStorage.value->disks << GuestDisk{101, u"virtio1"_s, u"drbd1"_s, u"vm-101-disk-2"_s};
+        machine.guestStorage.value->disks
+            << GuestDisk{101, u"virtio1"_s, u"drbd1"_s, u"vm-101-disk-2"_s};
     }
     part(s, 2, DrbdConnection::Connected, DrbdConnection::Connected);
     setRoles(s, 2, Role::Primary, Role::Primary);
@@ -118,7 +119,9 @@ private slots:
             if (effect.kind == EffectKind::SaveCopy)
                 files << effect.file;
         }
-        QCOMPARE(order, QList({EffectKind::SaveCopy, EffectKind::SaveCopy, EffectKind::WriteVolume, EffectKind::WriteVolume}));
+        QCOMPARE(order,
+                 QList({EffectKind::SaveCopy, EffectKind::SaveCopy, EffectKind::WriteVolume,
+                        EffectKind::WriteVolume}));
         VERIFY_DONE(m_shell->perform(plan));
         for (const QString &file : std::as_const(files))
             QCOMPARE(m_shell->read(node(2), file), "node1");
@@ -171,7 +174,8 @@ private slots:
     {
         for (const int id : {1, 2}) {
             RepairShell shell(now());
-            shell.picture.machines[node(id)].logicalVolumes.value->last().attributes = u"-wi-ao--"_s;
+            shell.picture.machines[node(id)].logicalVolumes.value->last().attributes
+                = u"-wi-ao--"_s;
             VERIFY_FAILS(shell.perform(planRestore(forced101, shell.picture)),
                          "is in use on " + node(id).text().toUtf8());
             QVERIFY(!shell.hasSent("of=/dev/"));
@@ -192,7 +196,9 @@ private slots:
 
     void withoutEvidenceOnlyAForcedRestoreRuns()
     {
-        changeRecord(now(), [](RepairRecord &record) { record.copies.first().origin = WriteOrigin::Unknown; });
+        changeRecord(now(), [](RepairRecord &record) {
+            record.copies.first().origin = WriteOrigin::Unknown;
+        });
         VERIFY_FINDING(planRestore(guest101, now()), Blocker, "restore.notRecommended");
         const ActionPlan plan = planRestore(forced101, now());
         VERIFY_FINDING(plan, Warning, "restore.notRecommended");

@@ -19,7 +19,8 @@ namespace
 {
 QStringList withoutReports(const QStringList &sent)
 {
-    static const QRegularExpression report(u"# (lvs|vgs|cat|drbdsetup|drbdadm get-gi) |sha256sum"_s);
+    static const QRegularExpression report(
+        u"# (lvs|vgs|cat|drbdsetup|drbdadm get-gi) |sha256sum"_s);
     QStringList left;
     for (const QString &line : sent) {
         if (!line.contains(report))
@@ -114,9 +115,15 @@ void TstSplitBrainRun::eachReleaseHasItsWords()
 {
     ClusterSnapshot s = split();
     s.machines[node(2)].drbd.value->version = QStringLiteral("8.4.11-1");
-    QCOMPARE(previews(planRepair(discarding(2), s)).filter(QStringLiteral("drbdadm connect --discard-my-data r1")).size(), 1);
+    QCOMPARE(previews(planRepair(discarding(2), s))
+                 .filter(QStringLiteral("drbdadm connect --discard-my-data r1"))
+                 .size(),
+             1);
     s.machines[node(1)].drbd.value->version = QStringLiteral("8.3.13");
-    QCOMPARE(previews(planRepair(discarding(1, r2), s)).filter(QStringLiteral("drbdadm -- --discard-my-data connect r2")).size(), 1);
+    QCOMPARE(previews(planRepair(discarding(1, r2), s))
+                 .filter(QStringLiteral("drbdadm -- --discard-my-data connect r2"))
+                 .size(),
+             1);
 }
 
 void TstSplitBrainRun::rgmanagersWordIsUnderstood()
@@ -184,6 +191,12 @@ void TstSplitBrainRun::aGuestThatRunsTwiceGoesOnWhereItIsKept()
     const ActionPlan plan = planRepair(saving(2), s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     RepairShell shell(s);
+    // FakeShell ends both processes, but rgmanager stops only that of the owner.
+    shell.beforeLook = [disables = managed && home == 2](FakeShell &to) {
+        QList<int> &running = to.picture.machines[node(1)].running.value->ids;
+        if (disables && !running.contains(101))
+            running << 101;
+    };
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), why(run).constData());
     QStringList told;

@@ -51,7 +51,8 @@ public:
     Box box;
 };
 
-template <typename Fact> std::optional<Fact> probed(const Box &box, const QString &probe, const QString &shell = u"sh"_s)
+template <typename Fact>
+std::optional<Fact> probed(const Box &box, const QString &probe, const QString &shell = u"sh"_s)
 {
     const Run run = box.run(probe, shell);
     return valueOf<Fact>(patchOf(answer(probe, run.output, run.exitCode, run.errors)));
@@ -98,7 +99,8 @@ private slots:
     void aChecksumFailsWhenDdFails()
     {
         LocalShell shell;
-        const Expected<QString> sum = checksumOf(shell, {machine, shell.box.root() + u"/missing"_s, Bytes{4096}});
+        const Expected<QString> sum
+            = checksumOf(shell, {machine, shell.box.root() + u"/missing"_s, Bytes{4096}});
         QVERIFY(!sum);
         QCOMPARE(sum.error().kind, ErrorKind::CommandFailed);
     }
@@ -110,7 +112,8 @@ private slots:
         const CopyJob job{shell.file("first"), copy};
         QVERIFY(runCopy(shell, job));
         QVERIFY(verifyCopySize(shell, job));
-        QCOMPARE(QFile::permissions(copy), QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUser | QFile::WriteUser);
+        QCOMPARE(QFile::permissions(copy),
+                 QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUser | QFile::WriteUser);
         QVERIFY(!runCopy(shell, {shell.file("second"), copy}));
         QCOMPARE(contentsOf(copy), "first");
     }
@@ -126,7 +129,8 @@ private slots:
         for (RepairRecord *record : {&first, &second, &first})
             QVERIFY(storeRecord(node, {machine}, *record));
         QCOMPARE(first.revision, 2);
-        QCOMPARE(probed<RepairRecords>(node.box, u"repair-records"_s, shell), RepairRecords({first, second}));
+        QCOMPARE(probed<RepairRecords>(node.box, u"repair-records"_s, shell),
+                 RepairRecords({first, second}));
     }
 
     void aTruncatedRecordDoesNotReplaceTheStoredOne()
@@ -152,7 +156,8 @@ private slots:
         const SplitPolicy current{Sample::r1, u"discard-zero-changes"_s, u"discard-secondary"_s};
         SplitPolicy old = current;
         old.resource = ResourceName(u"old"_s);
-        QCOMPARE(probed<SplitPolicies>(box, u"drbd-policies"_s, shell), SplitPolicies({current, old}));
+        QCOMPARE(probed<SplitPolicies>(box, u"drbd-policies"_s, shell),
+                 SplitPolicies({current, old}));
     }
 
     void networkMountsAreListedWithoutBeingMeasured_data() { addShells(); }
@@ -160,15 +165,19 @@ private slots:
     {
         QFETCH(const QString, shell);
         const Box box;
-        box.write(u"/proc/mounts"_s, "/dev/sda1 / ext4 rw 0 0\nnas:/a /mnt/my\\040nas nfs4 rw 0 0\n");
-        const FileSystems all = probed<FileSystems>(box, u"file-systems"_s, shell).value_or(FileSystems());
-        QCOMPARE(all.value(0), FileSystem({u"nas:/a"_s, u"nfs4"_s, u"/mnt/my nas"_s, std::nullopt}));
+        box.write(u"/proc/mounts"_s,
+                  "/dev/sda1 / ext4 rw 0 0\nnas:/a /mnt/my\\040nas nfs4 rw 0 0\n");
+        const FileSystems all
+            = probed<FileSystems>(box, u"file-systems"_s, shell).value_or(FileSystems());
+        QCOMPARE(all.value(0),
+                 FileSystem({u"nas:/a"_s, u"nfs4"_s, u"/mnt/my nas"_s, std::nullopt}));
     }
 
     void localFileSystemsAreMeasured()
     {
         const Box box;
-        box.command(u"df"_s, "echo 'Filesystem Type 1024-blocks Used Available Capacity Mounted on'\n"
+        box.command(u"df"_s,
+                    "echo 'Filesystem Type 1024-blocks Used Available Capacity Mounted on'\n"
                     "echo 'tmpfs tmpfs 900 100 800 12% /run/my files'; exit 1\n");
         const FileSystems expected{{u"tmpfs"_s, u"tmpfs"_s, u"/run/my files"_s, fromKiB(800)}};
         QCOMPARE(probed<FileSystems>(box, u"file-systems"_s), expected);

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/repairplan.h"
-#include "core/model/health.h"
 #include "core/model/repairnotices.h"
 #include "core/model/savedcopies.h"
 #include "tests/testmain.h"
@@ -108,9 +107,8 @@ void TstSplitBrainStops::changedRolesStopIt_data()
     QTest::addColumn<int>("what");
     int row = 0;
     for (const char *name :
-         {"the victim is Primary again",
-          "the kept copy is poor now", "they are connected now", "something wrote on the victim",
-          "the victim fell silent", "the kept side fell silent"})
+         {"the victim is Primary again", "the kept copy is poor now", "they are connected now",
+          "something wrote on the victim", "the victim fell silent", "the kept side fell silent"})
         QTest::newRow(name) << row++;
 }
 
@@ -265,7 +263,8 @@ void TstSplitBrainStops::aKeptSideThatStoppedWaitingIsConnected()
     ClusterSnapshot s = split();
     part(s, 1, waits, alone);
     RepairShell shell(s);
-    shell.before(u"drbdadm secondary"_s, [&shell] { peerIn(shell.picture, 1, 1).connection = alone; });
+    shell.before(u"drbdadm secondary"_s,
+                 [&shell] { peerIn(shell.picture, 1, 1).connection = alone; });
     VERIFY_DONE(shell.repair(discarding(2)));
     QVERIFY(shell.hasSent("node1# drbdadm connect r1"));
 }
@@ -299,7 +298,7 @@ void TstSplitBrainStops::aChangedChecksumLeavesALastingWarning()
     shell.before(u"--discard-my-data"_s, [&shell] { shell.write(node(1), disk101, "damaged"); });
     VERIFY_FAILS(shell.repair(), "r1vg/vm-101-disk-1 on node1 changed");
     VERIFY_DONE(shell.repair({.resource = r1}));
-    const Verdict data = healthOf(shell.picture).data;
+    const Verdict data = repairNotices(shell.picture).value(0).verdict;
     QCOMPARE(data.state, VerdictState::Bad);
     QCOMPARE(rendered(data.headline), u"Kept data of r1 changed"_s);
     QVERIFY(!savedVersions(shell.picture).constFirst().isRecommended());

@@ -110,9 +110,9 @@ private slots:
         Pair pair;
         if (trouble == u"room")
             pair.fileBytes = 1LL << 40;
-        if (trouble == u"disk")
-            pair.answers[u"drbdsetup show r1"_s].exitCode = 0;
         pair.beforeCommand = [&trouble](FakeShell &shell, const QString &line) {
+            if (line.startsWith(u"drbdsetup") && trouble == u"disk")
+                shell.answers[line].exitCode = 0;
             DrbdResource &victim = drbd(shell.picture, 2, 1);
             if (line.contains(u"of=/var/saved") && trouble == u"written")
                 *victim.counters.dw += 4;
@@ -161,14 +161,16 @@ private slots:
         VERIFY_DONE(shell.repair());
         QCOMPARE(shell.read(node(2), u"/var/saved/r1-node2-drbd1.raw"_s), "node2");
         QVERIFY(!shell.hasSent("node2# lvchange"));
-        VERIFY_FINDING(planRestore({.owner = {.guest = 101}, .force = true}, shell.picture), Blocker, "restore.impossible");
+        VERIFY_FINDING(planRestore({.owner = {.guest = 101}, .force = true}, shell.picture),
+                       Blocker, "restore.impossible");
     }
 
     void aSecondaryKeptSideIsProvedByItsBackingDisk()
     {
         Pair pair;
         drbd(pair.picture, 1, 1).role = Role::Secondary;
-        pair.before(u"--discard-my-data"_s, [&pair] { pair.write(node(1), u"/dev/vdb"_s, "damaged"); });
+        pair.before(u"--discard-my-data"_s,
+                    [&pair] { pair.write(node(1), u"/dev/vdb"_s, "damaged"); });
         VERIFY_FAILS(pair.repair(), "drbd1 on node1 changed");
     }
 

@@ -116,7 +116,8 @@ void TstBinomectlDrbd::invalidRepairOptionsAreExplained()
     QFETCH(const QString, arguments);
     QFETCH(const QByteArray, error);
     QProcess process;
-    process.start(Testing::program("binomectl"), QStringList{u"split-brain"_s, u"pair"_s} + arguments.split(u' '));
+    process.start(Testing::program("binomectl"),
+                  QStringList{u"split-brain"_s, u"pair"_s} + arguments.split(u' '));
     QVERIFY(process.waitForFinished());
     QCOMPARE(process.exitCode(), int(Ctl::WrongUsage));
     const QByteArray printed = process.readAllStandardError();
