@@ -23,9 +23,12 @@ FileSystem readFileSystem(const Lines &lines)
         throw lines.failure(1, Message::tr("a row of “df -P -T -k”"));
     bool measured = false;
     const qint64 kib = match.captured(3).toLongLong(&measured);
+    QString mountPoint = match.captured(4);
+    if (!measured) // the row is from /proc/mounts, which escapes blanks
+        mountPoint.replace(QStringLiteral("\\040"), QStringLiteral(" "));
     return {.device = match.captured(1),
             .type = match.captured(2),
-            .mountPoint = match.captured(4),
+            .mountPoint = mountPoint,
             .free = measured ? std::optional(fromKiB(kib)) : std::nullopt};
 }
 } // namespace
