@@ -122,7 +122,8 @@ Step finishStep(const Repair &repair)
 std::vector<Step> closingSteps(const Repair &repair, RepairStage from)
 {
     const bool proves = from == RepairStage::Discarding;
-    std::vector<Step> steps{resyncStep(repair, proves ? Direction::Guarded : Direction::Any)};
+    const bool guards = proves && !repair.discardIsOver;
+    std::vector<Step> steps{resyncStep(repair, guards ? Direction::Guarded : Direction::Any)};
     if (proves)
         steps.push_back(proveKeptStep(repair));
     addPromotions(steps, repair);

@@ -109,6 +109,8 @@ ActionPlan planAcknowledgeLoss(const ResourceName &resource, const ClusterSnapsh
     for (const RepairNotice &notice : repairNotices(snapshot)) {
         if (notice.resource == resource && notice.needsAcknowledgement())
             warn(plan, "acknowledge.loss", notice.verdict.headline, "", notice.verdict.evidence);
+        else if (notice.kind == NoticeKind::Unreadable) // the new record could replace one of them
+            block(plan, "splitbrain.records", notice.verdict.headline);
     }
     plan.steps.push_back(
         recordStep(Message::tr("Record the acknowledgement"), plan.touches, records, noUpdate));

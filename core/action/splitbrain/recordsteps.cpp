@@ -75,11 +75,14 @@ Expected<void> storeRecord(Shell &shell, const QList<NodeName> &nodes, RepairRec
 {
     ++record.revision;
     const Command command = storeRecordCommand(record);
+    // Every node is tried, so that a warning reaches whichever still answers.
+    Expected<void> result;
     for (const NodeName &node : nodes) {
-        if (Expected<void> stored = executed(shell, node, command); !stored)
-            return stored;
+        const Expected<void> stored = executed(shell, node, command);
+        if (result && !stored)
+            result = stored;
     }
-    return {};
+    return result;
 }
 
 Step recordStep(Message title, const QList<NodeName> &nodes, const QList<SharedRecord> &records,

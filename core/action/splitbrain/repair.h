@@ -22,6 +22,8 @@ struct Repair {
     QList<SplitVolume> saved = {};
     // The after-sb policy could make the kept side the target, so the victim is invalidated.
     bool invalidates = false;
+    // The victim no longer has the data of the split, so any resync now is ordinary replication.
+    bool discardIsOver = false;
     QList<NodeName> promoted = {}; // after the resync
     QList<StoppedGuest> restarted = {};
     QList<StoppedGuest> waiting = {}; // for a decision about a saved copy

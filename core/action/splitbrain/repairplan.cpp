@@ -301,6 +301,14 @@ ActionPlan planNewRepair(const RepairRequest &request, const SplitBrain &brain,
     return plan;
 }
 
+bool victimHasNewGeneration(const RepairRecord &record, const ClusterSnapshot &snapshot)
+{
+    const DrbdGenerations *known = freshFact(snapshot, record.discarded, &Machine::drbdGenerations);
+    const DrbdGeneration *now
+        = known ? firstWith(known->list, &DrbdGeneration::resource, record.resource) : nullptr;
+    return now && !record.generations.contains(withoutRoleBit(now->uuids.front()));
+}
+
 // The victim has been unwritable since its copies were made, so they need not be made again. The
 // steps check DRBD's UUIDs once more.
 bool canResumeDiscard(const RepairRecord &record, const SplitBrain &brain,
@@ -311,10 +319,7 @@ bool canResumeDiscard(const RepairRecord &record, const SplitBrain &brain,
         return pair.own.role() == Role::Secondary;
     if (pair.own.disk() != DiskState::Outdated || brain.apart.kind != ApartKind::SplitBrain)
         return false;
-    const DrbdGenerations *known = freshFact(snapshot, record.discarded, &Machine::drbdGenerations);
-    const DrbdGeneration *now
-        = known ? firstWith(known->list, &DrbdGeneration::resource, record.resource) : nullptr;
-    if (now && !record.generations.contains(withoutRoleBit(now->uuids.front())))
+    if (victimHasNewGeneration(record, snapshot))
         return false;
     return record.stage == RepairStage::Discarding
         || (record.stage == RepairStage::Saved && writtenTo(pair.volumes) == record.writtenKiB);
@@ -351,6 +356,7 @@ ActionPlan planResumption(RepairRecords unfinished, const std::optional<SplitBra
              Message::tr("%1 was reconnected outside this repair, so Binôme cannot verify which "
                          "side was kept.",
                          {record.resource.text()}));
+    repair.discardIsOver = victimHasNewGeneration(record, snapshot);
     if (record.revision == 0)
         plan.steps.push_back(recordStep(
             Message::tr("Record the repair on both nodes"), repair.nodes(), {repair.record},

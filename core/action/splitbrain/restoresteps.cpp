@@ -311,6 +311,17 @@ Step writeStep(const Restore &restore, const SavedVolume &saved, const SharedFin
             .verify = verify};
 }
 
+// The volumes being replaced may have grown beyond their saved copies.
+Bytes excessOf(const LogicalVolumes &current, const QList<SavedVolume> &volumes)
+{
+    Bytes excess;
+    for (const SavedVolume &saved : volumes) {
+        if (const LogicalVolume *now = firstWith(current, pathOf, saved.path))
+            excess.value += std::max<qint64>(0, now->size.value - saved.size.value);
+    }
+    return excess;
+}
+
 // Copies from the other node no longer relate to what is on the disks.
 Expected<void> supersedeOtherCopies(const Restore &restore)
 {
@@ -348,7 +359,8 @@ std::vector<Step> restoreSteps(const Restore &restore)
     const QList<SavedVolume> volumes = restore.version.volumes();
     std::vector<Step> steps{inspectStep(restore, found)};
     for (const FolderNeed &need : folderNeedsOf(restore))
-        steps.push_back(folderStep(need));
+        steps.push_back(
+            folderStep(need, [volumes, found] { return excessOf(found->current, volumes); }));
     for (const SavedVolume &saved : volumes)
         steps.push_back(verifyCopyStep(restore, saved, found));
     steps.push_back(baselineStep(restore, found));
