@@ -38,10 +38,12 @@ Verdict copyVerdict(const SavedVersion &version)
                             source),
                 {}};
     const bool newer = version.parts.constFirst().copy.origin == WriteOrigin::DiscardedSide;
+    const Message advice
+        = Message::tr("The copy was saved from %1 on %2. Restore it or drop it.", source);
     return {VerdictState::Warning,
             newer ? Message::tr("%1 has newer saved data", {owner})
                   : Message::tr("%1 has a saved copy", {owner}),
-            Message::tr("The copy was saved from %1 on %2. Restore it or drop it.", source),
+            version.obstacle.isEmpty() ? advice : version.obstacle,
             {}};
 }
 
