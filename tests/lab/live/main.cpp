@@ -68,7 +68,8 @@ Line parsed(const Words &arguments)
         int value = 0;
         if (word == "--dir" && !next.empty())
             line.folder = arguments[++i];
-        else if (word == "--speed" && number(next, 1, 10, line.speed))
+        else if ((word == "--speed" && number(next, 1, 10, line.speed))
+                 || (word == "--seed" && number(next, 0, INT_MAX, line.seed)))
             ++i;
         else if (word == "--boot-time" && number(next, 0, 3600, value)) {
             line.bootSeconds = value;
@@ -79,8 +80,6 @@ Line parsed(const Words &arguments)
             line.foreground = true;
         else if (word == "--virtual")
             line.virtually = true;
-        else if (word == "--seed" && number(next, 0, INT_MAX, line.seed))
-            ++i;
         else if (word == "--seed" || word == "--dir" || word == "--speed" || word == "--boot-time")
             line.good = false;
         else
