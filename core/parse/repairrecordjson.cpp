@@ -168,6 +168,9 @@ bool isPlausible(const SavedVolume &volume)
     // The characters that LVM allows in a name.
     static const QRegularExpression path(uR"(\A(drbd\d+|[\w+.][\w+.-]*/[\w+.][\w+.-]*)\z)"_s);
     constexpr qint64 largest = 1LL << 60;
+    const QStringList names = volume.path.split(u'/');
+    if (names.contains(u"."_s) || names.contains(u".."_s))
+        return false;
     return path.match(volume.path).hasMatch() && volume.size.value >= 0
         && volume.size.value < largest && (volume.file.isEmpty() || volume.file.startsWith(u'/'));
 }
