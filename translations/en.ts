@@ -455,7 +455,7 @@
     <message numerus="yes">
         <source>If you stop waiting, the remaining %n step(s) will not run.</source>
         <translation>
-            <numerusform>If you stop waiting, the last step will not run.</numerusform>
+            <numerusform>If you stop waiting, %n remaining step will not run.</numerusform>
             <numerusform>If you stop waiting, the remaining %n steps will not run.</numerusform>
         </translation>
     </message>

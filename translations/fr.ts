@@ -8938,11 +8938,6 @@
         <translation>Aucune copie de secours de %1 n’est enregistrée</translation>
     </message>
     <message>
-        <source>No node is reachable</source>
-        <extracomment>Retired: shown only for stored data.</extracomment>
-        <translation>Aucun nœud n’est joignable</translation>
-    </message>
-    <message>
         <source>Guest %1 is then started on %2</source>
         <translation>La VM %1 est ensuite démarrée sur %2</translation>
     </message>
@@ -9696,7 +9691,7 @@
     </message>
     <message>
         <source>a task ID that starts with “UPID:”</source>
-        <translation>un identifiant de tâche commençant par «&#xa0;UPID:&#xa0;»</translation>
+        <translation>un identifiant de tâche au format UPID</translation>
     </message>
     <message>
         <source>No node reports its repair records</source>
@@ -9717,6 +9712,14 @@
     <message>
         <source>The state of DRBD cannot be read on %1</source>
         <translation>L’état de DRBD est illisible sur %1</translation>
+    </message>
+    <message>
+        <source>the repair records could not be read</source>
+        <translation>l’état des réparations n’a pas pu être lu</translation>
+    </message>
+    <message>
+        <source>nothing else awaits a decision</source>
+        <translation>rien d’autre n’attend de décision</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@
 #include "core/action/steps/preflight.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
+#include "core/model/freshfacts.h"
 #include "core/model/repairnotices.h"
 
 #include <algorithm>
@@ -217,6 +218,14 @@ Message notices(const Verb &, const ClusterSnapshot &snapshot)
     return joined(headlines);
 }
 
+Message openDecisions(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    if (tellersOf(snapshot, &Machine::repairRecords).empty())
+        return Message::tr("the repair records could not be read");
+    const Message open = notices(verb, snapshot);
+    return open.isEmpty() ? Message::tr("nothing else awaits a decision") : open;
+}
+
 Message guestIfAny(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     return verb.vmid > 0 ? guest(verb, snapshot) : Message();
@@ -254,7 +263,7 @@ QList<Look> looksAfter(VerbKind kind)
     case Afterwards::Copies:
         return {copy, ofPeer<copy>, notices};
     case Afterwards::SavedCopies:
-        return {guestIfAny, notices};
+        return {guestIfAny, openDecisions};
     case Afterwards::Armed:
         return {armed};
     }
