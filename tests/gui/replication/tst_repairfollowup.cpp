@@ -58,7 +58,7 @@ struct Assistant {
             texts << label->text();
         return texts.join(u'\n');
     }
-    Theme theme;
+    Gui::Theme theme;
     SampleCluster::Source facts;
     SplitBrainDialog dialog;
     ActionPlan plan;

@@ -74,6 +74,13 @@ private slots:
         QCOMPARE(rendered(data.headline), u"Guest 101 has newer saved data"_s);
     }
 
+    void theVerdictDoesNotAdviseRestoringAWholeDisk()
+    {
+        changeRecord(now(), [](RepairRecord &record) { record.wholeDisks = true; });
+        const QString reason = rendered(healthOf(now()).data.reason);
+        QVERIFY2(reason.contains(u"Extract the data you need by hand"_s), qPrintable(reason));
+    }
+
     void theRecordOfOneNodeIsEnough()
     {
         now().machines[node(1)].repairRecords = {};
