@@ -265,6 +265,16 @@ void checkSides(ActionPlan &plan, const Repair &repair)
                           {repair.victimNode().text(), word(pair.own.disk())}));
 }
 
+void checkDisconnected(ActionPlan &plan, const Repair &repair)
+{
+    for (const DrbdSide *side : {&repair.pair.own, &repair.pair.peer}) {
+        if (isConnected(side->connection()))
+            block(plan, "splitbrain.unknown",
+                  Message::tr("not known: %1 still says %2",
+                              {side->node.text(), word(side->connection())}));
+    }
+}
+
 void checkHandshake(ActionPlan &plan, const Repair &repair, const Apart &apart,
                     const ClusterSnapshot &snapshot)
 {
@@ -272,12 +282,6 @@ void checkHandshake(ActionPlan &plan, const Repair &repair, const Apart &apart,
         block(plan, "splitbrain.kept",
               Message::tr("The disk of %1 is %2, so it cannot be the side that is kept",
                           {repair.keptNode().text(), word(repair.pair.peerDisk())}));
-    for (const DrbdSide *side : {&repair.pair.own, &repair.pair.peer}) {
-        if (isConnected(side->connection()))
-            block(plan, "splitbrain.unknown",
-                  Message::tr("not known: %1 still says %2",
-                              {side->node.text(), word(side->connection())}));
-    }
     if (isLinkDown(apart, snapshot))
         block(plan, "splitbrain.link",
               Message::tr("The replication link is down. Restore it first."), repairRule,

@@ -9,6 +9,8 @@ namespace Core
 {
 // Both sides are observed, and fit for their parts.
 void checkSides(ActionPlan &plan, const Repair &repair);
+// DRBD notices a cut late, so one side may still say that it is connected.
+void checkDisconnected(ActionPlan &plan, const Repair &repair);
 // The link is up and the direction of the resync is certain.
 void checkHandshake(ActionPlan &plan, const Repair &repair, const Apart &apart,
                     const ClusterSnapshot &snapshot);

@@ -230,6 +230,7 @@ ActionPlan planNewRepair(const RepairRequest &request, const SplitBrain &brain,
                           {MessageList{brain.apart.reason}}),
               "", brain.apart.evidence);
     checkSides(plan, repair);
+    checkDisconnected(plan, repair);
     if (plan.blocked())
         return plan;
     if (needsListing(repair))
@@ -285,6 +286,7 @@ ActionPlan planResumption(RepairRecords unfinished, const std::optional<SplitBra
     if (apart) {
         repair.invalidates = needsInvalidation(repair, snapshot);
         plan.confirmation = {ConfirmationKind::TypeName, record.discarded.text(), true};
+        checkDisconnected(plan, repair);
         checkHandshake(plan, repair, apart->apart, snapshot);
         std::vector<Step> preparation;
         if (repair.pair.own.connection() != DrbdConnection::StandAlone)
