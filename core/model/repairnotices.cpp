@@ -37,7 +37,7 @@ Verdict copyVerdict(const SavedVersion &version)
                             "you need, then drop the copy.",
                             source),
                 {}};
-    const bool newer = version.parts.constFirst().copy.origin == WriteOrigin::DiscardedSide;
+    const bool newer = version.objection.isEmpty();
     const Message advice
         = Message::tr("The copy was saved from %1 on %2. Restore it or drop it.", source);
     return {VerdictState::Warning,

@@ -223,6 +223,18 @@ private slots:
         QCOMPARE(healthOf(now()).data.state, VerdictState::Warning);
     }
 
+    void aCopyIsNotCalledNewerAfterAnHaTransition()
+    {
+        changeRecord(now(), [](RepairRecord &record) { record.copies.first().lastTransition = 1; });
+        HaService stopped = service(101, 2);
+        stopped.state = ServiceState::Disabled;
+        stopped.since = splitAt;
+        for (const int id : {1, 2})
+            now().machines[node(id)].ha.value->services = {stopped};
+        VERIFY_FINDING(planRestore(guest101, now()), Blocker, "restore.notRecommended");
+        QCOMPARE(rendered(healthOf(now()).data.headline), u"Guest 101 has a saved copy"_s);
+    }
+
     void aWriteWithoutATraceIsFoundByChecksum()
     {
         m_shell->write(node(2), secondDisk, "newer");
