@@ -37,6 +37,14 @@ World newWorld(const Options &options)
     return world;
 }
 
+bool changesDrbd(const Control::Words &command)
+{
+    const auto verbs = {"connect", "disconnect", "primary", "secondary", "outdate", "invalidate"};
+    return has(command, "drbdadm")
+        && std::any_of(verbs.begin(), verbs.end(),
+                       [&command](const char *verb) { return has(command, verb); });
+}
+
 } // namespace
 
 Supervisor::Supervisor(Options options)
@@ -253,7 +261,12 @@ Reply Supervisor::handle(const Control::Words &words)
     m_simulation.runUntil(m_loop.now() * m_options.speed);
     if (verb == "run" && !rest.empty()) {
         followEdits();
-        return m_jobs.begin(runCommand(m_simulation, rest.front(), {rest.begin() + 1, rest.end()}));
+        Reply reply
+            = m_jobs.begin(runCommand(m_simulation, rest.front(), {rest.begin() + 1, rest.end()}));
+        // The real /proc/drbd shows a change as soon as drbdadm returns.
+        if (changesDrbd(rest))
+            writeFiles();
+        return reply;
     }
     if (verb == "go-on" && rest.size() == 2)
         return m_jobs.goOn(rest[0], rest[1]);
