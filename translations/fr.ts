@@ -11829,8 +11829,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Les deux côtés sont Primary</translation>
     </message>
     <message>
-        <source>The console says so: data green</source>
-        <translation>La console le dit&#xa0;: données au vert</translation>
+        <source>The console shows the data in sync</source>
+        <translation>La console indique des données synchronisées</translation>
     </message>
     <message>
         <source>The plug of a node</source>

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/training/exercisetable.h"
 
+#include "core/model/repairnotices.h"
+#include "core/model/verdicts.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -25,6 +28,21 @@ bool diverged(const Situation &s)
     return std::any_of(s.truth.copies.cbegin(), s.truth.copies.cend(),
                        [](const LabCopy &copy) { return copy.outOfSyncKiB > 0; })
         && !copiesAreSame(s.truth);
+}
+
+// A discard by hand leaves a lasting warning when DRBD's policy decides first. The sides are in
+// sync all the same.
+bool showsDataInSync(const Situation &s)
+{
+    using namespace Core;
+    if (s.view.health.data.state == VerdictState::Ok)
+        return true;
+    const QList<RepairNotice> notices
+        = s.view.snapshot ? repairNotices(*s.view.snapshot) : QList<RepairNotice>();
+    const auto isDiscard
+        = [](const RepairNotice &one) { return one.kind == NoticeKind::AutoDiscard; };
+    return !notices.isEmpty() && std::ranges::all_of(notices, isDiscard)
+        && dataVerdict(s.view.replication).state == VerdictState::Ok;
 }
 
 bool node1WentDown(const Situation &s)
@@ -74,9 +92,8 @@ public:
             const Core::GuestView *guest = guestOf(s.view, 100);
             return guest && guest->hosts == QList<Core::NodeName>{Core::NodeName(u"node2"_s)};
         }};
-    static constexpr Check consoleDataGreen{
-        QT_TR_NOOP("The console says so: data green"),
-        [](const Situation &s) { return s.view.health.data.state == Core::VerdictState::Ok; }};
+    static constexpr Check consoleInSync{QT_TR_NOOP("The console shows the data in sync"),
+                                         showsDataInSync};
 };
 
 QList<Hint> Incidents::joinCopies()
@@ -109,7 +126,7 @@ Exercise Incidents::replicationCut()
                    "Bring both copies of r1 and r2 together again; no guest may stop."),
         {{words("cut drbd")}},
         hints + joinCopies(),
-        {cablePlugged, guestsRun, copiesSame, bothPrimary, consoleDataGreen}};
+        {cablePlugged, guestsRun, copiesSame, bothPrimary, consoleInSync}};
 }
 
 Exercise Incidents::plug()
@@ -168,7 +185,7 @@ Exercise Incidents::splitBrain()
          copiesSame,
          bothPrimary,
          guestsRun,
-         consoleDataGreen}};
+         consoleInSync}};
 }
 
 Exercise Incidents::quorumServer()
@@ -231,7 +248,7 @@ Exercise Incidents::networkCut()
           }},
          copiesSame,
          consoleSees100,
-         consoleDataGreen}};
+         consoleInSync}};
 }
 } // namespace
 
