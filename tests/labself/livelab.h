@@ -54,9 +54,9 @@ public:
         QFile file(folder() + QStringLiteral("/profile.json"));
         if (!file.open(QIODevice::ReadOnly))
             return {};
-        for (const QJsonValue &value : QJsonDocument::fromJson(file.readAll())
-                                           .object()[QStringLiteral("machines")]
-                                           .toArray()) {
+        for (const QJsonValue value : QJsonDocument::fromJson(file.readAll())
+                                          .object()[QStringLiteral("machines")]
+                                          .toArray()) {
             if (value[QStringLiteral("name")].toString() == name)
                 return value.toObject();
         }

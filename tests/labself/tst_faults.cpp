@@ -164,7 +164,7 @@ void TstFaults::theRealBmcTakesTheNewPasswordOnly()
              0);
     QString bmc;
     int port = 0;
-    for (const QJsonValue &machine : lab.status()[QStringLiteral("machines")].toArray()) {
+    for (const QJsonValue machine : lab.status()[QStringLiteral("machines")].toArray()) {
         if (machine[QStringLiteral("name")].toString() == QStringLiteral("node2")) {
             bmc = machine[QStringLiteral("bmc")][QStringLiteral("address")].toString();
             port = machine[QStringLiteral("bmc")][QStringLiteral("port")].toInt();

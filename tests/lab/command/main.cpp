@@ -51,6 +51,7 @@ int date(const Place &place, const std::vector<std::string> &words)
     }
     argv.insert(argv.end(), words.begin(), words.end());
     std::vector<char *> pointers;
+    pointers.reserve(argv.size() + 1);
     for (std::string &word : argv)
         pointers.push_back(word.data());
     pointers.push_back(nullptr);

@@ -68,7 +68,7 @@ void Replication::forget(int id)
         // A crashed primary resynchronises the extents of its activity log.
         if (side.role == Role::Primary)
             markOutOfSync(resource, side,
-                          static_cast<std::uint64_t>(4096 * (1 + writers(resource, id))));
+                          4096 * (1 + static_cast<std::uint64_t>(writers(resource, id))));
         if (side.disk >= Disk::Inconsistent)
             side.metaDisk = side.disk;
         side.connection = Connection::Unconfigured;

@@ -107,7 +107,7 @@ Answer setLink(const Call &call, std::vector<std::string> words)
 Answer route(const Call &call, const std::vector<std::string> &words)
 {
     const std::string what = words.size() > 1 ? words[1] : "show";
-    const std::string last = words.back();
+    const std::string &last = words.back();
     const bool cable
         = call.node && (last == "eth4" || networkOf(last) == networkOf(call.self().drbdAddress));
     const std::string address = cable ? call.self().drbdAddress : own(call).address;

@@ -57,7 +57,7 @@ std::string pretty(const std::map<std::string, std::string> &values)
     std::string text = "{\n";
     const char *separator = "";
     for (const auto &[key, value] : values) {
-        text += separator + ("   \"" + key + "\" : " + value);
+        text.append(separator).append("   \"").append(key).append("\" : ").append(value);
         separator = ",\n";
     }
     return text + "\n}\n";
