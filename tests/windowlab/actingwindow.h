@@ -13,6 +13,7 @@
 
 #include <QAction>
 #include <QLineEdit>
+#include <QPushButton>
 
 namespace Testing
 {
@@ -61,7 +62,9 @@ public:
         for (int times = 0; times < 5 && (times == 0 || dialog.asking()); ++times) {
             if (dialog.plan().blocked()) // perhaps by what was so some seconds ago
                 static_cast<void>(OpenLab::within([&] {
-                    emit dialog.planWanted();
+                    auto *newPlan = dialog.findChild<QPushButton *>(QStringLiteral("again"));
+                    if (!newPlan->isHidden())
+                        newPlan->click();
                     return !dialog.plan().blocked();
                 }));
             dialog.findChild<QLineEdit *>(QStringLiteral("typedName"))
