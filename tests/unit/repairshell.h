@@ -26,7 +26,7 @@
 
 #define VERIFY_FINDING(expression, severity, id)                                                   \
     do {                                                                                           \
-        const Core::ActionPlan checked = (expression);                                             \
+        const Core::ActionPlan &checked = (expression);                                            \
         QVERIFY2(Sample::has(checked, Core::Severity::severity, id),                               \
                  Sample::words(checked).constData());                                              \
     } while (false)
