@@ -19,6 +19,7 @@ class TstRepairHistories : public QObject
     Q_OBJECT
 private slots:
     void nothingIsLostWithoutAChoice();
+    void anOldRepairDoesNotRestartAGuestThatHasMoved();
 };
 
 void TstRepairHistories::nothingIsLostWithoutAChoice()
@@ -55,6 +56,12 @@ void TstRepairHistories::nothingIsLostWithoutAChoice()
     // Histories in which every plan is blocked would pass too.
     QVERIFY(count < usualCount
             || (done[Repair] > count / 2 && done[RecommendedRestore] > count / 8));
+}
+
+// In this history the guest runs on the other side of a second split before the finish.
+void TstRepairHistories::anOldRepairDoesNotRestartAGuestThatHasMoved()
+{
+    QCOMPARE(RandomHistory(1450).play(), QString());
 }
 
 BINOME_TEST(TstRepairHistories)

@@ -5,6 +5,7 @@
 #include "core/action/drbd/drbdpair.h"
 #include "core/action/splitbrain/gueststeps.h"
 #include "core/action/steps/guestplan.h"
+#include "core/model/firstof.h"
 #include "core/model/savedcopies.h"
 
 #include <algorithm>
@@ -13,6 +14,18 @@ namespace Core
 {
 namespace
 {
+// The guest may have been started elsewhere since the repair stopped it.
+bool ranLastOn(const NodeName &node, const StoppedGuest &guest, const ClusterSnapshot &snapshot)
+{
+    const QMap<NodeName, qint64> starts = lastStartsOf(guest.id, snapshot);
+    if (node != guest.on || starts.value(peerOf(snapshot, node)) > starts.value(node))
+        return false;
+    return std::ranges::none_of(unfinishedRepairs(snapshot), [&](const RepairRecord &record) {
+        const StoppedGuest *stopped = firstWith(record.stopped, &StoppedGuest::id, guest.id);
+        return stopped && stopped->on != node;
+    });
+}
+
 // A disconnected resource is current only on the node where the guest last ran.
 bool canStartOn(const NodeName &node, const StoppedGuest &guest, const PlannedRoles &roles,
                 const ClusterSnapshot &snapshot)
@@ -24,7 +37,8 @@ bool canStartOn(const NodeName &node, const StoppedGuest &guest, const PlannedRo
         const DrbdSide side = pairOf(snapshot, node, resource).own;
         if (roles.resources.contains(resource))
             return side.role() == Role::Primary || roles.promoted.contains(node);
-        return side.role() == Role::Primary && (node == guest.on || isConnected(side.connection()));
+        return side.role() == Role::Primary
+            && (isConnected(side.connection()) || ranLastOn(node, guest, snapshot));
     });
 }
 } // namespace
