@@ -19,7 +19,8 @@ using namespace Qt::StringLiterals;
 namespace
 {
 constexpr int commandsOfAnAction = 50; // about as many as the longest has
-constexpr int roundsToSettle = 15;
+// After a blocked repair the operator tries `drbdadm adjust` only 3 times in 10.
+constexpr int roundsToSettle = 64;
 
 bool isInSync(const Lab::Resource &resource)
 {
