@@ -20,6 +20,7 @@ class TstRepairHistories : public QObject
 private slots:
     void nothingIsLostWithoutAChoice();
     void anOldRepairDoesNotRestartAGuestThatHasMoved();
+    void aRestoreThatWasNotReplicatedStartsNoGuestOnThePeer();
 };
 
 void TstRepairHistories::nothingIsLostWithoutAChoice()
@@ -62,6 +63,12 @@ void TstRepairHistories::nothingIsLostWithoutAChoice()
 void TstRepairHistories::anOldRepairDoesNotRestartAGuestThatHasMoved()
 {
     QCOMPARE(RandomHistory(1450).play(), QString());
+}
+
+// In this history the replication link fails during a restore.
+void TstRepairHistories::aRestoreThatWasNotReplicatedStartsNoGuestOnThePeer()
+{
+    QCOMPARE(RandomHistory(10801).play(), QString());
 }
 
 BINOME_TEST(TstRepairHistories)

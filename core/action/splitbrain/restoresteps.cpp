@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/restoresteps.h"
 
+#include "core/action/drbd/drbdsteps.h"
 #include "core/action/splitbrain/nodecommands.h"
 #include "core/model/firstof.h"
 
@@ -322,6 +323,19 @@ Bytes excessOf(const LogicalVolumes &current, const QList<SavedVolume> &volumes)
     return excess;
 }
 
+// If the link failed during the copy, the guest must not start on the peer, which has the old data.
+Expected<void> confirmReplicated(Shell &shell, const Restore &restore)
+{
+    Expected<void> seen;
+    if (!restore.decision.restart || restore.decision.restart->on == restore.node())
+        return seen;
+    for (const CopyPart &part : restore.version.parts) {
+        const Condition joined = seesTogether(restore.node(), restore.peer, part.record.resource);
+        seen = seen ? confirmCondition(shell, joined) : seen;
+    }
+    return seen;
+}
+
 // Copies from the other node no longer relate to what is on the disks.
 Expected<void> supersedeOtherCopies(const Restore &restore)
 {
@@ -374,13 +388,13 @@ std::vector<Step> restoreSteps(const Restore &restore)
         steps.push_back(resizeStep(restore, saved, found));
     for (const SavedVolume &saved : volumes)
         steps.push_back(writeStep(restore, saved, found));
-    append(steps,
-           concludingSteps(restore.decision, Message::tr("Record the end of the restore"),
-                           [restore](Shell &shell) {
-                               return confirmGuestIdle(shell, restore).and_then([&restore] {
-                                   return supersedeOtherCopies(restore);
-                               });
-                           }));
+    const auto conclude = [restore](Shell &shell) {
+        return confirmGuestIdle(shell, restore)
+            .and_then([&] { return confirmReplicated(shell, restore); })
+            .and_then([&] { return supersedeOtherCopies(restore); });
+    };
+    const Message title = Message::tr("Record the end of the restore");
+    append(steps, concludingSteps(restore.decision, title, conclude));
     return steps;
 }
 } // namespace Core
