@@ -82,7 +82,7 @@ QLayout *SplitBrainCard::sides()
     grid->setColumnStretch(1, 1);
     grid->setColumnStretch(2, 1);
     for (int i = 0; i < int(m_split.sides.size()); ++i) {
-        // The button stands above the side that it keeps, and its id is the discarded side.
+        // The button is above the side that it keeps, and its id is the discarded side.
         const QString node = m_split.sides[i].node.text();
         const int other = int(m_split.sides.size()) - 1 - i;
         const QString victim = m_split.sides[other].node.text();
