@@ -5,6 +5,7 @@
 #include "gui/app/appearance.h"
 #include "gui/app/enterkey.h"
 #include "gui/app/knownclusters.h"
+#include "gui/app/plaintextguard.h"
 #include "gui/app/trayicon.h"
 #include "gui/app/updatewatch.h"
 #include "gui/training/labcontrol.h"
@@ -37,6 +38,7 @@ private:
     Options m_options;
     Core::Settings m_settings;
     const EnterKey m_enter;
+    const PlainTextGuard m_plainText;
     Appearance m_appearance{m_settings, m_options};
     MainWindow m_window{m_appearance.theme()};
     const Notices m_notices{m_window, m_options.tour.isEmpty()};

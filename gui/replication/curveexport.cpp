@@ -26,6 +26,9 @@ constexpr QSize page(1200, 600);
 QByteArray quoted(const QString &text)
 {
     QByteArray field = text.toUtf8();
+    // A spreadsheet would run a name that starts like a formula.
+    if (!field.isEmpty() && QByteArray("=+-@\t\r").contains(field.front()))
+        field.prepend('\'');
     return field.contains(',') || field.contains('"') || field.contains('\n')
         ? '"' + field.replace('"', "\"\"") + '"'
         : field;
