@@ -34,7 +34,7 @@ Cell uptime(const Core::Machine &machine)
 
 Cell votes(const Core::Machine &machine)
 {
-    const auto &quorum = machine.quorum.value;
+    const Core::QuorumState *quorum = Core::freshFact(machine, machine.quorum);
     if (!quorum)
         return number({}, {});
     return number(QStringLiteral("%1 / %2").arg(quorum->totalVotes).arg(quorum->expectedVotes),
@@ -43,7 +43,7 @@ Cell votes(const Core::Machine &machine)
 
 QString fenceText(const Core::Machine &machine)
 {
-    if (!machine.fenceDomain.value || !machine.quorum.value)
+    if (!Core::freshFact(machine, machine.fenceDomain) || !machine.quorum.value)
         return {};
     const bool inside = machine.fenceDomain.value->members.contains(machine.quorum.value->nodeId);
     return inside ? NodeModel::tr("in the domain") : NodeModel::tr("not in the domain");
@@ -68,7 +68,7 @@ QString versionText(const Core::Machine &machine)
 
 QString haText(const Core::Machine &machine)
 {
-    if (!machine.ha.value)
+    if (!Core::freshFact(machine, machine.ha))
         return {};
     return machine.ha.value->managerAnswers ? NodeModel::tr("answers")
                                             : NodeModel::tr("does not answer");

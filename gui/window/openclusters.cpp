@@ -61,7 +61,9 @@ Tone OpenClusters::tone(const QString &name) const
     if (!cluster)
         return Tone::Unknown;
     const Core::Health &health = cluster->view.health;
-    const Tone tone = worse(toneOf(health.service.state), toneOf(health.data.state));
+    Tone tone = worse(toneOf(health.service.state), toneOf(health.data.state));
+    if (const auto incident = Core::incidentOf(*cluster->view.snapshot, cluster->source->now()))
+        tone = worse(tone, toneOf(incident->state)); // never milder than the banner
     // What is not known of the next failure would hide that all is well now.
     return health.nextFailure.state == Core::VerdictState::Unknown
         ? tone
@@ -79,7 +81,8 @@ QString OpenClusters::trouble(const QString &name) const
         if (toneOf(verdict->state) == worst)
             return Core::rendered(verdict->headline);
     }
-    return {};
+    const auto incident = Core::incidentOf(*cluster->view.snapshot, cluster->source->now());
+    return incident ? Core::rendered(incident->what) : QString();
 }
 
 QString OpenClusters::whyNone()
