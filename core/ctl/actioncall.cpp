@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actioncall.h"
+#include "core/base/whendone.h"
 
 #include "core/base/endsignals.h"
 #include "core/base/terminal.h"
@@ -63,6 +64,20 @@ private:
             return *ended;
         const Planner &planner = std::get<Planner>(made);
         m_plan = planner(*first);
+        const std::optional<PlanQuery> query = m_plan.query;
+        if (!query)
+            return show(planner);
+        whenDone(actions().answer(*query), this,
+                 [this, planner, query](const Expected<CommandOutput> &output) {
+                     m_plan = query->complete(output);
+                     if (const std::optional<int> ended = show(planner))
+                         QCoreApplication::exit(*ended);
+                 });
+        return std::nullopt;
+    }
+
+    std::optional<int> show(const Planner &planner)
+    {
         if (m_options.plan && m_options.json)
             writeTo(stdout, planDocument(m_name, m_plan));
         else
@@ -181,7 +196,7 @@ private:
     // For people: beside the document, when one is wanted.
     void tell(const QString &text) const
     {
-        writeTo(m_options.json ? stderr : stdout, text.toUtf8());
+        writeTo(m_options.json ? stderr : stdout, printable(text));
     }
 
     const QString m_name;

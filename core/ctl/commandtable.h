@@ -32,6 +32,8 @@ struct Subcommand {
 std::span<const Subcommand> subcommands(); // commandtable.cpp: a line each
 
 QString helpText(const Subcommand &command); // translated, with a line break at the end
+// UTF-8 without control characters, so that text from a node cannot drive the terminal.
+QByteArray printable(QString text);
 void say(const QString &text); // to stdout, as UTF-8
 void sayLine(const Core::Message &text);
 void complain(const QString &text); // to stderr, with "binomectl: " before it

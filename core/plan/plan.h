@@ -110,6 +110,15 @@ struct Felt {
     Message text;
 };
 
+struct ActionPlan;
+
+// A read-only command whose output completes a plan, such as a simulation of the planned change.
+struct PlanQuery {
+    NodeName on;
+    Command command;
+    std::function<ActionPlan(const Expected<CommandOutput> &output)> complete;
+};
+
 struct ActionPlan {
     Message title;
     std::optional<Felt> felt; // shown first; none: it is not said
@@ -120,6 +129,9 @@ struct ActionPlan {
     quint64 madeFromRevision = 0;
     std::optional<Verb> verb; // the wish, by which what became of it is looked up later
     std::vector<Step> steps;
+    // Set while the plan is provisional. It is good enough for a menu, but is completed before it
+    // is confirmed and again before it runs.
+    std::optional<PlanQuery> query;
     bool blocked() const;
     void feels(Harm harm, Message text); // the worst that was said stays
     // The step from which on something ends that no cancel brings back; -1: nothing does, as where

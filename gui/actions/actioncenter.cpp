@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actioncenter.h"
 
+#include "core/base/whendone.h"
 #include "gui/actions/repairoffer.h"
 #include "gui/base/openbox.h"
 
@@ -84,6 +85,8 @@ ActionDialog *ActionCenter::dialog(const Asking &asking, const Core::ActionPlan 
             [this] { m_asking.removeIf([](const Asking &one) { return !one.dialog; }); });
     made->show();
     made->raise();
+    if (plan.query)
+        offer(kept, plan);
     return made;
 }
 
@@ -120,12 +123,34 @@ void ActionCenter::planAgain(const Asking &asking)
         asking.dialog->close();
 }
 
+// A query runs on a node, so it is not repeated for every snapshot: only when the provisional plan
+// changes. The engine repeats it before it sends anything.
+void ActionCenter::offer(const Asking &asking, const Core::ActionPlan &plan)
+{
+    Core::ActionSource *actions = m_clusters.value(asking.cluster).actions;
+    if (!plan.query || !actions) {
+        asking.provisional->reset();
+        return asking.dialog->offer(plan);
+    }
+    if (*asking.provisional && (*asking.provisional)->sameAs(plan))
+        return;
+    *asking.provisional = plan;
+    Core::whenDone(actions->answer(*plan.query), asking.dialog,
+                   [dialog = asking.dialog,
+                    query = *plan.query](const Core::Expected<Core::CommandOutput> &output) {
+                       if (dialog->asking() && dialog->plan().query)
+                           dialog->complete(query.complete(output));
+                       else
+                           dialog->offer(query.complete(output));
+                   });
+}
+
 void ActionCenter::compare(const QString &cluster)
 {
     const Core::SnapshotPtr snapshot = m_clusters.value(cluster).facts->snapshot();
     for (const Asking &asking : std::as_const(m_asking)) {
         if (asking.cluster == cluster && asking.dialog && asking.dialog->asking())
-            asking.dialog->offer(asking.planner(*snapshot));
+            offer(asking, asking.planner(*snapshot));
     }
     for (const Entry &entry : m_entries) {
         if (entry.record->cluster() == cluster)

@@ -58,11 +58,15 @@ private:
         QString cluster;
         Core::Planner planner;
         QPointer<ActionDialog> dialog;
+        // The last plan whose query was sent; shared by the copies of this entry.
+        std::shared_ptr<std::optional<Core::ActionPlan>> provisional
+            = std::make_shared<std::optional<Core::ActionPlan>>();
     };
     ActionDialog *dialog(const Asking &asking, const Core::ActionPlan &plan);
     void start(const Asking &asking, const Core::ActionPlan &shown, const Core::Approval &approval);
     void planAgain(const Asking &asking);
     void compare(const QString &cluster);
+    void offer(const Asking &asking, const Core::ActionPlan &plan);
     const ActionRecord *runningOn(const QString &cluster) const; // empty: anywhere; null: none
     void tellStopped(const Entry &entry) const;
 

@@ -96,6 +96,8 @@ QString ActionDialog::whyNot() const
         return tr("It was confirmed already.");
     if (!m_whyNever.isEmpty())
         return m_whyNever;
+    if (m_plan.query)
+        return tr("Simulating the change…");
     if (m_newer)
         return tr("The plan has changed: read it before you confirm.");
     return ActionText::whyNot(m_plan, m_fields->approval());

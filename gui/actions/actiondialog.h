@@ -41,6 +41,8 @@ public:
     // The picture has moved and the plan would be another one now: said, and nothing can be
     // confirmed until it was looked at. The plan that is shown takes that back.
     void offer(const Core::ActionPlan &now);
+    // Replaces a provisional plan, which cannot be confirmed, by the complete one.
+    void complete(const Core::ActionPlan &plan) { ask(plan); }
     // It ended otherwise than wished: guests that ran when it began and stand still now, by name,
     // and what starts the first of them.
     void tellStopped(const QStringList &guests, const std::optional<ActionOffer> &start);

@@ -128,6 +128,21 @@ ActionRunPtr ActionRunner::run(Planner planner, ActionPlan shown, Approval appro
     return run;
 }
 
+QFuture<Expected<CommandOutput>> ActionSource::answer(const PlanQuery &query)
+{
+    return QtFuture::makeReadyFuture(Expected<CommandOutput>(
+        failure(ErrorKind::Unreachable, Message::tr("%1 is not connected", {query.on.text()}))));
+}
+
+QFuture<Expected<CommandOutput>> ActionRunner::answer(const PlanQuery &query)
+{
+    Transport *transport = m_reach.transport(query.on);
+    if (!transport || transport->state() != TransportState::Ready)
+        return ActionSource::answer(query);
+    return transport->run(
+        elevated(query.command, m_reach.context(query.on), m_reach.sudo(query.on)));
+}
+
 void ActionRunner::concludeUnfinished()
 {
     if (!m_setup.journal)

@@ -81,6 +81,8 @@ public:
     using QObject::QObject;
     // Never null. Everything comes by its signals and later than the return, a refusal too.
     virtual ActionRunPtr run(Planner planner, ActionPlan shown, Approval approval) = 0;
+    // Runs the query of a provisional plan. It takes no lock and is not in the audit log.
+    virtual QFuture<Expected<CommandOutput>> answer(const PlanQuery &query);
     virtual UserRole role() const { return UserRole::Administrator; } // of the person, enforced
 };
 
@@ -107,6 +109,7 @@ public:
     ~ActionRunner() override;
 
     ActionRunPtr run(Planner planner, ActionPlan shown, Approval approval) override;
+    QFuture<Expected<CommandOutput>> answer(const PlanQuery &query) override;
     void setRole(UserRole role) { m_setup.role = role; } // of what begins from now on
     UserRole role() const override { return m_setup.role; }
     // Finished once the nodes have the lease of the last action back, or as good as. A program that

@@ -143,6 +143,8 @@ ActionPlan ActionWork::plannedAgain()
     for (int look = 1;; ++look) {
         const SnapshotPtr seen = m_shell.freshSnapshot();
         ActionPlan now = m_run.planner()(*seen);
+        if (const std::optional<PlanQuery> query = now.query)
+            now = query->complete(m_shell.run(query->on, query->command));
         const bool gone = std::ranges::any_of(m_run.plan().touches, [&](const NodeName &node) {
             const ContactState contact = seen->machines.value(node).contact.state;
             return contact == ContactState::Silent || contact == ContactState::Lost;
