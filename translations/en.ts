@@ -236,6 +236,27 @@
             <numerusform>%n guests of %1 stop at once, and start nowhere: %2</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Ready, %n design risk(s)</source>
+        <translation>
+            <numerusform>Ready, %n design risk</numerusform>
+            <numerusform>Ready, %n design risks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more resource(s) differ</source>
+        <translation>
+            <numerusform>%n more resource differs</numerusform>
+            <numerusform>%n more resources differ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clone(s) running</source>
+        <translation>
+            <numerusform>%n clone running</numerusform>
+            <numerusform>%n clones running</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::ActionText</name>

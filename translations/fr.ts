@@ -281,10 +281,6 @@
         <translation>%1 sur %2&#xa0;: %3</translation>
     </message>
     <message>
-        <source>%1 runs cluster.conf version %2</source>
-        <translation>%1 utilise la version %2 de cluster.conf</translation>
-    </message>
-    <message>
         <source>guest %1 has a process on %2</source>
         <translation>la VM %1 a un processus sur %2</translation>
     </message>
@@ -846,6 +842,7 @@
     </message>
     <message>
         <source>Next failure</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Tolérance à la panne</translation>
     </message>
     <message>
@@ -6261,10 +6258,12 @@
     </message>
     <message>
         <source>Yes</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Oui</translation>
     </message>
     <message>
         <source>Yes, but for %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Oui, sauf %1</translation>
     </message>
     <message>
@@ -6905,6 +6904,7 @@
     </message>
     <message>
         <source>Take away the rule that the move of %1 left, if it stays there without it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Retirer la règle laissée par le déplacement de %1, si elle y reste sans cette règle</translation>
     </message>
     <message>
@@ -6981,6 +6981,7 @@
     </message>
     <message>
         <source>%1 fences %2: its device answered the last check</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 fence %2&#xa0;: son dispositif a répondu au dernier contrôle</translation>
     </message>
     <message>
@@ -7364,6 +7365,7 @@
     </message>
     <message>
         <source>restart on %1, where it ran before</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>redémarrage sur %1, où elle a déjà tourné</translation>
     </message>
     <message>
@@ -7376,6 +7378,7 @@
     </message>
     <message>
         <source>Pacemaker leaves %1 alone already</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pacemaker ne gère déjà plus %1</translation>
     </message>
     <message>
@@ -7416,6 +7419,7 @@
     </message>
     <message>
         <source>Moved to the other node, some with an outage: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Déplacées vers l’autre nœud, certaines avec une coupure&#xa0;: %1</translation>
     </message>
     <message>
@@ -7484,6 +7488,7 @@
     </message>
     <message>
         <source>%1 moves at once if Pacemaker would rather run it on the other node</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 se déplace aussitôt si Pacemaker préfère l’autre nœud pour elle</translation>
     </message>
     <message>
@@ -8764,7 +8769,6 @@
     </message>
     <message>
         <source>rgmanager runs on %1</source>
-        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>rgmanager tourne sur %1</translation>
     </message>
     <message>
@@ -9721,6 +9725,419 @@
         <source>nothing else awaits a decision</source>
         <translation>rien d’autre n’attend de décision</translation>
     </message>
+    <message>
+        <source>%1 is not connected</source>
+        <translation>%1 n’est pas connecté</translation>
+    </message>
+    <message>
+        <source>Stay down: %1. Restart on %2: %3</source>
+        <translation>Restent à l’arrêt&#xa0;: %1. Redémarrent sur %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>“%1” must be a list of strings.</source>
+        <translation>«&#xa0;%1&#xa0;» doit être une liste de chaînes.</translation>
+    </message>
+    <message>
+        <source>accept or reopen a design risk</source>
+        <translation>accepter ou rouvrir un risque de conception</translation>
+    </message>
+    <message>
+        <source>An accepted risk stays listed, but the Failover verdict no longer counts it. The status command shows the ID of each risk. Only the profile is changed.</source>
+        <translation>Un risque accepté reste affiché, mais le verdict de tolérance à la panne ne le compte plus. La commande status donne l’ID de chaque risque. Seul le profil est modifié.</translation>
+    </message>
+    <message>
+        <source>expected a CLUSTER, accept or reopen, and an ID</source>
+        <translation>il faut un CLUSTER, accept ou reopen, et un ID</translation>
+    </message>
+    <message>
+        <source>unknown risk %1; expected one of: %2</source>
+        <translation>risque %1 inconnu&#xa0;; valeurs possibles&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Risk %1 is accepted.</source>
+        <translation>Le risque %1 est accepté.</translation>
+    </message>
+    <message>
+        <source>Risk %1 is open.</source>
+        <translation>Le risque %1 est ouvert.</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>accepté</translation>
+    </message>
+    <message>
+        <source>Design risks:</source>
+        <translation>Risques de conception&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>Tolérance à la panne</translation>
+    </message>
+    <message>
+        <source>which HA manager the cluster uses</source>
+        <translation>le gestionnaire HA du cluster</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum until it has seen the other node</source>
+        <translation>%1 n’a pas le quorum tant qu’il n’a pas vu l’autre nœud</translation>
+    </message>
+    <message>
+        <source>which node keeps the deciding vote</source>
+        <translation>quel nœud garde le vote décisif</translation>
+    </message>
+    <message>
+        <source>the cluster continues over another link</source>
+        <translation>le cluster continue par un autre lien</translation>
+    </message>
+    <message>
+        <source>cluster link cut</source>
+        <translation>lien du cluster coupé</translation>
+    </message>
+    <message>
+        <source>the cluster link</source>
+        <translation>le lien du cluster</translation>
+    </message>
+    <message>
+        <source>No failover if the cluster link fails: %1</source>
+        <translation>Pas de bascule si le lien du cluster tombe&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>I/O suspended on %1</source>
+        <translation>E/S suspendues sur %1</translation>
+    </message>
+    <message>
+        <source>DRBD blocks all reads and writes on %1</source>
+        <translation>DRBD bloque toutes les lectures et écritures sur %1</translation>
+    </message>
+    <message>
+        <source>No replication</source>
+        <translation>Pas de réplication</translation>
+    </message>
+    <message>
+        <source>the cluster has no DRBD resource and no replication job</source>
+        <translation>le cluster n’a ni ressource DRBD ni tâche de réplication</translation>
+    </message>
+    <message>
+        <source>It resumes when it sees %1 again</source>
+        <translation>Il reprendra dès qu’il reverra %1</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Prêt</translation>
+    </message>
+    <message numerus="yes">
+        <source>Ready, %n design risk(s)</source>
+        <translation>
+            <numerusform>Prêt, %n risque de conception</numerusform>
+            <numerusform>Prêt, %n risques de conception</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (not under HA: %2)</source>
+        <translation>%1 (hors HA&#xa0;: %2)</translation>
+    </message>
+    <message>
+        <source>No guest is under HA</source>
+        <translation>Aucune VM n’est en HA</translation>
+    </message>
+    <message>
+        <source>no guest restarts if its node fails</source>
+        <translation>aucune VM ne redémarre si son nœud tombe</translation>
+    </message>
+    <message>
+        <source>both nodes keep quorum; %1 survives because its fencing is delayed</source>
+        <translation>les deux nœuds gardent le quorum&#xa0;; %1 survit car son fencing est retardé</translation>
+    </message>
+    <message>
+        <source>the cluster&apos;s rules allow it on %1</source>
+        <translation>les règles du cluster l’autorisent sur %1</translation>
+    </message>
+    <message>
+        <source>%1 runs configuration version %2</source>
+        <translation>%1 utilise la version %2 de la configuration</translation>
+    </message>
+    <message>
+        <source>the DRBD quorum setting of %1 on %2</source>
+        <translation>le réglage du quorum DRBD de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 loses its DRBD quorum on %2</source>
+        <translation>%1 perd son quorum DRBD sur %2</translation>
+    </message>
+    <message>
+        <source>%1 has every bridge that it uses</source>
+        <translation>%1 a tous les ponts nécessaires</translation>
+    </message>
+    <message>
+        <source>which bridges it uses</source>
+        <translation>les ponts qu’elle utilise</translation>
+    </message>
+    <message>
+        <source>The section “%1” is missing</source>
+        <translation>La section «&#xa0;%1&#xa0;» manque</translation>
+    </message>
+    <message>
+        <source>Stopped, and started nowhere: %1</source>
+        <translation>Arrêt sans redémarrage&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Moved with an outage: %1</source>
+        <translation>Déplacement avec interruption&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Restarted in place: %1</source>
+        <translation>Redémarrage sur place&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Migrated live: %1</source>
+        <translation>Migration à chaud&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Started: %1</source>
+        <translation>Démarrage&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>This causes a lasting outage that you did not request: %1</source>
+        <translation>Cette action provoque un arrêt durable que vous n’avez pas demandé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Remove the location constraint if the move failed</source>
+        <translation>Retirer la contrainte de placement si le déplacement a échoué</translation>
+    </message>
+    <message>
+        <source>Remove the location constraint</source>
+        <translation>Retirer la contrainte de placement</translation>
+    </message>
+    <message>
+        <source>The effect on other resources is unknown, because the simulation failed: %1</source>
+        <translation>L’effet sur les autres ressources est inconnu, car la simulation a échoué&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker would not carry this out: %1</source>
+        <translation>Pacemaker n’appliquerait pas cette action&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>A location constraint stays in place, because %1 would move back without it</source>
+        <translation>Une contrainte de placement reste en place, car sans elle %1 reviendrait en arrière</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>sur %1</translation>
+    </message>
+    <message>
+        <source>on %1, promoted on %2</source>
+        <translation>sur %1, promu sur %2</translation>
+    </message>
+    <message>
+        <source>Failed action: %1 of %2 on %3</source>
+        <translation>Action en échec&#xa0;: %1 de %2 sur %3</translation>
+    </message>
+    <message>
+        <source>Failed action: %1 of %2 on %3 (%4)</source>
+        <translation>Action en échec&#xa0;: %1 de %2 sur %3 (%4)</translation>
+    </message>
+    <message>
+        <source>%1 is %2 instead of %3</source>
+        <translation>%1 est %2 (état prévu&#xa0;: %3)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more resource(s) differ</source>
+        <translation>
+            <numerusform>%n autre ressource diffère</numerusform>
+            <numerusform>%n autres ressources diffèrent</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Pacemaker has settled in another state: %1</source>
+        <translation>Pacemaker s’est stabilisé dans un autre état&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker is still busy</source>
+        <translation>Pacemaker est encore occupé</translation>
+    </message>
+    <message>
+        <source>%1 would power itself off: %3, the fence device for %2, has the address of the BMC of %1</source>
+        <translation>%1 s’éteindrait lui-même&#xa0;: %3, le dispositif de fencing de %2, a l’adresse de la carte IPMI de %1</translation>
+    </message>
+    <message>
+        <source>whether %1 can fence %2 (fencing levels by node attribute are not checked)</source>
+        <translation>si %1 peut fencer %2 (les niveaux de fencing par attribut de nœud ne sont pas vérifiés)</translation>
+    </message>
+    <message>
+        <source>%1 fences %2 with %3</source>
+        <translation>%1 fence %2 avec %3</translation>
+    </message>
+    <message>
+        <source>%1 waits until the SBD watchdog has reset %2</source>
+        <translation>%1 attend que le watchdog SBD ait réinitialisé %2</translation>
+    </message>
+    <message>
+        <source>%1 has no fence device for %2</source>
+        <translation>%1 n’a aucun dispositif de fencing pour %2</translation>
+    </message>
+    <message>
+        <source>the last attempt to fence %2 failed</source>
+        <translation>la dernière tentative de fencing de %2 a échoué</translation>
+    </message>
+    <message>
+        <source>The fence device %1 failed on %2 and has recovered</source>
+        <translation>Le dispositif de fencing %1 a échoué sur %2, puis s’est rétabli</translation>
+    </message>
+    <message>
+        <source>The last attempt to fence %1 failed. Fix the device, then fence the node again or run “stonith_admin --cleanup --history %1”.</source>
+        <translation>La dernière tentative de fencing de %1 a échoué. Réparez le dispositif, puis fencez de nouveau le nœud ou lancez «&#xa0;stonith_admin --cleanup --history %1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>%1 has reached its migration-threshold on %2 and needs a cleanup</source>
+        <translation>%1 a atteint son migration-threshold sur %2 et demande un nettoyage</translation>
+    </message>
+    <message>
+        <source>DRBD&apos;s fence-peer handler forbids promoting %1 on %2 (constraint %3)</source>
+        <translation>Le handler fence-peer de DRBD interdit de promouvoir %1 sur %2 (contrainte %3)</translation>
+    </message>
+    <message>
+        <source>%1 is already stopped</source>
+        <translation>%1 est déjà à l’arrêt</translation>
+    </message>
+    <message>
+        <source>%1 keeps running</source>
+        <translation>%1 continue de tourner</translation>
+    </message>
+    <message>
+        <source>%1 stays stopped (%2)</source>
+        <translation>%1 reste à l’arrêt (%2)</translation>
+    </message>
+    <message>
+        <source>%1 stays stopped; check its group, its constraints and its dependencies</source>
+        <translation>%1 reste à l’arrêt&#xa0;; vérifiez son groupe, ses contraintes et ses dépendances</translation>
+    </message>
+    <message>
+        <source>%1 is already running</source>
+        <translation>%1 tourne déjà</translation>
+    </message>
+    <message>
+        <source>%1 does not move to %2; check its constraints and dependencies</source>
+        <translation>%1 ne se déplace pas vers %2&#xa0;; vérifiez ses contraintes et ses dépendances</translation>
+    </message>
+    <message>
+        <source>%1 does not move to %2 (%3)</source>
+        <translation>%1 ne se déplace pas vers %2 (%3)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be moved, because it does not run on exactly one node</source>
+        <translation>Impossible de déplacer %1, qui ne tourne pas sur exactement un nœud</translation>
+    </message>
+    <message>
+        <source>%1 may start, or move back to the node on which it failed</source>
+        <translation>%1 peut démarrer, ou revenir sur le nœud de son échec</translation>
+    </message>
+    <message>
+        <source>%1 has no failed action and no fail count</source>
+        <translation>%1 n’a ni action en échec ni compteur d’échecs</translation>
+    </message>
+    <message>
+        <source>%1 still has a failure</source>
+        <translation>%1 a encore un échec</translation>
+    </message>
+    <message>
+        <source>%1 stays managed</source>
+        <translation>Pacemaker continue de gérer %1</translation>
+    </message>
+    <message>
+        <source>%1 stays unmanaged; check the resource defaults, its node and its failures</source>
+        <translation>Pacemaker ne gère toujours pas %1&#xa0;; vérifiez les valeurs par défaut des ressources, son nœud et ses échecs</translation>
+    </message>
+    <message>
+        <source>%1 is still banned from a node</source>
+        <translation>Une règle écarte encore %1 d’un nœud</translation>
+    </message>
+    <message>
+        <source>Pacemaker has no resource, group or clone of that name</source>
+        <translation>Pacemaker n’a ni ressource, ni groupe, ni clone de ce nom</translation>
+    </message>
+    <message>
+        <source>%1 is not in standby</source>
+        <translation>%1 n’est pas en standby</translation>
+    </message>
+    <message>
+        <source>Pacemaker would fence %1, which is outside the cluster and still runs %2. Let it join first.</source>
+        <translation>Pacemaker fencerait %1, qui est hors du cluster et exécute encore %2. Faites-le d’abord rejoindre le cluster.</translation>
+    </message>
+    <message>
+        <source>where Pacemaker would place the resources (%1)</source>
+        <translation>où Pacemaker placerait les ressources (%1)</translation>
+    </message>
+    <message>
+        <source>where Pacemaker would place the resources (waiting for crm_simulate)</source>
+        <translation>où Pacemaker placerait les ressources (en attente de crm_simulate)</translation>
+    </message>
+    <message>
+        <source>Pacemaker would not promote it on %1; check its promotion score and constraints</source>
+        <translation>pas de promotion sur %1&#xa0;; vérifiez le score de promotion et les contraintes</translation>
+    </message>
+    <message>
+        <source>Pacemaker would not start it on %1; check its constraints and dependencies</source>
+        <translation>pas de démarrage sur %1&#xa0;; vérifiez les contraintes et les dépendances</translation>
+    </message>
+    <message>
+        <source>Pacemaker would stop it on %1</source>
+        <translation>arrêt par Pacemaker sur %1</translation>
+    </message>
+    <message>
+        <source>restart on %1 after a resource that it depends on</source>
+        <translation>redémarrage sur %1 à la suite d’une dépendance</translation>
+    </message>
+    <message>
+        <source>move to %1, which still has the network</source>
+        <translation>déplacement vers %1, qui a toujours le réseau</translation>
+    </message>
+    <message>
+        <source>Unmanaged, so still running on %1 afterwards: %2. Let %1 join again before Pacemaker manages them, or it is fenced.</source>
+        <translation>Non gérées, ces ressources continueront de tourner sur %1&#xa0;: %2. Faites revenir %1 avant que Pacemaker ne les gère, sinon il sera fencé.</translation>
+    </message>
+    <message>
+        <source>crm_simulate failed on %1</source>
+        <translation>crm_simulate a échoué sur %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker does not recover it until it is cleaned up</source>
+        <translation>Pacemaker attend un nettoyage pour la rétablir</translation>
+    </message>
+    <message>
+        <source>Pacemaker is recovering it</source>
+        <translation>Pacemaker est en train de la rétablir</translation>
+    </message>
+    <message>
+        <source>Stopped on every node: %1</source>
+        <translation>À l’arrêt sur tous les nœuds&#xa0;: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clone(s) running</source>
+        <translation>
+            <numerusform>%n clone actif</numerusform>
+            <numerusform>%n clones actifs</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>whether %1 runs on %2</source>
+        <translation>si %1 tourne sur %2</translation>
+    </message>
+    <message>
+        <source>restart on %1 (no DRBD disk to check)</source>
+        <translation>redémarrage sur %1 (aucun disque DRBD à vérifier)</translation>
+    </message>
+    <message>
+        <source>left to Pacemaker&apos;s probes and connectivity rules on %1</source>
+        <translation>confié aux sondes et aux règles de connectivité de Pacemaker sur %1</translation>
+    </message>
+    <message>
+        <source>no VM or container needs memory on %1</source>
+        <translation>aucune VM ni aucun conteneur n’a besoin de mémoire sur %1</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Vérification…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -9909,6 +10326,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>The same action would take other steps now.</source>
         <translation>La même action suivrait maintenant d’autres étapes.</translation>
+    </message>
+    <message>
+        <source>Simulating the change…</source>
+        <translation>Simulation de la modification…</translation>
     </message>
 </context>
 <context>
@@ -12123,6 +12544,14 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <source>Survived alone, but not one after the other:</source>
         <translation>Chacune est tenue seule, mais pas l’une après l’autre&#xa0;:</translation>
     </message>
+    <message>
+        <source>Design risks (accept them in “What if…”):</source>
+        <translation>Risques de conception (à accepter dans «&#xa0;Et si…&#xa0;»)&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Accepted: %1</source>
+        <translation>Accepté&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::GuestModel</name>
@@ -12174,10 +12603,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>DONNÉES</translation>
     </message>
     <message>
-        <source>NEXT FAILURE</source>
-        <translation>TOLÉRANCE À LA PANNE</translation>
-    </message>
-    <message>
         <source>Repair…</source>
         <translation>Réparer…</translation>
     </message>
@@ -12208,6 +12633,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>Copy the report</source>
         <translation>Copier le compte rendu</translation>
+    </message>
+    <message>
+        <source>FAILOVER</source>
+        <translation>TOLÉRANCE À LA PANNE</translation>
     </message>
 </context>
 <context>
@@ -12528,10 +12957,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Données</translation>
     </message>
     <message>
-        <source>Next failure</source>
-        <translation>Tolérance à la panne</translation>
-    </message>
-    <message>
         <source>Nothing selected</source>
         <translation>Aucune sélection</translation>
     </message>
@@ -12590,6 +13015,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>in %1, %2 does not tell</source>
         <translation>dans %1, %2 n’en dit rien</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>Tolérance à la panne</translation>
     </message>
 </context>
 <context>
@@ -13189,12 +13618,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Commutateur</translation>
     </message>
     <message>
-        <source>What feeds it: “UPS A”, or “A, B” for two. What hangs on the same one alone is lost together: Next failure counts with it.</source>
-        <translation>Ce qui l’alimente&#xa0;: «&#xa0;Onduleur A&#xa0;», ou «&#xa0;A, B&#xa0;» s’il y en a deux. Ce qui dépend du même, et de lui seul, se perd ensemble&#xa0;: la tolérance à la panne en tient compte.</translation>
-    </message>
-    <message>
         <source>What its network and its BMC hang on, likewise.</source>
         <translation>Ce dont dépendent son réseau et sa carte IPMI, de même.</translation>
+    </message>
+    <message>
+        <source>What feeds it: “UPS A”, or “A, B” for two. What hangs on the same one alone is lost together: the Failover verdict includes it.</source>
+        <translation>Son alimentation&#xa0;: «&#xa0;Onduleur A&#xa0;», ou «&#xa0;A, B&#xa0;» s’il y en a deux. Ce qui dépend d’une seule et même source tombe ensemble&#xa0;: le verdict de tolérance à la panne en tient compte.</translation>
     </message>
 </context>
 <context>
@@ -14891,6 +15320,18 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>What comes of it is listed here, with its times.</source>
         <translation>Ce qui en découle s’affiche ici, avec les délais.</translation>
+    </message>
+    <message>
+        <source>Design risks</source>
+        <translation>Risques de conception</translation>
+    </message>
+    <message>
+        <source>Simulate</source>
+        <translation>Simuler</translation>
+    </message>
+    <message>
+        <source>Accept this risk</source>
+        <translation>Accepter ce risque</translation>
     </message>
 </context>
 <context>

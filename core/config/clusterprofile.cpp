@@ -259,6 +259,7 @@ Expected<ClusterProfile> profileFromJson(const QByteArray &json)
                     Message::tr("“%1” is longer than 64 characters or has a blank at an end."));
     profile.ipmiFromWorkstation = reader.flag(QStringLiteral("ipmiFromWorkstation"), true);
     profile.role = UserRole(reader.word(QStringLiteral("role"), roles, 0));
+    profile.acceptedRisks = reader.texts(QStringLiteral("acceptedRisks"));
     const Expected<QList<ProfileMachine>> machines
         = machinesFrom(reader.requiredArray(QStringLiteral("machines")));
     if (machines)
@@ -283,6 +284,8 @@ QByteArray toJson(const ClusterProfile &profile)
     object[QStringLiteral("ipmiFromWorkstation")] = profile.ipmiFromWorkstation;
     if (profile.role != UserRole::Viewer)
         object[QStringLiteral("role")] = roles.at(int(profile.role));
+    if (!profile.acceptedRisks.isEmpty())
+        object[QStringLiteral("acceptedRisks")] = QJsonArray::fromStringList(profile.acceptedRisks);
     object[QStringLiteral("machines")] = machines;
     return QJsonDocument(object).toJson();
 }

@@ -44,6 +44,7 @@ struct ClusterProfile {
     bool ipmiFromWorkstation = true; // many BMC networks are closed to workstations
     UserRole role = UserRole::Viewer; // until somebody chooses
     QJsonObject unknown;
+    QStringList acceptedRisks = {}; // ids of the design risks that the user has accepted
     friend bool operator==(const ClusterProfile &, const ClusterProfile &) = default;
 };
 

@@ -88,6 +88,20 @@ int JsonObjectReader::word(const QString &key, const QStringList &words, int abs
     return found < 0 ? absent : int(found);
 }
 
+QStringList JsonObjectReader::texts(const QString &key)
+{
+    const QJsonValue value = take(key);
+    const QJsonArray items = value.toArray();
+    QStringList list;
+    for (const auto &item : items) {
+        if (item.isString())
+            list << item.toString();
+    }
+    if (list.size() != items.size() || (!value.isUndefined() && !value.isArray()))
+        fail(key, Message::tr("“%1” must be a list of strings."));
+    return list;
+}
+
 QJsonArray JsonObjectReader::requiredArray(const QString &key)
 {
     const QJsonValue value = take(key);

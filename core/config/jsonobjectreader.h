@@ -22,6 +22,7 @@ public:
     int integer(const QString &key, int absent, int smallest, int largest);
     bool flag(const QString &key, bool absent);
     int word(const QString &key, const QStringList &words, int absent); // its index
+    QStringList texts(const QString &key); // empty if absent
     QJsonArray requiredArray(const QString &key);
 
     void fail(const QString &key, Message why); // why: with %1 for the key

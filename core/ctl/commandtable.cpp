@@ -9,6 +9,7 @@
 #include "core/ctl/journal.h"
 #include "core/ctl/lint.h"
 #include "core/ctl/parse.h"
+#include "core/ctl/risk.h"
 #include "core/ctl/splitbrain.h"
 #include "core/ctl/status.h"
 #include "core/ctl/verbs.h"
@@ -32,6 +33,12 @@ constexpr std::array commands{
                    "Core",
                    "CLUSTER is the name of a saved cluster or the file of its profile. --watch "
                    "goes on and prints one JSON line a change. Exit status 0: healthy, 1: not.")},
+    Subcommand{"risk", runRisk, QT_TRANSLATE_NOOP("Core", "accept or reopen a design risk"),
+               "risk CLUSTER accept|reopen ID",
+               QT_TRANSLATE_NOOP(
+                   "Core",
+                   "An accepted risk stays listed, but the Failover verdict no longer counts it. "
+                   "The status command shows the ID of each risk. Only the profile is changed.")},
     Subcommand{
         "lint", runLint, QT_TRANSLATE_NOOP("Core", "check a cluster.conf off line"),
         "lint FILE [--against RUNNING] [--json]",
@@ -181,9 +188,20 @@ QString helpText(const Subcommand &command)
     return text;
 }
 
+QByteArray printable(QString text)
+{
+    text.replace(QStringLiteral("\r\n"), QStringLiteral("\n"));
+    for (QChar &character : text) {
+        if (character.category() == QChar::Other_Control && character != u'\n'
+            && character != u'\t')
+            character = QChar::ReplacementCharacter;
+    }
+    return text.toUtf8();
+}
+
 void say(const QString &text)
 {
-    Core::writeTo(stdout, text.toUtf8());
+    Core::writeTo(stdout, printable(text));
 }
 
 void sayLine(const Core::Message &text)
@@ -193,7 +211,7 @@ void sayLine(const Core::Message &text)
 
 void complain(const QString &text)
 {
-    Core::writeTo(stderr, (QStringLiteral("binomectl: ") + text + u'\n').toUtf8());
+    Core::writeTo(stderr, printable(QStringLiteral("binomectl: ") + text + u'\n'));
 }
 
 void complain(const Core::Message &text)

@@ -40,10 +40,15 @@ void declineQuestions(Session &session)
 }
 } // namespace
 
+QString profileFileOf(const QString &cluster)
+{
+    const QString named = profilePath(cluster);
+    return QFileInfo(named).isFile() ? named : cluster;
+}
+
 std::variant<ClusterProfile, int> profileOf(const QString &cluster, const char *commandName)
 {
-    const QString named = profilePath(cluster); // else it is the path of its file
-    const QString file = QFileInfo(named).isFile() ? named : cluster;
+    const QString file = profileFileOf(cluster);
     if (!QFileInfo(file).isFile())
         return wrongUsage(Message::tr("no cluster is called %1", {cluster}), commandName);
     const Expected<LoadedProfile> loaded = loadProfile(file);

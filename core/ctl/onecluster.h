@@ -12,6 +12,8 @@
 // What every command that talks to a cluster begins with.
 namespace Ctl
 {
+// `cluster` is the name of a saved cluster or the path of a profile.
+QString profileFileOf(const QString &cluster);
 // The profile called so, or in that file. The exit code when there is none; it was said why.
 std::variant<Core::ClusterProfile, int> profileOf(const QString &cluster, const char *commandName);
 

@@ -3,6 +3,7 @@
 #include "core/ctl/statusjson.h"
 
 #include "core/ctl/statusfacts.h"
+#include "core/model/designrisks.h"
 #include "core/model/freshfacts.h"
 #include "core/model/incident.h"
 #include "core/model/nextfailure.h"
@@ -56,7 +57,8 @@ void writeSentences(JsonWriter &json, const Verdict &verdict)
 {
     json.members({{"verdict", scriptWord(verdictWords, verdict.state)},
                   {"headline", orNull(rendered(verdict.headline))},
-                  {"reason", orNull(rendered(verdict.reason))}});
+                  {"reason", orNull(rendered(verdict.reason))},
+                  {"applies", verdict.applies}});
 }
 
 void writeVerdict(JsonWriter &json, const Verdict &verdict)
@@ -82,9 +84,20 @@ void writeConsequence(JsonWriter &json, const Consequence &line)
                  {"evidence", listOf(line.evidence, writeEvidence)}});
 }
 
+void writeRequirement(JsonWriter &json, const Requirement &requirement)
+{
+    json.object({{"kind", word(requirement.kind)},
+                 {"state", word(requirement.state)},
+                 {"message", rendered(requirement.text)},
+                 {"evidence", listOf(requirement.evidence, writeEvidence)}});
+}
+
 void writeFate(JsonWriter &json, const GuestFate &guest)
 {
-    json.object({{"vmid", guest.id}, {"fate", word(guest.fate)}});
+    json.object({{"vmid", guest.id},
+                 {"name", guest.name},
+                 {"fate", word(guest.fate)},
+                 {"requirements", listOf(guest.requirements, writeRequirement)}});
 }
 
 void writeForetold(JsonWriter &json, const Foretold &foretold)
@@ -99,6 +112,10 @@ void writeForetold(JsonWriter &json, const Foretold &foretold)
                   {"outcome", orNull(rendered(outcomeOf(foretold)))},
                   {"timeline", listOf(foretold.timeline, writeConsequence)},
                   {"vms", listOf(foretold.guests, writeFate)}});
+    if (foretold.designRisk)
+        json.member("designRisk", riskId(foretold.failures));
+    if (foretold.accepted)
+        json.member("accepted", true);
     json.endObject();
 }
 
@@ -146,6 +163,31 @@ void writeServices(JsonWriter &json, const SnapshotStore &store)
     });
 }
 
+void writeResources(JsonWriter &json, const ClusterSnapshot &snapshot)
+{
+    PacemakerStatus status;
+    EvidenceRef evidence;
+    if (haView(snapshot, &evidence))
+        status = machineOf(snapshot, evidence.machine).pacemaker.value.value_or(PacemakerStatus());
+    json.array(status.resources, [&status](JsonWriter &to, const PacemakerResource &resource) {
+        QList<PacemakerFailCount> counts = status.failCounts;
+        counts.removeIf(
+            [&](const PacemakerFailCount &one) { return one.resource != baseId(resource.id); });
+        const auto writeCount = [](JsonWriter &list, const PacemakerFailCount &one) {
+            list.object({{"node", one.node}, {"count", one.count}, {"bansNode", one.bansNode()}});
+        };
+        to.object({{"id", resource.id},
+                   {"agent", resource.agent},
+                   {"parent", orNull(resource.top)},
+                   {"parentKind", orNull(word(resource.topKind))},
+                   {"role", orNull(word(resource.role))},
+                   {"nodes", resource.nodes},
+                   {"managed", resource.managed},
+                   {"failed", resource.failed},
+                   {"failCounts", listOf(counts, writeCount)}});
+    });
+}
+
 void writeGuest(JsonWriter &json, const GuestView &guest, const SnapshotStore &store)
 {
     json.object(
@@ -168,6 +210,7 @@ void writeVerdicts(JsonWriter &json, const Health &health, const ClusterSnapshot
     json.beginObject();
     writeSentences(json, health.nextFailure);
     json.members({{"foretold", listOf(health.failures, writeForetold)},
+                  {"designRisks", listOf(health.designRisks, writeForetold)},
                   {"pairs",
                    listOf(hurtingPairs(health.failures, snapshot, replicationOf(snapshot)),
                           writeForetold)}});
@@ -207,6 +250,7 @@ QByteArray statusDocument(const SnapshotStore &store, const QDateTime &at,
          {"machines", listOf(snapshot.machines, withStore(writeMachine))},
          {"links", listOf(snapshot.links, withStore(writeLink))},
          {"services", [&](JsonWriter &to) { writeServices(to, store); }},
+         {"resources", [&](JsonWriter &to) { writeResources(to, snapshot); }},
          {"vms", [&](JsonWriter &to) { to.array(guestsOf(snapshot), withStore(writeGuest)); }},
          {"findings", listOf(health.findings, writeFinding)}});
     return json.document();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/statustext.h"
 
+#include "core/model/designrisks.h"
 #include "core/model/incident.h"
 #include "core/model/nextfailure.h"
 #include "core/model/verdicts.h"
@@ -101,9 +102,9 @@ QStringList verdictRow(const QString &name, const Verdict &verdict)
 {
     QString words = rendered(verdict.headline);
     const QString reason = rendered(verdict.reason);
-    if (!reason.isEmpty() && reason != words)
+    if (!reason.isEmpty() && !words.contains(reason))
         words += (words.isEmpty() ? QString() : QStringLiteral(" - ")) + reason;
-    return {name, verdictText(verdict.state), words};
+    return {name, verdict.applies ? verdictText(verdict.state) : QStringLiteral("-"), words};
 }
 
 QStringList machineRow(const Machine &machine, const ClusterSnapshot &snapshot)
@@ -120,6 +121,8 @@ QString failuresText(const Health &health, const ClusterSnapshot &snapshot)
 {
     QList<QStringList> rows;
     for (const Foretold &foretold : health.failures) {
+        if (foretold.designRisk)
+            continue;
         rows << QStringList{rendered(sentenceOf(foretold)), verdictText(foretold.state),
                             rendered(outcomeOf(foretold))};
         if (foretold.state == VerdictState::Ok)
@@ -134,6 +137,18 @@ QString failuresText(const Health &health, const ClusterSnapshot &snapshot)
     return rows.isEmpty()
         ? QString()
         : u'\n' + rendered(Message::tr("What would happen next:")) + u'\n' + table(rows);
+}
+
+QString risksText(const Health &health)
+{
+    QList<QStringList> rows;
+    for (const Foretold &risk : health.designRisks)
+        rows << QStringList{riskId(risk.failures),
+                            risk.accepted ? rendered(Message::tr("accepted"))
+                                          : verdictText(risk.state),
+                            rendered(sentenceOf(risk)), rendered(outcomeOf(risk))};
+    return rows.isEmpty() ? QString()
+                          : u'\n' + rendered(Message::tr("Design risks:")) + u'\n' + table(rows);
 }
 
 QString incidentText(const ClusterSnapshot &snapshot, const QDateTime &at)
@@ -175,8 +190,8 @@ QString statusText(const SnapshotStore &store, const QDateTime &at)
     QString text = snapshot.clusterName + QStringLiteral("\n\n") + incidentText(snapshot, at)
         + table({verdictRow(rendered(Message::tr("Service")), health.service),
                  verdictRow(rendered(Message::tr("Data")), health.data),
-                 verdictRow(rendered(Message::tr("Next failure")), health.nextFailure)})
-        + u'\n' + table(machines) + failuresText(health, snapshot);
+                 verdictRow(rendered(Message::tr("Failover")), health.nextFailure)})
+        + u'\n' + table(machines) + failuresText(health, snapshot) + risksText(health);
     for (const Finding &finding : health.findings)
         text += (&finding == &health.findings.first() ? QStringLiteral("\n") : QString())
             + QStringLiteral("- ") + findingText(finding) + u'\n';

@@ -9,26 +9,49 @@
 
 namespace Core
 {
+namespace
+{
+// Until a stack is detected, no requirement can be checked.
+class UndetectedKind : public ClusterKind
+{
+public:
+    UndetectedKind() : ClusterKind({}) { }
+
+    Consequence haManager(const NodeName &, const ClusterSnapshot &) const override
+    {
+        return {.state = VerdictState::Unknown, .text = missing()};
+    }
+    Consequence fencing(const NodeName &victim, bool, const NodeName &by,
+                        const ClusterSnapshot &) const override
+    {
+        return fencingIs(VerdictState::Unknown,
+                         QT_TRANSLATE_NOOP("Core", "whether %1 can fence %2"),
+                         {by.text(), victim.text()}, {});
+    }
+    GuestFate recovery(const GuestView &, const NodeName &, const ClusterSnapshot &) const override
+    {
+        return unchecked();
+    }
+    GuestFate storage(const GuestRestart &) const override { return unchecked(); }
+    GuestFate network(const GuestRestart &) const override { return unchecked(); }
+    Consequence memory(const QList<GuestView> &, const NodeName &, const Takeover &,
+                       const ClusterSnapshot &) const override
+    {
+        return {.state = VerdictState::Unknown, .text = missing()};
+    }
+
+private:
+    static Message missing() { return Message::tr("which HA manager the cluster uses"); }
+    static GuestFate unchecked() { return {.fate = Fate::Unknown, .why = missing()}; }
+};
+} // namespace
+
 Consequence ClusterKind::withoutQuorum(const NodeName &node) const
 {
     return {VerdictState::Warning,
             message(m_traits.withoutQuorum, {node.text()}),
             QStringLiteral("rule 1"),
             {}};
-}
-
-Consequence ClusterKind::fencing(const NodeName &victim, bool, const NodeName &by,
-                                 const ClusterSnapshot &) const
-{
-    return fencingIs(VerdictState::Unknown, QT_TRANSLATE_NOOP("Core", "whether %1 can fence %2"),
-                     {by.text(), victim.text()}, {});
-}
-
-GuestFate ClusterKind::recovery(const GuestView &guest, const NodeName &,
-                                const ClusterSnapshot &) const
-{
-    return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "whether the HA manager works"), {},
-                  guest.evidence);
 }
 
 Consequence fencingIs(VerdictState state, const char *text, const QList<Argument> &words,
@@ -45,8 +68,10 @@ GuestFate fateIs(Fate fate, const char *why, const QList<Argument> &words,
 
 const ClusterKind &kindOf(const ClusterSnapshot &snapshot)
 {
-    static const ClusterKind unknown({});
-    return snapshot.kind ? *snapshot.kind : unknown;
+    static const UndetectedKind unknown;
+    if (snapshot.kind)
+        return *snapshot.kind;
+    return unknown;
 }
 
 bool startsAgain(const Machine &node, const ClusterSnapshot &snapshot)

@@ -45,9 +45,19 @@ struct ClusterTraits {
     bool movesLocalDisks = false; // with a guest that migrates
 };
 
-// What a kind of cluster does by itself when something fails. The failure model knows no tool: it
-// asks here. Pure; a fact that is missing is told as such. The kinds are in core/stack; this one
-// itself answers for a cluster of which nothing is known.
+class Takeover;
+
+// A guest that is to restart on the surviving node.
+struct GuestRestart {
+    const GuestView &guest;
+    NodeName to;
+    bool replicationCut = false; // the replication link failed some time before the node
+    const Takeover &takeover;
+    const ClusterSnapshot &snapshot;
+};
+
+// How a stack reacts to a failure. The failure model knows no tool and queries this interface.
+// Pure; a missing fact is reported as such. The stacks are in core/stack.
 class ClusterKind
 {
 public:
@@ -87,20 +97,59 @@ public:
     {
         return std::nullopt;
     }
-    // Whether `by`, which has quorum, can make sure that the lost `victim` writes no more;
-    // `bmcDied`: the victim's BMC is lost with it.
-    virtual Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
-                                const ClusterSnapshot &snapshot) const;
-    // `by` holds the node for lost and starts nothing of it before it was fenced.
+    // `by` considers the node lost and starts none of its guests until it is fenced.
     virtual bool awaitsFencing(const NodeName & /*victim*/, const NodeName & /*by*/,
                                const ClusterSnapshot & /*snapshot*/) const
     {
         return false;
     }
-    // Whether the guest of a node that was fenced is started on `to`, as far as that is the
-    // cluster's choice.
+    // The Service verdict, extended to what the stack runs besides guests.
+    virtual Verdict serviceVerdict(const Verdict &ofGuests, const ClusterSnapshot &) const
+    {
+        return ofGuests;
+    }
+
+    // The requirements for a restart. They have no default, so every stack must answer each one.
+    // Quorum is counted by the failure model.
+    virtual Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const = 0;
+    // Whether `by` can ensure that `victim` no longer writes. `bmcDied`: the victim's BMC is lost
+    // too.
+    virtual Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
+                                const ClusterSnapshot &snapshot) const = 0;
+    // Whether the cluster's rules start the guest on `to`, with everything it depends on.
     virtual GuestFate recovery(const GuestView &guest, const NodeName &to,
-                               const ClusterSnapshot &snapshot) const;
+                               const ClusterSnapshot &snapshot) const = 0;
+    virtual GuestFate storage(const GuestRestart &restart) const = 0;
+    virtual GuestFate network(const GuestRestart &restart) const = 0;
+    // For all guests together.
+    virtual Consequence memory(const QList<GuestView> &guests, const NodeName &to,
+                               const Takeover &takeover, const ClusterSnapshot &snapshot) const = 0;
+
+    // False: guests restart although their node was not fenced.
+    virtual bool requiresFencing(const NodeName & /*by*/, const ClusterSnapshot &) const
+    {
+        return true;
+    }
+    // The node that survives when both have quorum and fence each other. Empty: either may.
+    virtual NodeName fenceRaceWinner(const ClusterSnapshot &) const { return {}; }
+    // The effect of losing the other node on a guest that runs on `survivor`. None: no effect.
+    virtual std::optional<GuestFate> sideEffect(const GuestView &, const NodeName & /*survivor*/,
+                                                const ClusterSnapshot &) const
+    {
+        return std::nullopt;
+    }
+    // What else is lost when `survivor` is left alone, besides guests.
+    virtual QList<Consequence> otherLosses(const NodeName & /*survivor*/,
+                                           const ClusterSnapshot &) const
+    {
+        return {};
+    }
+    // The guest's node stays a member but loses the users' network. None: the guest stays there.
+    virtual std::optional<GuestFate> afterNetworkLoss(const GuestView &,
+                                                      const ClusterSnapshot &) const
+    {
+        return std::nullopt;
+    }
 
 private:
     const ClusterTraits m_traits;

@@ -40,7 +40,7 @@ bool sameButCounters(const ClusterSnapshot &a, const ClusterSnapshot &b)
 {
     return a.clusterName == b.clusterName && a.links == b.links
         && a.configuration == b.configuration && a.doubled == b.doubled
-        && a.machines.keys() == b.machines.keys()
+        && a.acceptedRisks == b.acceptedRisks && a.machines.keys() == b.machines.keys()
         && std::equal(a.machines.cbegin(), a.machines.cend(), b.machines.cbegin(), sameStates);
 }
 

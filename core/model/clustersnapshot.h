@@ -23,10 +23,12 @@ struct ClusterSnapshot {
         configuration; // of the machine with the highest version that told it
     DoubledGuests doubled; // derived by applied(), too
     const ClusterKind *kind = nullptr; // by the providers of its nodes; asked for with kindOf()
+    QStringList acceptedRisks = {}; // from the profile; see riskId()
     friend bool operator==(const ClusterSnapshot &a, const ClusterSnapshot &b)
     {
         return a.clusterName == b.clusterName && a.machines == b.machines && a.links == b.links
-            && a.configuration == b.configuration && a.doubled == b.doubled;
+            && a.configuration == b.configuration && a.doubled == b.doubled
+            && a.acceptedRisks == b.acceptedRisks;
     }
 };
 using SnapshotPtr = std::shared_ptr<const ClusterSnapshot>;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/model/verdict.h"
+#include "core/model/requirement.h"
 
 #include <chrono>
 
@@ -11,11 +11,20 @@ namespace Core
 {
 // A node that crashes is lost like one that hangs. The BMC of one without power lives on: where
 // both hang on one supply, that is a pair of failures. A node without its network reaches neither
-// its peer nor the quorum disk; the replication has a link of its own.
-enum class FailureKind : quint8 { Hang, PowerLoss, Network, QuorumDisk, ReplicationLink, Bmc };
+// its peer nor the quorum disk; the replication has a link of its own. ClusterLink separates
+// the nodes while both still reach the quorum disk.
+enum class FailureKind : quint8 {
+    Hang,
+    PowerLoss,
+    Network,
+    QuorumDisk,
+    ReplicationLink,
+    ClusterLink,
+    Bmc
+};
 struct Failure {
     FailureKind kind = FailureKind::Hang;
-    NodeName node; // empty for the quorum disk and the replication link
+    NodeName node; // empty for the quorum disk and the links
     friend bool operator==(const Failure &, const Failure &) = default;
 };
 const char *word(FailureKind kind); // of scripts: "node-hangs"
@@ -69,6 +78,7 @@ struct GuestFate {
     QString rule;
     QList<EvidenceRef> evidence;
     NodeName to = {}; // where it restarts
+    QList<Requirement> requirements = {}; // one of each kind if its node is lost; otherwise none
     friend bool operator==(const GuestFate &, const GuestFate &) = default;
 };
 
@@ -78,6 +88,9 @@ struct Foretold {
     QList<Consequence> timeline;
     QList<GuestFate> guests; // those that run now, by id
     QString shared = {}; // the supply or switch that takes all of them down; empty: none does
+    // The outage follows from how the cluster is built, not from a fault in it.
+    bool designRisk = false;
+    bool accepted = false; // the user has accepted this design risk
     friend bool operator==(const Foretold &, const Foretold &) = default;
 };
 Message sentenceOf(const Foretold &foretold); // "UPS A fails: node1 without power"

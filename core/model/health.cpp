@@ -3,6 +3,7 @@
 #include "core/model/health.h"
 
 #include "core/model/clusterkind.h"
+#include "core/model/designrisks.h"
 #include "core/model/drbdfindings.h"
 #include "core/model/drbdpolicy.h"
 #include "core/model/firstof.h"
@@ -143,7 +144,7 @@ Verdict countVerdict(const QList<GuestView> &guests)
         evidence};
 }
 
-Verdict serviceVerdict(const ClusterSnapshot &snapshot)
+Verdict guestsVerdict(const ClusterSnapshot &snapshot)
 {
     const auto anyNode = [&snapshot](bool (*tells)(const Machine &node)) {
         return std::ranges::any_of(snapshot.machines, [tells](const Machine &one) {
@@ -195,6 +196,54 @@ Verdict serviceVerdict(const ClusterSnapshot &snapshot)
     return result;
 }
 
+// A guest still has its process while DRBD holds back its writes.
+Verdict serviceVerdict(const ClusterSnapshot &snapshot, const QList<ReplicationView> &replication)
+{
+    Verdict result = kindOf(snapshot).serviceVerdict(guestsVerdict(snapshot), snapshot);
+    for (const ReplicationView &view : replication) {
+        for (auto side = view.sides.cbegin(); side != view.sides.cend(); ++side) {
+            const Machine &machine = machineOf(snapshot, side.key());
+            if (side->role != Role::Primary || !side->flags.startsWith(u's')
+                || !freshFact(machine, machine.drbd))
+                continue;
+            result = worse(
+                std::move(result),
+                {VerdictState::Bad,
+                 Message::tr("I/O suspended on %1", {view.name.text()}),
+                 Message::tr("DRBD blocks all reads and writes on %1", {machine.name.text()}),
+                 {evidenceOf(machine, *side)}});
+        }
+    }
+    return result;
+}
+
+// Requires an answer from every node: a resource that is down is still configured.
+bool hasNoReplication(const ClusterSnapshot &snapshot)
+{
+    const QList<NodeName> nodes = nodesOf(snapshot);
+    return !nodes.isEmpty() && std::ranges::all_of(nodes, [&snapshot](const NodeName &name) {
+        const Machine &node = machineOf(snapshot, name);
+        const bool noDrbd = !node.providers.contains(u"drbd8")
+            || (node.drbdConfig.value && node.drbdConfig.value->resources.isEmpty());
+        const bool noJobs = !node.providers.contains(u"proxmoxve")
+            || (node.pveCopies.value && node.pveCopies.value->isEmpty());
+        return !node.providers.isEmpty() && noDrbd && noJobs;
+    });
+}
+
+Verdict replicationVerdict(const ClusterSnapshot &snapshot,
+                           const QList<ReplicationView> &replication)
+{
+    if (!replication.isEmpty())
+        return dataVerdict(replication);
+    if (!hasNoReplication(snapshot))
+        return copiesVerdict(snapshot);
+    return {.state = VerdictState::Ok,
+            .headline = Message::tr("No replication"),
+            .reason = Message::tr("the cluster has no DRBD resource and no replication job"),
+            .applies = false};
+}
+
 // Two copies of the configuration that differ work until the next reboot, so they are told at once
 // (C15).
 void addConfigurationFinding(QList<Finding> &findings, const ClusterSnapshot &snapshot)
@@ -232,11 +281,12 @@ Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)
     const QList<ReplicationView> replication = replicationOf(snapshot);
     const QList<Verdict> weaknesses = weaknessesOf(snapshot);
     const QList<Foretold> failures = failuresOf(snapshot, replication);
-    Health health{serviceVerdict(snapshot),
-                  replication.isEmpty() ? copiesVerdict(snapshot) : dataVerdict(replication),
-                  nextFailureVerdict(failures, age),
-                  failures,
-                  {}};
+    const QList<Foretold> risks = designRisksOf(failures, snapshot, replication);
+    Health health{.service = serviceVerdict(snapshot, replication),
+                  .data = replicationVerdict(snapshot, replication),
+                  .nextFailure = nextFailureVerdict(failures, age, openRiskCount(risks)),
+                  .failures = failures,
+                  .designRisks = risks};
     addFinding(health.findings, QStringLiteral("health.service"), health.service);
     if (replication.isEmpty())
         addFinding(health.findings, QStringLiteral("health.data"), health.data);

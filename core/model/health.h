@@ -20,6 +20,7 @@ struct Health {
     Verdict nextFailure;
     QList<Foretold> failures; // what `nextFailure` is made of: each that may come next
     QList<Finding> findings; // worst first
+    QList<Foretold> designRisks = {}; // open and accepted; they do not change a verdict's state
     friend bool operator==(const Health &, const Health &) = default;
 };
 // Without ages no proof is fresh, so that `nextFailure` is never good.

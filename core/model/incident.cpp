@@ -32,8 +32,11 @@ struct Scene {
 
     std::chrono::milliseconds token() const
     {
-        const auto &config = snapshot.configuration;
-        return config ? config->totemToken.value_or(defaultToken) : defaultToken;
+        if (snapshot.configuration && snapshot.configuration->totemToken)
+            return *snapshot.configuration->totemToken;
+        const ClusterKind &kind = kindOf(snapshot);
+        const std::optional<FailoverTimes> times = kind.times(snapshot);
+        return times && kind.fencesByBmc() ? times->noticed.most : defaultToken;
     }
     const Machine &machine(const NodeName &name) const { return *snapshot.machines.find(name); }
 };
@@ -89,6 +92,9 @@ Message afterQuorum(const Scene &scene, const NodeName &node, const NodeName &pe
         return Message::tr(
             "It resets itself at about %1, unless it sees %2 or the third vote before",
             {*reset, peer.text()});
+    const auto &config = scene.snapshot.configuration;
+    if (config && !config->quorumDisk && !config->quorumServer)
+        return Message::tr("It resumes when it sees %1 again", {peer.text()});
     return Message::tr("It goes on when it sees %1 or the third vote again", {peer.text()});
 }
 

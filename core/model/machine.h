@@ -12,7 +12,8 @@
 #include "core/model/filesystem.h"
 #include "core/model/guesttask.h"
 #include "core/model/linkstats.h"
-#include "core/model/pacemaker.h"
+#include "core/model/pacemakerfencer.h"
+#include "core/model/pacemakersimulation.h"
 #include "core/model/powerorder.h"
 #include "core/model/proxmoxve.h"
 #include "core/model/pvemodes.h"
@@ -188,12 +189,19 @@ struct HangsOn {
     friend bool operator==(const HangsOn &, const HangsOn &) = default;
 };
 
+struct BmcEndpoint {
+    QString host; // empty: unknown
+    std::optional<int> port;
+    friend bool operator==(const BmcEndpoint &, const BmcEndpoint &) = default;
+};
+
 // Everything one machine says of itself and of the cluster, and who reached its BMC.
 struct Machine {
     NodeName name;
     MachineKind kind = MachineKind::Node;
     QString address;
     HangsOn on;
+    BmcEndpoint bmcEndpoint; // as the profile gives it
     Contact contact;
     QStringList providers; // ids of what was found on it; empty until looked
     Observed<QuorumState> quorum;
@@ -209,6 +217,9 @@ struct Machine {
     Observed<PveCopies> pveCopies;
     Observed<PacemakerStatus> pacemaker; // and `ha` of it
     Observed<PacemakerPins> pacemakerPins;
+    Observed<PacemakerPredictions> pacemakerPredictions;
+    bool pacemakerPredictionsCurrent = false; // their basis is `pacemaker`; derived by applied()
+    Observed<PacemakerFencer> pacemakerFencer;
     Observed<CibVersions> cibVersions;
     Observed<FenceDomain> fenceDomain;
     Observed<ConfigFile> configFile;

@@ -160,7 +160,7 @@ Message oldestProof(const QList<Foretold> &failures, std::chrono::milliseconds o
 }
 
 // Nothing speaks against it: it is as good as the oldest of its proofs.
-Verdict survives(const QList<Foretold> &failures, const AgeOf &age)
+Verdict survives(const QList<Foretold> &failures, const AgeOf &age, int openRisks)
 {
     const QList<EvidenceRef> proofs = proofsOf(failures);
     std::chrono::milliseconds oldest{0};
@@ -173,22 +173,38 @@ Verdict survives(const QList<Foretold> &failures, const AgeOf &age)
             return notKnown(missing(proof, *told), {proof});
         oldest = std::max(oldest, *told);
     }
-    const Message unprotected = unprotectedOf(failures);
-    return {VerdictState::Ok,
-            unprotected.isEmpty() ? Message::tr("Yes")
-                                  : Message::tr("Yes, but for %1", {MessageList{unprotected}}),
-            oldestProof(failures, oldest), proofs};
+    Message headline = openRisks == 0
+        ? Message::tr("Ready")
+        : message(QT_TRANSLATE_N_NOOP("Core", "Ready, %n design risk(s)"), {}, openRisks);
+    if (const Message unprotected = unprotectedOf(failures); !unprotected.isEmpty())
+        headline = Message::tr("%1 (not under HA: %2)",
+                               {MessageList{headline}, MessageList{unprotected}});
+    return {VerdictState::Ok, headline, oldestProof(failures, oldest), proofs};
+}
+
+bool protectsNoGuest(const QList<Foretold> &failures)
+{
+    const auto any = [&failures](Fate fate) {
+        return std::ranges::any_of(failures, [fate](const Foretold &one) {
+            return firstWith(one.guests, &GuestFate::fate, fate);
+        });
+    };
+    return any(Fate::Unprotected) && !any(Fate::Restarts);
 }
 } // namespace
 
-Verdict nextFailureVerdict(const QList<Foretold> &failures, const AgeOf &age)
+Verdict nextFailureVerdict(QList<Foretold> failures, const AgeOf &age, int openRisks)
 {
+    failures.removeIf([](const Foretold &one) { return one.designRisk; });
     const auto worst = std::ranges::max_element(
         failures, {}, [](const Foretold &one) { return rank(one.state); });
-    if (worst == failures.cend())
+    if (worst == failures.end())
         return notKnown(Message::tr("no node answers"));
+    if (worst->state == VerdictState::Ok && protectsNoGuest(failures))
+        return {VerdictState::Warning, Message::tr("No guest is under HA"),
+                Message::tr("no guest restarts if its node fails"), proofsOf(failures)};
     if (worst->state == VerdictState::Ok)
-        return survives(failures, age);
+        return survives(failures, age, openRisks);
     const Consequence cause = *causeOf(*worst);
     if (worst->state == VerdictState::Unknown)
         return notKnown(cause.text, cause.evidence);

@@ -19,5 +19,5 @@ QList<Foretold> hurtingPairs(const QList<Foretold> &single, const ClusterSnapsho
 
 // "Yes" when the cluster would survive each of the failures, all proofs of it are fresh, and with
 // the age of the oldest one. It changes by the mere passing of time.
-Verdict nextFailureVerdict(const QList<Foretold> &failures, const AgeOf &age);
+Verdict nextFailureVerdict(QList<Foretold> failures, const AgeOf &age, int openRisks = 0);
 } // namespace Core

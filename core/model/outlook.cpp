@@ -36,13 +36,14 @@ std::optional<Event> Outlook::record(const ClusterSnapshot &snapshot)
     const bool good = verdict.state == VerdictState::Ok;
     if (before == VerdictState::Unknown || (!good && rank(verdict.state) < rank(before)))
         return std::nullopt;
-    const Foretold *worst = firstWith(failures, &Foretold::state, verdict.state);
-    return Event{EventKind::Service,
-                 verdict.state,
-                 {},
-                 {},
-                 good ? Message::tr("the cluster would survive its next failure again")
-                      : wouldHappen(*worst),
-                 verdict.evidence.value(0)};
+    const Foretold *worst = firstOf(failures, [&verdict](const Foretold &one) {
+        return one.state == verdict.state && !one.designRisk;
+    });
+    Message text = verdict.headline;
+    if (good)
+        text = Message::tr("the cluster would survive its next failure again");
+    else if (worst)
+        text = wouldHappen(*worst);
+    return Event{EventKind::Service, verdict.state, {}, {}, text, verdict.evidence.value(0)};
 }
 } // namespace Core

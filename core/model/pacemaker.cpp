@@ -33,6 +33,35 @@ ServiceState sharedState(const PacemakerResource &resource)
     }
     return ServiceState::Unknown;
 }
+
+PacemakerResource promotedRoleOf(const QString &clone, const PacemakerStatus &status)
+{
+    PacemakerResource role;
+    role.id = clone;
+    role.top = clone;
+    role.topKind = PacemakerParent::PromotableClone;
+    role.role = PacemakerRole::Stopped;
+    for (const PacemakerResource &copy : resourcesNamed(clone, status)) {
+        role.agent = copy.agent;
+        role.managed = role.managed && (copy.managed || copy.blocked);
+        if (copy.target == PacemakerRole::Stopped || copy.target == PacemakerRole::Unpromoted)
+            role.target = PacemakerRole::Stopped;
+        if (copy.pending == u"Promoting" && !role.active)
+            role.role = PacemakerRole::Promoting;
+        if (copy.role != PacemakerRole::Promoted)
+            continue;
+        role.role = PacemakerRole::Promoted;
+        role.active = true;
+        role.failed = role.failed || copy.failed;
+        role.blocked = role.blocked || copy.blocked;
+        role.onRemote = role.onRemote || copy.onRemote;
+        for (const NodeName &node : copy.nodes) {
+            if (!role.nodes.contains(node))
+                role.nodes << node;
+        }
+    }
+    return role;
+}
 } // namespace
 
 bool isFenceDevice(const PacemakerResource &resource)
@@ -45,10 +74,44 @@ bool isGuest(const PacemakerResource &resource)
     return !isFenceDevice(resource) && !resource.copied && !resource.onRemote;
 }
 
+QList<PacemakerResource> guestResources(const PacemakerStatus &status)
+{
+    QList<PacemakerResource> guests = status.resources;
+    for (const QString &clone : status.promotableClones) {
+        const PacemakerResource role = promotedRoleOf(clone, status);
+        if (role.nodes.size() <= 1)
+            guests << role;
+    }
+    guests.removeIf([](const PacemakerResource &resource) { return !isGuest(resource); });
+    return guests;
+}
+
+QString baseId(const QString &id)
+{
+    return id.left(id.indexOf(u':'));
+}
+
+bool isOrIsIn(const PacemakerResource &resource, const QString &name)
+{
+    return !name.isEmpty()
+        && (baseId(resource.id) == name || baseId(resource.within) == name || resource.top == name);
+}
+
+QList<PacemakerResource> resourcesNamed(const QString &name, const PacemakerStatus &status)
+{
+    QList<PacemakerResource> found;
+    for (const PacemakerResource &resource : status.resources) {
+        if (isOrIsIn(resource, name))
+            found << resource;
+    }
+    return found;
+}
+
 bool isBanned(const PacemakerResource &resource, const NodeName &node, const PacemakerBan &ban)
 {
-    const bool of = ban.resource == resource.id || ban.resource == resource.within;
-    return of && ban.node == node && ban.weight < 0 && !ban.promotedOnly;
+    const bool promotable = resource.topKind == PacemakerParent::PromotableClone;
+    return isOrIsIn(resource, ban.resource) && ban.node == node && ban.weight < 0
+        && (promotable || !ban.promotedOnly);
 }
 
 HaStatus haStatusOf(const PacemakerStatus &told)
@@ -57,9 +120,7 @@ HaStatus haStatusOf(const PacemakerStatus &told)
     status.quorate = told.quorate.value_or(false);
     status.managerAnswers = true;
     status.disarmed = told.options.maintenance.value_or(false);
-    for (const PacemakerResource &resource : told.resources) {
-        if (!isGuest(resource))
-            continue;
+    for (const PacemakerResource &resource : guestResources(told)) {
         HaService service;
         service.name = ServiceName(resource.id);
         service.guest = numberOfName(resource.id);

@@ -75,6 +75,11 @@ inline constexpr auto enumWords<PacemakerRole> = std::array{
     "Migrating", "Promoting", "Promoted", "Demoting", "Unpromoted"};
 static_assert(enumWords<PacemakerRole>.size() == size_t(PacemakerRole::Unpromoted) + 1);
 
+enum class PacemakerParent : quint8 { None, Group, Clone, PromotableClone, Bundle };
+template <>
+inline constexpr auto enumWords<PacemakerParent> = std::array{"", "group", "clone", "promotable",
+                                                              "bundle"};
+
 struct PacemakerResource {
     QString id;
     QString agent; // "ocf:heartbeat:VirtualDomain", "stonith:fence_ipmilan"
@@ -89,6 +94,8 @@ struct PacemakerResource {
     bool blocked = false; // until somebody looks
     bool failed = false;
     QList<NodeName> nodes; // where it runs
+    QString top = {}; // the outermost group, clone or bundle around it; empty: none
+    PacemakerParent topKind = PacemakerParent::None;
     friend bool operator==(const PacemakerResource &, const PacemakerResource &) = default;
 };
 
@@ -119,11 +126,14 @@ struct PacemakerFailure {
     friend bool operator==(const PacemakerFailure &, const PacemakerFailure &) = default;
 };
 
-// It was started there, or moved there, and worked: since the node has booted.
-struct PacemakerRun {
+struct PacemakerFailCount {
     QString resource;
     NodeName node;
-    friend bool operator==(const PacemakerRun &, const PacemakerRun &) = default;
+    int count = 0;
+    int threshold = 0; // migration-threshold; 0: none
+
+    bool bansNode() const { return threshold > 0 && count >= threshold; }
+    friend bool operator==(const PacemakerFailCount &, const PacemakerFailCount &) = default;
 };
 
 struct PacemakerOptions {
@@ -145,7 +155,8 @@ struct PacemakerStatus {
     QList<PacemakerFailure> failures;
     QList<FenceEvent> fencing; // the latest ones
     QList<PacemakerBan> bans;
-    QList<PacemakerRun> runs;
+    QList<PacemakerFailCount> failCounts;
+    QStringList promotableClones;
     friend bool operator==(const PacemakerStatus &, const PacemakerStatus &) = default;
 };
 
@@ -153,7 +164,15 @@ bool isFenceDevice(const PacemakerResource &resource);
 // What people use and what runs on one node of the cluster: no fence device, and no copy of a
 // clone, which runs everywhere.
 bool isGuest(const PacemakerResource &resource);
-// The rule keeps it off that node: its own one, or that of the group which holds it.
+// The resources for which isGuest() holds, and the promoted role of each promotable clone as one
+// more resource, named after the clone. A clone that is promoted on several nodes is not a guest.
+QList<PacemakerResource> guestResources(const PacemakerStatus &status);
+// Its id without the instance number of a clone.
+QString baseId(const QString &id);
+// Whether `name` is the resource itself or a group, clone or bundle around it.
+bool isOrIsIn(const PacemakerResource &resource, const QString &name);
+QList<PacemakerResource> resourcesNamed(const QString &name, const PacemakerStatus &status);
+// The constraint keeps the resource, or its promoted role, off that node.
 bool isBanned(const PacemakerResource &resource, const NodeName &node, const PacemakerBan &ban);
 // The same in the words that all kinds of cluster share.
 HaStatus haStatusOf(const PacemakerStatus &told);

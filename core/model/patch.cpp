@@ -51,6 +51,7 @@ struct FactInto {
             machine.moves.remove(fact.guest);
     }
     void operator()(const ProvidersFact &fact) const { machine.providers = fact.providers; }
+    void operator()(const AcceptedRisksFact &) const { } // not a fact of a machine
     void operator()(const HangsOn &fact) const { machine.on = fact; }
     void operator()(const BmcFact &fact) const { replace(machine.bmc[observer], fact.state); }
     void operator()(Observed<CorosyncLinkStats> fact) const
@@ -62,6 +63,11 @@ struct FactInto {
     template <typename T> void operator()(const Observed<T> &fact) const
     {
         replace(machine.*std::get<Observed<T> Machine::*>(factPlaces), fact);
+        if constexpr (std::is_same_v<T, PacemakerStatus> || std::is_same_v<T, PacemakerPredictions>)
+            machine.pacemakerPredictionsCurrent = machine.pacemaker.value
+                && machine.pacemakerPredictions.value
+                && sameSchedulerInput(*machine.pacemaker.value,
+                                      machine.pacemakerPredictions.value->basis);
         // The running version: told with the votes, or elsewhere.
         constexpr bool tells
             = std::is_same_v<T, QuorumState> || std::is_same_v<T, CorosyncVersions>;
@@ -73,6 +79,10 @@ struct FactInto {
 
 void applyFacts(ClusterSnapshot &snapshot, const Patch &patch)
 {
+    for (const Fact &fact : patch.facts) {
+        if (const auto *accepted = std::get_if<AcceptedRisksFact>(&fact))
+            snapshot.acceptedRisks = accepted->ids;
+    }
     const auto machine = snapshot.machines.find(patch.machine);
     if (machine == snapshot.machines.end())
         return;

@@ -33,24 +33,58 @@ struct ProvidersFact {
     friend bool operator==(const ProvidersFact &, const ProvidersFact &) = default;
 };
 
+// Applies to the whole cluster, whichever machine the patch names.
+struct AcceptedRisksFact {
+    QStringList ids;
+    friend bool operator==(const AcceptedRisksFact &, const AcceptedRisksFact &) = default;
+};
+
 // Where a fact stands in its machine, by its type.
-constexpr std::tuple factPlaces{
-    &Machine::quorum,           &Machine::members,         &Machine::ha,
-    &Machine::fenceDomain,      &Machine::configFile,      &Machine::configuration,
-    &Machine::corosync,         &Machine::corosyncLinks,   &Machine::corosyncLinkStats,
-    &Machine::corosyncVersions, &Machine::pveHa,           &Machine::pveModes,
-    &Machine::pveCopies,        &Machine::pacemaker,       &Machine::pacemakerPins,
-    &Machine::cibVersions,      &Machine::qnetd,           &Machine::drbd,
-    &Machine::drbdNames,        &Machine::drbdConfig,      &Machine::drbdGenerations,
-    &Machine::drbdLog,          &Machine::splitPolicies,   &Machine::repairRecords,
-    &Machine::fileSystems,      &Machine::guestTasks,      &Machine::vms,
-    &Machine::placements,       &Machine::bootGuests,      &Machine::running,
-    &Machine::qemuStates,       &Machine::interfaces,      &Machine::uptime,
-    &Machine::volumeGroups,     &Machine::physicalVolumes, &Machine::logicalVolumes,
-    &Machine::guestStorage,     &Machine::capacity,        &Machine::iscsiSessions,
-    &Machine::iscsiTargets};
+constexpr std::tuple factPlaces{&Machine::quorum,
+                                &Machine::members,
+                                &Machine::ha,
+                                &Machine::fenceDomain,
+                                &Machine::configFile,
+                                &Machine::configuration,
+                                &Machine::corosync,
+                                &Machine::corosyncLinks,
+                                &Machine::corosyncLinkStats,
+                                &Machine::corosyncVersions,
+                                &Machine::pveHa,
+                                &Machine::pveModes,
+                                &Machine::pveCopies,
+                                &Machine::pacemaker,
+                                &Machine::pacemakerPins,
+                                &Machine::cibVersions,
+                                &Machine::qnetd,
+                                &Machine::drbd,
+                                &Machine::drbdNames,
+                                &Machine::drbdConfig,
+                                &Machine::drbdGenerations,
+                                &Machine::drbdLog,
+                                &Machine::splitPolicies,
+                                &Machine::repairRecords,
+                                &Machine::fileSystems,
+                                &Machine::guestTasks,
+                                &Machine::vms,
+                                &Machine::placements,
+                                &Machine::bootGuests,
+                                &Machine::running,
+                                &Machine::qemuStates,
+                                &Machine::interfaces,
+                                &Machine::uptime,
+                                &Machine::volumeGroups,
+                                &Machine::physicalVolumes,
+                                &Machine::logicalVolumes,
+                                &Machine::guestStorage,
+                                &Machine::capacity,
+                                &Machine::iscsiSessions,
+                                &Machine::iscsiTargets,
+                                &Machine::pacemakerPredictions,
+                                &Machine::pacemakerFencer};
 template <typename... T>
-std::variant<ContactFact, OrderFact, MoveFact, ProvidersFact, HangsOn, BmcFact, Observed<T>...>
+std::variant<ContactFact, OrderFact, MoveFact, ProvidersFact, AcceptedRisksFact, HangsOn, BmcFact,
+             Observed<T>...>
 factAt(const std::tuple<Observed<T> Machine::*...> &places);
 // One typed fact; an Observed without value but with an error says why it is unknown now.
 using Fact = decltype(factAt(factPlaces));

@@ -92,7 +92,7 @@ void quorumEvents(const Change &change)
                    {}, evidence);
     if (old.configVersion != now.configVersion)
         change.add(EventKind::Configuration, VerdictState::Ok,
-                   QT_TRANSLATE_NOOP("Core", "%1 runs cluster.conf version %2"),
+                   QT_TRANSLATE_NOOP("Core", "%1 runs configuration version %2"),
                    {qint64(now.configVersion)}, evidence);
 }
 

@@ -30,6 +30,45 @@ bool hasInterface(const Machine &machine, const QString &name)
     const NetInterfaces *all = freshFact(machine, machine.interfaces);
     return all && firstWith(*all, &NetInterface::name, name);
 }
+
+GuestFate restarting(const GuestView &guest, Message why)
+{
+    return {.id = guest.id,
+            .name = longGuestName(guest.id, guest.name),
+            .fate = Fate::Restarts,
+            .why = std::move(why),
+            .rule = QStringLiteral("rule 13")};
+}
+
+// DRBD 9 refuses to write without its own quorum, whatever the cluster decides.
+void checkDrbdQuorum(GuestFate &fate, const Machine &machine, const DrbdResource &side)
+{
+    if (!machine.drbd.value->version.startsWith(u'9'))
+        return;
+    const QList<Argument> names{side.name.text(), machine.name.text()};
+    const DrbdConfig *files = freshFact(machine, machine.drbdConfig);
+    const DrbdResourceConfig *resource = files ? resourceNamed(*files, side.name) : nullptr;
+    if (!resource)
+        return worsen(fate, Fate::Unknown, "rule 20",
+                      QT_TRANSLATE_NOOP("Core", "the DRBD quorum setting of %1 on %2"), names);
+    fate.evidence << machine.drbdConfig.evidence;
+    const DrbdSetting *quorum = settingOf(*resource, QStringLiteral("options/quorum"));
+    if (!quorum)
+        return;
+    const qsizetype voters = side.peers.size() + 1;
+    qsizetype needed = quorum->value.toInt(); // 0 for "off"
+    if (quorum->value == u"majority")
+        needed = voters / 2 + 1;
+    else if (quorum->value == u"all")
+        needed = voters;
+    // The first peer is the other node; further ones are tiebreakers.
+    const qsizetype left = 1 + std::ranges::count_if(side.peers.mid(1), [](const DrbdPeer &peer) {
+                               return isConnected(peer.connection);
+                           });
+    if (left < needed)
+        worsen(fate, Fate::StaysDown, "rule 20",
+               QT_TRANSLATE_NOOP("Core", "%1 loses its DRBD quorum on %2"), names);
+}
 } // namespace
 
 Takeover::Takeover(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies)
@@ -118,6 +157,7 @@ void Takeover::seeCopy(GuestFate &fate, const ReplicationView &copy, const NodeN
         return worsen(fate, Fate::StaysDown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: nothing can start from it"),
                       {name, word(side->role), to.text()});
+    checkDrbdQuorum(fate, machine, *side);
     const DrbdConnection connection = connectionOf(*side);
     const QDateTime since = m_apartSince.value(copy.name);
     if (!isConnected(connection) && since.isValid())
@@ -213,40 +253,36 @@ void Takeover::seeBridges(GuestFate &fate, const NodeName &to) const
     }
 }
 
-// Where Pacemaker manages a guest, nobody tells where its data lie. That it ran there is a proof; a
-// replicated resource may be its own, so each of them counts.
-bool Takeover::seeRun(GuestFate &fate, const GuestView &guest, const NodeName &to, bool apart) const
+GuestFate Takeover::allReplicasOn(const NodeName &to, const GuestView &guest, bool apart) const
 {
-    for (const Teller<PacemakerStatus> &node : tellersOf(m_snapshot, &Machine::pacemaker)) {
-        if (!node.told.runs.contains({guest.name.text(), to}))
-            continue;
-        fate.why = Message::tr("restart on %1, where it ran before", {to.text()});
-        fate.evidence << node.evidence;
-        for (const ReplicationView &copy : m_copies)
-            seeCopy(fate, copy, to, apart);
-        return true;
-    }
-    return false;
+    GuestFate fate = restarting(guest, Message::tr("restart on %1 with current data", {to.text()}));
+    for (const ReplicationView &copy : m_copies)
+        seeCopy(fate, copy, to, apart);
+    return fate;
 }
 
-GuestFate Takeover::fateOn(const NodeName &to, const GuestView &guest, bool apart) const
+GuestFate Takeover::disksOn(const NodeName &to, const GuestView &guest, bool apart) const
 {
-    GuestFate fate{guest.id,
-                   longGuestName(guest.id, guest.name),
-                   Fate::Restarts,
-                   Message::tr("restart on %1 with current data", {to.text()}),
-                   QStringLiteral("rule 13"),
-                   {}};
+    GuestFate fate = restarting(guest, Message::tr("restart on %1 with current data", {to.text()}));
     if (!m_files || !m_files->settings.contains(guest.id)) {
-        if (seeRun(fate, guest, to, apart))
-            return fate;
-        worsen(fate, Fate::Unknown, "rule 20", QT_TRANSLATE_NOOP("Core", "where the disks lie"),
-               {});
+        worsen(fate, Fate::Unknown, "rule 20", QT_TRANSLATE_NOOP("Core", "where the disks lie"));
         return fate;
     }
     fate.evidence << m_filesSeen;
     for (const GuestDisk &disk : m_disks.value(guest.id))
         seeDisk(fate, disk, to, apart);
+    return fate;
+}
+
+GuestFate Takeover::networksOn(const NodeName &to, const GuestView &guest) const
+{
+    GuestFate fate
+        = restarting(guest, Message::tr("%1 has every bridge that it uses", {to.text()}));
+    if (!m_files || !m_files->settings.contains(guest.id)) {
+        worsen(fate, Fate::Unknown, "rule 20", QT_TRANSLATE_NOOP("Core", "which bridges it uses"));
+        return fate;
+    }
+    fate.evidence << m_filesSeen;
     seeBridges(fate, to);
     for (const QString &device : m_files->settings.value(guest.id).devices) {
         if (device.startsWith(QStringLiteral("hostpci")))
@@ -277,7 +313,7 @@ std::optional<Consequence> Takeover::dataLeftOn(const NodeName &lost, const Node
     return std::nullopt;
 }
 
-Consequence Takeover::memoryFor(const QList<int> &guests, const NodeName &to) const
+Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &to) const
 {
     const Machine &machine = machineOf(m_snapshot, to);
     const Capacity *there = freshFact(machine, machine.capacity);
@@ -290,8 +326,8 @@ Consequence Takeover::memoryFor(const QList<int> &guests, const NodeName &to) co
         return line(VerdictState::Unknown, unknown, {to.text()});
     if (m_files) {
         Bytes needed;
-        for (const int guest : guests)
-            needed.value += m_files->settings.value(guest).memory.value_or(usualMemory).value;
+        for (const GuestView &guest : guests)
+            needed.value += m_files->settings.value(guest.id).memory.value_or(usualMemory).value;
         return needed <= there->freeMemory
             ? line(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "%1 has memory for them"),
                    {to.text()})

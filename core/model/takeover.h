@@ -15,10 +15,14 @@ class Takeover
 public:
     Takeover(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies);
 
-    // `apart`: the sides have not replicated for a while when the node of the guest fails.
-    GuestFate fateOn(const NodeName &to, const GuestView &guest, bool apart) const;
+    // From the guest's configuration. `apart`: replication stopped some time before the failure.
+    GuestFate disksOn(const NodeName &to, const GuestView &guest, bool apart) const;
+    // For a guest whose disks are unknown: it may depend on any DRBD resource.
+    GuestFate allReplicasOn(const NodeName &to, const GuestView &guest, bool apart) const;
+    // Its bridges and passed-through devices.
+    GuestFate networksOn(const NodeName &to, const GuestView &guest) const;
     // Whether there is room for all of them at once.
-    Consequence memoryFor(const QList<int> &guests, const NodeName &to) const;
+    Consequence memoryFor(const QList<GuestView> &guests, const NodeName &to) const;
     // The first resource of which `lost` has what `to` lacks, whether a guest runs on it or not.
     std::optional<Consequence> dataLeftOn(const NodeName &lost, const NodeName &to) const;
     // The resources that hold disks of the guest; none: not known.
@@ -28,8 +32,6 @@ private:
     const ReplicationView *below(const GuestDisk &disk) const; // null: on no resource that is known
     void takeGroups(const Teller<PhysicalVolumes> &by);
     void seeReplicated(GuestFate &fate, const NodeName &to) const;
-    // Whether it is known to have run there.
-    bool seeRun(GuestFate &fate, const GuestView &guest, const NodeName &to, bool apart) const;
     bool isCopied(int guest, const NodeName &to) const; // by storage replication
     void seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &to, bool apart) const;
     void seeCopy(GuestFate &fate, const ReplicationView &copy, const NodeName &to,

@@ -15,6 +15,7 @@ struct Verdict {
     Message headline; // "4 of 4 guests run"
     Message reason; // one sentence
     QList<EvidenceRef> evidence;
+    bool applies = true; // false: Ok because this cluster has nothing of the kind to check
     friend bool operator==(const Verdict &, const Verdict &) = default;
 };
 } // namespace Core

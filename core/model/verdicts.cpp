@@ -40,7 +40,7 @@ void addFinding(QList<Finding> &findings, const QString &id, const Verdict &verd
     Finding finding{id, Severity::Note, verdict.headline, verdict.evidence, {}, {}};
     if (verdict.state != VerdictState::Unknown)
         finding.severity = verdict.state == VerdictState::Bad ? Severity::Error : Severity::Warning;
-    if (!verdict.reason.isEmpty())
+    if (!verdict.reason.isEmpty() && !logText(verdict.headline).contains(logText(verdict.reason)))
         finding.text
             = Message::tr("%1: %2", {MessageList{verdict.headline}, MessageList{verdict.reason}});
     findings << finding;
@@ -147,7 +147,8 @@ void addDataFindings(QList<Finding> &findings, const QList<ReplicationView> &vie
 QList<Finding> fencePathFindings(const ClusterSnapshot &snapshot)
 {
     QList<Finding> findings;
-    const bool fences = kindOf(snapshot).fencesByBmc();
+    // Only fenced uses this very path. Pacemaker has its own devices, which it monitors.
+    const bool fences = kindOf(snapshot).hasFenceDomain();
     for (const Machine &machine : snapshot.machines) {
         for (auto view = machine.bmc.cbegin(); view != machine.bmc.cend(); ++view) {
             const NodeName *asker = std::get_if<NodeName>(&view.key());

@@ -18,6 +18,11 @@ int numberOfName(const QString &name)
     return highestOwn + 1 + int(sum % 1'000'000'000U);
 }
 
+bool isNumberOfName(int id)
+{
+    return id > highestOwn;
+}
+
 QString shortGuestName(int id, const VmName &name)
 {
     return id > highestOwn && !name.isEmpty() ? name.text() : QString::number(id);

@@ -13,6 +13,7 @@ namespace Core
 {
 // A guest of Pacemaker has a name alone: its number is made of that, beyond those of Proxmox VE.
 int numberOfName(const QString &name);
+bool isNumberOfName(int id);
 QString shortGuestName(int id, const VmName &name); // "100", or "web" where there is no more
 QString longGuestName(int id, const VmName &name); // "100 web", "100", "web"
 

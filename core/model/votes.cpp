@@ -78,6 +78,16 @@ std::optional<VotesLeft> votesLeft(const NodeName &observer, const VotesGone &go
     return VotesLeft{left, quorum.quorum};
 }
 
+// qdiskd turns master_wins on by itself unless the disk has explicit votes, and off if it has
+// heuristics. See qdisk(5).
+bool bothKeepQuorumDisk(const ClusterSnapshot &snapshot)
+{
+    if (!snapshot.configuration || !snapshot.configuration->quorumDisk)
+        return false;
+    const QuorumDisk &disk = *snapshot.configuration->quorumDisk;
+    return disk.heuristics > 0 || (disk.votes && !disk.masterWins.value_or(false));
+}
+
 std::optional<QuorumState> quorumUnder(const ClusterConfig &next, const Machine &node)
 {
     if (!tellsQuorum(node))

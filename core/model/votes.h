@@ -32,4 +32,7 @@ std::optional<VotesLeft> votesLeft(const NodeName &observer, const VotesGone &go
 // two_node are read with every new version, and the quorum rises or sinks with them (reload_config
 // in the daemon's commands.c; corosync likewise). None: it does not tell of itself.
 std::optional<QuorumState> quorumUnder(const ClusterConfig &next, const Machine &node);
+
+// Whether both nodes keep the quorum disk's votes when only the link between them fails.
+bool bothKeepQuorumDisk(const ClusterSnapshot &snapshot);
 } // namespace Core

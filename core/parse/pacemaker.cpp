@@ -87,6 +87,25 @@ void takeNode(const XmlText &xml, PacemakerStatus &status)
     status.nodes << node;
 }
 
+void takeClone(const XmlText &xml, PacemakerStatus &status)
+{
+    if (xml.isTrue("multi_state") || xml.isTrue("promotable"))
+        status.promotableClones << xml.needed("id");
+}
+
+void setTop(PacemakerResource &resource, const XmlText &xml, const PacemakerStatus &status)
+{
+    for (const PacemakerParent kind :
+         {PacemakerParent::Group, PacemakerParent::Clone, PacemakerParent::Bundle}) {
+        const QString id = xml.idOfNearest({word(kind)});
+        if (id.isEmpty())
+            continue;
+        resource.top = id;
+        resource.topKind
+            = status.promotableClones.contains(id) ? PacemakerParent::PromotableClone : kind;
+    }
+}
+
 void takeResource(const XmlText &xml, PacemakerStatus &status)
 {
     static const QStringList containers{QStringLiteral("group"), QStringLiteral("clone"),
@@ -103,6 +122,7 @@ void takeResource(const XmlText &xml, PacemakerStatus &status)
     resource.managed = xml.truth("managed").value_or(true);
     resource.blocked = xml.isTrue("blocked");
     resource.failed = xml.isTrue("failed");
+    setTop(resource, xml, status);
     status.resources << resource;
 }
 
@@ -136,17 +156,20 @@ void takeBan(const XmlText &xml, PacemakerStatus &status)
                         xml.isTrue("promoted-only") || xml.isTrue("master_only")});
 }
 
-// A probe asks for what should not run there. Of what has left a node, its stop is all that is
-// kept.
-void takeRun(const XmlText &xml, PacemakerStatus &status)
+// Scores are integers or "INFINITY".
+int scoreOf(const QString &text)
 {
-    static const QStringList works{QStringLiteral("start"), QStringLiteral("migrate_from"),
-                                   QStringLiteral("monitor"), QStringLiteral("stop")};
-    const PacemakerRun run{xml.idOfNearest({QStringLiteral("resource_history")}),
-                           NodeName(xml.idOfNearest({QStringLiteral("node")}))};
-    if (works.contains(xml.attribute("task")) && xml.attribute("rc") == u"0"
-        && !status.runs.contains(run))
-        status.runs << run;
+    constexpr int infinity = 1'000'000;
+    return text.endsWith(u"INFINITY") ? infinity : text.toInt();
+}
+
+void takeFailCount(const XmlText &xml, PacemakerStatus &status)
+{
+    const int count = scoreOf(xml.attribute("fail-count"));
+    if (count > 0)
+        status.failCounts.append({baseId(xml.needed("id")),
+                                  NodeName(xml.idOfNearest({QStringLiteral("node")})), count,
+                                  scoreOf(xml.attribute("migration-threshold"))});
 }
 
 struct Known {
@@ -159,12 +182,13 @@ constexpr std::array elements{
     Known{"summary", "current_dc", takeController},
     Known{"summary", "cluster_options", takeOptions},
     Known{"nodes", "node", takeNode},
+    Known{"resources", "clone", takeClone},
     Known{nullptr, "resource", takeResource},
     Known{"resource", "node", takePlace},
     Known{"failures", "failure", takeFailure},
     Known{"fence_history", "fence_event", takeFencing},
     Known{"bans", "ban", takeBan},
-    Known{"resource_history", "operation_history", takeRun},
+    Known{"node", "resource_history", takeFailCount},
 };
 
 void takeElement(const XmlText &xml, PacemakerStatus &status)
@@ -203,9 +227,9 @@ void nameContainers(PacemakerStatus &status)
         if (ofBundle.size() != 1)
             continue;
         PacemakerResource &only = *ofBundle.first();
-        for (PacemakerRun &run : status.runs) {
-            if (run.resource == only.id)
-                run.resource = only.within;
+        for (PacemakerFailCount &count : status.failCounts) {
+            if (count.resource == only.id)
+                count.resource = only.within;
         }
         only.id = only.within;
         only.copied = false;
@@ -239,10 +263,6 @@ Expected<PacemakerStatus> parseCrmMon(QByteArrayView text)
 {
     return parsed([&] {
         auto status = readAll<PacemakerStatus>(text, takeElement);
-        for (const PacemakerFailure &failed : std::as_const(status.failures)) {
-            if (failed.task == u"start" || failed.task == u"migrate_from") // and was stopped then
-                status.runs.removeAll(PacemakerRun{failed.resource, failed.node});
-        }
         seeRemotes(status);
         nameContainers(status);
         return status;

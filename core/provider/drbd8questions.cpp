@@ -85,10 +85,10 @@ FNR==1 { print "#binome-file " substr(FILENAME, cut + 1); hide = 0 }
 QByteArray configScript(const MachineContext &context)
 {
     const QByteArray folder = rooted(context, QStringLiteral("/etc"));
-    return "c=" + folder + R"(
+    return "c=" + folder + "; l=" + rooted(context, QStringLiteral("/var/lib/linstor.d")) + R"(
 [ -r "$c/drbd.conf" ] || { echo "cannot read $c/drbd.conf" >&2; exit 1; }
 set -- "$c/drbd.conf"
-for f in "$c"/drbd.d/*; do [ -f "$f" ] && set -- "$@" "$f"; done
+for f in "$c"/drbd.d/* "$l"/*; do [ -f "$f" ] && set -- "$@" "$f"; done
 awk -v cut=)"
         + QByteArray::number(context.rootPrefix.toUtf8().size()) + ' ' + withoutSecret + "\"$@\"\n";
 }

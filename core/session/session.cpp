@@ -10,6 +10,7 @@
 #include "core/bmc/ipmiclient.h"
 #include "core/bmc/ipmierrors.h"
 #include "core/clusterconf/redactedconf.h"
+#include "core/config/writtenaddress.h"
 #include "core/session/endpoints.h"
 #include "core/session/profileparts.h"
 #include "core/stack/stacks.h"
@@ -27,6 +28,10 @@ QList<Machine> machinesOf(const ClusterProfile &profile)
         machine.kind = kindOf(known);
         machine.address = known.address;
         machine.on = partsOf(known);
+        if (!known.bmc.isEmpty()) {
+            const WrittenAddress bmc = writtenAddress(known.bmc);
+            machine.bmcEndpoint = {bmc.host, bmc.port};
+        }
         machines << machine;
     }
     return machines;
@@ -65,6 +70,9 @@ Session::Session(ClusterProfile profile, SharedSecrets given)
       m_questions(m_keychain, std::move(given))
 {
     m_store.reset(m_profile.name, machinesOf(m_profile));
+    if (!m_profile.acceptedRisks.isEmpty())
+        m_store.apply(
+            {{.observer = Workstation(), .facts = {AcceptedRisksFact{m_profile.acceptedRisks}}}});
     for (const ProfileMachine &machine : m_profile.machines) {
         auto transport = std::make_unique<SshSession>(endpointOf(machine, m_profile));
         m_questions.listenTo(*transport);

@@ -25,6 +25,8 @@ OpenSessions::OpenSessions(const Options &options, Core::Settings &settings, Mai
     connect(&m_window, &MainWindow::closeClusterRequested, this, &OpenSessions::close);
     connect(&m_window, &MainWindow::roleChosen, this, &OpenSessions::chooseRole);
     connect(&m_window.topology().whatIf(), &WhatIf::partsDrawn, this, &OpenSessions::takeParts);
+    connect(&m_window.topology().whatIf(), &WhatIf::acceptedRisksChanged, this,
+            &OpenSessions::takeAcceptedRisks);
     connect(&m_lock, &ProgramLock::lockedChanged, this, &OpenSessions::enforceLock);
     m_window.actions().on(ActionId::Refresh, *this, [this] {
         if (const auto open = m_open.find(m_window.currentCluster()); open != m_open.end())
@@ -58,6 +60,9 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
     open.file = file;
     open.session = std::make_unique<Core::Session>(profile, m_secrets);
     open.source = std::make_unique<StoreSource>(open.session->store(), m_clock);
+    open.source->setFirstPollDone([session = open.session.get()] {
+        return session->settled() && session->fencePathsTried();
+    });
     const auto tell = [this](const Core::Error &error) { m_notices.say(error); };
     connect(open.session.get(), &Core::Session::notRecorded, this, tell);
     connect(open.session.get(), &Core::Session::historyFailed, this, tell);
@@ -196,6 +201,16 @@ void OpenSessions::takeParts(const QMap<Core::NodeName, Core::HangsOn> &told)
     open->second.session->store().apply(patches);
     changeProfile(open->second,
                   [&told](Core::ClusterProfile &kept) { Core::setParts(kept, told); });
+}
+
+void OpenSessions::takeAcceptedRisks(const QStringList &ids)
+{
+    const auto open = m_open.find(m_window.currentCluster());
+    if (open == m_open.end() || m_lock.refuses(m_notices))
+        return;
+    open->second.session->store().apply(
+        {{.observer = Core::Workstation(), .facts = {Core::AcceptedRisksFact{ids}}}});
+    changeProfile(open->second, [&ids](Core::ClusterProfile &kept) { kept.acceptedRisks = ids; });
 }
 
 // What is kept in the profiles stays.

@@ -48,6 +48,7 @@ private:
     void showRecording(OpenRecording *recording);
     void chooseRole(const QString &cluster, Core::UserRole role);
     // Of the cluster that is shown: what its machines hang on.
+    void takeAcceptedRisks(const QStringList &ids);
     void takeParts(const QMap<Core::NodeName, Core::HangsOn> &told);
     void changeProfile(const OpenSession &open,
                        const std::function<void(Core::ClusterProfile &)> &change);

@@ -35,6 +35,7 @@ public:
     {
         return std::nullopt;
     }
+    virtual bool awaitsFirstPoll() const { return false; } // some probes have never returned
     virtual Core::History *history() const { return nullptr; } // null: no curves are kept
     // Of a recording, where nothing that is done reaches a machine; null: a live cluster.
     virtual ReplayControl *replay() const { return nullptr; }

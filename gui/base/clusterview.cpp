@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/clusterview.h"
 
+#include "core/model/designrisks.h"
 #include "core/model/nextfailure.h"
 #include "core/model/repairnotices.h"
 
@@ -22,7 +23,8 @@ Core::AgeOf agesOf(const ClusterSource &source)
 
 void grow(ClusterView &view, const Core::AgeOf &age)
 {
-    view.health.nextFailure = Core::nextFailureVerdict(view.health.failures, age);
+    view.health.nextFailure = Core::nextFailureVerdict(
+        view.health.failures, age, Core::openRiskCount(view.health.designRisks));
 }
 
 bool needsAssistant(const ClusterView &view)

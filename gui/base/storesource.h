@@ -36,6 +36,12 @@ public:
     {
         return m_forecasts ? m_forecasts->of(resource) : std::nullopt;
     }
+    bool awaitsFirstPoll() const override
+    {
+        if (m_firstPollDone && m_firstPollDone())
+            m_firstPollDone = nullptr; // a later reconnection is no first poll
+        return bool(m_firstPollDone);
+    }
     Core::History *history() const override { return m_history; }
     ReplayControl *replay() const override { return m_replay; }
     const Core::ConfReader *confReader() const override { return m_conf.read ? &m_conf : nullptr; }
@@ -47,6 +53,7 @@ public:
     void setReplay(ReplayControl *replay) { m_replay = replay; }
     void setMachineTools(Core::MachineTools *machineTools) { m_machineTools = machineTools; }
     void setConfReader(Core::ConfReader reader) { m_conf = std::move(reader); }
+    void setFirstPollDone(std::function<bool()> test) { m_firstPollDone = std::move(test); }
 
 private:
     const Core::SnapshotStore &m_store;
@@ -56,5 +63,6 @@ private:
     ReplayControl *m_replay = nullptr;
     Core::MachineTools *m_machineTools = nullptr;
     Core::ConfReader m_conf;
+    mutable std::function<bool()> m_firstPollDone;
 };
 } // namespace Gui

@@ -49,8 +49,20 @@ QList<Fact> foretoldFacts(const ClusterView &view)
     const QList<Core::Foretold> &single = view.health.failures;
     const QList<Core::Foretold> pairs
         = Core::hurtingPairs(single, *view.snapshot, view.replication);
-    for (const Core::Foretold &foretold : single)
-        facts << Fact{{}, outcomeLine(foretold), toneOf(foretold.state)} << timelineFacts(foretold);
+    for (const Core::Foretold &foretold : single) {
+        if (!foretold.designRisk)
+            facts << Fact{{}, outcomeLine(foretold), toneOf(foretold.state)}
+                  << timelineFacts(foretold);
+    }
+    if (!view.health.designRisks.isEmpty())
+        facts << Fact{{}, ForetoldText::tr("Design risks (accept them in “What if…”):")};
+    for (const Core::Foretold &risk : view.health.designRisks) {
+        if (risk.accepted)
+            facts << Fact{
+                {}, ForetoldText::tr("Accepted: %1").arg(outcomeLine(risk)), Tone::Neutral};
+        else
+            facts << Fact{{}, outcomeLine(risk), Tone::Warning};
+    }
     if (!pairs.isEmpty())
         facts << Fact{{}, ForetoldText::tr("Survived alone, but not one after the other:")};
     for (const Core::Foretold &pair : pairs)

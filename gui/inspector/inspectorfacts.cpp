@@ -330,7 +330,7 @@ InspectorFacts verdictFacts(const QString &id, const ClusterView &view, const Cl
         return inspectVerdict(InspectorText::tr("Service"), view.health.service, source);
     if (id == QStringLiteral("data"))
         return inspectVerdict(InspectorText::tr("Data"), view.health.data, source);
-    return inspectVerdict(InspectorText::tr("Next failure"), view.health.nextFailure, source,
+    return inspectVerdict(InspectorText::tr("Failover"), view.health.nextFailure, source,
                           foretoldFacts(view));
 }
 } // namespace

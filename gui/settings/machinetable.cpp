@@ -115,7 +115,7 @@ void MachineTable::retranslate()
                "the cluster names it. The password is asked for.")},
            {tr("Supply"),
             tr("What feeds it: “UPS A”, or “A, B” for two. What hangs on the same "
-               "one alone is lost together: Next failure counts with it.")},
+               "one alone is lost together: the Failover verdict includes it.")},
            {tr("Switch"), tr("What its network and its BMC hang on, likewise.")}};
     for (int line = 0; line < Lines; ++line) {
         auto *title = new QTableWidgetItem(titles[line].first);

@@ -73,6 +73,9 @@ public:
         case FailureKind::ReplicationLink:
             return cut(
                 [](const LinkFacts &link) { return link.kind == Core::LinkKind::Replication; });
+        case FailureKind::ClusterLink:
+            return cut(
+                [](const LinkFacts &link) { return link.kind == Core::LinkKind::ClusterNetwork; });
         case FailureKind::Bmc:
             break;
         }

@@ -3,6 +3,7 @@
 #include "gui/topology/whatif.h"
 
 #include "core/action/node/lastdrill.h"
+#include "core/model/designrisks.h"
 #include "core/model/failuremodel.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
@@ -315,6 +316,29 @@ void WhatIf::fillFailures(QMenu &menu)
     }
     if (m_source && !m_source->replay())
         m_parts->fill(*menu.addMenu(tr("Power supplies and switches")));
+    if (!m_seen.health.designRisks.isEmpty())
+        fillRisks(*menu.addMenu(tr("Design risks")));
+}
+
+void WhatIf::fillRisks(QMenu &menu)
+{
+    for (const Core::Foretold &risk : std::as_const(m_seen.health.designRisks)) {
+        QMenu *actions = menu.addMenu(menuText(Core::rendered(Core::sentenceOf(risk))));
+        actions->addAction(tr("Simulate"), this,
+                           [this, failures = risk.failures] { suppose(failures); });
+        QAction *accept = actions->addAction(tr("Accept this risk"));
+        accept->setCheckable(true);
+        accept->setChecked(risk.accepted);
+        accept->setEnabled(m_source && !m_source->replay());
+        connect(accept, &QAction::triggered, this,
+                [this, id = Core::riskId(risk.failures)](bool accepted) {
+                    QStringList ids = m_seen.snapshot->acceptedRisks;
+                    ids.removeAll(id);
+                    if (accepted)
+                        ids << id;
+                    emit acceptedRisksChanged(ids);
+                });
+    }
 }
 
 void WhatIf::setTryable(bool tryable)

@@ -49,12 +49,14 @@ signals:
     void touched(); // by a person: what fails, or the time
     // What machines hang on, by a person: to be kept, and to come back in the snapshot.
     void partsDrawn(const QMap<Core::NodeName, Core::HangsOn> &told);
+    void acceptedRisksChanged(const QStringList &ids); // to be stored, likewise
     void endWanted();
 
 private:
     void buildRows();
     QToolButton *stepButton(int by);
     void fillFailures(QMenu &menu);
+    void fillRisks(QMenu &menu);
     void connectParts();
     void takeParts(const Core::Part &touched); // what was drawn is so, and this one fails
     void lookAtParts(); // what comes of the loss of each

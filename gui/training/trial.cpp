@@ -30,6 +30,8 @@ Events eventsOf(const Core::Failure &failure)
         return {{u"power-cut"_s, u"quorum"_s}, {u"boot"_s, u"quorum"_s}};
     case Core::FailureKind::ReplicationLink:
         return {{u"cut"_s, u"drbd"_s}, {u"heal"_s, u"drbd"_s}};
+    case Core::FailureKind::ClusterLink:
+        return {{u"cut"_s, u"lan"_s}, {u"heal"_s, u"lan"_s}};
     case Core::FailureKind::Bmc:
         return {{u"bmc-cut"_s, node}, {u"bmc-heal"_s, node}};
     }

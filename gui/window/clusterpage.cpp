@@ -151,7 +151,12 @@ void ClusterPage::refresh()
 void ClusterPage::showVerdicts()
 {
     const OpenCluster &cluster = *m_clusters.current();
-    m_banner->show(cluster.view.health);
+    Core::Health health = cluster.view.health;
+    for (Core::Verdict *verdict : {&health.service, &health.data, &health.nextFailure}) {
+        if (verdict->state == Core::VerdictState::Unknown && cluster.source->awaitsFirstPoll())
+            *verdict = {.headline = Core::Message::tr("Checking…")};
+    }
+    m_banner->show(health);
     m_banner->showIncident(Core::incidentOf(*cluster.view.snapshot, cluster.source->now()),
                            cluster.incidents.toRead());
 }

@@ -76,7 +76,7 @@ void VerdictCell::setTitle(const QString &title)
 
 void VerdictCell::show(const Core::Verdict &verdict)
 {
-    const Tone tone = toneOf(verdict.state);
+    const Tone tone = verdict.applies ? toneOf(verdict.state) : Tone::Neutral;
     const QString headline = Core::rendered(verdict.headline);
     QString reason = Core::rendered(verdict.reason);
     if (headline.contains(reason)) // the cause may be all that there is to say
@@ -203,7 +203,7 @@ HealthBanner::HealthBanner(const Theme &theme, QWidget *parent)
         offerRepair(m_repair);
         m_cells[0]->setTitle(tr("SERVICE"));
         m_cells[1]->setTitle(tr("DATA"));
-        m_cells[2]->setTitle(tr("NEXT FAILURE"));
+        m_cells[2]->setTitle(tr("FAILOVER"));
     });
 }
 

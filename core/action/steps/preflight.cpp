@@ -168,15 +168,21 @@ void tellStopping(ActionPlan &plan, const char *id, const char *text, const Node
 
 void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const bool alone = survivorOf(node, snapshot).isEmpty();
+    const NodeName survivor = survivorOf(node, snapshot);
     QList<GuestView> recovered, lost;
     for (const GuestView &guest : guestsOf(snapshot)) {
         const bool there
             = guest.hosts.contains(node) || (guest.hosts.isEmpty() && guest.home == node);
         if (!there || (guest.hosts.isEmpty() && !guest.ownerLost))
             continue;
-        (!alone && isRecovered(guest) ? recovered : lost) << guest;
+        const bool restarts = !survivor.isEmpty() && isRecovered(guest)
+            && kindOf(snapshot).recovery(guest, survivor, snapshot).fate != Fate::StaysDown;
+        (restarts ? recovered : lost) << guest;
     }
+    if (!lost.isEmpty() && !recovered.isEmpty())
+        plan.feels(Harm::Down,
+                   Message::tr("Stay down: %1. Restart on %2: %3",
+                               {namesOf(lost), survivor.text(), namesOf(recovered)}));
     feelLost(plan, lost);
     tellStopping(plan, "guests.lost",
                  QT_TRANSLATE_N_NOOP(

@@ -103,14 +103,19 @@ Message guestsLeft(const Verb &verb, const ClusterSnapshot &snapshot)
     const RunningGuests *running = freshFact(snapshot, verb.node, &Machine::running);
     if (!running)
         return Message::tr("%1 does not tell what runs on it", {verb.node.text()});
-    return running->ids.isEmpty()
-        ? Message::tr("no guest runs on %1", {verb.node.text()})
-        : Message::tr("on %1 there still run: %2", {verb.node.text(), numbersOf(running->ids)});
+    if (running->ids.isEmpty())
+        return Message::tr("no guest runs on %1", {verb.node.text()});
+    const auto name = [&snapshot](int id) {
+        return shortGuestName(id, guestNumber(id, snapshot).value_or(GuestView()).name);
+    };
+    return Message::tr("on %1 there still run: %2", {verb.node.text(), listOf(running->ids, name)});
 }
 
 Message guest(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
+    if (!guest && isNumberOfName(verb.vmid))
+        return {}; // a group or a clone, which the action itself has verified
     const QString name = shortGuestName(verb.vmid, guest ? guest->name : VmName());
     const Expected<void> nowhere = seesGuestOn(verb.vmid, {})(snapshot);
     if (!guest || (!nowhere && guest->hosts.isEmpty()))
@@ -129,6 +134,8 @@ Message guest(const Verb &verb, const ClusterSnapshot &snapshot)
 Message frozen(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
+    if (!guest && isNumberOfName(verb.vmid))
+        return {};
     const QString name = shortGuestName(verb.vmid, guest ? guest->name : VmName());
     if (!guest || !guest->service)
         return Message::tr("not known: whether guest %1 is frozen", {name});

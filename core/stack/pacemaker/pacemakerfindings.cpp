@@ -4,6 +4,7 @@
 
 #include "core/model/firstof.h"
 #include "core/model/vm.h"
+#include "core/stack/pacemaker/pacemakerfencing.h"
 
 #include <QSet>
 
@@ -37,14 +38,70 @@ void judgeFencing(AnswerFindings &findings, const PacemakerStatus &status)
                                        "Fencing is switched off (stonith-enabled=false): when the "
                                        "nodes lose each other, both may run the same guest"));
     for (const PacemakerFailure &failure : status.failures) {
-        const PacemakerResource *device
-            = firstWith(status.resources, &PacemakerResource::id, failure.resource);
-        if (device && isFenceDevice(*device))
+        const QList<PacemakerResource> devices = resourcesNamed(failure.resource, status);
+        if (devices.isEmpty() || !isFenceDevice(devices.first()))
+            continue;
+        if (isBroken(devices.first(), status))
             findings.add("pacemaker.fencedevice", Severity::Error,
                          QT_TRANSLATE_NOOP("Core",
                                            "The fence device %1 failed on %2: the node that it "
                                            "cuts may not be fenced when it must be"),
                          {failure.resource, failure.node.text()});
+        else
+            findings.add(
+                "pacemaker.fencedevice", Severity::Note,
+                QT_TRANSLATE_NOOP("Core", "The fence device %1 failed on %2 and has recovered"),
+                {failure.resource, failure.node.text()});
+    }
+    for (const PacemakerNode &node : status.nodes) {
+        if (!lastFailedFencing(node.name, status))
+            continue;
+        findings
+            .add("pacemaker.fencefailed", Severity::Error,
+                 QT_TRANSLATE_NOOP(
+                     "Core",
+                     "The last attempt to fence %1 failed. Fix the device, then fence the node "
+                     "again or run “stonith_admin --cleanup --history %1”."),
+                 {node.name.text()})
+            .about
+            = node.name;
+    }
+}
+
+// The guest from whose menu the failure can be cleaned up. 0: none.
+int guestOf(const QString &resource, const PacemakerStatus &status)
+{
+    const PacemakerResource one = resourcesNamed(resource, status).value(0);
+    if (one.topKind == PacemakerParent::PromotableClone)
+        return numberOfName(one.top);
+    return !one.id.isEmpty() && isGuest(one) ? numberOfName(one.id) : 0;
+}
+
+// Both outlast the failure itself, and both change where the resource may run.
+void judgeFailureRecords(AnswerFindings &findings, const PacemakerStatus &status)
+{
+    for (const PacemakerFailure &failure : status.failures) {
+        if (isFenceDevice(resourcesNamed(failure.resource, status).value(0)))
+            continue;
+        findings
+            .add("pacemaker.failedaction", Severity::Warning,
+                 failure.reason.isEmpty()
+                     ? QT_TRANSLATE_NOOP("Core", "Failed action: %1 of %2 on %3")
+                     : QT_TRANSLATE_NOOP("Core", "Failed action: %1 of %2 on %3 (%4)"),
+                 {failure.task, failure.resource, failure.node.text(), failure.reason})
+            .guest
+            = guestOf(failure.resource, status);
+    }
+    for (const PacemakerFailCount &count : status.failCounts) {
+        if (!count.bansNode() || isFenceDevice(resourcesNamed(count.resource, status).value(0)))
+            continue;
+        findings
+            .add("pacemaker.failcount", Severity::Warning,
+                 QT_TRANSLATE_NOOP(
+                     "Core", "%1 has reached its migration-threshold on %2 and needs a cleanup"),
+                 {count.resource, count.node.text()})
+            .guest
+            = guestOf(count.resource, status);
     }
 }
 
@@ -74,7 +131,7 @@ void judgeModes(AnswerFindings &findings, const PacemakerStatus &status,
                 QStringLiteral("nodes-%1-%2").arg(node.id.value_or(0)).arg(QLatin1StringView(mode)),
                 versions);
         };
-        if (node.standby)
+        if (node.standby && !node.pending) // a joining node is reported as in standby
             find(QT_TRANSLATE_NOOP("Core",
                                    "%1 is in maintenance, also after a restart: no HA guest starts "
                                    "there until somebody ends it"),
@@ -112,7 +169,14 @@ QList<Finding> pacemakerFindings(const PacemakerStatus &status, const EvidenceRe
     judgeModes(findings, status, versions);
     judgeProofs(findings, status);
     judgeFailed(findings, status);
+    judgeFailureRecords(findings, status);
     for (const PacemakerBan &ban : status.bans) {
+        if (ban.id.startsWith(u"drbd-fence-by-handler"))
+            findings.add(
+                "pacemaker.drbdfence", Severity::Warning,
+                QT_TRANSLATE_NOOP(
+                    "Core", "DRBD's fence-peer handler forbids promoting %1 on %2 (constraint %3)"),
+                {ban.resource, ban.node.text(), ban.id});
         if (!ban.id.startsWith(u"cli-ban-"))
             continue;
         Finding &finding = findings.add(

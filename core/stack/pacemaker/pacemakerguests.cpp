@@ -2,167 +2,319 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pacemaker/pacemakerguests.h"
 
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/outageestimate.h"
 #include "core/action/steps/verbtable.h"
+#include "core/model/firstof.h"
 #include "core/stack/corosync/hamanager.h"
-#include "core/stack/corosync/managedguest.h"
+#include "core/stack/pacemaker/pacemakerchange.h"
+#include "core/stack/pacemaker/pacemakerplacement.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 
+#include <QVersionNumber>
+
 namespace Core
 {
+using namespace Qt::StringLiterals;
+
 namespace
 {
-struct ResourceDraft : ManagedGuest {
-    QString resource() const { return guest.name.text(); }
-    // `of`: the resource, or the group that it is in.
-    void tool(const QString &of, const char *title, const QStringList &words, Condition condition)
+Command crmResource(const QString &name, const QStringList &arguments)
+{
+    return {.program = u"crm_resource"_s,
+            .arguments = QStringList{u"--resource"_s, name} + arguments,
+            .timeout = pacemakerTakes};
+}
+
+Command setMeta(const QString &name, const QString &parameter, const QString &value)
+{
+    return crmResource(
+        name, {u"--meta"_s, u"--set-parameter"_s, parameter, u"--parameter-value"_s, value});
+}
+
+bool isActive(const PacemakerResource &resource)
+{
+    return resource.active;
+}
+
+bool isUnmanaged(const PacemakerResource &resource)
+{
+    return !resource.managed;
+}
+
+// A plan about a resource, a group, a clone or a bundle.
+struct ResourceDraft : PlanDraft {
+    const PacemakerStatus &status;
+    NodeName by; // runs the commands
+    QString name;
+    QList<PacemakerResource> members; // the resource itself, or everything in it
+
+    bool any(bool (*test)(const PacemakerResource &)) const
     {
-        add(pacemakerStep(by, message(title, {name(), verb.target.text()}),
-                          QStringLiteral("crm_resource"),
-                          QStringList{QStringLiteral("--resource"), of} + words,
-                          std::move(condition), pacemakerTakes));
+        return std::ranges::any_of(members, test);
     }
-    void set(const QString &parameter, const QString &value, const char *title, Condition condition)
+    void change(const char *title, const Command &command, ChangeGoal goal,
+                const QStringList &meantToStop = {})
     {
-        tool(resource(), title,
-             {QStringLiteral("--meta"), QStringLiteral("--set-parameter"), parameter,
-              QStringLiteral("--parameter-value"), value},
-             std::move(condition));
+        addChange(*this,
+                  {.on = by,
+                   .commands = {{message(title, {name}), command}},
+                   .goal = std::move(goal),
+                   .subject = name,
+                   .meantToStop = meantToStop});
     }
 };
 
-void planStopped(ResourceDraft &draft)
+// Verbs identify a resource by the number of its name.
+QString nameOfNumber(int number, const PacemakerStatus &status)
 {
-    feelDown(draft.plan, draft.name());
-    draft.askName(draft.resource());
-    if (draft.state() != ServiceState::Started)
-        return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not started"));
-    draft.set(QStringLiteral("target-role"), QStringLiteral("Stopped"),
-              QT_TRANSLATE_NOOP("Core", "Let Pacemaker stop %1"),
-              seesServiceOn(draft.guest.id, ServiceState::Disabled, {}));
-}
-
-void planStarted(ResourceDraft &draft)
-{
-    feelNothing(draft.plan);
-    if (draft.state() != ServiceState::Disabled && draft.state() != ServiceState::Stopped)
-        return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not stopped"));
-    draft.set(QStringLiteral("target-role"), QStringLiteral("Started"),
-              QT_TRANSLATE_NOOP("Core", "Let Pacemaker start %1"),
-              seesService(draft.guest.id, ServiceState::Started, {}));
-}
-
-// The move leaves a rule that pins the resource there for ever, also when its node should be
-// emptied. It is taken away where Pacemaker, asked by a simulation without it, would leave the
-// resource in its place; else it stays, or the resource would go home at once.
-constexpr auto clearScript = R"(r=$1
-if cibadmin --query | grep -v "id=\"cli-[a-z]*-$r[\"-]" | crm_simulate --xml-pipe --simulate | grep " $r .*->"
-then echo "the rule stays: it would go back"
-else crm_resource --resource "$r" --clear
-fi)";
-
-Step clearStep(const ResourceDraft &draft, Condition there)
-{
-    return pacemakerStep(
-        draft.by,
-        Message::tr("Take away the rule that the move of %1 left, if it stays there without it",
-                    {draft.name()}),
-        QStringLiteral("sh"),
-        {QStringLiteral("-c"), QString::fromLatin1(clearScript), QStringLiteral("sh"),
-         draft.resource()},
-        std::move(there), pacemakerTakes);
-}
-
-void planMoved(ResourceDraft &draft)
-{
-    const NodeName target = draft.targetOr(draft.verb.target);
-    feelResourcesMove(draft.plan);
-    draft.checkMove(target);
-    const Condition there = seesServiceOn(draft.guest.id, ServiceState::Started, target);
-    draft.tool(draft.resource(), QT_TRANSLATE_NOOP("Core", "Let Pacemaker move %1"),
-               {QStringLiteral("--move"), QStringLiteral("--node"), target.text()}, there);
-    draft.add(clearStep(draft, there));
-}
-
-void planCleaned(ResourceDraft &draft)
-{
-    feelNothing(draft.plan);
-    draft.askName(draft.resource());
-    if (draft.state() != ServiceState::Failed)
-        return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not failed"));
-    const auto isWell = [id = draft.guest.id](const ClusterSnapshot &now) {
-        const std::optional<GuestView> view = guestNumber(id, now);
-        return view && view->service && view->service->state != ServiceState::Failed;
-    };
-    draft.tool(draft.resource(),
-               QT_TRANSLATE_NOOP("Core", "Let Pacemaker forget the failure of %1"),
-               {QStringLiteral("--cleanup")}, managerTells(isWell));
-}
-
-// ---- left alone, and managed again
-
-void planLeftAlone(ResourceDraft &draft)
-{
-    feelNothing(draft.plan);
-    if (draft.guest.service->frozen)
-        draft.block("service.frozen",
-                    Message::tr("Pacemaker leaves %1 alone already", {draft.name()}));
-    draft.warn("service.unprotected",
-               Message::tr("Until it is managed again, %1 starts nowhere when its node dies",
-                           {draft.name()}),
-               "rule 19");
-    draft.set(QStringLiteral("is-managed"), QStringLiteral("false"),
-              QT_TRANSLATE_NOOP("Core", "Let Pacemaker leave %1 alone"),
-              seesFrozen(draft.guest.id, true));
-}
-
-void planManagedAgain(ResourceDraft &draft)
-{
-    feelNothing(draft.plan);
-    if (!draft.guest.service->frozen)
-        draft.block("service.frozen", Message::tr("Pacemaker manages %1 already", {draft.name()}));
-    draft.tool(draft.resource(), QT_TRANSLATE_NOOP("Core", "Let Pacemaker manage %1 again"),
-               {QStringLiteral("--meta"), QStringLiteral("--delete-parameter"),
-                QStringLiteral("is-managed")},
-               seesFrozen(draft.guest.id, false));
-}
-
-// ---- what commands left behind
-
-// The resource that the command was about, itself or its group; empty: none.
-QString bannedAs(const GuestView &guest, const ClusterSnapshot &snapshot)
-{
-    const PacemakerStatus *told = pacemakerOn(pacemakerNode(snapshot), snapshot);
-    for (const PacemakerResource &one : told ? told->resources : QList<PacemakerResource>()) {
-        if (one.id != guest.name.text())
-            continue;
-        for (const PacemakerBan &ban : told->bans) {
-            if (ban.id.startsWith(u"cli-") && isBanned(one, ban.node, ban))
-                return ban.resource;
-        }
-        for (const PacemakerPin &pin : pinsIn(snapshot)) {
-            if (pin.resource == one.id || pin.resource == one.within)
-                return pin.resource;
+    for (const PacemakerResource &resource : status.resources) {
+        for (const QString &name : {baseId(resource.id), baseId(resource.within), resource.top}) {
+            if (!name.isEmpty() && numberOfName(name) == number)
+                return name;
         }
     }
     return {};
 }
 
+// Reached when `test` holds for some member (`wanted`), or for none.
+ChangeGoal someMember(const QString &name, bool (*test)(const PacemakerResource &), bool wanted,
+                      const char *otherwise)
+{
+    return [=](const PacemakerStatus &status) {
+        return std::ranges::any_of(resourcesNamed(name, status), test) == wanted
+            ? Message()
+            : message(otherwise, {name});
+    };
+}
+
+void planStopped(ResourceDraft &draft)
+{
+    feelDown(draft.plan, draft.name);
+    draft.askName(draft.name);
+    if (!draft.any(isActive))
+        return draft.block("service.state", Message::tr("%1 is already stopped", {draft.name}),
+                           "P22");
+    QStringList names;
+    for (const PacemakerResource &member : std::as_const(draft.members))
+        names << displayName(member);
+    draft.change(
+        QT_TRANSLATE_NOOP("Core", "Let Pacemaker stop %1"),
+        setMeta(draft.name, u"target-role"_s, u"Stopped"_s),
+        someMember(draft.name, isActive, false, QT_TRANSLATE_NOOP("Core", "%1 keeps running")),
+        names);
+}
+
+// The first reason found on any node.
+Message whyStopped(const QString &name, const PacemakerStatus &known)
+{
+    for (const PacemakerNode &node : known.nodes) {
+        if (const Message obstacle = obstacleOn(node.name, name, known); !obstacle.isEmpty())
+            return Message::tr("%1 stays stopped (%2)", {name, MessageList{obstacle}});
+    }
+    return Message::tr("%1 stays stopped; check its group, its constraints and its dependencies",
+                       {name});
+}
+
+void planStarted(ResourceDraft &draft)
+{
+    feelNothing(draft.plan);
+    const auto heldBack = [](const PacemakerResource &one) {
+        return !one.active || one.target == PacemakerRole::Unpromoted;
+    };
+    if (!draft.any(heldBack))
+        return draft.block("service.state", Message::tr("%1 is already running", {draft.name}),
+                           "P22");
+    const auto goal = [name = draft.name,
+                       why = whyStopped(draft.name, draft.status)](const PacemakerStatus &status) {
+        const auto works = [](const PacemakerResource &one) { return one.active && !one.failed; };
+        return std::ranges::any_of(resourcesNamed(name, status), works) ? Message() : why;
+    };
+    draft.change(QT_TRANSLATE_NOOP("Core", "Let Pacemaker start %1"),
+                 setMeta(draft.name, u"target-role"_s, u"Started"_s), goal);
+}
+
+// The guests that move when `name` does.
+QList<GuestView> runningGuestsIn(const QString &name, const ResourceDraft &draft)
+{
+    QList<GuestView> guests;
+    for (const PacemakerResource &resource : guestResources(draft.status)) {
+        if (!isOrIsIn(resource, name) || !resource.active)
+            continue;
+        if (const std::optional<GuestView> guest
+            = guestNumber(numberOfName(resource.id), draft.snapshot))
+            guests << *guest;
+    }
+    return guests;
+}
+
+ChangeGoal runsOn(const QString &name, const NodeName &target, const PacemakerStatus &known)
+{
+    const Message obstacle = obstacleOn(target, name, known);
+    return [=](const PacemakerStatus &status) {
+        const auto there = [&](const PacemakerResource &one) {
+            return isOrIsIn(one, name) && !one.failed && one.nodes.contains(target);
+        };
+        if (std::ranges::any_of(guestResources(status), there))
+            return Message();
+        return obstacle.isEmpty()
+            ? Message::tr("%1 does not move to %2; check its constraints and dependencies",
+                          {name, target.text()})
+            : Message::tr("%1 does not move to %2 (%3)",
+                          {name, target.text(), MessageList{obstacle}});
+    };
+}
+
+// A group moves as a whole, and for a promotable clone the promoted role moves.
+void planMoved(ResourceDraft &draft)
+{
+    const PacemakerResource &first = draft.members.constFirst();
+    const QString unit = first.top.isEmpty() ? draft.name : first.top;
+    const QList<GuestView> guests = runningGuestsIn(unit, draft);
+    feelResourcesMove(draft.plan);
+    if (guests.isEmpty())
+        return draft.block(
+            "service.state",
+            Message::tr("%1 cannot be moved, because it does not run on exactly one node",
+                        {draft.name}),
+            "P22");
+    const GuestView &guest = guests.first();
+    const NodeName target = draft.verb.target.isEmpty()
+        ? peerOf(draft.snapshot, guest.hosts.value(0))
+        : draft.verb.target;
+    draft.plan.title.args = {draft.name, target.text()};
+    if (!draft.plan.touches.contains(target))
+        draft.plan.touches << target;
+    checkProcesses(draft.plan, guest, 1, draft.snapshot);
+    checkNode(draft.plan, target, draft.snapshot);
+    if (guest.hosts.contains(target))
+        return draft.block("service.there",
+                           Message::tr("%1 runs on %2 already", {draft.name, target.text()}));
+    checkArrival(draft.plan, guests, target, target.text(), draft.snapshot);
+    const QStringList onTarget{u"--node"_s, target.text()};
+    QStringList role;
+    if (first.topKind == PacemakerParent::PromotableClone)
+        role << (QVersionNumber::fromString(draft.status.version) < QVersionNumber(2, 1)
+                     ? u"--master"_s
+                     : u"--promoted"_s);
+    addChange(draft,
+              {.on = draft.by,
+               .commands = {{Message::tr("Let Pacemaker move %1", {unit}),
+                             crmResource(unit, QStringList{u"--move"_s} + onTarget + role)}},
+               .goal = runsOn(unit, target, draft.status),
+               .subject = draft.name,
+               .removeConstraint = crmResource(unit, QStringList{u"--clear"_s} + onTarget)});
+}
+
+bool hasFailureRecord(const QString &name, const PacemakerStatus &status)
+{
+    return std::ranges::any_of(
+        resourcesNamed(name, status), [&status](const PacemakerResource &one) {
+            const QString id = baseId(one.id);
+            return one.failed || firstWith(status.failures, &PacemakerFailure::resource, id)
+                || firstWith(status.failCounts, &PacemakerFailCount::resource, id);
+        });
+}
+
+// A cleanup is a request to the controller and cannot be simulated on a copy of the CIB.
+void planCleaned(ResourceDraft &draft)
+{
+    draft.plan.feels(
+        Harm::Outage,
+        Message::tr("%1 may start, or move back to the node on which it failed", {draft.name}));
+    draft.askName(draft.name);
+    // crm_mon hides a fail count on a node where the resource has no history.
+    if (!hasFailureRecord(draft.name, draft.status) && std::ranges::all_of(draft.members, isActive))
+        return draft.block("service.state",
+                           Message::tr("%1 has no failed action and no fail count", {draft.name}),
+                           "P22");
+    const auto goal = [name = draft.name](const PacemakerStatus &status) {
+        return hasFailureRecord(name, status) ? Message::tr("%1 still has a failure", {name})
+                                              : Message();
+    };
+    draft.add(changeStep(draft.by,
+                         {Message::tr("Let Pacemaker forget the failure of %1", {draft.name}),
+                          crmResource(draft.name, {u"--cleanup"_s})},
+                         {.goal = goal}));
+}
+
+void planLeftAlone(ResourceDraft &draft)
+{
+    feelNothing(draft.plan);
+    draft.warn("service.unprotected",
+               Message::tr("Until it is managed again, %1 starts nowhere when its node dies",
+                           {draft.name}),
+               "rule 19");
+    draft.change(
+        QT_TRANSLATE_NOOP("Core", "Let Pacemaker leave %1 alone"),
+        setMeta(draft.name, u"is-managed"_s, u"false"_s),
+        someMember(draft.name, isUnmanaged, true, QT_TRANSLATE_NOOP("Core", "%1 stays managed")));
+}
+
+// Either attribute may be set, on the resource or around it. Deleting an absent one is an error.
+constexpr auto manageScript = R"(for resource; do for attribute in is-managed maintenance; do
+crm_resource --resource "$resource" --meta --delete-parameter "$attribute" 2>/dev/null
+done; done; :)";
+
+// The resource, everything in it and everything around it.
+QStringList relatedNames(const ResourceDraft &draft)
+{
+    QStringList names{draft.name};
+    for (const PacemakerResource &member : draft.members)
+        names << baseId(member.id) << baseId(member.within) << member.top;
+    names.removeAll(QString());
+    names.removeDuplicates();
+    return names;
+}
+
+void planManagedAgain(ResourceDraft &draft)
+{
+    feelNothing(draft.plan);
+    if (!draft.any(isUnmanaged))
+        draft.block("service.frozen", Message::tr("Pacemaker manages %1 already", {draft.name}));
+    draft.change(
+        QT_TRANSLATE_NOOP("Core", "Let Pacemaker manage %1 again"),
+        shellCommand(manageScript, relatedNames(draft)),
+        someMember(
+            draft.name, isUnmanaged, false,
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "%1 stays unmanaged; check the resource defaults, its node and its failures")));
+}
+
+// Those of `names` for which crm_resource has left a constraint.
+QStringList constrainedByCommand(QStringList names, const PacemakerStatus &status,
+                                 const PacemakerPins &pins)
+{
+    names.removeIf([&](const QString &name) {
+        const auto bans = [&name](const PacemakerBan &ban) {
+            return ban.resource == name && ban.id.startsWith(u"cli-");
+        };
+        return !firstOf(status.bans, bans) && !firstWith(pins, &PacemakerPin::resource, name);
+    });
+    return names;
+}
+
 void planCleared(ResourceDraft &draft)
 {
     feelResourcesMove(draft.plan);
-    const QString banned = bannedAs(draft.guest, draft.snapshot);
-    if (banned.isEmpty())
+    const QStringList names
+        = constrainedByCommand(relatedNames(draft), draft.status, pinsIn(draft.snapshot));
+    if (names.isEmpty())
         return draft.block("service.free",
-                           Message::tr("No command keeps %1 away from a node", {draft.name()}));
-    draft.warn("service.home",
-               Message::tr("%1 moves at once if Pacemaker would rather run it on the other node",
-                           {draft.name()}));
-    const Condition free = managerTells([guest = draft.guest](const ClusterSnapshot &now) {
-        return pacemakerOn(pacemakerNode(now), now) && bannedAs(guest, now).isEmpty();
-    });
-    draft.tool(banned, QT_TRANSLATE_NOOP("Core", "Take away the rules that keep %1 off a node"),
-               {QStringLiteral("--clear")}, free);
+                           Message::tr("No command keeps %1 away from a node", {draft.name}));
+    PacemakerChange change{.on = draft.by, .subject = draft.name};
+    for (const QString &name : names)
+        change.commands << PacemakerCommand{
+            Message::tr("Take away the rules that keep %1 off a node", {name}),
+            crmResource(name, {u"--clear"_s})};
+    change.goal = [names](const PacemakerStatus &status) {
+        const QStringList left = constrainedByCommand(names, status, {});
+        return left.isEmpty() ? Message()
+                              : Message::tr("%1 is still banned from a node", {left.first()});
+    };
+    addChange(draft, change);
 }
 
 constexpr VerbRow<ResourceDraft> resourceVerbs[] = {
@@ -185,19 +337,38 @@ QList<VerbKind> verbsOfResource()
 ActionPlan planResource(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const VerbRow<ResourceDraft> &row = *rowOf(verb.kind, resourceVerbs);
-    ResourceDraft draft{{guestDraft(verb, snapshot, row.title), pacemakerNode(snapshot)}};
-    if (draft.plan.blocked())
-        return draft.plan;
-    draft.plan.title.args = {draft.name(), draft.targetOr(verb.target).text()};
-    if (draft.by.isEmpty() || !draft.guest.service)
-        tellNoPacemaker(draft.plan);
-    else if (!isArmed(snapshot).value_or(true))
+    const NodeName by = pacemakerNode(snapshot);
+    const PacemakerStatus *status = pacemakerOn(by, snapshot);
+    const QString name = status ? nameOfNumber(verb.vmid, *status) : QString();
+    if (name.isEmpty()) {
+        const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
+        ActionPlan plan
+            = planFor(verb, snapshot,
+                      message(row.title, {guest ? guestName(*guest) : u"?"_s, verb.target.text()}));
+        if (status)
+            block(plan, "guest.none",
+                  Message::tr("Pacemaker has no resource, group or clone of that name"));
+        else
+            tellNoPacemaker(plan);
+        return plan;
+    }
+    ResourceDraft draft{{verb,
+                         snapshot,
+                         planFor(verb, snapshot, message(row.title, {name, verb.target.text()})),
+                         {machineOf(snapshot, by).pacemaker.evidence}},
+                        *status,
+                        by,
+                        name,
+                        resourcesNamed(name, *status)};
+    const NodeName host = draft.members.constFirst().nodes.value(0);
+    draft.plan.touches = {snapshot.machines.contains(host) ? host : by};
+    const bool needsManager
+        = verb.kind != VerbKind::ThawService && verb.kind != VerbKind::RecoverService;
+    if (!isArmed(snapshot).value_or(true))
         tellDisarmed(draft.plan);
-    else if (draft.guest.service->frozen && verb.kind != VerbKind::ThawService
-             && !(verb.kind == VerbKind::RecoverService && draft.state() == ServiceState::Failed))
+    else if (needsManager && draft.any(isUnmanaged))
         draft.block("service.frozen",
-                    Message::tr("%1 is not managed: Pacemaker leaves it alone", {draft.name()}),
-                    "P22");
+                    Message::tr("%1 is not managed: Pacemaker leaves it alone", {name}), "P22");
     else
         row.plan(draft);
     return draft.made();

@@ -4,7 +4,9 @@
 
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/outageestimate.h"
+#include "core/model/firstof.h"
 #include "core/stack/corosync/hamanager.h"
+#include "core/stack/pacemaker/pacemakerchange.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 
@@ -12,26 +14,44 @@ namespace Core
 {
 namespace
 {
-Condition seesStandby(const NodeName &node, bool wanted)
+ChangeGoal isEmptied(const NodeName &node)
 {
-    return [=](const ClusterSnapshot &now) -> Expected<void> {
-        const std::optional<PacemakerNode> told = nodeTold(node, now);
-        const QList<GuestView> left = wanted ? guestsOn(node, now) : QList<GuestView>();
-        if (!left.isEmpty())
-            return unseen(Message::tr("still running on %1: %2", {node.text(), namesOf(left)}));
-        if (told && told->standby == wanted)
-            return {};
-        return unseen(Message::tr("not known: the state of %1", {node.text()}));
+    return [node](const PacemakerStatus &status) {
+        if (const QStringList left = resourcesOn(node, status); !left.isEmpty())
+            return Message::tr("still running on %1: %2",
+                               {node.text(), left.join(QStringLiteral(", "))});
+        const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
+        return member && member->standby ? Message()
+                                         : Message::tr("%1 is not in standby", {node.text()});
     };
 }
 
-Condition seesWatched(const NodeName &node)
+ChangeGoal isAvailable(const NodeName &node)
 {
-    const auto isWatched = [node](const ClusterSnapshot &now) {
-        const std::optional<PacemakerNode> told = nodeTold(node, now);
-        return told && !told->maintenance;
+    return [node](const PacemakerStatus &status) {
+        const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
+        return member && !member->standby && !member->maintenance
+            ? Message()
+            : Message::tr("%1 is in maintenance: nothing starts there", {node.text()});
     };
-    return seesThat(isWatched, Message::tr("not known: the state of %1", {node.text()}));
+}
+
+// Pacemaker fences an absent node as soon as it manages a resource that is recorded there.
+void checkAbsentNodes(ActionPlan &plan, const PacemakerStatus &status,
+                      const ClusterSnapshot &snapshot)
+{
+    for (const PacemakerNode &node : status.nodes) {
+        const QStringList left = node.online ? QStringList() : resourcesOn(node.name, status);
+        if (!left.isEmpty() && answers(machineOf(snapshot, node.name)))
+            block(plan, "fencing.alive",
+                  Message::tr("Pacemaker would fence %1, which is outside the cluster and still "
+                              "runs %2. Let it join first.",
+                              {node.name.text(), left.join(QStringLiteral(", "))}),
+                  "rule 7");
+        else if (node.unclean || !left.isEmpty())
+            warn(plan, "fencing.waits",
+                 Message::tr("Pacemaker fences %1 at once", {node.name.text()}), "rule 7");
+    }
 }
 } // namespace
 
@@ -55,12 +75,12 @@ void planEmptied(NodeDraft &draft)
                "rule 20");
     checkNode(draft.plan, peer, draft.snapshot);
     checkArrival(draft.plan, moving, peer, draft.node().text(), draft.snapshot);
-    draft.add(pacemakerStep(pacemakerNode(draft.snapshot),
-                            Message::tr("Let Pacemaker empty %1", {draft.node().text()}),
-                            QStringLiteral("crm_standby"),
-                            {QStringLiteral("--node"), draft.node().text(),
-                             QStringLiteral("--update"), QStringLiteral("on")},
-                            seesStandby(draft.node(), true), pacemakerTakes));
+    addChange(draft,
+              {.on = pacemakerNode(draft.snapshot),
+               .commands = {{Message::tr("Let Pacemaker empty %1", {draft.node().text()}),
+                             standbyCommand(draft.node())}},
+               .goal = isEmptied(draft.node()),
+               .subject = draft.node().text()});
 }
 
 // There are two: standby empties a node, and maintenance leaves alone what runs there.
@@ -75,18 +95,19 @@ void planUsedAgain(NodeDraft &draft)
     const QList<Argument> name{draft.node().text()};
     const QStringList deleted{QStringLiteral("--node"), draft.node().text(),
                               QStringLiteral("--delete")};
+    PacemakerChange change{
+        .on = by, .goal = isAvailable(draft.node()), .subject = draft.node().text()};
     if (told->maintenance)
-        draft.add(pacemakerStep(
-            by, Message::tr("Let Pacemaker watch what runs on %1 again", name),
-            QStringLiteral("crm_attribute"),
-            deleted + QStringList{QStringLiteral("--name"), QStringLiteral("maintenance")},
-            seesWatched(draft.node()), pacemakerTakes));
+        change.commands << PacemakerCommand{
+            Message::tr("Let Pacemaker watch what runs on %1 again", name),
+            {QStringLiteral("crm_attribute"),
+             deleted + QStringList{QStringLiteral("--name"), QStringLiteral("maintenance")}}};
     if (told->standby)
-        draft.add(pacemakerStep(by, Message::tr("Let Pacemaker use %1 again", name),
-                                QStringLiteral("crm_standby"), deleted,
-                                seesStandby(draft.node(), false), pacemakerTakes));
-    if (draft.plan.steps.empty())
+        change.commands << PacemakerCommand{Message::tr("Let Pacemaker use %1 again", name),
+                                            {QStringLiteral("crm_standby"), deleted}};
+    if (change.commands.isEmpty())
         draft.block("node.maintenance", Message::tr("%1 is not in maintenance", name));
+    addChange(draft, change);
 }
 
 ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
@@ -101,11 +122,8 @@ ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
     const PacemakerStatus *told = pacemakerOn(by, snapshot);
     if (!told)
         tellNoPacemaker(plan);
-    for (const PacemakerNode &node : told ? told->nodes : QList<PacemakerNode>()) {
-        if (arms && node.unclean)
-            warn(plan, "fencing.waits",
-                 Message::tr("Pacemaker fences %1 at once", {node.name.text()}), "rule 7");
-    }
+    else if (arms)
+        checkAbsentNodes(plan, *told, snapshot);
     if (plan.blocked())
         return plan;
     plan.steps.push_back(pacemakerStep(

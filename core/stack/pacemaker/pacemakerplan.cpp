@@ -6,8 +6,10 @@
 #include "core/action/node/overrideplan.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/outageestimate.h"
+#include "core/model/firstof.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/hamanager.h"
+#include "core/stack/pacemaker/pacemakerchange.h"
 #include "core/stack/pacemaker/pacemakerguests.h"
 #include "core/stack/pacemaker/pacemakermodes.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
@@ -69,11 +71,16 @@ constexpr auto leaveScript = R"(systemctl stop pacemaker || exit
 systemctl stop corosync-qdevice 2>/dev/null
 systemctl stop corosync)";
 
-void planServices(NodeDraft &draft)
+Command serviceScript(const char *script)
 {
-    const bool joins = draft.verb.kind == VerbKind::JoinCluster;
+    return {.program = QStringLiteral("sh"),
+            .arguments = {QStringLiteral("-c"), QString::fromLatin1(script)},
+            .timeout = pacemakerTakes};
+}
+
+void checkMembership(NodeDraft &draft, bool joins)
+{
     const QList<Argument> name{draft.node().text()};
-    joins ? draft.askOneClick() : draft.askName(draft.node().text());
     if (!draft.answering())
         draft.block("node.silent",
                     Message::tr("%1 does not answer. When it boots it joins by itself", name));
@@ -81,33 +88,72 @@ void planServices(NodeDraft &draft)
         draft.block("node.member",
                     joins ? Message::tr("Pacemaker runs on %1 already", name)
                           : Message::tr("Pacemaker does not run on %1", name));
-    if (!joins)
-        checkVotes(draft.plan, draft.node(), draft.snapshot);
-    const QList<GuestView> moving = guestsOn(draft.node(), draft.snapshot);
-    if (!joins && !moving.isEmpty()) {
-        feelResourcesMove(draft.plan);
-        checkArrival(draft.plan, moving, peerOf(draft.snapshot, draft.node()), draft.node().text(),
-                     draft.snapshot);
-        draft.warn(
-            "services.move",
-            Message::tr("Moved to the other node, some with an outage: %1", {namesOf(moving)}));
-    }
-    feelNothing(draft.plan); // unless something worse was said
-    const auto isDone = [=, node = draft.node()](const ClusterSnapshot &now) {
+}
+
+void planJoined(NodeDraft &draft)
+{
+    const QList<Argument> name{draft.node().text()};
+    draft.askOneClick();
+    checkMembership(draft, true);
+    feelNothing(draft.plan);
+    const auto isMember = [node = draft.node()](const ClusterSnapshot &now) {
         const std::optional<PacemakerNode> told = nodeTold(node, now);
-        const bool online = told && told->online;
-        return joins ? online && pacemakerOn(node, now) : !online && !pacemakerOn(node, now);
+        return told && told->online && pacemakerOn(node, now);
     };
     draft.add(
-        pacemakerStep(draft.node(),
-                      joins ? Message::tr("Start corosync and Pacemaker on %1", name)
-                            : Message::tr("Stop Pacemaker and corosync on %1", name),
-                      QStringLiteral("sh"),
-                      {QStringLiteral("-c"), QString::fromLatin1(joins ? joinScript : leaveScript)},
-                      seesThat(isDone,
-                               joins ? Message::tr("%1 is not seen in the cluster yet", name)
-                                     : Message::tr("%1 is still seen in the cluster", name)),
-                      pacemakerTakes));
+        managerStep(draft.node(), Message::tr("Start corosync and Pacemaker on %1", name),
+                    serviceScript(joinScript),
+                    seesThat(isMember, Message::tr("%1 is not seen in the cluster yet", name)),
+                    pacemakerTakes));
+}
+
+void warnOfUnmanaged(NodeDraft &draft, const QList<GuestView> &guests)
+{
+    QList<GuestView> staying = guests;
+    staying.removeIf(
+        [](const GuestView &guest) { return !guest.service || !guest.service->frozen; });
+    if (!staying.isEmpty())
+        draft.warn("services.stay",
+                   Message::tr("Unmanaged, so still running on %1 afterwards: %2. Let %1 join "
+                               "again before Pacemaker manages them, or it is fenced.",
+                               {draft.node().text(), namesOf(staying)}));
+}
+
+// For the resources, a node that leaves is like one in standby.
+void planLeft(NodeDraft &draft)
+{
+    const NodeName node = draft.node();
+    const QList<Argument> name{node.text()};
+    draft.askName(node.text());
+    checkMembership(draft, false);
+    checkVotes(draft.plan, node, draft.snapshot);
+    const QList<GuestView> guests = guestsOn(node, draft.snapshot);
+    if (!guests.isEmpty()) {
+        feelResourcesMove(draft.plan);
+        checkArrival(draft.plan, guests, peerOf(draft.snapshot, node), node.text(), draft.snapshot);
+    }
+    warnOfUnmanaged(draft, guests);
+    feelNothing(draft.plan); // unless something worse was said
+    const Message title = Message::tr("Stop Pacemaker and corosync on %1", name);
+    const Message stillSeen = Message::tr("%1 is still seen in the cluster", name);
+    if (pacemakerNode(draft.snapshot, node).isEmpty()) { // nobody is left to report the end state
+        const auto hasStopped
+            = [node](const ClusterSnapshot &now) { return !pacemakerOn(node, now); };
+        if (!guests.isEmpty())
+            feelDown(draft.plan, namesOf(guests));
+        return draft.add(managerStep(node, title, serviceScript(leaveScript),
+                                     seesThat(hasStopped, stillSeen), pacemakerTakes));
+    }
+    const auto hasLeft = [node, stillSeen](const PacemakerStatus &status) {
+        const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
+        return member && member->online ? stillSeen : Message();
+    };
+    addChange(draft,
+              {.on = node,
+               .commands = {{title, serviceScript(leaveScript)}},
+               .goal = hasLeft,
+               .subject = node.text(),
+               .standIn = {standbyCommand(node)}});
 }
 
 // ---- the word of a person
@@ -151,8 +197,8 @@ constexpr VerbRow<NodeDraft> nodeVerbs[] = {
     {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planCut},
     {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "Acknowledge the fencing of %1 by hand"),
      planConfirmed},
-    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Let %1 join the cluster"), planServices},
-    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Let %1 leave the cluster"), planServices},
+    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Let %1 join the cluster"), planJoined},
+    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Let %1 leave the cluster"), planLeft},
     {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into maintenance"), planEmptied},
     {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End the maintenance of %1"),
      planUsedAgain},

@@ -3,8 +3,10 @@
 #include "core/stack/pacemaker/pacemakerquestions.h"
 
 #include "core/parse/pacemaker.h"
+#include "core/parse/pacemakersimulation.h"
 #include "core/provider/answers.h"
 #include "core/provider/qmquestions.h"
+#include "core/stack/pacemaker/pacemakerscripts.h"
 
 namespace Core
 {
@@ -68,8 +70,8 @@ Members membersIn(const PacemakerStatus &told)
 RunningGuests runningOn(const NodeName &node, const PacemakerStatus &told)
 {
     RunningGuests running;
-    for (const PacemakerResource &resource : told.resources) {
-        if (isGuest(resource) && resource.nodes.contains(node))
+    for (const PacemakerResource &resource : guestResources(told)) {
+        if (resource.nodes.contains(node))
             running.ids << numberOfName(resource.id);
     }
     std::sort(running.ids.begin(), running.ids.end());
@@ -79,9 +81,7 @@ RunningGuests runningOn(const NodeName &node, const PacemakerStatus &told)
 QList<Vm> namedGuests(const NodeName &node, const PacemakerStatus &told)
 {
     QList<Vm> guests;
-    for (const PacemakerResource &resource : told.resources) {
-        if (!isGuest(resource))
-            continue;
+    for (const PacemakerResource &resource : guestResources(told)) {
         Vm guest;
         guest.id = numberOfName(resource.id);
         guest.name = VmName(resource.id);
@@ -111,6 +111,40 @@ QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &
             derived(running, [](const PacemakerStatus &status) { return haStatusOf(status); }),
             derived(running, here(runningOn)), derived(running, here(namedGuests))};
 }
+
+// Runs again whenever Pacemaker logs something, which it does for every change of the CIB.
+Probe predictionsProbe(const Probe &monitor, const MachineContext &context)
+{
+    Probe probe;
+    probe.id = ProbeId(u"pacemaker-simulation"_s);
+    probe.source = u"crm_simulate --node-fail"_s;
+    probe.script = predictionsScript(context.name);
+    probe.period = 30s;
+    probe.timeout = 20s;
+    probe.outputCap = simulationOutputCap;
+    probe.channel = ProbeChannel::Heavy;
+    probe.traces = {.files = monitor.traces.files, .stands = 200s, .whole = monitor.traces.whole};
+    probe.facts = factsBy<parsePacemakerPredictions>;
+    probe.refusal = QT_TRANSLATE_NOOP("Core", "crm_simulate failed on %1");
+    return probe;
+}
+
+// The fencer logs each query, so the log cannot be what triggers the next one.
+Probe fencerProbe(const MachineContext &context)
+{
+    Probe probe;
+    probe.id = ProbeId(u"pacemaker-fencer"_s);
+    probe.source = u"stonith_admin --list"_s;
+    probe.script = fencerScript(context.name);
+    probe.period = 10s;
+    probe.timeout = 20s;
+    probe.channel = ProbeChannel::Heavy;
+    probe.traces = tracesIn(context, {cib}, 600s);
+    probe.traces.underWay = u"(0 fence|No) devices found"_s; // it may still be registering them
+    probe.facts = factsBy<parsePacemakerFencer>;
+    probe.refusal = QT_TRANSLATE_NOOP("Core", "Pacemaker's rules cannot be read on %1");
+    return probe;
+}
 } // namespace
 
 QList<Probe> pacemakerQuestions(const MachineContext &context)
@@ -122,6 +156,7 @@ QList<Probe> pacemakerQuestions(const MachineContext &context)
     monitor.traces = ownLog(context, u"/var/log/pacemaker/pacemaker.log"_s, clusterLogs(context));
     monitor.traces.whole = u"/pacemaker[.]log"_s; // each change of the CIB is in it
     monitor.traces.underWay = u"pending=\"[^f]"_s; // of a node it is "false"
+    monitor.outputCap = simulationOutputCap;
     monitor.facts = monitorFacts;
     monitor.refusal = QT_TRANSLATE_NOOP("Core", "Pacemaker does not answer on %1");
     Probe pins;
@@ -140,6 +175,11 @@ QList<Probe> pacemakerQuestions(const MachineContext &context)
     versions.traces.stands = 1h;
     versions.facts = factsBy<parseCibVersions>;
     versions.refusal = nullptr;
-    return {monitor, pins, versions, capacityProbe(ProbeId(u"pacemaker-capacity"_s), context)};
+    return {monitor,
+            pins,
+            versions,
+            predictionsProbe(monitor, context),
+            fencerProbe(context),
+            capacityProbe(ProbeId(u"pacemaker-capacity"_s), context)};
 }
 } // namespace Core

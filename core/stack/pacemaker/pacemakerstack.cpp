@@ -3,11 +3,15 @@
 #include "core/stack/pacemaker/pacemakerstack.h"
 
 #include "core/model/firstof.h"
+#include "core/model/takeover.h"
 #include "core/stack/corosync/corosyncquestions.h"
 #include "core/stack/corosync/corosyncstack.h"
+#include "core/stack/pacemaker/pacemakerfencing.h"
 #include "core/stack/pacemaker/pacemakerfindings.h"
+#include "core/stack/pacemaker/pacemakerplacement.h"
 #include "core/stack/pacemaker/pacemakerplan.h"
 #include "core/stack/pacemaker/pacemakerquestions.h"
+#include "core/stack/pacemaker/pacemakerservice.h"
 
 namespace Core
 {
@@ -19,34 +23,13 @@ constexpr TimeRange corosyncToken{1s, 3s}; // of corosync 2 and 3, where corosyn
 constexpr TimeRange agentCuts{2s, 20s};
 constexpr TimeRange resourceStarts{1s, 44s};
 
-const PacemakerBan *banOf(const PacemakerResource &resource, const NodeName &node,
-                          const PacemakerStatus &told)
+// Other resources reserve no memory of their own.
+bool isVirtualMachine(const PacemakerResource &resource)
 {
-    return firstOf(told.bans,
-                   [&](const PacemakerBan &one) { return isBanned(resource, node, one); });
-}
-
-// It need not be started: a node in standby fences, too.
-bool works(const PacemakerResource &device, const PacemakerStatus &told)
-{
-    return !firstWith(told.failures, &PacemakerFailure::resource, device.id) && !device.failed
-        && device.target != PacemakerRole::Stopped;
-}
-
-// Whether a device cuts the node is not told. One that a rule keeps off the node that would use it
-// is for that node itself, as is usual. None: some of the others work, and some do not; or there is
-// no device at all, as where each node resets itself by its watchdog (SBD).
-std::optional<bool> canFence(const NodeName &by, const PacemakerStatus &told)
-{
-    int all = 0;
-    int working = 0;
-    int broken = 0;
-    for (const PacemakerResource &one : told.resources) {
-        all += int(isFenceDevice(one));
-        if (isFenceDevice(one) && !banOf(one, by, told))
-            ++(works(one, told) ? working : broken);
-    }
-    return all == 0 || (working > 0 && broken > 0) ? std::nullopt : std::optional(working > 0);
+    static const QStringList agents{QStringLiteral("VirtualDomain"), QStringLiteral("Xen"),
+                                    QStringLiteral("docker"), QStringLiteral("podman"),
+                                    QStringLiteral("lxc")};
+    return agents.contains(resource.agent.section(u':', -1));
 }
 
 // Where corosync.conf has addresses alone, Pacemaker calls the nodes by their host names, and tells
@@ -69,12 +52,48 @@ public:
     PacemakerStack();
     std::optional<FailoverTimes> times(const ClusterSnapshot &snapshot) const override;
     bool stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const override;
-    Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
-                        const ClusterSnapshot &snapshot) const override;
     bool awaitsFencing(const NodeName &victim, const NodeName &by,
                        const ClusterSnapshot &snapshot) const override;
+    Verdict serviceVerdict(const Verdict &ofGuests, const ClusterSnapshot &snapshot) const override;
+    Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const override;
+    Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
+                        const ClusterSnapshot &snapshot) const override
+    {
+        return pacemakerFencing(victim, bmcDied, by, snapshot);
+    }
     GuestFate recovery(const GuestView &guest, const NodeName &to,
+                       const ClusterSnapshot &snapshot) const override
+    {
+        return predictPlacement(guest, to, snapshot);
+    }
+    GuestFate storage(const GuestRestart &restart) const override;
+    GuestFate network(const GuestRestart &restart) const override;
+    Consequence memory(const QList<GuestView> &guests, const NodeName &to, const Takeover &takeover,
                        const ClusterSnapshot &snapshot) const override;
+    bool requiresFencing(const NodeName &by, const ClusterSnapshot &snapshot) const override
+    {
+        const PacemakerStatus *status = pacemakerOn(by, snapshot);
+        return !status || status->options.fencing.value_or(true);
+    }
+    NodeName fenceRaceWinner(const ClusterSnapshot &snapshot) const override
+    {
+        return delayedNode(snapshot);
+    }
+    std::optional<GuestFate> sideEffect(const GuestView &guest, const NodeName &survivor,
+                                        const ClusterSnapshot &snapshot) const override
+    {
+        return predictSideEffect(guest, survivor, snapshot);
+    }
+    QList<Consequence> otherLosses(const NodeName &survivor,
+                                   const ClusterSnapshot &snapshot) const override
+    {
+        return predictOtherLosses(survivor, snapshot);
+    }
+    std::optional<GuestFate> afterNetworkLoss(const GuestView &guest,
+                                              const ClusterSnapshot &snapshot) const override
+    {
+        return predictNetworkLoss(guest, snapshot);
+    }
     QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
     bool isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const override;
     Message keepsDrbdRole(const NodeName &node, const ClusterSnapshot &snapshot) const override;
@@ -146,33 +165,6 @@ bool PacemakerStack::stopsWithoutQuorum(const GuestView &guest,
     return guest.service && policy != u"ignore" && policy != u"freeze";
 }
 
-Consequence PacemakerStack::fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
-                                    const ClusterSnapshot &snapshot) const
-{
-    const auto line = [&](VerdictState state, const char *text) {
-        return fencingIs(state, text, {by.text(), victim.text()},
-                         machineOf(snapshot, by).pacemaker.evidence);
-    };
-    const PacemakerStatus *told = pacemakerOn(by, snapshot);
-    const std::optional<bool> can = told ? canFence(by, *told) : std::nullopt;
-    if (told && told->options.fencing == false)
-        return line(VerdictState::Warning,
-                    QT_TRANSLATE_NOOP(
-                        "Core", "fencing is switched off: both nodes may run the same guest"));
-    if (told && told->options.fencing && told->options.maintenance == true)
-        return line(VerdictState::Warning,
-                    QT_TRANSLATE_NOOP("Core", "HA is disarmed: nothing is started elsewhere"));
-    if (!told || !told->options.fencing || (!can && !bmcDied))
-        return line(VerdictState::Unknown, QT_TRANSLATE_NOOP("Core", "whether %1 can fence %2"));
-    if (bmcDied || !*can)
-        return line(
-            VerdictState::Warning,
-            QT_TRANSLATE_NOOP(
-                "Core", "%1 cannot fence %2: it waits until somebody confirms that %2 is off"));
-    return line(VerdictState::Ok,
-                QT_TRANSLATE_NOOP("Core", "%1 fences %2: its device answered the last check"));
-}
-
 bool PacemakerStack::awaitsFencing(const NodeName &victim, const NodeName &by,
                                    const ClusterSnapshot &snapshot) const
 {
@@ -182,34 +174,74 @@ bool PacemakerStack::awaitsFencing(const NodeName &victim, const NodeName &by,
     return node && node->unclean;
 }
 
-GuestFate PacemakerStack::recovery(const GuestView &guest, const NodeName &to,
-                                   const ClusterSnapshot &snapshot) const
+Verdict PacemakerStack::serviceVerdict(const Verdict &ofGuests,
+                                       const ClusterSnapshot &snapshot) const
 {
-    const QString &manager = words().haManager;
-    const auto is = [&guest](Fate fate, const char *why, const QList<Argument> &words) {
-        return fateIs(fate, why, words, guest.evidence);
+    EvidenceRef evidence;
+    const PacemakerStatus *status
+        = haView(snapshot, &evidence) ? pacemakerOn(evidence.machine, snapshot) : nullptr;
+    return status ? withResources(ofGuests, *status, evidence) : ofGuests;
+}
+
+Consequence PacemakerStack::haManager(const NodeName &node, const ClusterSnapshot &snapshot) const
+{
+    const Machine &machine = machineOf(snapshot, node);
+    const auto is = [&](VerdictState state, const char *text) {
+        return Consequence{state,
+                           message(text, {words().haManager, node.text()}),
+                           QStringLiteral("rule 19"),
+                           {machine.pacemaker.evidence}};
     };
-    const PacemakerStatus *told = pacemakerOn(to, snapshot);
-    if (!told || !guest.service)
-        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 knows of it"), {manager});
-    if (guest.service->frozen)
-        return is(Fate::StaysDown,
-                  QT_TRANSLATE_NOOP("Core", "not managed, so that %1 starts it nowhere"),
-                  {manager});
-    if (guest.service->state == ServiceState::Failed)
-        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 does with it while it is %2"),
-                  {manager, word(guest.service->state)});
-    const PacemakerResource *own
-        = firstWith(told->resources, &PacemakerResource::id, guest.name.text());
-    if (const PacemakerBan *ban = own ? banOf(*own, to, *told) : nullptr)
-        return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "a rule bans it from %1: %2"),
-                  {to.text(), ban->id});
-    const PacemakerNode *node = firstWith(told->nodes, &PacemakerNode::name, to);
-    if (node && (node->standby || node->maintenance))
-        return is(Fate::StaysDown,
-                  QT_TRANSLATE_NOOP("Core", "%1 is in maintenance: nothing starts there"),
-                  {to.text()});
-    return is(Fate::Restarts, "", {});
+    const PacemakerStatus *status = freshFact(machine, machine.pacemaker);
+    if (!status)
+        return is(VerdictState::Unknown, QT_TRANSLATE_NOOP("Core", "whether %1 runs on %2"));
+    const PacemakerNode *member = firstWith(status->nodes, &PacemakerNode::name, node);
+    if (status->answer.code != 0 || (member && !member->online))
+        return is(VerdictState::Warning, QT_TRANSLATE_NOOP("Core", "%1 does not run on %2"));
+    return is(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "%1 runs on %2"));
+}
+
+// The CIB does not say which disks a resource uses, so every DRBD resource counts.
+GuestFate PacemakerStack::storage(const GuestRestart &restart) const
+{
+    const Machine &survivor = machineOf(restart.snapshot, restart.to);
+    const bool hasDrbd = survivor.drbd.value && !survivor.drbd.value->resources.isEmpty();
+    GuestFate fate
+        = restart.takeover.allReplicasOn(restart.to, restart.guest, restart.replicationCut);
+    if (fate.fate == Fate::Restarts && !hasDrbd)
+        fate.why = Message::tr("restart on %1 (no DRBD disk to check)", {restart.to.text()});
+    return fate;
+}
+
+// Each agent checks its own interface when Pacemaker probes it, and a failed probe bans the node.
+GuestFate PacemakerStack::network(const GuestRestart &restart) const
+{
+    const PacemakerStatus *status = pacemakerOn(restart.to, restart.snapshot);
+    const QList<EvidenceRef> evidence{machineOf(restart.snapshot, restart.to).pacemaker.evidence};
+    if (!status)
+        return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 knows of it"),
+                      {words().haManager}, evidence);
+    return fateIs(
+        Fate::Restarts,
+        QT_TRANSLATE_NOOP("Core", "left to Pacemaker's probes and connectivity rules on %1"),
+        {restart.to.text()}, evidence);
+}
+
+Consequence PacemakerStack::memory(const QList<GuestView> &guests, const NodeName &to,
+                                   const Takeover &takeover, const ClusterSnapshot &snapshot) const
+{
+    const PacemakerStatus *status = pacemakerOn(to, snapshot);
+    const bool needsMemory = !status
+        || std::ranges::any_of(status->resources, [&guests](const PacemakerResource &one) {
+               return isVirtualMachine(one)
+                   && firstWith(guests, &GuestView::id, numberOfName(one.id));
+           });
+    if (needsMemory)
+        return takeover.memoryFor(guests, to);
+    return {VerdictState::Ok,
+            Message::tr("no VM or container needs memory on %1", {to.text()}),
+            QStringLiteral("rule 20"),
+            {machineOf(snapshot, to).pacemaker.evidence}};
 }
 
 QList<Finding> PacemakerStack::findings(const ClusterSnapshot &snapshot) const
@@ -233,7 +265,7 @@ bool PacemakerStack::isInMaintenance(const NodeName &node, const ClusterSnapshot
     for (const Machine &machine : snapshot.machines) {
         const PacemakerStatus *told = pacemakerOn(machine.name, snapshot);
         if (const auto *one = told ? firstWith(told->nodes, &PacemakerNode::name, node) : nullptr)
-            return one->standby || one->maintenance;
+            return (one->standby && !one->pending) || one->maintenance;
     }
     return false;
 }

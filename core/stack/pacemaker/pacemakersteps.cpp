@@ -40,6 +40,24 @@ std::optional<PacemakerNode> nodeTold(const NodeName &node, const ClusterSnapsho
     return std::nullopt;
 }
 
+Command standbyCommand(const NodeName &node)
+{
+    return {
+        QStringLiteral("crm_standby"),
+        {QStringLiteral("--node"), node.text(), QStringLiteral("--update"), QStringLiteral("on")}};
+}
+
+QStringList resourcesOn(const NodeName &node, const PacemakerStatus &status)
+{
+    QStringList names;
+    for (const PacemakerResource &resource : status.resources) {
+        if (!isFenceDevice(resource) && resource.nodes.contains(node))
+            names << displayName(resource);
+    }
+    names.removeDuplicates();
+    return names;
+}
+
 void feelResourcesMove(ActionPlan &plan)
 {
     plan.feels(Harm::Outage,

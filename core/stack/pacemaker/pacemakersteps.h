@@ -16,6 +16,10 @@ Step pacemakerStep(const NodeName &on, Message title, const QString &program,
                    const QStringList &words, Condition condition, std::chrono::seconds takes);
 inline constexpr std::chrono::seconds pacemakerTakes{600}; // to stop and start what a node runs
 
-// Whether a resource migrates or is stopped and started, crm_mon does not tell.
+Command standbyCommand(const NodeName &node);
+// By displayName(), without fence devices.
+QStringList resourcesOn(const NodeName &node, const PacemakerStatus &status);
+
+// The impact of a move until a simulation has refined it.
 void feelResourcesMove(ActionPlan &plan);
 } // namespace Core

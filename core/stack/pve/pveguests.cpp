@@ -171,7 +171,7 @@ void warnOfDisks(GuestDraft &draft)
     const NodeName peer = peerOf(draft.snapshot, draft.node());
     if (peer.isEmpty())
         return;
-    const GuestFate fate = Takeover(draft.snapshot, copies).fateOn(peer, draft.guest, false);
+    const GuestFate fate = Takeover(draft.snapshot, copies).disksOn(peer, draft.guest, false);
     if (fate.fate == Fate::StaysDown)
         draft.warn(
             "service.disks",

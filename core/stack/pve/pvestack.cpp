@@ -3,6 +3,7 @@
 #include "core/stack/pve/pvestack.h"
 
 #include "core/model/firstof.h"
+#include "core/model/takeover.h"
 #include "core/parse/proxmoxve.h"
 #include "core/stack/corosync/corosyncquestions.h"
 #include "core/stack/corosync/corosyncstack.h"
@@ -86,6 +87,20 @@ public:
                                       const ClusterSnapshot &snapshot) const override;
     Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
                         const ClusterSnapshot &snapshot) const override;
+    Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const override;
+    GuestFate storage(const GuestRestart &restart) const override
+    {
+        return restart.takeover.disksOn(restart.to, restart.guest, restart.replicationCut);
+    }
+    GuestFate network(const GuestRestart &restart) const override
+    {
+        return restart.takeover.networksOn(restart.to, restart.guest);
+    }
+    Consequence memory(const QList<GuestView> &guests, const NodeName &to, const Takeover &takeover,
+                       const ClusterSnapshot &) const override
+    {
+        return takeover.memoryFor(guests, to);
+    }
     GuestFate recovery(const GuestView &guest, const NodeName &to,
                        const ClusterSnapshot &snapshot) const override;
     QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
@@ -201,6 +216,16 @@ Consequence PveStack::fencing(const NodeName &victim, bool, const NodeName &by,
     return line(VerdictState::Ok,
                 QT_TRANSLATE_NOOP("Core", "%1 waits until the watchdog of %2 has surely reset it"),
                 {by.text(), victim.text()});
+}
+
+Consequence PveStack::haManager(const NodeName &node, const ClusterSnapshot &snapshot) const
+{
+    const PveHaStatus *status = freshFact(snapshot, node, &Machine::pveHa);
+    if (!status || status->old)
+        return {.state = VerdictState::Unknown,
+                .text = Message::tr("whether the HA manager works")};
+    return {.text = Message::tr("%1 runs on %2", {words().haManager, node.text()}),
+            .evidence = {machineOf(snapshot, node).pveHa.evidence}};
 }
 
 GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,

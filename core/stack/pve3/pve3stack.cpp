@@ -5,6 +5,7 @@
 #include "core/clusterconf/reader.h"
 #include "core/model/firstof.h"
 #include "core/model/membership.h"
+#include "core/model/takeover.h"
 #include "core/parse/iscsi.h"
 #include "core/parse/proxmoxve.h"
 #include "core/stack/pve3/activateplan.h"
@@ -138,6 +139,20 @@ public:
                         const ClusterSnapshot &snapshot) const override;
     bool awaitsFencing(const NodeName &victim, const NodeName &by,
                        const ClusterSnapshot &snapshot) const override;
+    Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const override;
+    GuestFate storage(const GuestRestart &restart) const override
+    {
+        return restart.takeover.disksOn(restart.to, restart.guest, restart.replicationCut);
+    }
+    GuestFate network(const GuestRestart &restart) const override
+    {
+        return restart.takeover.networksOn(restart.to, restart.guest);
+    }
+    Consequence memory(const QList<GuestView> &guests, const NodeName &to, const Takeover &takeover,
+                       const ClusterSnapshot &) const override
+    {
+        return takeover.memoryFor(guests, to);
+    }
     GuestFate recovery(const GuestView &guest, const NodeName &to,
                        const ClusterSnapshot &snapshot) const override;
 
@@ -232,6 +247,22 @@ bool Pve3Stack::awaitsFencing(const NodeName &victim, const NodeName &by,
         && (domain->victimNow == 0 || (member && domain->victimNow == member->id));
 }
 
+Consequence Pve3Stack::haManager(const NodeName &node, const ClusterSnapshot &snapshot) const
+{
+    const auto is = [&](VerdictState state, const char *text) {
+        return Consequence{state,
+                           message(text, {node.text()}),
+                           QStringLiteral("rule 19"),
+                           {machineOf(snapshot, node).ha.evidence}};
+    };
+    const HaStatus *ha = freshFact(snapshot, node, &Machine::ha);
+    if (!ha)
+        return is(VerdictState::Unknown, QT_TRANSLATE_NOOP("Core", "whether rgmanager runs on %1"));
+    if (!ha->managerAnswers)
+        return is(VerdictState::Warning, QT_TRANSLATE_NOOP("Core", "rgmanager does not run on %1"));
+    return is(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "rgmanager runs on %1"));
+}
+
 GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
                               const ClusterSnapshot &snapshot) const
 {
@@ -256,9 +287,6 @@ GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
         return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "whether rgmanager runs on %1"),
                   {to.text()});
     evidence << machineOf(snapshot, to).ha.evidence;
-    if (!ha->managerAnswers)
-        return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "rgmanager does not run on %1"),
-                  {to.text()});
     if (const Veto veto = vetoOf(guest, to, snapshot, *ha); veto.why)
         return is(veto.fate, veto.why, {veto.name});
     return is(Fate::Restarts, "");

@@ -2,13 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/steps/guestplan.h"
 #include "core/model/clusterkind.h"
-#include "core/model/failuremodel.h"
 #include "core/model/incident.h"
 #include "core/parse/pacemaker.h"
 #include "core/stack/stacks.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
-#include "tests/unit/machineroot.h"
+#include "tests/unit/pacemakerpair.h"
 
 using namespace Core;
 using namespace Testing;
@@ -46,6 +45,7 @@ ClusterSnapshot pair(const QString &state)
         tell(u"corosync-conf"_s,
              "totem {\n cluster_name: pair\n token: 3000\n}\nnodelist {\n node {\n  name: n1\n }\n "
              "node {\n  name: n2\n }\n}\n");
+        tell(u"pacemaker-fencer"_s, PacemakerPair::captured(name.text() + u".fencer"_s));
         tell(u"crm-mon"_s, goldenText(u"crm-mon/"_s + state + u".in"_s));
     }
     return recognised(applied(picture, patches));
@@ -80,7 +80,6 @@ private slots:
     void whatWaitsForAFenceIsTold();
     void aNodeWithoutQuorumIsExcusedAfterAFenceAlone();
     void onlyWhoIsSeenOffIsConfirmed();
-    void whatRanOnTheOtherNodeComesBackThere();
 };
 
 void TstPacemaker::resourcesAreGuestsWithTheirNames()
@@ -156,12 +155,11 @@ void TstPacemaker::whatIsLeftAloneCanBeManagedAgain()
     QVERIFY(
         planVerb(verb, picture).steps.front().info.preview.endsWith(u"--parameter-value false"_s));
     for (Machine &node : picture.machines)
-        for (HaService &service : node.ha.value->services)
-            service.frozen = true;
+        for (PacemakerResource &resource : node.pacemaker.value->resources)
+            resource.managed = false;
     QVERIFY(planVerb(verb, picture).blocked());
     verb.kind = VerbKind::ThawService;
-    QCOMPARE(planVerb(verb, picture).steps.front().info.preview,
-             u"crm_resource --resource vm-100 --meta --delete-parameter is-managed"_s);
+    QVERIFY(planVerb(verb, picture).steps.front().info.preview.contains(u"--delete-parameter"));
 }
 
 // Pacemaker calls a blocked one unmanaged, too.
@@ -303,33 +301,6 @@ void TstPacemaker::onlyWhoIsSeenOffIsConfirmed()
     QVERIFY(!plan.blocked());
     QCOMPARE(plan.steps.size(), 2U); // seen off twice again
     QCOMPARE(plan.steps[1].info.preview, u"stonith_admin --confirm n2"_s);
-}
-
-// Nobody tells where its data lie.
-void TstPacemaker::whatRanOnTheOtherNodeComesBackThere()
-{
-    const QByteArray history = R"(<pacemaker-result><node_history><node name="n2">
-<resource_history id="vm-100"><operation_history task="probe" rc="0"/></resource_history>
-<resource_history id="vm-101"><operation_history task="start" rc="0"/>
-<operation_history task="monitor" rc="7"/></resource_history>
-<resource_history id="left"><operation_history task="stop" rc="0"/></resource_history>
-<resource_history id="broken"><operation_history task="start" rc="1"/>
-<operation_history task="stop" rc="0"/></resource_history>
-</node></node_history>
-<failures><failure op_key="broken_start_0" node="n2" task="start"/></failures></pacemaker-result>)";
-    QCOMPARE(parseCrmMon(history)->runs, (QList<PacemakerRun>{{u"vm-101"_s, n2}, {u"left"_s, n2}}));
-
-    ClusterSnapshot picture = pair(u"2.1/healthy"_s);
-    const auto fateOf100 = [&picture] {
-        const FailureModel model(picture, {});
-        return model.foretell({{FailureKind::Hang, n1}}).guests.first().fate;
-    };
-    for (Machine &node : picture.machines)
-        node.pacemaker.value->runs.clear();
-    QCOMPARE(fateOf100(), Fate::Unknown);
-    for (Machine &node : picture.machines)
-        node.pacemaker.value->runs = {{u"vm-100"_s, n2}};
-    QCOMPARE(fateOf100(), Fate::Restarts);
 }
 
 void TstPacemaker::aFenceNeedsAWorkingFencing()

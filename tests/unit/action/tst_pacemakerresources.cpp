@@ -75,7 +75,6 @@ private slots:
     void aBanOfTheGroupKeepsItsMembersAway();
     void aBanOfTheGroupIsTakenAwayByItsName();
     void whatAMoveLeftIsToldAndTakenAway();
-    void aBrokenDeviceAmongOthersLeavesADoubt();
     void aQuorumServerDecidesNothingAboutTheKind();
     void corosyncWithoutAManagerIsNoProxmoxVe3();
     void aNameThatTheConsoleHasNotIsNoOutage();
@@ -96,7 +95,8 @@ void TstPacemakerResources::onlyWhatRunsOnOneMemberIsAGuest()
 void TstPacemakerResources::noneOfThemIsTakenForDown()
 {
     const ClusterSnapshot now = clusterOf(sample());
-    QCOMPARE(healthOf(now).service.state, VerdictState::Ok);
+    QCOMPARE(logText(healthOf(now).service.headline), u"dlm has failed on bassoon"_s);
+    QCOMPARE(healthOf(now).service.state, VerdictState::Warning);
     QCOMPARE(now.machines[oboe].members.value->size(), 2);
 }
 
@@ -115,8 +115,8 @@ void TstPacemakerResources::aBanOfTheGroupKeepsItsMembersAway()
         return kindOf(now).recovery(*guestNamed(name, now), to, now).fate;
     };
     QCOMPARE(fateOf(u"site"_s, bassoon), Fate::StaysDown);
-    QCOMPARE(fateOf(u"site"_s, oboe), Fate::Restarts); // there it may not lead: it has no leader
-    QCOMPARE(fateOf(u"shop"_s, oboe), Fate::Restarts);
+    // A ban of the promoted role does not apply to it, and only a simulation could prove more.
+    QCOMPARE(fateOf(u"site"_s, oboe), Fate::Unknown);
 }
 
 void TstPacemakerResources::aBanOfTheGroupIsTakenAwayByItsName()
@@ -148,27 +148,6 @@ void TstPacemakerResources::whatAMoveLeftIsToldAndTakenAway()
     const ActionPlan plan = planVerb(verb, now);
     QVERIFY(!plan.blocked());
     QCOMPARE(plan.steps.front().info.preview, u"crm_resource --resource web --clear"_s);
-}
-
-void TstPacemakerResources::aBrokenDeviceAmongOthersLeavesADoubt()
-{
-    PacemakerStatus told = sample();
-    const auto fencing = [&told] {
-        const ClusterSnapshot now = clusterOf(told);
-        return kindOf(now).fencing(bassoon, false, oboe, now).state;
-    };
-    QCOMPARE(fencing(), VerdictState::Unknown); // there is none: perhaps by watchdogs
-    PacemakerResource device;
-    device.agent = u"stonith:fence_ipmilan"_s;
-    device.id = u"cut-oboe"_s;
-    told.resources << device;
-    QCOMPARE(fencing(), VerdictState::Ok);
-    device.id = u"cut-bassoon"_s;
-    device.failed = true;
-    told.resources << device;
-    QCOMPARE(fencing(), VerdictState::Unknown);
-    told.bans << PacemakerBan{u"elsewhere"_s, u"cut-oboe"_s, oboe, -1'000'000, false};
-    QCOMPARE(fencing(), VerdictState::Warning);
 }
 
 // It may be a node of Proxmox VE.

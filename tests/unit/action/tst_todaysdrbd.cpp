@@ -25,6 +25,8 @@ void addDrbd(ClusterSnapshot &now, const QString &release, const QString &name)
         side.role = node == nodes.first() ? Role::Primary : Role::Secondary;
         side.peers.first().role = node == nodes.first() ? Role::Secondary : Role::Primary;
         now.machines[node].drbd = Sample::told(node, "drbd9", DrbdStatus{release, false, {side}});
+        now.machines[node].drbdConfig
+            = Sample::told(node, "drbd-config", DrbdConfig{.resources = {{.name = side.name}}});
     }
 }
 
@@ -39,7 +41,7 @@ ClusterSnapshot withLinstor(const QByteArray &volume, const QString &resource)
     return now;
 }
 
-// vm-100 runs on n1, and ran on n2 before; Pacemaker's agent decides where DRBD 8.4 is Primary.
+// vm-100 runs on n1; Pacemaker's agent decides where DRBD 8.4 is Primary.
 ClusterSnapshot underPacemaker()
 {
     ClusterSnapshot picture;
@@ -58,7 +60,6 @@ ClusterSnapshot underPacemaker()
     }
     ClusterSnapshot now = recognised(applied(picture, patches));
     for (Machine &machine : now.machines) {
-        machine.pacemaker.value->runs << PacemakerRun{u"vm-100"_s, NodeName(u"n2"_s)};
         machine.pacemaker.value->resources
             << PacemakerResource{.id = u"data"_s, .agent = u"ocf:linbit:drbd"_s};
     }
@@ -75,9 +76,9 @@ void cut(ClusterSnapshot &now)
 
 Fate fateOf(int guest, const ClusterSnapshot &now)
 {
-    return Takeover(now, replicationOf(now))
-        .fateOn(nodesOf(now).last(), guestNumber(guest, now).value(), false)
-        .fate;
+    const Takeover takeover(now, replicationOf(now));
+    const GuestView view = guestNumber(guest, now).value_or(GuestView());
+    return kindOf(now).storage({view, nodesOf(now).last(), false, takeover, now}).fate;
 }
 } // namespace
 
@@ -113,6 +114,23 @@ private slots:
         now.machines[pve2].drbd.value->resources.first().disk = DiskState::Inconsistent;
         QCOMPARE(fateOf(100, now), Fate::StaysDown);
         QCOMPARE(fateOf(100, withLinstor(volume, u"another"_s)), Fate::Unknown);
+    }
+
+    void drbdsOwnQuorumMustHold()
+    {
+        const auto fateWith = [](const QString &quorum, int tiebreakers) {
+            ClusterSnapshot now = withLinstor("pm-12cf742a_100", u"pm-12cf742a"_s);
+            Machine &survivor = now.machines[pve2];
+            survivor.drbdConfig.value->resources.first().settings[u"options/quorum"_s].value
+                = quorum;
+            survivor.drbd.value->resources.first().peers
+                << QList<DrbdPeer>(tiebreakers, {witness, DrbdConnection::Connected});
+            return fateOf(100, now);
+        };
+        QCOMPARE(fateWith(u"off"_s, 0), Fate::Restarts);
+        QCOMPARE(fateWith(u"majority"_s, 0), Fate::StaysDown);
+        QCOMPARE(fateWith(u"majority"_s, 1), Fate::Restarts);
+        QCOMPARE(fateWith(u"all"_s, 1), Fate::StaysDown);
     }
 
     void whatLeavesANodeWhoseCopyIsAheadTakesAnAdministrator_data()

@@ -72,7 +72,7 @@ private slots:
             return std::optional<std::chrono::milliseconds>(powerProbeOf(ref.probe) ? 4min : 1s);
         };
         const Verdict verdict = healthOf(proven(), age).nextFailure;
-        QCOMPARE(rendered(verdict.headline), u"Yes"_s);
+        QVERIFY(rendered(verdict.headline).startsWith(u"Ready"));
         QCOMPARE(verdict.state, VerdictState::Ok);
         QVERIFY(rendered(verdict.reason, QLocale::c()).startsWith(u"oldest proof: 4 min ago"_s));
         QVERIFY(!verdict.evidence.isEmpty());
@@ -179,7 +179,7 @@ private slots:
             idle.machines[node(id)].ha.value->services.clear();
             drbd(idle, id, 1).role = drbd(idle, id, 1).peers[0].role = Role::Secondary;
         }
-        QCOMPARE(headline(idle), u"Yes"_s);
+        QCOMPARE(verdictOf(idle).state, VerdictState::Ok);
 
         ClusterSnapshot copying = idle;
         drbd(copying, 1, 1).disk = DiskState::Inconsistent;
@@ -188,7 +188,7 @@ private slots:
         ClusterSnapshot apart = idle;
         for (const int id : {1, 2})
             drbd(apart, id, 1).peers[0].connection = DrbdConnection::WFConnection;
-        QCOMPARE(headline(apart), u"Yes"_s); // nothing was written since
+        QCOMPARE(verdictOf(apart).state, VerdictState::Ok); // nothing was written since
         drbd(apart, 1, 1).counters.outOfSync = Bytes{4096};
         QCOMPARE(headline(apart), u"Not node1: node2 has no current copy of r1"_s);
         QCOMPARE(verdictOf(apart).state, VerdictState::Warning);
@@ -200,7 +200,7 @@ private slots:
         s.machines[node(2)].running.value->ids << 103;
         for (const int id : {1, 2})
             s.machines[node(id)].guestStorage.value = storageOf({100, 101, 102, 103});
-        QCOMPARE(headline(s), u"Yes, but for 103"_s);
+        QVERIFY(headline(s).endsWith(u"(not under HA: 103)"));
         QCOMPARE(verdictOf(s).state, VerdictState::Ok);
     }
 

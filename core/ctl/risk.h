@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QStringList>
+
+namespace Ctl
+{
+// `binomectl risk`. Returns the exit code.
+int runRisk(const QStringList &arguments);
+} // namespace Ctl

@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The part of FailureModel that predicts the loss of a node.
+#include "core/model/failuremodel.h"
+
+#include "core/model/freshfacts.h"
+#include "core/model/membership.h"
+#include "core/model/timeline.h"
+#include "core/model/verdicts.h"
+
+#include <algorithm>
+
+namespace Core
+{
+// A line that is good when the node that stays is there, by its own word.
+Consequence FailureModel::survivor(const NodeName &lost, const NodeName &stays) const
+{
+    const Machine &gone = machineOf(m_snapshot, lost);
+    const Machine &left = machineOf(m_snapshot, stays);
+    const QList<Argument> names{stays.text(), lost.text()};
+    if (isOutsideCluster(left))
+        return timelineEntry(
+            VerdictState::Warning, "rule 20",
+            QT_TRANSLATE_NOOP("Core", "%1 is not in the cluster: nothing starts there"), names,
+            {left.quorum.evidence});
+    if (!answers(left) && isDeniedByPeer(left, m_snapshot))
+        return timelineEntry(VerdictState::Warning, "rule 20",
+                             QT_TRANSLATE_NOOP("Core", "%1 is lost already: nobody takes over"),
+                             names, {gone.members.evidence});
+    for (const Machine *silent : {&left, &gone}) {
+        if (!answers(*silent))
+            return timelineEntry(VerdictState::Unknown, "rule 21",
+                                 QT_TRANSLATE_NOOP("Core", "how %1 is, which does not answer"),
+                                 {silent->name.text()});
+    }
+    if (!freshFact(gone, gone.running) && !freshFact(gone, gone.vms))
+        return timelineEntry(VerdictState::Unknown, "rule 19",
+                             QT_TRANSLATE_NOOP("Core", "which guests run on %1"), {lost.text()});
+    return {};
+}
+
+SurvivorChecks FailureModel::checkSurvivor(const Loss &loss, const NodeName &stays) const
+{
+    const NodeName lost = loss.nodes.first();
+    QList<GuestView> moving = m_guests;
+    moving.removeIf([&](const GuestView &guest) {
+        return !guest.hosts.contains(lost)
+            || m_kind.recovery(guest, stays, m_snapshot).fate != Fate::Restarts;
+    });
+    SurvivorChecks checks{.quorum = votes(stays, loss),
+                          .haManager = m_kind.haManager(stays, m_snapshot),
+                          .fencing
+                          = m_kind.fencing(lost, loss.bmcs.contains(lost), stays, m_snapshot),
+                          .memory = m_kind.memory(moving, stays, m_takeover, m_snapshot),
+                          .requiresFencing = m_kind.requiresFencing(stays, m_snapshot)};
+    checks.fencing.node = lost;
+    if (checks.fencing.state == VerdictState::Ok)
+        checks.fencing.turn = Turn::Fenced;
+    else if (checks.fencing.state == VerdictState::Warning)
+        checks.fencing.turn = Turn::NotFenced;
+    if (const std::optional<FailoverTimes> times = m_kind.times(m_snapshot)) {
+        checks.quorum.after = times->noticed;
+        if (checks.fencing.state == VerdictState::Ok)
+            checks.fencing.after = times->noticed + times->fenced;
+    }
+    return checks;
+}
+
+void FailureModel::loseNode(Foretold &told, const Loss &loss) const
+{
+    const NodeName lost = loss.nodes.first();
+    const NodeName stays = peerOf(m_snapshot, lost);
+    const SurvivorChecks checks = checkSurvivor(loss, stays);
+    decide(told, [&](const GuestView &guest, GuestFate &fate) {
+        if (guest.hosts.contains(lost))
+            fate = predictRestart({guest, stays, loss.link, m_takeover, m_snapshot}, checks);
+    });
+    Consequence there = survivor(lost, stays);
+    if (loss.nodes.size() > 1)
+        there = timelineEntry(VerdictState::Warning, "rule 20",
+                              QT_TRANSLATE_NOOP("Core", "no node is left"));
+    if (there.state != VerdictState::Ok)
+        return withoutSurvivor(told, loss, there);
+    told.timeline << checks.quorum;
+    if (checks.quorum.state == VerdictState::Warning)
+        return loseQuorum(told, lost, stays);
+    const bool bothKeepQuorum = !loss.cutOff.isEmpty()
+        && votes(lost, {.nodes = {stays}, .disk = true}).state == VerdictState::Ok;
+    if (bothKeepQuorum)
+        return raceToFence(told, loss);
+    failOver(told, checks, stays);
+}
+
+void FailureModel::withoutSurvivor(Foretold &told, const Loss &loss, const Consequence &why) const
+{
+    told.timeline << why;
+    decide(told, [&](const GuestView &guest, GuestFate &fate) {
+        if (why.state == VerdictState::Unknown)
+            setFate(fate, Fate::Unknown, "rule 21", why.text.source, why.text.args);
+        else if (loss.nodes.contains(guest.hosts.first()))
+            setFate(fate, Fate::StaysDown, "rule 20",
+                    QT_TRANSLATE_NOOP("Core", "down until somebody helps"));
+    });
+    if (why.state == VerdictState::Warning)
+        appendGuestOutcomes(told, {});
+}
+
+void FailureModel::raceToFence(Foretold &told, const Loss &loss) const
+{
+    const NodeName winner = m_kind.fenceRaceWinner(m_snapshot);
+    if (winner.isEmpty()) {
+        fenceEachOther(told);
+        appendGuestOutcomes(told, {});
+        return;
+    }
+    told.timeline = {timelineEntry(
+        VerdictState::Ok, "rule 20",
+        QT_TRANSLATE_NOOP("Core",
+                          "both nodes keep quorum; %1 survives because its fencing is delayed"),
+        {winner.text()})};
+    decide(told, [](const GuestView &guest, GuestFate &fate) {
+        fate = {.id = fate.id, .name = fate.name, .evidence = guest.evidence};
+    });
+    loseNode(told,
+             {.nodes = {peerOf(m_snapshot, winner)},
+              .bmcs = loss.bmcs,
+              .disk = loss.disk,
+              .link = loss.link});
+}
+
+void FailureModel::loseQuorum(Foretold &told, const NodeName &lost, const NodeName &stays) const
+{
+    told.timeline << m_kind.withoutQuorum(stays);
+    decide(told, [&](const GuestView &guest, GuestFate &fate) {
+        if (m_kind.stopsWithoutQuorum(guest, m_snapshot))
+            setFate(fate, Fate::StaysDown, "rule 1",
+                    QT_TRANSLATE_NOOP("Core", "down until there is quorum again"));
+        else if (guest.hosts.contains(lost))
+            setFate(fate, Fate::Unprotected, "rule 20",
+                    QT_TRANSLATE_NOOP("Core", "not under HA, down until its node is back"));
+    });
+    appendGuestOutcomes(told, {});
+}
+
+void FailureModel::failOver(Foretold &told, const SurvivorChecks &checks,
+                            const NodeName &stays) const
+{
+    told.timeline << checks.fencing;
+    const auto restarts = [](const GuestFate &guest) { return !guest.to.isEmpty(); };
+    if (std::ranges::any_of(told.guests, restarts))
+        told.timeline << checks.memory;
+    const bool stalled = checks.requiresFencing && checks.fencing.state == VerdictState::Warning;
+    decide(told, [&](const GuestView &guest, GuestFate &fate) {
+        if (stalled || fate.fate != Fate::GoesOn)
+            return;
+        if (const std::optional<GuestFate> effect = m_kind.sideEffect(guest, stays, m_snapshot))
+            adopt(fate, *effect);
+    });
+    const std::optional<FailoverTimes> times = m_kind.times(m_snapshot);
+    appendGuestOutcomes(
+        told, times ? std::optional(times->noticed + times->fenced + times->booted) : std::nullopt);
+    told.timeline << m_kind.otherLosses(stays, m_snapshot);
+    // A guest's outcome is the more useful message, but the data of a stopped guest counts too.
+    const bool harmless = std::ranges::none_of(told.timeline, [](const Consequence &line) {
+        return rank(line.state) > rank(VerdictState::Unknown);
+    });
+    if (const auto data = m_takeover.dataLeftOn(peerOf(m_snapshot, stays), stays); data && harmless)
+        told.timeline << *data;
+}
+} // namespace Core

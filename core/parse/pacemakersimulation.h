@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/error.h"
+#include "core/model/pacemakerfencer.h"
+#include "core/model/pacemakersimulation.h"
+
+#include <QByteArrayView>
+
+// Parsers for the scripts that query Pacemaker's scheduler and fencer. Their output consists of
+// sections, each introduced by a line "== KIND [NODE]".
+//
+// A simulation section holds the lines of crm_simulate's transition summary, followed by crm_mon's
+// XML for the resulting state.
+namespace Core
+{
+// Sections: "basis" (crm_mon's XML), "node-loss NODE" and "network-loss NODE" (simulations).
+Expected<PacemakerPredictions> parsePacemakerPredictions(QByteArrayView text);
+// Sections: "basis", "change" and optionally "follow-up" (simulations).
+Expected<PacemakerTrial> parsePacemakerTrial(QByteArrayView text);
+// Sections: "cib" (selected lines of the CIB), "eligible NODE" (`stonith_admin --list NODE`) and
+// "bmc" (an address).
+Expected<PacemakerFencer> parsePacemakerFencer(QByteArrayView text);
+} // namespace Core

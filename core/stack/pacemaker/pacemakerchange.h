@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/steps/plandraft.h"
+#include "core/stack/pacemaker/pacemakerendstate.h"
+
+// Plans that change the CIB. The change is first simulated on a copy of the CIB. The plan's impact
+// comes from the simulated state, and the action is done when the cluster has reached that state.
+namespace Core
+{
+struct PacemakerCommand {
+    Message title;
+    Command command;
+};
+
+struct PacemakerChange {
+    NodeName on; // runs the commands
+    QList<PacemakerCommand> commands;
+    ChangeGoal goal; // what the user asked for; the plan is blocked if the simulation misses it
+    QString subject; // typed to confirm a harmful side effect
+    QStringList meantToStop = {}; // by displayName(); these stop without a further confirmation
+    // Simulated in place of commands that do not edit the CIB. The goal is then only checked live.
+    QList<Command> standIn = {};
+    // Removes a constraint that the commands create. It always runs after a failure, and after a
+    // success if the resources stay in place without the constraint.
+    std::optional<Command> removeConstraint = {};
+};
+
+// Adds the steps and the query for the simulation, unless the plan is blocked.
+void addChange(PlanDraft &draft, const PacemakerChange &change);
+// A step that runs the command and waits for the end state.
+Step changeStep(const NodeName &on, const PacemakerCommand &command, const ExpectedState &expected);
+} // namespace Core

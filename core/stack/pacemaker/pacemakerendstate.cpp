@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerendstate.h"
+
+#include "core/stack/pacemaker/pacemakerstack.h"
+#include "core/stack/pacemaker/pacemakersteps.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto pollInterval = 500ms;
+// The controller is briefly idle between a command and its transition, and between two transitions.
+constexpr int idlePollsUntilDone = 2;
+constexpr int idlePollsUntilFailed = 7;
+
+// Agents set promotion scores and other attributes only once they run, so a simulation can predict
+// less than really starts. That is no failure.
+bool isAsExpected(const Placement &before, const Placement &expected, const Placement &actual)
+{
+    if (before.nodes.isEmpty() && expected.nodes.isEmpty())
+        return true;
+    const bool promotionOpen = before.promoted.isEmpty() && expected.promoted.isEmpty();
+    return actual.nodes == expected.nodes
+        && (promotionOpen || actual.promoted == expected.promoted);
+}
+
+Message placementText(const Placement &placement)
+{
+    const QString nodes = placement.nodes.join(QStringLiteral(", "));
+    if (placement.nodes.isEmpty())
+        return Message::tr("stopped");
+    if (placement.promoted.isEmpty())
+        return Message::tr("on %1", {nodes});
+    return Message::tr("on %1, promoted on %2",
+                       {nodes, placement.promoted.join(QStringLiteral(", "))});
+}
+
+void appendClause(Message &sentence, const Message &clause)
+{
+    sentence = sentence.isEmpty()
+        ? clause
+        : Message::tr("%1; %2", {MessageList{sentence}, MessageList{clause}});
+}
+
+// Without an answer from the controller, crm_mon's pending operations alone decide.
+bool isIdle(Shell &shell, const NodeName &on, const PacemakerStatus &status)
+{
+    const auto pending = [](const PacemakerResource &one) { return !one.pending.isEmpty(); };
+    if (status.decides.isEmpty() || std::ranges::any_of(status.resources, pending))
+        return false;
+    const Expected<CommandOutput> state
+        = shell.run(on,
+                    {.program = QStringLiteral("crmadmin"),
+                     .arguments = {QStringLiteral("--status"), status.decides.text()},
+                     .timeout = 5s});
+    return !state || !state->out.contains("S_") || state->out.contains("S_IDLE");
+}
+
+Message withFailedActions(Message difference, const PacemakerStatus &status,
+                          const ExpectedState &expected)
+{
+    const Placements actual = placementsOf(status);
+    for (const PacemakerFailure &failure : status.failures) {
+        const QString name = displayName(resourcesNamed(failure.resource, status).value(0));
+        if (expected.after.contains(name) && expected.after.value(name) == actual.value(name))
+            continue;
+        appendClause(
+            difference,
+            message(failure.reason.isEmpty()
+                        ? QT_TRANSLATE_NOOP("Core", "Failed action: %1 of %2 on %3")
+                        : QT_TRANSLATE_NOOP("Core", "Failed action: %1 of %2 on %3 (%4)"),
+                    {failure.task, failure.resource, failure.node.text(), failure.reason}));
+    }
+    return difference;
+}
+} // namespace
+
+Message differenceFrom(const ExpectedState &expected, const ClusterSnapshot &snapshot)
+{
+    constexpr int namedAtMost = 5;
+    const PacemakerStatus *status = pacemakerOn(pacemakerNode(snapshot), snapshot);
+    if (!status)
+        return Message::tr("No node with quorum tells that Pacemaker works");
+    const Placements actual = placementsOf(*status);
+    Message difference;
+    int count = 0;
+    for (auto one = expected.after.cbegin(); one != expected.after.cend(); ++one) {
+        const Placement now = actual.value(one.key());
+        if (isAsExpected(expected.before.value(one.key()), *one, now) || ++count > namedAtMost)
+            continue;
+        appendClause(difference,
+                     Message::tr("%1 is %2 instead of %3",
+                                 {one.key(), MessageList{placementText(now)},
+                                  MessageList{placementText(*one)}}));
+    }
+    if (count > namedAtMost)
+        appendClause(difference,
+                     message(QT_TRANSLATE_N_NOOP("Core", "%n more resource(s) differ"), {},
+                             count - namedAtMost));
+    return difference.isEmpty() ? expected.goal(*status) : difference;
+}
+
+Expected<void> awaitEndState(Shell &shell, const ExpectedState &expected)
+{
+    Message previous;
+    int idlePolls = 0;
+    for (;;) {
+        const SnapshotPtr now = shell.freshSnapshot();
+        const Message difference = differenceFrom(expected, *now);
+        if (!(difference == previous)) {
+            idlePolls = 0;
+            previous = difference;
+            if (!difference.isEmpty())
+                shell.tell({difference, {}});
+        }
+        const NodeName node = pacemakerNode(*now);
+        const PacemakerStatus *status = pacemakerOn(node, *now);
+        idlePolls = status && isIdle(shell, node, *status) ? idlePolls + 1 : 0;
+        if (difference.isEmpty() && idlePolls >= idlePollsUntilDone)
+            return {};
+        if (status && idlePolls >= idlePollsUntilFailed)
+            return failure(
+                ErrorKind::CommandFailed,
+                Message::tr("Pacemaker has settled in another state: %1",
+                            {MessageList{withFailedActions(difference, *status, expected)}}));
+        if (!shell.sleepFor(pollInterval))
+            return untold(difference.isEmpty() ? Message::tr("Pacemaker is still busy")
+                                               : difference);
+    }
+}
+} // namespace Core

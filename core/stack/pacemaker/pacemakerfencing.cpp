@@ -1,0 +1,329 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerfencing.h"
+
+#include "core/clusterconf/fenceagents.h"
+#include "core/model/firstof.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+bool usesBmc(const StonithDevice &device)
+{
+    return isBmcAgent(device.agent) || speaksIpmi(device.agent) || device.agent == u"fence_redfish"
+        || device.agent == u"external/ipmi";
+}
+
+// These agents only add a condition to a level. They cannot fence a node that has lost its power.
+bool isAuxiliary(const StonithDevice &device)
+{
+    return device.agent == u"fence_kdump" || device.agent.startsWith(u"fence_heuristics");
+}
+
+QString addressOf(const StonithDevice &device)
+{
+    return device.parameters.value(u"ip"_s, device.parameters.value(u"ipaddr"_s));
+}
+
+// What the fencer itself does for a device with a static host list. None: it would query the
+// device.
+std::optional<bool> listsHost(const StonithDevice &device, const NodeName &node)
+{
+    static const QRegularExpression separators(u"[\\s,;]+"_s);
+    static const QRegularExpression mapping(u"[:=].*"_s);
+    const QString check = device.parameters.value(u"pcmk_host_check"_s);
+    if (check == u"none")
+        return true;
+    QStringList hosts
+        = device.parameters.value(u"pcmk_host_list"_s).split(separators, Qt::SkipEmptyParts);
+    for (QString entry :
+         device.parameters.value(u"pcmk_host_map"_s).split(separators, Qt::SkipEmptyParts))
+        hosts << entry.remove(mapping);
+    if (hosts.isEmpty() || (!check.isEmpty() && check != u"static-list"))
+        return std::nullopt;
+    return hosts.contains(node.text(), Qt::CaseInsensitive);
+}
+
+// "15", "15s", "500ms", "1min"; pcmk_delay_base may also map nodes to delays: "n1:5s;n2:0".
+double secondsOf(const QString &value, const NodeName &node)
+{
+    static const QRegularExpression duration(uR"(^(?:(.+):)?(\d{1,9})(ms|msec|m|min|s|sec)?$)"_s);
+    static const QRegularExpression separators(u"[\\s;]+"_s);
+    for (const QString &entry : value.split(separators)) {
+        const QRegularExpressionMatch match = duration.match(entry);
+        if (!match.hasMatch() || (match.capturedLength(1) > 0 && match.captured(1) != node.text()))
+            continue;
+        const double number = match.captured(2).toDouble();
+        if (match.captured(3).startsWith(u"ms"))
+            return number / 1000;
+        return match.captured(3).startsWith(u'm') ? number * 60 : number;
+    }
+    return 0;
+}
+
+// The devices with which one node would fence the other.
+class FencingPath
+{
+public:
+    FencingPath(NodeName victim, const Machine &by, const PacemakerStatus &status,
+                const PacemakerFencer &fencer)
+        : m_victim(std::move(victim)), m_by(by), m_status(status), m_fencer(fencer)
+    {
+    }
+
+    // None: the fencer did not answer, and the configuration alone does not decide it.
+    std::optional<QList<StonithDevice>> eligible() const
+    {
+        const auto listed = m_fencer.eligible.constFind(m_victim);
+        QList<StonithDevice> devices;
+        for (const StonithDevice &device : m_fencer.devices) {
+            std::optional<bool> can = listsHost(device, m_victim);
+            if (listed != m_fencer.eligible.cend())
+                can = listed->contains(device.id);
+            else if (isBannedHere(device))
+                can = false;
+            if (!can)
+                return std::nullopt;
+            if (*can)
+                devices << device;
+        }
+        return devices;
+    }
+
+    // The first level whose devices all work, or without levels the first device that works.
+    QList<StonithDevice> working(QList<StonithDevice> devices, bool bmcDied) const
+    {
+        devices.removeIf([&](const StonithDevice &device) {
+            return (bmcDied && usesBmc(device)) || !isHealthy(device);
+        });
+        for (const QStringList &level : levelsOrSingles(devices)) {
+            QList<StonithDevice> used = devices;
+            used.removeIf(
+                [&level](const StonithDevice &device) { return !level.contains(device.id); });
+            const bool complete = std::ranges::all_of(level, [&used](const QString &id) {
+                return firstWith(used, &StonithDevice::id, id);
+            });
+            if (complete && !std::ranges::all_of(used, isAuxiliary))
+                return used;
+        }
+        return {};
+    }
+
+    bool pointsAtOwnBmc(const StonithDevice &device) const
+    {
+        constexpr int ipmiDefaultPort = 623;
+        const QString address = addressOf(device);
+        if (!usesBmc(device) || address.isEmpty())
+            return false;
+        const int port
+            = device.parameters.value(u"ipport"_s, QString::number(ipmiDefaultPort)).toInt();
+        const BmcEndpoint &own = m_by.bmcEndpoint;
+        return address == m_fencer.ownBmcAddress
+            || (address == own.host && port == own.port.value_or(ipmiDefaultPort));
+    }
+
+private:
+    bool isBannedHere(const StonithDevice &device) const
+    {
+        return std::ranges::any_of(resourcesNamed(device.id, m_status),
+                                   [this](const PacemakerResource &resource) {
+                                       return firstOf(m_status.bans, [&](const PacemakerBan &ban) {
+                                           return isBanned(resource, m_by.name, ban);
+                                       });
+                                   });
+    }
+
+    // A device need not be started: a node in standby fences too.
+    bool isHealthy(const StonithDevice &device) const
+    {
+        return std::ranges::any_of(
+            resourcesNamed(device.id, m_status), [this](const PacemakerResource &resource) {
+                return !isBroken(resource, m_status) && resource.target != PacemakerRole::Stopped;
+            });
+    }
+
+    QList<QStringList> levelsOrSingles(const QList<StonithDevice> &devices) const
+    {
+        QList<QStringList> levels;
+        for (const FencingLevel &level : m_fencer.levels) {
+            const bool matches = !level.targetPattern.isEmpty()
+                && QRegularExpression(level.targetPattern).match(m_victim.text()).hasMatch();
+            if (matches || level.target == m_victim.text())
+                levels << level.devices;
+        }
+        if (!levels.isEmpty())
+            return levels;
+        for (const StonithDevice &device : devices)
+            levels << QStringList{device.id};
+        return levels;
+    }
+
+    const NodeName m_victim;
+    const Machine &m_by;
+    const PacemakerStatus &m_status;
+    const PacemakerFencer &m_fencer;
+};
+
+struct FencingAnswer {
+    VerdictState state = VerdictState::Unknown;
+    const char *text = QT_TRANSLATE_NOOP("Core", "whether %1 can fence %2"); // %3: the devices
+    QString devices = {};
+};
+
+FencingAnswer cannotFence()
+{
+    return {VerdictState::Warning,
+            QT_TRANSLATE_NOOP(
+                "Core", "%1 cannot fence %2: it waits until somebody confirms that %2 is off")};
+}
+
+FencingAnswer judgeDevices(const FencingPath &path, const PacemakerFencer &fencer, bool bmcDied)
+{
+    const std::optional<QList<StonithDevice>> eligible = path.eligible();
+    if (!eligible)
+        return {};
+    const QList<StonithDevice> used = path.working(*eligible, bmcDied);
+    for (const StonithDevice &device : used) {
+        if (path.pointsAtOwnBmc(device))
+            return {VerdictState::Warning,
+                    QT_TRANSLATE_NOOP("Core",
+                                      "%1 would power itself off: %3, the fence device for %2, has "
+                                      "the address of the BMC of %1"),
+                    device.id};
+    }
+    if (std::ranges::any_of(fencer.levels,
+                            [](const FencingLevel &one) { return !one.targetAttribute.isEmpty(); }))
+        return {VerdictState::Unknown,
+                QT_TRANSLATE_NOOP(
+                    "Core",
+                    "whether %1 can fence %2 (fencing levels by node attribute are not checked)")};
+    QStringList ids;
+    for (const StonithDevice &device : used)
+        ids << device.id;
+    if (!ids.isEmpty())
+        return {VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "%1 fences %2 with %3"),
+                ids.join(u", "_s)};
+    if (fencer.watchdogFencing)
+        return {VerdictState::Ok,
+                QT_TRANSLATE_NOOP("Core", "%1 waits until the SBD watchdog has reset %2")};
+    if (eligible->isEmpty())
+        return {VerdictState::Warning, QT_TRANSLATE_NOOP("Core", "%1 has no fence device for %2")};
+    return cannotFence();
+}
+
+// Without the fencer's answer nothing proves that a device fits, but a broken one still shows.
+FencingAnswer judgeWithoutFencer(const NodeName &by, const PacemakerStatus &status)
+{
+    QList<PacemakerResource> devices = status.resources;
+    devices.removeIf([&](const PacemakerResource &one) {
+        return !isFenceDevice(one) || firstOf(status.bans, [&](const PacemakerBan &ban) {
+            return isBanned(one, by, ban);
+        });
+    });
+    const auto broken = [&status](const PacemakerResource &one) { return isBroken(one, status); };
+    return !devices.isEmpty() && std::ranges::all_of(devices, broken) ? cannotFence()
+                                                                      : FencingAnswer();
+}
+
+FencingAnswer judgePacemakerFencing(const NodeName &victim, bool bmcDied, const Machine &by,
+                                    const PacemakerStatus &status)
+{
+    if (!status.options.fencing)
+        return {};
+    if (!*status.options.fencing)
+        return {VerdictState::Warning,
+                QT_TRANSLATE_NOOP("Core",
+                                  "fencing is switched off: both nodes may run the same guest")};
+    if (status.options.maintenance.value_or(false))
+        return {VerdictState::Warning,
+                QT_TRANSLATE_NOOP("Core", "HA is disarmed: nothing is started elsewhere")};
+    if (lastFailedFencing(victim, status))
+        return {VerdictState::Warning,
+                QT_TRANSLATE_NOOP("Core", "the last attempt to fence %2 failed")};
+    const PacemakerFencer *fencer = freshFact(by, by.pacemakerFencer);
+    if (!fencer)
+        return judgeWithoutFencer(by.name, status);
+    return judgeDevices(FencingPath(victim, by, status, *fencer), *fencer, bmcDied);
+}
+
+struct DelayRange {
+    double least = 0;
+    double most = 0;
+};
+
+std::optional<DelayRange> fencingDelayOf(const NodeName &victim, const ClusterSnapshot &snapshot)
+{
+    const Machine &by = machineOf(snapshot, peerOf(snapshot, victim));
+    const PacemakerStatus *status = pacemakerOn(by.name, snapshot);
+    const PacemakerFencer *fencer = freshFact(by, by.pacemakerFencer);
+    if (!status || !fencer || fencer->priorityDelay)
+        return std::nullopt;
+    const FencingPath path(victim, by, *status, *fencer);
+    DelayRange range;
+    for (const StonithDevice &device :
+         path.working(path.eligible().value_or(QList<StonithDevice>()), false)) {
+        const auto seconds
+            = [&](const QString &name) { return secondsOf(device.parameters.value(name), victim); };
+        const double base = seconds(u"pcmk_delay_base"_s);
+        const double limit = seconds(u"pcmk_delay_max"_s); // includes the base delay, and caps it
+        range.least += seconds(u"delay"_s) + (limit > 0 ? std::min(base, limit) : base);
+        range.most += seconds(u"delay"_s) + (limit > 0 ? limit : base);
+    }
+    return range;
+}
+} // namespace
+
+Consequence pacemakerFencing(const NodeName &victim, bool bmcDied, const NodeName &by,
+                             const ClusterSnapshot &snapshot)
+{
+    const Machine &machine = machineOf(snapshot, by);
+    const PacemakerStatus *status = pacemakerOn(by, snapshot);
+    const FencingAnswer answer
+        = status ? judgePacemakerFencing(victim, bmcDied, machine, *status) : FencingAnswer();
+    Consequence result
+        = fencingIs(answer.state, answer.text, {by.text(), victim.text(), answer.devices},
+                    machine.pacemaker.evidence);
+    if (machine.pacemakerFencer.known())
+        result.evidence << machine.pacemakerFencer.evidence;
+    return result;
+}
+
+NodeName delayedNode(const ClusterSnapshot &snapshot)
+{
+    for (const NodeName &node : nodesOf(snapshot)) {
+        const std::optional<DelayRange> own = fencingDelayOf(node, snapshot);
+        const std::optional<DelayRange> other = fencingDelayOf(peerOf(snapshot, node), snapshot);
+        if (own && other && own->least > other->most)
+            return node;
+    }
+    return {};
+}
+
+bool isBroken(const PacemakerResource &device, const PacemakerStatus &status)
+{
+    return device.failed
+        || (device.role != PacemakerRole::Started
+            && firstWith(status.failures, &PacemakerFailure::resource, baseId(device.id)));
+}
+
+const FenceEvent *lastFailedFencing(const NodeName &node, const PacemakerStatus &status)
+{
+    const FenceEvent *newest = nullptr;
+    for (const FenceEvent &event : status.fencing) {
+        if (event.target != node || event.outcome == FenceOutcome::Pending
+            || event.action == FenceAction::On)
+            continue;
+        if (!newest || event.completed > newest->completed)
+            newest = &event;
+    }
+    return newest && newest->outcome == FenceOutcome::Failed ? newest : nullptr;
+}
+} // namespace Core

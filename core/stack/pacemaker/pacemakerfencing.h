@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/clusterkind.h"
+
+// Whether Pacemaker can fence a node, from the fencer's answers and the fencing history.
+namespace Core
+{
+Consequence pacemakerFencing(const NodeName &victim, bool bmcDied, const NodeName &by,
+                             const ClusterSnapshot &snapshot);
+// The node whose fencing is delayed longer than the other's can be. Empty: neither.
+NodeName delayedNode(const ClusterSnapshot &snapshot);
+// The device has failed and has not started again since.
+bool isBroken(const PacemakerResource &device, const PacemakerStatus &status);
+// The newest completed attempt to fence the node, if it failed.
+const FenceEvent *lastFailedFencing(const NodeName &node, const PacemakerStatus &status);
+} // namespace Core

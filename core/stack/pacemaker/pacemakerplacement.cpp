@@ -1,0 +1,193 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerplacement.h"
+
+#include "core/model/firstof.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+// What the survivor's scheduler predicts, if it was computed from the current state.
+struct Scenario {
+    const PacemakerStatus *now = nullptr;
+    const PacemakerSimulation *simulation = nullptr;
+    QList<EvidenceRef> evidence = {};
+};
+
+Scenario scenarioOn(const NodeName &survivor, const ClusterSnapshot &snapshot,
+                    QMap<NodeName, PacemakerSimulation> PacemakerPredictions::*failure
+                    = &PacemakerPredictions::nodeLoss)
+{
+    const Machine &machine = machineOf(snapshot, survivor);
+    Scenario scenario{.now = pacemakerOn(survivor, snapshot),
+                      .evidence = {machine.pacemaker.evidence}};
+    const PacemakerPredictions *predictions = freshFact(machine, machine.pacemakerPredictions);
+    if (!scenario.now || !predictions || !machine.pacemakerPredictionsCurrent)
+        return scenario;
+    const auto found = (predictions->*failure).constFind(peerOf(snapshot, survivor));
+    if (found != (predictions->*failure).cend()) {
+        scenario.simulation = &*found;
+        scenario.evidence << machine.pacemakerPredictions.evidence;
+    }
+    return scenario;
+}
+
+Message missingSimulation(const NodeName &survivor, const ClusterSnapshot &snapshot)
+{
+    if (const std::optional<Error> &error
+        = machineOf(snapshot, survivor).pacemakerPredictions.error)
+        return Message::tr("where Pacemaker would place the resources (%1)",
+                           {MessageList{error->what}});
+    return Message::tr("where Pacemaker would place the resources (waiting for crm_simulate)");
+}
+
+// For a promotable clone, the nodes on which it is promoted.
+QList<NodeName> hostsOf(const QString &guest, const PacemakerStatus &status)
+{
+    const bool promotable = status.promotableClones.contains(guest);
+    QList<NodeName> hosts;
+    for (const PacemakerResource &resource : status.resources) {
+        const bool counts = promotable
+            ? resource.top == guest && resource.role == PacemakerRole::Promoted
+            : resource.id == guest;
+        if (counts && !resource.failed)
+            hosts << resource.nodes;
+    }
+    return hosts;
+}
+
+GuestFate fateOf(Fate fate, Message why, const Scenario &scenario, const NodeName &to = {})
+{
+    return {.fate = fate,
+            .why = std::move(why),
+            .rule = QStringLiteral("rule 19"),
+            .evidence = scenario.evidence,
+            .to = to};
+}
+
+Message whyNotStarted(const QString &guest, const NodeName &to, const PacemakerStatus &status)
+{
+    if (Message obstacle = obstacleOn(to, guest, status); !obstacle.isEmpty())
+        return obstacle;
+    if (status.promotableClones.contains(guest))
+        return Message::tr(
+            "Pacemaker would not promote it on %1; check its promotion score and constraints",
+            {to.text()});
+    return Message::tr("Pacemaker would not start it on %1; check its constraints and dependencies",
+                       {to.text()});
+}
+} // namespace
+
+Message obstacleOn(const NodeName &node, const QString &name, const PacemakerStatus &status)
+{
+    const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
+    if (member && (member->standby || member->maintenance) && !member->pending)
+        return Message::tr("%1 is in maintenance: nothing starts there", {node.text()});
+    for (const PacemakerResource &resource : resourcesNamed(name, status)) {
+        if (!resource.managed && !resource.blocked)
+            return Message::tr("not managed, so that %1 starts it nowhere",
+                               {QStringLiteral("Pacemaker")});
+        const auto bans = [&](const PacemakerBan &ban) { return isBanned(resource, node, ban); };
+        if (const PacemakerBan *ban = firstOf(status.bans, bans))
+            return Message::tr("a rule bans it from %1: %2", {node.text(), ban->id});
+        for (const PacemakerFailCount &count : status.failCounts) {
+            if (count.node == node && count.bansNode() && count.resource == baseId(resource.id))
+                return Message::tr(
+                    "%1 has reached its migration-threshold on %2 and needs a cleanup",
+                    {count.resource, node.text()});
+        }
+    }
+    return {};
+}
+
+GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
+                           const ClusterSnapshot &snapshot)
+{
+    const Scenario scenario = scenarioOn(to, snapshot);
+    const QString name = guest.name.text();
+    if (!scenario.now || !guest.service)
+        return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 knows of it"),
+                      {QStringLiteral("Pacemaker")}, guest.evidence);
+    if (!scenario.simulation) {
+        const Message obstacle = obstacleOn(to, name, *scenario.now);
+        return obstacle.isEmpty() ? fateOf(Fate::Unknown, missingSimulation(to, snapshot), scenario)
+                                  : fateOf(Fate::StaysDown, obstacle, scenario);
+    }
+    QList<NodeName> hosts = hostsOf(name, scenario.simulation->after);
+    hosts.removeAll(peerOf(snapshot, to)); // an unmanaged resource stays recorded on the lost node
+    if (hosts.isEmpty())
+        return fateOf(Fate::StaysDown, whyNotStarted(name, to, *scenario.now), scenario);
+    return fateOf(Fate::Restarts, {}, scenario);
+}
+
+std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeName &survivor,
+                                           const ClusterSnapshot &snapshot)
+{
+    const Scenario scenario = scenarioOn(survivor, snapshot);
+    const QString name = guest.name.text();
+    if (!scenario.simulation)
+        return std::nullopt;
+    if (hostsOf(name, scenario.simulation->after).isEmpty())
+        return fateOf(Fate::StaysDown,
+                      Message::tr("Pacemaker would stop it on %1", {survivor.text()}), scenario);
+    if (scenario.simulation->restarted.contains(name))
+        return fateOf(
+            Fate::Restarts,
+            Message::tr("restart on %1 after a resource that it depends on", {survivor.text()}),
+            scenario, survivor);
+    return std::nullopt;
+}
+
+QList<Consequence> predictOtherLosses(const NodeName &survivor, const ClusterSnapshot &snapshot)
+{
+    const Scenario scenario = scenarioOn(survivor, snapshot);
+    const auto entry = [&scenario](VerdictState state, Message text) {
+        return QList<Consequence>{
+            {state, std::move(text), QStringLiteral("rule 19"), scenario.evidence}};
+    };
+    if (!scenario.simulation)
+        return entry(VerdictState::Unknown, missingSimulation(survivor, snapshot));
+    Placements before = placementsOf(*scenario.now);
+    for (const PacemakerResource &guest : guestResources(*scenario.now)) {
+        if (!guest.nodes.isEmpty())
+            before.remove(guest.id);
+    }
+    const Placements after = placementsOf(scenario.simulation->after);
+    const QString lost = peerOf(snapshot, survivor).text();
+    const auto vanishes = [&lost](const QStringList &was, const QStringList &will) {
+        return !was.isEmpty() && will.size() == will.count(lost);
+    };
+    QStringList stopped;
+    for (auto one = before.cbegin(); one != before.cend(); ++one) {
+        const Placement then = after.value(one.key());
+        if (vanishes(one->nodes, then.nodes) || vanishes(one->promoted, then.promoted))
+            stopped << one.key();
+    }
+    if (stopped.isEmpty())
+        return {};
+    return entry(VerdictState::Warning,
+                 Message::tr("%1 would stay down", {stopped.join(QStringLiteral(", "))}));
+}
+
+std::optional<GuestFate> predictNetworkLoss(const GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    const NodeName host = guest.hosts.value(0);
+    const NodeName other = peerOf(snapshot, host);
+    const Scenario scenario = scenarioOn(other, snapshot, &PacemakerPredictions::networkLoss);
+    if (!scenario.simulation)
+        return std::nullopt;
+    const QList<NodeName> hosts = hostsOf(guest.name.text(), scenario.simulation->after);
+    if (hosts.contains(host))
+        return std::nullopt;
+    if (hosts.isEmpty())
+        return fateOf(Fate::StaysDown, whyNotStarted(guest.name.text(), other, *scenario.now),
+                      scenario);
+    return fateOf(Fate::Restarts,
+                  Message::tr("move to %1, which still has the network", {other.text()}), scenario,
+                  other);
+}
+} // namespace Core

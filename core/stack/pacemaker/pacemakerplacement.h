@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/clusterkind.h"
+
+// Where Pacemaker's scheduler puts resources after a failure. The answers come from crm_simulate;
+// crm_mon only supplies the reasons.
+namespace Core
+{
+GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
+                           const ClusterSnapshot &snapshot);
+std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeName &survivor,
+                                           const ClusterSnapshot &snapshot);
+// Clones and resources on remote nodes that would run nowhere.
+QList<Consequence> predictOtherLosses(const NodeName &survivor, const ClusterSnapshot &snapshot);
+std::optional<GuestFate> predictNetworkLoss(const GuestView &guest,
+                                            const ClusterSnapshot &snapshot);
+
+// A reason visible in crm_mon why the resource, group or clone cannot run on the node. Empty: none.
+Message obstacleOn(const NodeName &node, const QString &name, const PacemakerStatus &status);
+} // namespace Core

@@ -1,0 +1,215 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/testmain.h"
+#include "tests/unit/pacemakerpair.h"
+
+using namespace Core;
+using namespace PacemakerPair;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+Verb verbOn(VerbKind kind, const QString &resource)
+{
+    return {.kind = kind, .vmid = numberOfName(resource)};
+}
+
+ActionPlan simulatedPlan(const Verb &verb, const QString &state, const QString &trial)
+{
+    const ActionPlan provisional = planVerb(verb, Outputs(state).snapshot());
+    if (!provisional.query)
+        return provisional;
+    return provisional.query->complete(
+        CommandOutput{.exitCode = 0, .out = captured(trial + u".trial"_s)});
+}
+
+// The healthy pair after the move of nfs, as the simulation printed it.
+ClusterSnapshot afterMove(const QByteArray &before = "-", const QByteArray &after = "-")
+{
+    const QByteArray trial = captured(u"move-nfs.trial"_s);
+    Outputs outputs;
+    for (const NodeName &node : {n1, n2})
+        outputs.byNode[node][u"crm-mon"_s]
+            = trial.mid(trial.lastIndexOf("<pacemaker-result")).replace(before, after);
+    return outputs.snapshot();
+}
+
+// A cluster that stays in one state, whatever it is sent.
+class SettledCluster : public Shell
+{
+public:
+    explicit SettledCluster(const ClusterSnapshot &state)
+        : m_state(std::make_shared<const ClusterSnapshot>(state))
+    {
+    }
+
+    Expected<CommandOutput> run(const NodeName &, const Command &command) override
+    {
+        if (command.program == u"crmadmin")
+            return CommandOutput{.exitCode = 0,
+                                 .out = "Controller on n1 in state " + controller + ": ok\n"};
+        sent << command.arguments.join(u' ');
+        return CommandOutput{.exitCode = 0};
+    }
+    Expected<PowerState> power(const BmcWay &) override { return PowerState::Unknown; }
+    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
+    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    SnapshotPtr freshSnapshot() override { return m_state; }
+    bool sleepFor(std::chrono::milliseconds time) override
+    {
+        return (waited += time) < std::chrono::minutes(1);
+    }
+    void tell(const StepProgress &) override { }
+
+    QByteArray controller = "S_IDLE";
+    QStringList sent;
+    std::chrono::milliseconds waited{0};
+
+private:
+    const SnapshotPtr m_state;
+};
+
+ActionPlan moveOfNfs()
+{
+    return simulatedPlan(verbOn(VerbKind::Migrate, u"nfs-ip"_s), u"healthy"_s, u"move-nfs"_s);
+}
+} // namespace
+
+class TstPacemakerChange : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aMemberMovesWithItsWholeGroup()
+    {
+        const ActionPlan plan = moveOfNfs();
+        QVERIFY(!plan.query && !plan.blocked());
+        QCOMPARE(plan.steps.at(0).info.preview, u"crm_resource --resource nfs --move --node n2"_s);
+        QCOMPARE(findingText(plan.findings, "impact.moved"),
+                 u"Moved with an outage: nfs-fs → n2, nfs-ip → n2"_s);
+        QCOMPARE(plan.confirmation.kind, ConfirmationKind::OneClick);
+    }
+
+    void aPromotableCloneMovesItsPromotedRole()
+    {
+        const ActionPlan plan
+            = planVerb(verbOn(VerbKind::Migrate, u"db-clone"_s), Outputs().snapshot());
+        QCOMPARE(plan.steps.at(0).info.preview,
+                 u"crm_resource --resource db-clone --move --node n2 --promoted"_s);
+        QVERIFY(planVerb(verbOn(VerbKind::Migrate, u"gateway-clone"_s), Outputs().snapshot())
+                    .blocked());
+    }
+
+    void groupsClonesAndFenceDevicesCanBeNamed()
+    {
+        for (const QString &name : {u"nfs"_s, u"gateway-clone"_s, u"fence-n1"_s}) {
+            const ActionPlan plan
+                = planVerb(verbOn(VerbKind::DisableService, name), Outputs().snapshot());
+            QVERIFY2(!plan.blocked(), qPrintable(name));
+            QCOMPARE(plan.confirmation.expected, name);
+        }
+        QVERIFY(planVerb(verbOn(VerbKind::DisableService, u"absent"_s), Outputs().snapshot())
+                    .blocked());
+    }
+
+    void aStopNamesItsDependents()
+    {
+        const ActionPlan plan = simulatedPlan(verbOn(VerbKind::DisableService, u"nfs-fs"_s),
+                                              u"healthy"_s, u"stop-nfs-fs"_s);
+        QCOMPARE(logText(plan.felt.value_or(Felt()).text),
+                 u"Stopped, and started nowhere: nfs-fs, nfs-ip"_s);
+        QVERIFY(findingText(plan.findings, "impact.unasked").endsWith(u": nfs-ip"));
+    }
+
+    void aStandbyThatStopsTheServiceIsNoSingleClick()
+    {
+        const ActionPlan plan
+            = simulatedPlan({VerbKind::Maintenance, n1}, u"restricted"_s, u"standby-n1"_s);
+        QVERIFY(findingText(plan.findings, "impact.unasked")
+                    .endsWith(u"app, db-clone, db-ip, nfs-fs, nfs-ip, web"));
+        QVERIFY((plan.confirmation == Confirmation{ConfirmationKind::TypeName, u"n1"_s, true}));
+    }
+
+    void aMoveThatCannotWorkIsBlocked()
+    {
+        const ActionPlan plan
+            = simulatedPlan(verbOn(VerbKind::Migrate, u"nfs"_s), u"restricted"_s, u"move-banned"_s);
+        QVERIFY(plan.blocked() && plan.steps.empty());
+        QVERIFY(findingText(plan.findings, "impact.impossible").contains(u"nfs-not-n2"));
+    }
+
+    void aFailedSimulationIsReported()
+    {
+        const ActionPlan provisional
+            = planVerb(verbOn(VerbKind::Migrate, u"nfs"_s), Outputs().snapshot());
+        const ActionPlan plan
+            = provisional.query.value_or(PlanQuery()).complete(CommandOutput{.exitCode = 127});
+        QVERIFY(!findingText(plan.findings, "impact.unknown").isEmpty());
+        QCOMPARE(plan.steps.size(), 2U);
+    }
+
+    void aMoveIsDoneInThePredictedState()
+    {
+        SettledCluster cluster(afterMove());
+        for (const Step &step : moveOfNfs().steps)
+            QVERIFY(step.execute(cluster) && step.verify(cluster));
+        QCOMPARE(cluster.sent.last(), u"--resource nfs --clear --node n2"_s);
+    }
+
+    void anotherResourceThatFailsIsADifference()
+    {
+        SettledCluster cluster(afterMove(R"(<resource id="web")", R"(<resource id="other")"));
+        const Expected<void> result = moveOfNfs().steps.at(0).execute(cluster);
+        QVERIFY(!result);
+        QVERIFY(logText(result.error().what).endsWith(u"web is stopped instead of on n2"));
+    }
+
+    void aFailedMoveEndsSoonAndLeavesNoConstraint()
+    {
+        SettledCluster cluster(Outputs().snapshot());
+        const ActionPlan plan = moveOfNfs();
+        const Expected<void> result = plan.steps.at(0).execute(cluster);
+        QVERIFY(!result && result.error().kind == ErrorKind::CommandFailed);
+        QVERIFY(cluster.waited < std::chrono::seconds(10));
+        QVERIFY(plan.steps.at(1).info.wayBack && plan.steps.at(1).execute(cluster));
+        QCOMPARE(cluster.sent.last(), u"--resource nfs --clear --node n2"_s);
+    }
+
+    void aBusyControllerIsNeitherDoneNorFailed()
+    {
+        SettledCluster cluster(afterMove());
+        cluster.controller = "S_TRANSITION_ENGINE";
+        const Expected<void> result = moveOfNfs().steps.at(0).execute(cluster);
+        QVERIFY(!result && result.error().kind == ErrorKind::Unreachable);
+    }
+
+    void aFailCountCanBeCleanedUpWhileTheResourceRuns()
+    {
+        const Verb cleanup = verbOn(VerbKind::RecoverService, u"fragile"_s);
+        QCOMPARE(planVerb(cleanup, Outputs(u"start-failed"_s).snapshot()).steps.at(0).info.preview,
+                 u"crm_resource --resource fragile --cleanup"_s);
+        QVERIFY(
+            planVerb(verbOn(VerbKind::RecoverService, u"app"_s), Outputs().snapshot()).blocked());
+    }
+
+    void aFencePlanNamesWhatStartsNowhere()
+    {
+        const ActionPlan plan
+            = planVerb({VerbKind::Fence, n1}, Outputs(u"restricted"_s).snapshot());
+        QVERIFY(findingText(plan.findings, "guests.lost").contains(u"db-ip"));
+        QVERIFY(findingText(plan.findings, "guests.stop").isEmpty());
+    }
+
+    void armingIsBlockedWhileALiveNodeRunsResourcesOutsideTheCluster()
+    {
+        Outputs outputs;
+        outputs.replace(R"(maintenance-mode="false")", R"(maintenance-mode="true")");
+        QVERIFY(!planVerb({VerbKind::ArmHa, n1}, outputs.snapshot()).blocked());
+        outputs.replace(R"(name="n2" id="2" online="true")", R"(name="n2" id="2" online="false")");
+        QVERIFY(findingText(planVerb({VerbKind::ArmHa, n1}, outputs.snapshot()).findings,
+                            "fencing.alive")
+                    .contains(u"web"));
+    }
+};
+
+BINOME_TEST(TstPacemakerChange)
+#include "tst_pacemakerchange.moc"

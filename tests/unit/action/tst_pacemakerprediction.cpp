@@ -1,0 +1,291 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/designrisks.h"
+#include "core/model/failuremodel.h"
+#include "tests/testmain.h"
+#include "tests/unit/pacemakerpair.h"
+
+using namespace Core;
+using namespace PacemakerPair;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+Foretold predicted(const ClusterSnapshot &snapshot,
+                   const QList<Failure> &failures = {{FailureKind::Hang, n1}})
+{
+    return FailureModel(snapshot, {}).foretell(failures);
+}
+
+GuestFate fateOf(const QString &name, const Foretold &prediction)
+{
+    const GuestFate *found = firstWith(prediction.guests, &GuestFate::name, name);
+    return found ? *found : GuestFate{.fate = Fate::Unknown};
+}
+
+Requirement fencingOfN1(const ClusterSnapshot &snapshot,
+                        const QList<Failure> &failures = {{FailureKind::Hang, n1}})
+{
+    return fateOf(u"app"_s, predicted(snapshot, failures))
+        .requirements.value(int(RequirementKind::Fencing));
+}
+
+const QByteArray hostListOfN1 = R"(<nvpair name="pcmk_host_list" value="n1")";
+
+Outputs withTwoNodeQuorum(Outputs outputs)
+{
+    for (const NodeName &node : {n1, n2})
+        outputs.byNode[node][u"corosync-quorum"_s]
+            = "Nodes: 2\nNode ID: " + node.text().right(1).toLatin1()
+            + "\nQuorate: Yes\nExpected votes: 2\nHighest expected: 2\nTotal votes: 2\nQuorum: 1\n"
+              "Flags: 2Node Quorate WaitForAll\n    Nodeid Votes Name\n1 1 n1\n2 1 n2\n";
+    return outputs;
+}
+} // namespace
+
+class TstPacemakerPrediction : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aHealthyPairMeetsEveryRequirement()
+    {
+        const ClusterSnapshot snapshot = Outputs().snapshot();
+        QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Ok);
+        const GuestFate app = fateOf(u"app"_s, predicted(snapshot));
+        QCOMPARE(app.fate, Fate::Restarts);
+        QCOMPARE(app.requirements.size(), int(RequirementKind::Memory) + 1);
+        for (const Requirement &requirement : app.requirements) {
+            QVERIFY2(requirement.state == RequirementState::Met, word(requirement.kind));
+            QVERIFY2(!requirement.text.isEmpty(), word(requirement.kind));
+        }
+    }
+
+    void thePromotedRoleIsAGuest()
+    {
+        const ClusterSnapshot snapshot = Outputs().snapshot();
+        const QList<GuestView> guests = guestsOf(snapshot);
+        const GuestView *role = firstWith(guests, &GuestView::name, VmName(u"db-clone"_s));
+        QVERIFY(role);
+        QCOMPARE(role->hosts, QList<NodeName>{n1});
+        QCOMPARE(fateOf(u"db-clone"_s, predicted(snapshot)).to, n2);
+    }
+
+    void aDependentOnTheSurvivorRestartsToo()
+    {
+        QCOMPARE(fateOf(u"web"_s, predicted(Outputs().snapshot())).fate, Fate::Restarts);
+    }
+
+    void theSchedulerDecidesWhatStaysDown()
+    {
+        const Foretold loss = predicted(Outputs(u"restricted"_s).snapshot());
+        QCOMPARE(loss.state, VerdictState::Warning);
+        for (const QString &name :
+             {u"nfs-fs"_s, u"nfs-ip"_s, u"db-clone"_s, u"db-ip"_s, u"app"_s, u"web"_s})
+            QVERIFY2(fateOf(name, loss).fate == Fate::StaysDown, qPrintable(name));
+        QVERIFY(logText(fateOf(u"nfs-ip"_s, loss).why).endsWith(u"nfs-not-n2"));
+        QVERIFY(logText(fateOf(u"db-clone"_s, loss).why).contains(u"drbd-fence-by-handler"));
+    }
+
+    void aMissingOrOutdatedSimulationIsNeverGreen()
+    {
+        Outputs missing;
+        missing.byNode[n2].remove(u"pacemaker-simulation"_s);
+        QCOMPARE(freshHealth(missing.snapshot()).nextFailure.state, VerdictState::Unknown);
+
+        Outputs outdated;
+        outdated.byNode[n2][u"crm-mon"_s] = captured(u"restricted.crm-mon"_s);
+        const Foretold loss = predicted(outdated.snapshot());
+        QCOMPARE(fateOf(u"app"_s, loss).fate, Fate::Unknown);
+        QCOMPARE(fateOf(u"nfs-fs"_s, loss).fate, Fate::StaysDown); // its ban is visible anyway
+    }
+
+    void aPingRuleMovesOnlyItsOwnResources()
+    {
+        ClusterSnapshot snapshot = Outputs().snapshot();
+        ProbeResult links
+            = Testing::answer(u"corosync-links"_s,
+                              "Local node ID 1, transport knet\nnodeid: 2 reachable\n"
+                              "   LINK: 0 udp (10.0.0.1->10.0.0.2) enabled connected mtu: 1397\n"
+                              "   LINK: 1 udp (10.1.0.1->10.1.0.2) enabled connected mtu: 1397\n");
+        links.machine = n1;
+        snapshot = applied(snapshot, Testing::patchOf(links));
+        const Foretold loss = predicted(snapshot, {{FailureKind::Network, n1}});
+        QCOMPARE(fateOf(u"nfs-ip"_s, loss).to, n2);
+        QCOMPARE(fateOf(u"app"_s, loss).fate, Fate::GoesOn);
+        QVERIFY(loss.designRisk); // app is out of reach
+        QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Ok);
+    }
+
+    void fencingNeedsADeviceThatTheFencerLists()
+    {
+        const ClusterSnapshot snapshot
+            = Outputs().replace("fence-n1\n1 fence device", "0 fence devices").snapshot();
+        QCOMPARE(logText(fencingOfN1(snapshot).text), u"n2 has no fence device for n1"_s);
+        QCOMPARE(fateOf(u"app"_s, predicted(snapshot)).fate, Fate::StaysDown);
+    }
+
+    void withoutTheFencerTheHostListDecides()
+    {
+        Outputs outputs;
+        outputs.replace("== eligible", "== unanswered");
+        QCOMPARE(fencingOfN1(outputs.snapshot()).state, RequirementState::Met);
+        outputs.replace(hostListOfN1, R"(<nvpair name="pcmk_host_list" value="n1.example.org")");
+        QCOMPARE(fencingOfN1(outputs.snapshot()).state, RequirementState::NotMet);
+    }
+
+    void aDeviceWithTheSurvivorsBmcIsRefused()
+    {
+        ClusterSnapshot byProfile = Outputs().snapshot();
+        byProfile.machines[n2].bmcEndpoint = {u"n1-bmc"_s, {}};
+        QCOMPARE(fencingOfN1(byProfile).state, RequirementState::NotMet);
+        byProfile.machines[n2].bmcEndpoint.port = 6230;
+        QCOMPARE(fencingOfN1(byProfile).state, RequirementState::Met);
+
+        Outputs inBand;
+        inBand.byNode[n2][u"pacemaker-fencer"_s] += "== bmc\nn1-bmc\n";
+        QCOMPARE(fencingOfN1(inBand.snapshot()).state, RequirementState::NotMet);
+    }
+
+    void aLevelNeedsAllItsDevices()
+    {
+        const auto withLevel = [](const QByteArray &devices) {
+            return Outputs()
+                .replace("== eligible",
+                         R"(<fencing-level id="l" target="n1" index="1" devices=")" + devices
+                             + "\"/>\n== eligible")
+                .snapshot();
+        };
+        QCOMPARE(fencingOfN1(withLevel("fence-n1")).state, RequirementState::Met);
+        QCOMPARE(fencingOfN1(withLevel("fence-n1,pdu")).state, RequirementState::NotMet);
+    }
+
+    void aWatchdogCoversTheLossOfTheBmc()
+    {
+        const QList<Failure> mains{{FailureKind::PowerLoss, n1}, {FailureKind::Bmc, n1}};
+        Outputs outputs;
+        QCOMPARE(fencingOfN1(outputs.snapshot(), mains).state, RequirementState::NotMet);
+        QCOMPARE(openRiskCount(freshHealth(outputs.snapshot()).designRisks), 2);
+        outputs.replace(R"(name="have-watchdog" value="false"/>)",
+                        "name=\"have-watchdog\" value=\"true\"/>\n<nvpair "
+                        "name=\"stonith-watchdog-timeout\" value=\"10s\"/>");
+        QCOMPARE(fencingOfN1(outputs.snapshot(), mains).state, RequirementState::Met);
+        QCOMPARE(openRiskCount(freshHealth(outputs.snapshot()).designRisks), 0);
+    }
+
+    void aFailedFencingCountsUntilOneSucceeds()
+    {
+        const auto event = [](const QByteArray &status, const QByteArray &day) -> QByteArray {
+            return R"(<fence_event action="reboot" target="n1" status=")" + status
+                + R"(" completed="2026-01-)" + day + R"( 10:00:00Z"/>)";
+        };
+        const auto withHistory = [](const QByteArray &events) {
+            return Outputs()
+                .replace("<status code",
+                         "<fence_history>" + events + "</fence_history><status code")
+                .snapshot();
+        };
+        const ClusterSnapshot failed = withHistory(event("success", "10") + event("failed", "11"));
+        QCOMPARE(fencingOfN1(failed).state, RequirementState::NotMet);
+        QVERIFY(!findingText(freshHealth(failed).findings, "pacemaker.fencefailed").isEmpty());
+        QCOMPARE(fencingOfN1(withHistory(event("failed", "11") + event("success", "12"))).state,
+                 RequirementState::Met);
+    }
+
+    void aDeviceThatRecoveredStillFences()
+    {
+        const ClusterSnapshot snapshot
+            = Outputs()
+                  .replace(
+                      "<status code",
+                      R"(<failures><failure op_key="fence-n1_monitor_60000" node="n2" task="monitor"/></failures><status code)")
+                  .snapshot();
+        QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Ok);
+        QVERIFY(findingText(freshHealth(snapshot).findings, "pacemaker.fencedevice")
+                    .endsWith(u"has recovered"));
+    }
+
+    void withoutStonithGuestsRestartUnfenced()
+    {
+        const ClusterSnapshot snapshot
+            = Outputs()
+                  .replace(R"(stonith-enabled="true")", R"(stonith-enabled="false")")
+                  .snapshot();
+        QCOMPARE(fateOf(u"app"_s, predicted(snapshot)).fate, Fate::Restarts);
+        QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Warning);
+    }
+
+    void aDelayDecidesTheFenceRace()
+    {
+        const QList<Failure> cut{{FailureKind::Network, n2}};
+        Outputs outputs = withTwoNodeQuorum(Outputs());
+        QVERIFY(predicted(outputs.snapshot(), cut).designRisk);
+        outputs.replace(hostListOfN1,
+                        "<nvpair name=\"pcmk_delay_base\" value=\"15s\"/>\n" + hostListOfN1);
+        const Foretold decided = predicted(outputs.snapshot(), cut);
+        QCOMPARE(decided.state, VerdictState::Ok);
+        QCOMPARE(fateOf(u"web"_s, decided).to, n1);
+        QCOMPARE(fateOf(u"app"_s, decided).fate, Fate::GoesOn);
+    }
+
+    void aNodeThatWaitsForAllTakesNothingOver()
+    {
+        Outputs outputs = withTwoNodeQuorum(Outputs());
+        outputs.byNode[n2][u"corosync-quorum"_s]
+            .replace("Quorate: Yes", "Quorate: No")
+            .replace(" Quorate ", " ");
+        QCOMPARE(fateOf(u"app"_s, predicted(outputs.snapshot())).fate, Fate::StaysDown);
+    }
+
+    void serviceCoversClonesAndFailures_data()
+    {
+        QTest::addColumn<QByteArray>("resources");
+        QTest::addColumn<QString>("headline");
+        const auto clone = [](const QByteArray &kind, const QByteArray &copy) -> QByteArray {
+            return "<clone id=\"db-clone\" multi_state=\"" + kind + "\"><resource id=\"db\" " + copy
+                + "</resource></clone>";
+        };
+        const QByteArray onN1 = R"(active="true"><node name="n1"/>)";
+        QTest::newRow("nobody promoted")
+            << clone("true", "role=\"Unpromoted\" " + onN1) << u"Guest db-clone does not run"_s;
+        QTest::newRow("clone stopped")
+            << clone("false", R"(role="Stopped">)") << u"Stopped on every node: db-clone"_s;
+        QTest::newRow("blocked") << QByteArray(
+            R"(<resource id="db" role="Started" failed="true" blocked="true" managed="false" )"
+            + onN1 + "</resource>")
+                                 << u"db has failed on n1"_s;
+    }
+    void serviceCoversClonesAndFailures()
+    {
+        QFETCH(const QByteArray, resources);
+        QFETCH(const QString, headline);
+        Outputs outputs;
+        for (const NodeName &node : {n1, n2}) {
+            QByteArray &xml = outputs.byNode[node][u"crm-mon"_s];
+            xml = xml.left(xml.indexOf("<resources>")) + "<resources>" + resources
+                + "</resources></pacemaker-result>";
+        }
+        const Verdict service = freshHealth(outputs.snapshot()).service;
+        QCOMPARE(service.state, VerdictState::Bad);
+        QCOMPARE(logText(service.headline), headline);
+    }
+
+    void failedActionsAndFailCountsAreFindings()
+    {
+        const QList<Finding> findings = freshHealth(Outputs(u"start-failed"_s).snapshot()).findings;
+        QVERIFY(findingText(findings, "pacemaker.failedaction")
+                    .startsWith(u"Failed action: start of fragile on n2"));
+        QVERIFY(
+            findingText(findings, "pacemaker.failcount").contains(u"migration-threshold on n2"));
+    }
+
+    void dataDoesNotApplyWithoutReplication()
+    {
+        ClusterSnapshot snapshot = Outputs().snapshot();
+        QVERIFY(!freshHealth(snapshot).data.applies);
+        snapshot.machines[n2].providers << u"drbd8"_s; // its configuration was not read yet
+        QCOMPARE(freshHealth(snapshot).data.state, VerdictState::Unknown);
+    }
+};
+
+BINOME_TEST(TstPacemakerPrediction)
+#include "tst_pacemakerprediction.moc"

@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/config/clusterprofile.h"
+#include "core/ctl/commandtable.h"
+#include "core/model/designrisks.h"
+#include "core/model/patch.h"
+#include "tests/testmain.h"
+#include "tests/unit/provensample.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Sample;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+Health freshHealthOf(const ClusterSnapshot &snapshot)
+{
+    return healthOf(snapshot, [](const EvidenceRef &) { return std::chrono::milliseconds(0); });
+}
+
+QStringList riskIds(const ClusterSnapshot &snapshot)
+{
+    QStringList ids;
+    for (const Foretold &risk : freshHealthOf(snapshot).designRisks)
+        ids << riskId(risk.failures);
+    return ids;
+}
+
+ClusterSnapshot withQuorumDisk(const QuorumDisk &disk)
+{
+    ClusterSnapshot snapshot = proven();
+    ClusterConfig config = snapshot.configuration.value_or(ClusterConfig());
+    config.quorumDisk = disk;
+    snapshot.configuration = config;
+    return snapshot;
+}
+} // namespace
+
+class TstDesignRisks : public QObject
+{
+    Q_OBJECT
+private slots:
+    void pullingTheMainsIsARiskUntilTheBmcHasItsOwnSupply()
+    {
+        ClusterSnapshot snapshot = proven();
+        QVERIFY(riskIds(snapshot).contains(u"node-power+bmc:node1"));
+        QCOMPARE(freshHealthOf(snapshot).nextFailure.state, VerdictState::Ok);
+        snapshot.machines[node(1)].on.bmcSupplies = {u"UPS"_s};
+        QVERIFY(!riskIds(snapshot).contains(u"node-power+bmc:node1"));
+    }
+
+    void aCutBetweenTheNodesIsARiskWithoutMasterWins()
+    {
+        QVERIFY(riskIds(withQuorumDisk({.votes = 1})).contains(u"cluster-link"));
+        QVERIFY(riskIds(withQuorumDisk({.heuristics = 1})).contains(u"cluster-link"));
+        QVERIFY(
+            !riskIds(withQuorumDisk({.votes = 1, .masterWins = true})).contains(u"cluster-link"));
+        QVERIFY(!riskIds(withQuorumDisk({})).contains(u"cluster-link"));
+    }
+
+    void anAcceptedRiskIsListedButNotCounted()
+    {
+        const QStringList ids = riskIds(proven());
+        QVERIFY(logText(freshHealthOf(proven()).nextFailure.headline).contains(u"design risk"));
+        const ClusterSnapshot accepted
+            = applied(proven(), Patch{.facts = {AcceptedRisksFact{ids}}});
+        QCOMPARE(logText(freshHealthOf(accepted).nextFailure.headline), u"Ready"_s);
+        QCOMPARE(riskIds(accepted), ids);
+        for (const QString &id : ids)
+            QVERIFY(possibleRiskIds(nodesOf(accepted)).contains(id));
+    }
+
+    void theProfileKeepsAcceptedRisks()
+    {
+        const QByteArray start
+            = R"({"formatVersion":1,"name":"a","machines":[{"name":"n","address":"n"}],"acceptedRisks":)";
+        const ClusterProfile profile
+            = profileFromJson(start + R"(["cluster-link"]})").value_or(ClusterProfile());
+        QCOMPARE(profileFromJson(toJson(profile)).value_or(ClusterProfile()).acceptedRisks,
+                 QStringList{u"cluster-link"_s});
+        QVERIFY(!profileFromJson(start + "[1]}"));
+    }
+
+    void aClusterWithoutHaGuestsIsNotReady()
+    {
+        ClusterSnapshot snapshot = proven();
+        ClusterConfig config = snapshot.configuration.value_or(ClusterConfig());
+        config.haGuests.clear();
+        snapshot.configuration = config;
+        for (const int id : {1, 2})
+            snapshot.machines[node(id)].ha.value
+                = HaStatus{.quorate = true, .managerAnswers = true};
+        QCOMPARE(logText(freshHealthOf(snapshot).nextFailure.headline), u"No guest is under HA"_s);
+    }
+
+    void suspendedIoIsAnOutage()
+    {
+        ClusterSnapshot snapshot = proven();
+        drbd(snapshot, 1, 1).flags = u"s-----"_s;
+        QCOMPARE(freshHealthOf(snapshot).service.state, VerdictState::Bad);
+    }
+
+    void controlCharactersDoNotReachTheTerminal()
+    {
+        QCOMPARE(Ctl::printable(u"a\x1b[2J\tb\r\n"_s), u"a\uFFFD[2J\tb\n"_s.toUtf8());
+    }
+};
+
+BINOME_TEST(TstDesignRisks)
+#include "tst_designrisks.moc"
