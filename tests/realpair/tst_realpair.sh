@@ -4,6 +4,7 @@
 #
 # tst_realpair.sh BIN_FOLDER: what binomectl sees, foretells and does on a real cluster, and what that says of it
 # itself. With BINOME_REALPAIR=all each machine and each cable fails once, which takes some minutes more.
+# BINOME_SEEDS lists the generated configurations to try (default: 1 2 3).
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
@@ -15,6 +16,8 @@ fi
 source "${0%/*}/desk.sh"
 # shellcheck source=foretold.sh
 source "${0%/*}/foretold.sh"
+# shellcheck source=generated.sh
+source "${0%/*}/generated.sh"
 pacemaker_says() { wait_for "$patience" like "$1" on n2 crm_mon -1r; }
 corosync_says() { wait_for "$patience" like "$1" on n2 corosync-quorumtool -s; }
 
@@ -23,7 +26,6 @@ start_cluster unpack_packages
 write_profile
 pacemaker_says 'fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
 
-# What never ran on a node since that one has booted is not known to run there.
 empty_and_use()
 {
     act node maintenance n1
@@ -36,7 +38,7 @@ empty_and_use
 
 behaviour "the whole cluster is seen, and survives the next failure"
 member=$'good [^\n]*quorate, 3 of 3 votes +connected'
-whole="Service +good +1 of 1 .*Next failure +good +Yes.*n1 +$member.*n2 +$member.*qs +good +connected"
+whole="Service +good +1 of 1 .*Failover +good +Ready.*n1 +$member.*n2 +$member.*qs +good +connected"
 corosync_says 'Total votes: *3'
 binomectl_says "$whole"
 
@@ -48,7 +50,7 @@ binomectl_says "$whole"
 behaviour "without the quorum server it would not survive that"
 power_off qs
 corosync_says 'Total votes: *2'
-binomectl_says 'Next failure +warning +Not n1: web would stay down.*qs +unknown'
+binomectl_says 'Failover +warning +Not n1: web would stay down.*qs +unknown'
 if [ "${BINOME_REALPAIR:-}" = all ]; then
     hold node-power n1 power_off n1
     power_on qs # the vote comes back, and with it the fence
@@ -60,7 +62,6 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
     power_on qs
     boots n2
     pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
-    empty_and_use
     binomectl_says "$whole"
 else
     power_on qs
@@ -71,7 +72,7 @@ binomectl_says "$whole"
 behaviour "a node is fenced, seen to be off, and comes back"
 act fence n1
 pacemaker_says 'OFFLINE: \[ n1 \].*web[^*]*Started n2'
-binomectl_says 'Service +good +1 of 1 .*Next failure +warning +Not n2.*n1 +unknown .*cannot be reached'
+binomectl_says 'Service +good +1 of 1 .*Failover +warning +Not n2.*n1 +unknown .*cannot be reached'
 boots n1
 pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
 binomectl_says "$whole"
@@ -81,7 +82,6 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
     hold node-power n2 power_off n2
     boots n2
     pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
-    empty_and_use
     binomectl_says "$whole"
     for cable in n1 n2; do
         hold node-network "$cable" unplug "$cable"
@@ -99,8 +99,10 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
         hold node-network "$cable" unplug "$cable"
         boots "$cable"
         pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
-        if [ "$cable" = n2 ]; then empty_and_use; fi
         binomectl_says "$whole"
     done
 fi
-behaviour "all is as it was"
+
+add_generated_resources
+for seed in ${BINOME_SEEDS:-1 2 3}; do compare_seed "$seed"; done
+behaviour "finished"
