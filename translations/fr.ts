@@ -9599,6 +9599,7 @@
     </message>
     <message>
         <source>Stopped guests: %1. If no console is running it, finish the repair.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>VM arrêtées&#xa0;: %1. Si aucune console ne l’exécute, terminez la réparation.</translation>
     </message>
     <message>
@@ -10137,6 +10138,26 @@
     <message>
         <source>Checking…</source>
         <translation>Vérification…</translation>
+    </message>
+    <message>
+        <source>Stopped until you extract their data by hand and drop the saved copies: %1</source>
+        <translation>Arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Nothing is replaced, because the data existed on %1 only</source>
+        <translation>Rien n’est remplacé, car les données n’existaient que sur %1</translation>
+    </message>
+    <message>
+        <source>If no console is running it, plan the repair again, or finish it with the same choices.</source>
+        <translation>Si aucune console ne l’exécute, planifiez de nouveau la réparation ou terminez-la avec les mêmes choix.</translation>
+    </message>
+    <message>
+        <source>Stopped guests: %1. %2</source>
+        <translation>VM arrêtées&#xa0;: %1. %2</translation>
+    </message>
+    <message>
+        <source>The repair of %1 is not finished.</source>
+        <translation>La réparation de %1 est inachevée.</translation>
     </message>
 </context>
 <context>

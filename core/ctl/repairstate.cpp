@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/repairstate.h"
 
+#include "core/action/splitbrain/restoreplan.h"
 #include "core/base/command.h"
 #include "core/model/repairnotices.h"
 #include "core/model/savedcopies.h"
@@ -114,7 +115,7 @@ QString repairStateText(const QString &cluster, const ClusterSnapshot &snapshot)
         if (notice.kind != NoticeKind::SavedCopy)
             text += noticeText(cluster, notice);
     }
-    for (const SavedVersion &version : savedVersions(snapshot))
+    for (const SavedVersion &version : assessedVersions(snapshot))
         text += versionText(cluster, version, snapshot);
     return text;
 }
@@ -122,7 +123,7 @@ QString repairStateText(const QString &cluster, const ClusterSnapshot &snapshot)
 void writeRepairState(JsonWriter &json, const ClusterSnapshot &snapshot)
 {
     const RepairRecords unfinished = unfinishedRepairs(snapshot);
-    const QList<SavedVersion> versions = savedVersions(snapshot);
+    const QList<SavedVersion> versions = assessedVersions(snapshot);
     QList<RepairNotice> warnings = repairNotices(snapshot);
     warnings.removeIf([](const RepairNotice &notice) {
         return notice.kind == NoticeKind::Unfinished || notice.kind == NoticeKind::SavedCopy;

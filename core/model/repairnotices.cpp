@@ -54,10 +54,15 @@ Message remainingWork(const RepairRecord &record, const ClusterSnapshot &snapsho
         if (!isRunningAnywhere(guest.id, snapshot))
             guests << QString::number(guest.id);
     }
+    // Before the discard, a new plan takes the unfinished repair over.
+    const Message advice = record.stage < RepairStage::Discarding
+        ? Message::tr("If no console is running it, plan the repair again, or finish it with the "
+                      "same choices.")
+        : Message::tr("If no console is running it, finish the repair.");
     if (guests.isEmpty())
-        return Message::tr("If no console is running it, finish the repair.");
-    return Message::tr("Stopped guests: %1. If no console is running it, finish the repair.",
-                       {guests.join(QStringLiteral(", "))});
+        return advice;
+    return Message::tr("Stopped guests: %1. %2",
+                       {guests.join(QStringLiteral(", ")), MessageList{advice}});
 }
 
 void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record,

@@ -44,8 +44,7 @@ Message obstacleTo(const SavedVersion &version)
 {
     for (const CopyPart &part : version.parts) {
         if (part.record.stage < RepairStage::Verified)
-            return Message::tr("The repair of %1 is not finished. Finish it first.",
-                               {part.record.resource.text()});
+            return Message::tr("The repair of %1 is not finished.", {part.record.resource.text()});
         if (part.record.wholeDisks)
             return Message::tr("The copy is an image of the whole disk. Extract the data you need "
                                "by hand, then drop the copy.");
@@ -179,7 +178,9 @@ Message currentVersionOf(const SavedVersion &version, const ClusterSnapshot &sna
         return Message::tr("written after %1",
                            {datedTime(QDateTime::fromSecsSinceEpoch(since, Qt::UTC))});
     }
-    if (copy.volumes.constFirst().baseline == absentVolume && copy.volumes.size() == 1)
+    if (std::ranges::all_of(version.volumes(), [](const SavedVolume &volume) {
+            return volume.baseline == absentVolume;
+        }))
         return Message::tr("none: the volume existed on %1 only", {version.node.text()});
     if (copy.origin == WriteOrigin::DiscardedSide && record.splitAt.isValid())
         return Message::tr("from %1, as of the split on %2",

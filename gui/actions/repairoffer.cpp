@@ -23,7 +23,7 @@ std::optional<ActionOffer> nextRepairOffer(const Core::ClusterSnapshot &snapshot
         planners << [resource = record.resource](const Core::ClusterSnapshot &now) {
             return Core::planRepair({resource}, now);
         };
-    for (const Core::SavedVersion &version : Core::savedVersions(snapshot)) {
+    for (const Core::SavedVersion &version : Core::assessedVersions(snapshot)) {
         if (version.isRecommended())
             planners <<
                 [request = Core::CopyRequest{version.owner, version.node}](

@@ -81,7 +81,7 @@ RepairFollowUp::Items RepairFollowUp::itemsOf(const Core::ClusterSnapshot &snaps
         else if (notice.needsAcknowledgement())
             items.warnings << notice;
     }
-    for (const Core::SavedVersion &version : Core::savedVersions(snapshot))
+    for (const Core::SavedVersion &version : Core::assessedVersions(snapshot))
         items.copies << Copy{version, Core::currentVersionOf(version, snapshot)};
     std::stable_partition(items.copies.begin(), items.copies.end(),
                           [](const Copy &copy) { return copy.version.isRecommended(); });

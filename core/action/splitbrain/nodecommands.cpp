@@ -18,7 +18,16 @@ constexpr qint64 pieceMiB = 1024;
 constexpr qint64 pieceBytes = pieceMiB * mebibyte;
 constexpr qint64 blockBytes = 4096;
 
-constexpr auto privateCopyScript = "umask 077; exec dd \"$@\"";
+// $2 of=FILE, $7 conv=FLAGS. A copy that dd could not complete is removed, so that nobody takes it
+// for a good one. A file that was there before the first piece is left for dd to refuse.
+constexpr auto saveScript = R"script(umask 077
+file=${2#of=}
+case $7 in *excl*) if [ -e "$file" ] || [ -L "$file" ]; then exec dd "$@"; fi;; esac
+dd "$@" && exit
+status=$?
+rm -f -- "$file"
+exit "$status"
+)script";
 
 // $1 path, $2 whole mebibytes, $3 further blocks of 4 KiB, $4 input flags. The exit status is that
 // of dd: a checksum of unreadable data must not pass for a result.
@@ -43,9 +52,9 @@ Command pieceCommand(const CopyJob &job, qint64 piece)
                   createsFile ? u"conv=excl,fsync"_s : u"conv=notrunc,fsync"_s}};
     if (isDevice(job.from.path))
         copy.arguments << u"iflag=direct"_s;
-    if (createsFile) {
-        const QString shown = u"umask 077; "_s + previewOf(copy);
-        copy = shellCommand(privateCopyScript, copy.arguments);
+    if (!isDevice(job.to)) {
+        const QString shown = (createsFile ? u"umask 077; "_s : QString()) + previewOf(copy);
+        copy = shellCommand(saveScript, copy.arguments);
         copy.shownAs = shown;
     }
     copy.timeout = copyTimeout;

@@ -312,8 +312,11 @@ void describeRestarts(ActionPlan &plan, const Repair &repair)
         const SplitGuest *one = firstWith(running, &SplitGuest::id, guest.id);
         return one && !one->twice;
     };
-    const Message waits = Message::tr("Stopped until you restore or drop their saved copies: %1",
-                                      {idsOf(repair.waiting)});
+    const Message waits = repair.record->wholeDisks
+        ? Message::tr("Stopped until you extract their data by hand and drop the saved copies: %1",
+                      {idsOf(repair.waiting)})
+        : Message::tr("Stopped until you restore or drop their saved copies: %1",
+                      {idsOf(repair.waiting)});
     const Message restarts = Message::tr("Restarted at the end on the data of %2: %1",
                                          {idsOf(repair.restarted), repair.keptNode().text()});
     if (!repair.waiting.isEmpty())

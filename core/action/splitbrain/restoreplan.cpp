@@ -9,6 +9,8 @@
 #include "core/model/divergence.h"
 #include "core/model/firstof.h"
 
+#include <algorithm>
+
 namespace Core
 {
 namespace
@@ -23,20 +25,26 @@ QList<ResourceName> restoredResources(const SavedVersion &version)
 
 // A guest's other disks may be on a resource whose split brain is still to be decided. Where LVM
 // cannot list a resource, the guest is assumed to use it.
-void checkOtherResources(ActionPlan &plan, const Restore &restore, const ClusterSnapshot &snapshot)
+QList<Apart> resourcesInTheWay(const SavedVersion &version, const ClusterSnapshot &snapshot)
 {
+    const int guest = version.owner.guest;
+    const bool peerIsOff = nodesOff(snapshot).contains(peerOf(snapshot, version.node));
+    QList<Apart> found;
     for (const Apart &apart : apartResources(snapshot)) {
         const ResourceUse use = useOf(snapshot, apart.resource, apart.minor);
-        const bool used = restoredResources(restore.version).contains(apart.resource)
-            || use.guests.contains(restore.guest()) || (restore.guest() > 0 && !use.guestsKnown);
-        const bool peerIsOff = nodesOff(snapshot).contains(restore.peer);
+        const bool used = restoredResources(version).contains(apart.resource)
+            || use.guests.contains(guest) || (guest > 0 && !use.guestsKnown);
         if (used && (apart.kind == ApartKind::SplitBrain || !peerIsOff))
-            block(plan, "restore.apart",
-                  Message::tr("%1 is not connected, and may hold one of the disks. Repair or "
-                              "reconnect it first.",
-                              {apart.resource.text()}),
-                  "", apart.evidence);
+            found << apart;
     }
+    return found;
+}
+
+Message reconnectFirst(const Apart &apart)
+{
+    return Message::tr("%1 is not connected, and may hold one of the disks. Repair or reconnect it "
+                       "first.",
+                       {apart.resource.text()});
 }
 
 void checkNodes(ActionPlan &plan, const Restore &restore, const ClusterSnapshot &snapshot)
@@ -77,12 +85,11 @@ void checkUnused(ActionPlan &plan, const Restore &restore, const ClusterSnapshot
 }
 
 // Empty: nothing speaks against the restore.
-Message objectionTo(const Restore &restore, const ClusterSnapshot &snapshot)
+Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot)
 {
-    const SavedVersion &version = restore.version;
     if (!version.objection.isEmpty())
         return version.objection;
-    const QList<ResourceName> resources = resourcesOfGuest(restore.guest(), snapshot);
+    const QList<ResourceName> resources = resourcesOfGuest(version.owner.guest, snapshot);
     for (const AutoDiscard &discard : autoDiscards(snapshot)) {
         if (discard.node == version.node && resources.contains(discard.resource)
             && !restoredResources(version).contains(discard.resource))
@@ -96,7 +103,7 @@ Message objectionTo(const Restore &restore, const ClusterSnapshot &snapshot)
 void checkRecommendation(ActionPlan &plan, const Restore &restore, const CopyRequest &request,
                          const ClusterSnapshot &snapshot)
 {
-    const Message objection = objectionTo(restore, snapshot);
+    const Message objection = objectionTo(restore.version, snapshot);
     if (objection.isEmpty())
         return note(plan, "restore.recommended",
                     Message::tr("Recommended: it was written on %1 only, and not since the repair",
@@ -114,10 +121,20 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
          Message::tr("Restored: %1, saved from %2 on %3",
                      {listOf(version.volumes(), &SavedVolume::path), version.node.text(),
                       datedTime(version.savedAt())}));
-    addOwnerFinding(plan, Severity::Warning, "restore.replaced", version.owner,
-                    Message::tr("Replaced, after being saved beside the copy: the current version "
-                                "(%1)",
-                                {MessageList{currentVersionOf(version, snapshot)}}));
+    const bool onlyCreates = version.state == CopyState::Waiting
+        && std::ranges::all_of(version.volumes(), [](const SavedVolume &volume) {
+                                 return volume.baseline == absentVolume;
+                             });
+    if (onlyCreates)
+        note(plan, "restore.created",
+             Message::tr("Nothing is replaced, because the data existed on %1 only",
+                         {version.node.text()}));
+    else
+        addOwnerFinding(
+            plan, Severity::Warning, "restore.replaced", version.owner,
+            Message::tr("Replaced, after being saved beside the copy: the current version "
+                        "(%1)",
+                        {MessageList{currentVersionOf(version, snapshot)}}));
     for (const CopyPart &older : version.olderParts)
         addOwnerFinding(plan, Severity::Warning, "restore.older", version.owner,
                         Message::tr("The older copy of %1 is no longer tracked. Its files stay: %2",
@@ -169,6 +186,18 @@ std::vector<Step> prepareResources(ActionPlan &plan, Restore &restore,
 }
 } // namespace
 
+QList<SavedVersion> assessedVersions(const ClusterSnapshot &snapshot)
+{
+    QList<SavedVersion> versions = savedVersions(snapshot);
+    for (SavedVersion &version : versions) {
+        version.objection = objectionTo(version, snapshot);
+        const QList<Apart> inTheWay = resourcesInTheWay(version, snapshot);
+        if (version.obstacle.isEmpty() && !inTheWay.isEmpty())
+            version.obstacle = reconnectFirst(inTheWay.first());
+    }
+    return versions;
+}
+
 ActionPlan planRestore(const CopyRequest &request, const ClusterSnapshot &snapshot)
 {
     const CopyDecision decision = decisionOf(request, snapshot);
@@ -190,7 +219,8 @@ ActionPlan planRestore(const CopyRequest &request, const ClusterSnapshot &snapsh
     restore.lastStarts = lastStartsOf(restore.guest(), snapshot);
     checkNodes(plan, restore, snapshot);
     checkUnused(plan, restore, snapshot);
-    checkOtherResources(plan, restore, snapshot);
+    for (const Apart &apart : resourcesInTheWay(restore.version, snapshot))
+        block(plan, "restore.apart", reconnectFirst(apart), "", apart.evidence);
     checkRecommendation(plan, restore, request, snapshot);
     describeVersions(plan, restore, snapshot);
     plan.steps = prepareResources(plan, restore, snapshot);

@@ -146,6 +146,41 @@ private slots:
         QVERIFY2(lines.filter(u"restore.replaced"_s).value(0).contains(u"2014"), qPrintable(text));
     }
 
+    void aVolumeOfOneSideReplacesNothing()
+    {
+        changeRecord(now(), [](RepairRecord &record) {
+            record.copies.first().volumes.first().baseline = absentVolume.toString();
+        });
+        VERIFY_FINDING(planRestore(guest101, now()), Warning, "restore.replaced");
+        changeRecord(now(), [](RepairRecord &record) {
+            record.copies.first().volumes.last().baseline = absentVolume.toString();
+        });
+        VERIFY_FINDING(planRestore(guest101, now()), Note, "restore.created");
+        QVERIFY(!has(planRestore(guest101, now()), Severity::Warning, "restore.replaced"));
+    }
+
+    void aRestoreIsNotAdvisedWhileASplitBlocksIt()
+    {
+        QVERIFY(assessedVersions(now()).constFirst().isRecommended());
+        part(now(), 1, DrbdConnection::StandAlone, DrbdConnection::StandAlone);
+        VERIFY_FINDING(planRestore(guest101, now()), Blocker, "restore.apart");
+        const SavedVersion version = assessedVersions(now()).constFirst();
+        QVERIFY(!version.isRecommended());
+        QVERIFY(rendered(version.obstacle).startsWith(u"r1 is not connected"));
+    }
+
+    void aRepairThatStoppedBeforeTheDiscardMayBePlannedAgain()
+    {
+        for (const RepairStage stage : {RepairStage::Saved, RepairStage::Discarding}) {
+            changeRecord(now(), [stage](RepairRecord &record) { record.stage = stage; });
+            QString advice;
+            for (const RepairNotice &notice : repairNotices(now()))
+                advice += rendered(notice.verdict.reason);
+            QCOMPARE(advice.contains(u"plan the repair again"), stage == RepairStage::Saved);
+            QVERIFY(!advice.contains(u"Finish it first"));
+        }
+    }
+
     void oneDamagedCopyPreventsEveryWrite()
     {
         m_shell->write(node(2), u"/var/saved/r1-node2-r1vg-vm-101-disk-2.raw"_s, "damaged");

@@ -10,6 +10,7 @@
 #include "tests/unit/splitsample.h"
 
 #include <QCryptographicHash>
+#include <QDir>
 #include <QFile>
 #include <QProcess>
 #include <QTest>
@@ -116,6 +117,30 @@ private slots:
                  QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUser | QFile::WriteUser);
         QVERIFY(!runCopy(shell, {shell.file("second"), copy}));
         QCOMPARE(contentsOf(copy), "first");
+    }
+
+    void aFailedCopyLeavesNoFile_data()
+    {
+        QTest::addColumn<int>("goodPieces");
+        QTest::newRow("first piece") << 0;
+        QTest::newRow("second piece") << 1;
+    }
+    void aFailedCopyLeavesNoFile()
+    {
+        QFETCH(const int, goodPieces);
+        LocalShell shell;
+        CopyJob job{shell.file("data"), shell.box.root() + u"/copy.raw"_s};
+        job.from.size = Bytes{2LL << 30};
+        // dd opens a folder and creates its output before the first read fails.
+        const auto spoilSource = [&job] {
+            QFile::remove(job.from.path);
+            QDir().mkpath(job.from.path);
+            return Expected<void>();
+        };
+        if (goodPieces == 0)
+            QVERIFY(spoilSource());
+        QVERIFY(!runCopy(shell, job, spoilSource));
+        QVERIFY(!QFile::exists(job.to));
     }
 
     void theProbeReadsStoredRecords_data() { addShells(); }

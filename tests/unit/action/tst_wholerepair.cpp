@@ -158,6 +158,7 @@ private slots:
         special.attributes = attributes;
         *shell.picture.machines[node(on)].logicalVolumes.value << special;
         VERIFY_FINDING(planRepair(saving(2), shell.picture), Warning, "splitbrain.whole");
+        QVERIFY(words(planRepair(saving(2), shell.picture)).contains("extract their data by hand"));
         VERIFY_DONE(shell.repair());
         QCOMPARE(shell.read(node(2), u"/var/saved/r1-node2-drbd1.raw"_s), "node2");
         QVERIFY(!shell.hasSent("node2# lvchange"));
