@@ -26,6 +26,8 @@ bool History::happen(const QString &event)
         : m_cluster.apply(event);
     if (done && (words.first() == u"drbd-connect" || words.first() == u"drbd-adjust"))
         m_oracle.personConnects(words.last());
+    if (done && words.first() == u"service-migrate")
+        m_oracle.personMigrates(words.at(1).toInt());
     log(done ? event : event + u" (refused)"_s);
     m_oracle.observe();
     return done;

@@ -85,6 +85,13 @@ void Oracle::personStarts(int guest)
         m_action->startedByHand.insert(guest);
 }
 
+// Only a started service migrates, so its next process is not the result of an earlier start
+// command that found the guest running. The rules for a start by the cluster apply.
+void Oracle::personMigrates(int guest)
+{
+    m_starters[guest] = Starter::Cluster;
+}
+
 void Oracle::personConnects(const QString &resource)
 {
     m_resources[resource.toStdString()].touchedByBinome = false;

@@ -60,6 +60,7 @@ public:
     void binomeRuns(const Core::Command &command);
     void actionEnded(bool done);
     void personStarts(int guest);
+    void personMigrates(int guest);
     void personConnects(const QString &resource);
 
     void observe(); // after every change of the cluster
