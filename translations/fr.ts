@@ -10159,6 +10159,10 @@
         <source>The repair of %1 is not finished.</source>
         <translation>La réparation de %1 est inachevée.</translation>
     </message>
+    <message>
+        <source>The guest may not have run since an earlier copy, which then holds its last writes: %1</source>
+        <translation>La VM n’a peut-être pas tourné depuis une copie antérieure, qui contient alors ses dernières écritures&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

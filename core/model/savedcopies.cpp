@@ -55,8 +55,20 @@ Message obstacleTo(const SavedVersion &version)
     return {};
 }
 
+QString filesOf(const SavedCopy &copy)
+{
+    QStringList files;
+    for (const SavedVolume &volume : copy.volumes)
+        files << volume.file;
+    files.removeAll(QString());
+    return files.join(QStringLiteral(", "));
+}
+
 Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot)
 {
+    const CopyPart *waiting = firstOf(version.olderParts, [&](const CopyPart &older) {
+        return version.owner.guest > 0 && !hasRunAgain(older.copy, snapshot);
+    });
     for (const CopyPart &part : version.parts) {
         if (hasRunAgain(part.copy, snapshot))
             return Message::tr("The disks have been in use since the repair. A restore replaces "
@@ -64,6 +76,10 @@ Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot
         if (mayHaveRunAgain(part.copy, snapshot))
             return Message::tr("The guest's HA state has changed since the repair, so it may have "
                                "run again.");
+        if (part.copy.origin != WriteOrigin::DiscardedSide && waiting)
+            return Message::tr("The guest may not have run since an earlier copy, which then holds "
+                               "its last writes: %1",
+                               {filesOf(waiting->copy)});
         if (part.copy.origin != WriteOrigin::DiscardedSide)
             return Message::tr("There is no evidence that it was written on %1 only. The version "
                                "from %2 may be newer.",

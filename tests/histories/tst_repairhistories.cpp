@@ -21,6 +21,8 @@ private slots:
     void nothingIsLostWithoutAChoice();
     void anOldRepairDoesNotRestartAGuestThatHasMoved();
     void aRestoreThatWasNotReplicatedStartsNoGuestOnThePeer();
+    void aRareHistoryLosesNothing_data();
+    void aRareHistoryLosesNothing();
 };
 
 void TstRepairHistories::nothingIsLostWithoutAChoice()
@@ -69,6 +71,22 @@ void TstRepairHistories::anOldRepairDoesNotRestartAGuestThatHasMoved()
 void TstRepairHistories::aRestoreThatWasNotReplicatedStartsNoGuestOnThePeer()
 {
     QCOMPARE(RandomHistory(10801).play(), QString());
+}
+
+void TstRepairHistories::aRareHistoryLosesNothing_data()
+{
+    QTest::addColumn<int>("seed");
+    QTest::newRow("a guest stops without a trace, then starts on the kept side") << 8736;
+    QTest::newRow("the disk of a waiting guest is extended in a second split") << 12475;
+    QTest::newRow("the only process of a guest is not where HA expects it") << 14630;
+    QTest::newRow("a volume is extended while it is saved") << 18555;
+    QTest::newRow("another resource of a guest is demoted before its restart") << 19858;
+}
+
+void TstRepairHistories::aRareHistoryLosesNothing()
+{
+    QFETCH(const int, seed);
+    QCOMPARE(RandomHistory(quint64(seed)).play(), QString());
 }
 
 BINOME_TEST(TstRepairHistories)

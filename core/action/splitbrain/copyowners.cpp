@@ -35,17 +35,18 @@ SavedVolume withBaseline(SavedVolume volume, const Repair &repair)
     return volume;
 }
 
-// The guest was not started since an earlier repair, whose copy is still its newest data.
-bool isUnchangedSinceEarlierRepair(const SavedCopy &copy, const ClusterSnapshot &snapshot)
+// Compares each volume with the checksum or the baseline that an earlier repair recorded for it.
+bool matchesEarlierRepair(const SavedCopy &copy, QString SavedVolume::*recorded,
+                          const ClusterSnapshot &snapshot)
 {
     QList<SavedVolume> earlier;
     for (const SavedVersion &version : savedVersions(snapshot)) {
         if (version.owner == copy.owner)
             earlier << version.volumes();
     }
-    return std::ranges::all_of(copy.volumes, [&earlier](const SavedVolume &volume) {
+    return std::ranges::all_of(copy.volumes, [&](const SavedVolume &volume) {
         const SavedVolume *before = firstWith(earlier, &SavedVolume::path, volume.path);
-        return before && !volume.checksum.isEmpty() && before->baseline == volume.checksum;
+        return before && !volume.checksum.isEmpty() && before->*recorded == volume.checksum;
     });
 }
 
@@ -79,8 +80,17 @@ QList<SavedCopy> guestCopies(const Repair &repair, const QMap<QString, SavedVolu
                 copy.volumes << withBaseline(
                     files.value(volume.path(), {volume.path(), volume.size, {}}), repair);
         }
-        const bool idle = repair.victim.whole ? waitsForCopyOf(repair.resource(), guest, snapshot)
-                                              : isUnchangedSinceEarlierRepair(copy, snapshot);
+        const bool waits = waitsForCopyOf(repair.resource(), guest, snapshot);
+        // It was not started since an earlier repair, whose copy is still its newest data.
+        const bool idle = repair.victim.whole
+            ? waits
+            : matchesEarlierRepair(copy, &SavedVolume::baseline, snapshot);
+        // Disks also change without their guest, by a resize for example. The earlier copy then
+        // still holds the guest's last writes, and this one must not be recommended over it.
+        if (waits && (idle || !wasStopped(copy, repair))
+            && copy.origin == WriteOrigin::DiscardedSide
+            && !matchesEarlierRepair(copy, &SavedVolume::checksum, snapshot))
+            copy.origin = WriteOrigin::Unknown;
         if (wasStopped(copy, repair) || (copy.origin != WriteOrigin::KeptSide && !idle))
             copies << copy;
     }

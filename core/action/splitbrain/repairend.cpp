@@ -59,6 +59,10 @@ void chooseRestarts(Repair &repair, const ClusterSnapshot &snapshot)
         const SplitGuest *stopsNow = firstWith(running, &SplitGuest::id, guest.id);
         if (!stopsNow && !needsRestart(guest, snapshot))
             continue;
+        // Inherited from an earlier attempt. The guest keeps running on the kept side.
+        if (stopsNow && stopsNow->twice
+            && (!stopsNow->highlyAvailable || stopsNow->managedElsewhere))
+            continue;
         const bool runsElsewhere
             = stopsNow ? stopsNow->twice : isRunningAnywhere(guest.id, snapshot);
         std::optional<StoppedGuest> placed = placeRestart(guest, roles, snapshot);

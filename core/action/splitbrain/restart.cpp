@@ -41,6 +41,13 @@ bool canStartOn(const NodeName &node, const StoppedGuest &guest, const PlannedRo
             && (isConnected(side.connection()) || ranLastOn(node, guest, snapshot));
     });
 }
+
+Message notRestarted(int guest)
+{
+    return Message::tr("Guest %1 is not restarted, because its storage is not usable on its node. "
+                       "Make DRBD Primary there, then start the guest.",
+                       {QString::number(guest)});
+}
 } // namespace
 
 QList<ResourceName> resourcesOfGuest(int guest, const ClusterSnapshot &snapshot)
@@ -83,19 +90,23 @@ std::optional<StoppedGuest> placeRestart(StoppedGuest guest, const PlannedRoles 
 
 void warnNotRestarted(ActionPlan &plan, const StoppedGuest &guest)
 {
-    warn(plan, "splitbrain.notstarted",
-         Message::tr("Guest %1 is not restarted, because its storage is not usable on its node. "
-                     "Make DRBD Primary there, then start the guest.",
-                     {QString::number(guest.id)}));
+    warn(plan, "splitbrain.notstarted", notRestarted(guest.id));
 }
 
 Step restartStep(const StoppedGuest &guest, const HaTool &tool)
 {
     const auto isFree
         = [id = guest.id](const ClusterSnapshot &now) { return !waitsForSavedCopy(id, now); };
-    return onlyIf(seesThat(isFree,
-                           Message::tr("Guest %1 has a saved copy. Restore it or drop it first.",
-                                       {QString::number(guest.id)})),
+    // After a failed start HA tries the other node, whose side of a split resource is stale.
+    const auto hasStorage = [guest](const ClusterSnapshot &now) {
+        return std::ranges::all_of(
+            resourcesOfGuest(guest.id, now), [&](const ResourceName &resource) {
+                return pairOf(now, guest.on, resource).own.role() == Role::Primary;
+            });
+    };
+    const Message waits = Message::tr("Guest %1 has a saved copy. Restore it or drop it first.",
+                                      {QString::number(guest.id)});
+    return onlyIf(both(seesThat(isFree, waits), seesThat(hasStorage, notRestarted(guest.id))),
                   startGuestStep(guest, tool));
 }
 } // namespace Core

@@ -207,6 +207,9 @@ Step recordCopiesStep(const Repair &repair, const SharedProgress &progress)
 void addCopies(std::vector<Step> &steps, const Repair &repair, const SharedProgress &progress)
 {
     steps.push_back(noteCounterStep(repair));
+    // After the counter, which then shows any later change to the volumes.
+    if (!repair.victim.whole && (repair.victimIsPrimary() || repair.promotesToRead()))
+        steps.push_back(checkVolumesStep(repair, VolumeUse::MustBeClosed));
     for (const SplitVolume &volume : repair.saved) {
         if (!repair.victim.whole)
             steps.push_back(
@@ -226,6 +229,18 @@ void addDemotion(std::vector<Step> &steps, const Repair &repair)
     for (const QString &group : repair.use.groups)
         steps.push_back(deactivateGroupStep(repair.victimNode(), group));
     steps.push_back(demoteStep(repair.pair.own, repair.resource()));
+}
+
+void addGuestStops(std::vector<Step> &steps, const Repair &repair)
+{
+    for (SplitGuest guest : repair.victim.guests.value_or(QList<SplitGuest>())) {
+        steps.push_back(stopGuestStep(guest, repair.victimNode(), *repair.tool));
+        // That was its only process, so HA would restart it on the kept side's stale data.
+        if (guest.highlyAvailable && guest.managedElsewhere && !guest.twice) {
+            guest.managedElsewhere = false;
+            steps.push_back(stopGuestStep(guest, repair.victimNode(), *repair.tool));
+        }
+    }
 }
 
 void addChecks(std::vector<Step> &steps, const Repair &repair, const SharedProgress &progress)
@@ -284,15 +299,12 @@ std::vector<Step> saveSteps(const Repair &repair)
         steps.push_back(promoteStep(repair.pair.own, repair.resource()));
         steps.push_back(scanStep(repair.victimNode()));
     }
-    for (const SplitGuest &guest : repair.victim.guests.value_or(QList<SplitGuest>()))
-        steps.push_back(stopGuestStep(guest, repair.victimNode(), *repair.tool));
+    addGuestStops(steps, repair);
     if (repair.victim.whole) {
         addDemotion(steps, repair);
         addCopies(steps, repair, progress);
         return steps;
     }
-    if (repair.victimIsPrimary() || repair.promotesToRead())
-        steps.push_back(checkVolumesStep(repair, VolumeUse::MustBeClosed));
     addCopies(steps, repair, progress);
     addDemotion(steps, repair);
     return steps;

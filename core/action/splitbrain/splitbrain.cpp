@@ -8,6 +8,7 @@
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
 #include "core/model/health.h"
+#include "core/model/savedcopies.h"
 
 #include <algorithm>
 
@@ -161,8 +162,11 @@ bool stayedOnOtherSide(const SplitVolume &volume, const SplitSide &side, const S
     if (volume.guests.isEmpty() || volume.onlyHere || (side.volumes && volume.active)
         || !other.guests || !runsHere(other, volume))
         return false;
+    // A guest that was started there during the split may first have run here, without a trace.
+    const qint64 splitAt = split.since.isValid() ? split.since.toSecsSinceEpoch() : 0;
     return std::ranges::all_of(volume.guests, [&](int guest) {
-        return writeOriginOf(guest, split, snapshot) == WriteOrigin::KeptSide;
+        return lastStartsOf(guest, snapshot).value(other.node, -1) < splitAt
+            && writeOriginOf(guest, split, snapshot) == WriteOrigin::KeptSide;
     });
 }
 

@@ -83,6 +83,9 @@ void Replication::writeMetaData(Resource &resource, int node)
         side.group.seqno = next;
     if (there)
         peer.group.seqno = next;
+    // LVM writes its metadata through the DRBD device, like any other data.
+    side.counters.dw += here ? metaDataKiB : 0;
+    peer.counters.dw += there ? metaDataKiB : 0;
     if (here != there)
         markOutOfSync(resource, here ? side : peer, metaDataKiB);
 }
