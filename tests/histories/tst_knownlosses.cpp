@@ -33,6 +33,7 @@ private slots:
     void haDoesNotRestartACrashedGuestOnStaleData();
     void aWholeDiskCopyCountsBesideAnotherCopy();
     void finishingStartsNoGuestWhoseCopyIsUndecided();
+    void aResizedDiskDoesNotDisplaceAWaitingCopy();
 
 private:
     static void play(History &history, const QStringList &events)
@@ -207,6 +208,19 @@ void TstKnownLosses::finishingStartsNoGuestWhoseCopyIsUndecided()
         restore(history, version);
     QCOMPARE(finish(history, u"r1"_s).kind, OutcomeKind::Done);
     VERIFY_NO_FAULT(history);
+}
+
+void TstKnownLosses::aResizedDiskDoesNotDisplaceAWaitingCopy()
+{
+    History history;
+    split(history);
+    QCOMPARE(repair(history, {u"r1"_s}).kind, OutcomeKind::Done);
+    play(history,
+         {u"cut drbd"_s, u"volume-extend node2 drbd1vg/vm-101-disk-1 3"_s, u"heal drbd"_s});
+    QCOMPARE(repairAndRestore(history), OutcomeKind::Done);
+    VERIFY_NO_FAULT(history);
+    const QString advice = logText(Core::savedVersions(*history.snapshot()).constFirst().objection);
+    QVERIFY2(advice.endsWith(u"r1-node2-drbd1vg-vm-101-disk-1.raw"), qPrintable(advice));
 }
 
 BINOME_TEST(TstKnownLosses)

@@ -70,6 +70,8 @@ private slots:
     void aGuestThatRunsTwiceGoesOnWhereItIsKept();
     void theOnlyProcessOfAGuestIsNotTakenForTheSecond();
     void aGuestOfTheOtherNodeStartsThereAgain();
+    void aStrayOnlyProcessIsAlsoDisabled();
+    void aGuestThatRunsOnTheKeptSideIsNotStartedBesideIt();
     void aVolumeIsCopiedPieceByPiece();
     void aRepairSavesTheVictimAndKeepsTheOtherSide();
     void aGuestThatStayedOnTheKeptSideIsSavedOnlyOnRequest();
@@ -232,6 +234,35 @@ void TstSplitBrainRun::aGuestOfTheOtherNodeStartsThereAgain()
     QVERIFY(shell.sent.contains(QStringLiteral("node2# ") + endsProcess));
     VERIFY_DONE(shell.perform(planDrop({.owner = {.guest = 101}}, shell.picture)));
     QVERIFY(shell.sent.contains(QStringLiteral("node1# qm start 101")));
+}
+
+void TstSplitBrainRun::aStrayOnlyProcessIsAlsoDisabled()
+{
+    ClusterSnapshot s = bothWrote();
+    setOwner(s, 101, 1);
+    RepairShell shell(s);
+    VERIFY_DONE(shell.repair());
+    QVERIFY(shell.sent.contains(u"node2# "_s + endsProcess));
+    QVERIFY(shell.hasSent("clusvcadm -d pvevm:101"));
+}
+
+void TstSplitBrainRun::aGuestThatRunsOnTheKeptSideIsNotStartedBesideIt()
+{
+    ClusterSnapshot s = bothWrote();
+    takeOutOfHa(s, 101, 2);
+    const RepairRecord attempt{.resource = r1,
+                               .number = 1,
+                               .revision = 1,
+                               .discarded = node(2),
+                               .kept = node(1),
+                               .stopped = {{101, false, node(2)}}};
+    s.machines[node(1)].repairRecords = told(node(1), "repair-records", RepairRecords{attempt});
+    s.machines[node(1)].running.value->ids << 101;
+    const ActionPlan plan = planRepair(saving(2), s);
+    QVERIFY2(!plan.blocked(), words(plan).constData());
+    QVERIFY(std::ranges::none_of(plan.steps, [](const Step &step) {
+        return step.info.effect.kind == EffectKind::StartGuest;
+    }));
 }
 
 void TstSplitBrainRun::aVolumeIsCopiedPieceByPiece()
