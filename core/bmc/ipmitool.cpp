@@ -17,7 +17,20 @@ struct Reason {
     const BmcTrouble *trouble;
 };
 
+constexpr BmcTrouble refusedSuite{
+    ErrorKind::Refused,
+    QT_TRANSLATE_NOOP("Core",
+                      "The BMC %1 refused the cipher suite. Set a suite that it accepts on the "
+                      "fence device, usually 3 or 17.")};
+
 constexpr Reason reasons[] = {
+    {"no matching cipher suite", &refusedSuite},
+    {"no matching authentication", &refusedSuite},
+    {"no matching integrity payload", &refusedSuite},
+    {"invalid authentication algorithm", &refusedSuite},
+    {"invalid integrity algorithm", &refusedSuite},
+    {"invalid confidentiality algorithm", &refusedSuite},
+    {"is not what we requested", &refusedSuite},
     {"unauthorized name", &unknownUser},
     {"Invalid user name", &unknownUser},
     {"RAKP 2 HMAC is invalid", &wrongPassword},
@@ -47,7 +60,8 @@ bool isCutInFile(const Password &password)
 bool sameLogin(const FenceLogin &a, const FenceLogin &b)
 {
     return a.address == b.address && a.password.view() == b.password.view()
-        && a.lanplus == b.lanplus && a.privilege == b.privilege && a.cipher == b.cipher;
+        && a.lanplus == b.lanplus && a.privilege == b.privilege && a.cipher == b.cipher
+        && a.fromClusterConf == b.fromClusterConf;
 }
 
 const QStringList ipmitoolStatus{QStringLiteral("chassis"), QStringLiteral("power"),
@@ -98,7 +112,7 @@ QByteArray ipmitoolLine(const FenceLogin &login, const QStringList &words)
 QByteArray fencePathLine(const FenceLogin &login)
 {
     const QByteArray line = ipmitoolLine(login, ipmitoolStatus);
-    if (!login.lanplus || login.cipher)
+    if (!login.fromClusterConf || !login.lanplus || login.cipher)
         return line;
     FenceLogin asAgent = login;
     asAgent.cipher = 0;

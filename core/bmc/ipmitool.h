@@ -16,6 +16,7 @@ struct FenceLogin {
     bool lanplus = false; // IPMI 2.0
     QString privilege; // privlvl of cluster.conf; empty: ipmitool's own, ADMINISTRATOR
     std::optional<int> cipher; // suite of lanplus; none: ipmitool's own, 3 or what it finds
+    bool fromClusterConf = false;
 };
 bool sameLogin(const FenceLogin &a, const FenceLogin &b);
 
@@ -27,7 +28,8 @@ QByteArray ipmitoolLine(const FenceLogin &login, const QStringList &words);
 QByteArray ipmitoolInput(const FenceLogin &login);
 // The question for the state in the way that the node's own fence_ipmilan would put it. The agent
 // in Python (fence-agents 4.0, Proxmox VE 3.3 and 3.4) takes suite 0 where cluster.conf names none,
-// and many BMCs refuse that: fencing fails there while ipmitool's own suite works.
+// and many BMCs refuse that: fencing fails there while ipmitool's own suite works. Later agents
+// have no such default, so this applies only to a login from a cluster.conf.
 QByteArray fencePathLine(const FenceLogin &login);
 
 // What it answered. With -v it names the reason of a refusal, which is told apart as in Bmc; the

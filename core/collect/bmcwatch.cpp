@@ -55,11 +55,13 @@ std::map<NodeName, FenceLogin> fenceLogins(const QByteArray &clusterConf)
         const FenceDevice *device = ipmiOf(devices, node);
         if (!device || !passwords.contains(device->name))
             continue;
-        logins[node.name] = {{device->address, device->port.value_or(623), device->login},
-                             Password(passwords.value(device->name).toUtf8()),
-                             device->lanplus || isAlwaysLanplus(device->agent),
-                             device->privilege,
-                             device->cipher};
+        logins[node.name]
+            = {.address = {device->address, device->port.value_or(623), device->login},
+               .password = Password(passwords.value(device->name).toUtf8()),
+               .lanplus = device->lanplus || isAlwaysLanplus(device->agent),
+               .privilege = device->privilege,
+               .cipher = device->cipher,
+               .fromClusterConf = true};
     }
     return logins;
 }

@@ -41,6 +41,25 @@ private slots:
         QCOMPARE(ipmitoolInput(login()), secret + '\n');
     }
 
+    void suiteZeroIsTriedOnlyForClusterConf()
+    {
+        FenceLogin fence = login();
+        QVERIFY(!fencePathLine(fence).contains("-C 0"));
+        fence.fromClusterConf = true;
+        QVERIFY(fencePathLine(fence).contains("-C 0"));
+    }
+
+    void aRefusedCipherSuiteIsNamed()
+    {
+        for (const char *words : {"no matching cipher suite", "invalid authentication algorithm"}) {
+            const Error error
+                = told(1, {}, QByteArray("Error in open session response message : ") + words)
+                      .error();
+            QCOMPARE(error.kind, ErrorKind::Refused);
+            QVERIFY(logText(error.what).contains(u"cipher suite"));
+        }
+    }
+
     void anOrderNamesNoPasswordAndItsAnswerIsUnderstood()
     {
         const QByteArray line = ipmitoolLine(login(), ipmitoolWords(BmcOrder::Reset));
