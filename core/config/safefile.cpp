@@ -26,9 +26,11 @@ Expected<QByteArray> readSmallFile(const QString &path)
         = file.open(QIODevice::ReadOnly) ? file.read(largest + 1) : QByteArray();
     if (file.error() == QFileDevice::NoError && content.size() <= largest)
         return content;
+    if (content.size() > largest)
+        return failure(ErrorKind::Storage,
+                       Message::tr("%1 is larger than the limit of %2.", {path, Bytes{largest}}));
     return failure(ErrorKind::Storage, Message::tr("%1 cannot be read.", {path}),
-                   content.size() > largest ? QStringLiteral("larger than 4 MiB")
-                                            : file.errorString());
+                   file.errorString());
 }
 
 Expected<void> replaceFile(const QString &path, const QByteArray &content, const Valid &valid)

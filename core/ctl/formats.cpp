@@ -70,28 +70,31 @@ std::optional<Core::Error> check(QByteArrayView text)
     return result ? std::nullopt : std::optional<Core::Error>(result.error());
 }
 
-template <auto parse, const Core::PastedFormat *how> constexpr Format format(const char *name)
+template <auto parse, const Core::PastedFormat *how>
+constexpr Format format(const char *name, const char *source = nullptr)
 {
-    return {name, json<parse, how>, check<parse, how>};
+    return {name, json<parse, how>, check<parse, how>, source};
 }
 
 // Those of binomectl's contract first, then what else the probes ask.
 constexpr std::array all{
-    format<Core::parseProcDrbd, &Core::Pasted::procDrbd>("proc-drbd"),
-    format<Core::parseClustat, &Core::Pasted::clustat>("clustat"),
-    format<Core::parseCmanStatus, &Core::Pasted::cmanStatus>("cman-status"),
-    format<Core::parseCmanNodes, &Core::Pasted::cmanNodes>("cman-nodes"),
-    format<Core::readClusterConfig, asItIs>("cluster-conf"),
-    format<Core::parseQmList, &Core::Pasted::qmList>("qm-list"),
-    format<Core::parseQmMigrate, &Core::Pasted::qmMigrate>("qm-migrate"),
-    format<Core::parseQmStatus, &Core::Pasted::qmStatus>("qm-status"),
-    format<Core::parseVmlist, &Core::Pasted::vmlist>("vmlist"),
-    format<Core::parseFenceToolLs, &Core::Pasted::fenceTool>("fence-tool"),
+    format<Core::parseProcDrbd, &Core::Pasted::procDrbd>("proc-drbd", "cat /proc/drbd"),
+    format<Core::parseClustat, &Core::Pasted::clustat>("clustat", "clustat"),
+    format<Core::parseCmanStatus, &Core::Pasted::cmanStatus>("cman-status", "cman_tool status"),
+    format<Core::parseCmanNodes, &Core::Pasted::cmanNodes>("cman-nodes", "cman_tool nodes"),
+    format<Core::readClusterConfig, asItIs>("cluster-conf", "cat /etc/pve/cluster.conf"),
+    format<Core::parseQmList, &Core::Pasted::qmList>("qm-list", "qm list"),
+    format<Core::parseQmMigrate, &Core::Pasted::qmMigrate>("qm-migrate", "qm migrate"),
+    format<Core::parseQmStatus, &Core::Pasted::qmStatus>("qm-status", "qm status VMID"),
+    format<Core::parseVmlist, &Core::Pasted::vmlist>("vmlist", "cat /etc/pve/.vmlist"),
+    format<Core::parseFenceToolLs, &Core::Pasted::fenceTool>("fence-tool", "fence_tool ls"),
     format<Core::parseVgs, &Core::Pasted::vgs>("vgs"),
     format<Core::parsePvs, &Core::Pasted::pvs>("pvs"),
     format<Core::parseLvs, &Core::Pasted::lvs>("lvs"),
-    format<Core::parseIscsiSessions, &Core::Pasted::iscsiSessions>("iscsi-sessions"),
-    format<Core::parseTgtTargets, &Core::Pasted::tgtTargets>("tgt-targets"),
+    format<Core::parseIscsiSessions, &Core::Pasted::iscsiSessions>("iscsi-sessions",
+                                                                   "iscsiadm -m session"),
+    format<Core::parseTgtTargets, &Core::Pasted::tgtTargets>("tgt-targets",
+                                                             "tgtadm --mode target --op show"),
     format<Core::parseNet, &Core::Pasted::interfaces>("net"),
     format<Core::parseUptime, &Core::Pasted::ofProbe>("uptime"),
     format<Core::parseDrbdNames, &Core::Pasted::ofProbe>("drbd-names"),
@@ -100,18 +103,25 @@ constexpr std::array all{
     format<Core::parseQemuStates, &Core::Pasted::ofProbe>("qemu-states"),
     format<Core::parseGuestStorage, &Core::Pasted::ofGuests>("guest-storage"),
     format<Core::parseCapacity, &Core::Pasted::ofProbe>("capacity"),
-    format<Core::parseDrbdConf, &Core::Pasted::drbdConf>("drbd-conf"),
+    format<Core::parseDrbdConf, &Core::Pasted::drbdConf>("drbd-conf", "drbdadm dump"),
     format<Core::parseDrbdGenerations, &Core::Pasted::drbdGenerations>("drbd-generations"),
-    format<Core::parseDrbdLog, &Core::Pasted::drbdLog>("drbd-log"),
-    format<corosyncConf, &Core::Pasted::corosyncConf>("corosync-conf"),
-    format<Core::parseQuorumtool, &Core::Pasted::quorumtool>("corosync-quorum"),
-    format<Core::parseCfgtool, &Core::Pasted::cfgtool>("corosync-links"),
-    format<Core::parseQdeviceTool, &Core::Pasted::qdeviceTool>("corosync-qdevice"),
-    format<Core::parseCrmMon, &Core::Pasted::crmMon>("crm-mon"),
-    format<Core::parseFenceHistory, &Core::Pasted::fenceHistory>("stonith-history"),
-    format<Core::parsePveMembers, &Core::Pasted::pveMembers>("pve-members"),
-    format<Core::parsePveHaStatus, &Core::Pasted::pveHaStatus>("pve-ha"),
-    format<Core::parseDrbd9Status, &Core::Pasted::drbdStatus>("drbd-status"),
+    format<Core::parseDrbdLog, &Core::Pasted::drbdLog>("drbd-log", "dmesg"),
+    format<corosyncConf, &Core::Pasted::corosyncConf>("corosync-conf",
+                                                      "cat /etc/corosync/corosync.conf"),
+    format<Core::parseQuorumtool, &Core::Pasted::quorumtool>(
+        "corosync-quorum", "corosync-quorumtool -s (pvecm status)"),
+    format<Core::parseCfgtool, &Core::Pasted::cfgtool>("corosync-links", "corosync-cfgtool -s"),
+    format<Core::parseQdeviceTool, &Core::Pasted::qdeviceTool>("corosync-qdevice",
+                                                               "corosync-qdevice-tool -s"),
+    format<Core::parseCrmMon, &Core::Pasted::crmMon>("crm-mon", "crm_mon --output-as=xml -1"),
+    format<Core::parseFenceHistory, &Core::Pasted::fenceHistory>(
+        "stonith-history", "stonith_admin --history '*' --output-as=xml"),
+    format<Core::parsePveMembers, &Core::Pasted::pveMembers>("pve-members",
+                                                             "cat /etc/pve/.members"),
+    format<Core::parsePveHaStatus, &Core::Pasted::pveHaStatus>("pve-ha",
+                                                               "cat /etc/pve/ha/manager_status"),
+    format<Core::parseDrbd9Status, &Core::Pasted::drbdStatus>("drbd-status",
+                                                              "drbdsetup status --json"),
 };
 } // namespace
 

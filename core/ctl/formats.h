@@ -17,6 +17,7 @@ struct Format {
     const char *name; // "proc-drbd"
     Core::Expected<QByteArray> (*json)(const char *name, QByteArrayView text); // one document
     std::optional<Core::Error> (*check)(QByteArrayView text); // reads, writes nothing
+    const char *source = nullptr; // the command that prints it; null: see the manual page
 };
 std::span<const Format> formats(); // in the order of the manual
 const Format *formatNamed(const QString &name); // null: none

@@ -18,8 +18,15 @@ int parseFile(const Format &format, const QString &name)
     if (!input)
         return complainAbout(name, input.error(), "parse");
     const Core::Expected<QByteArray> json = format.json(format.name, *input);
-    if (!json)
-        return complainAbout(name, json.error(), "parse");
+    if (!json) {
+        const int code = complainAbout(name, json.error(), "parse");
+        const QString formatName = QString::fromLatin1(format.name);
+        complain(format.source ? Core::Message::tr("%1 expects the output of: %2",
+                                                   {formatName, QString::fromLatin1(format.source)})
+                               : Core::Message::tr("binomectl-parse(1) describes the input of %1",
+                                                   {formatName}));
+        return code;
+    }
     Core::writeTo(stdout, *json);
     return Done;
 }

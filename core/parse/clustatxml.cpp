@@ -101,7 +101,7 @@ private:
     void takeElement(const QString &name, const Attributes &attributes)
     {
         if (m_status.nodes.size() + m_status.services.size() == maximumRows)
-            throw failureHere(Message::tr("fewer rows"));
+            throw failureHere(Message::tr("at most %1 rows", {qint64(maximumRows)}));
         if (name == QStringLiteral("clustat")) {
             m_opened = true;
         } else if (name == QStringLiteral("cluster")) {

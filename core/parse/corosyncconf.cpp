@@ -99,6 +99,7 @@ Expected<ClusterConfig> parseCorosyncConf(QByteArrayView text)
 {
     ClusterConfig config;
     QByteArrayList sections;
+    bool hasTotem = false; // corosync 2 with multicast needs neither a name nor a nodelist
     Lines lines(text);
     while (lines.next()) {
         const QByteArrayView line = withoutBlanks(lines.line());
@@ -108,8 +109,12 @@ Expected<ClusterConfig> parseCorosyncConf(QByteArrayView text)
             sections << withoutBlanks(line.chopped(1)).toByteArray();
             if (!std::all_of(sections.last().cbegin(), sections.last().cend(), isSectionByte))
                 return lines.failure(1, Message::tr("the name of the section"));
-            if (sections.size() > deepestSection || config.nodes.size() > maximumRows)
-                return lines.failure(1, Message::tr("fewer sections"));
+            if (sections.size() > deepestSection)
+                return lines.failure(
+                    1, Message::tr("at most %1 levels of nesting", {qint64(deepestSection)}));
+            if (config.nodes.size() > maximumRows)
+                return lines.failure(1, Message::tr("at most %1 nodes", {qint64(maximumRows)}));
+            hasTotem = hasTotem || sections == QByteArrayList{"totem"};
             if (sections.join('/') == "nodelist/node")
                 config.nodes << ConfiguredNode();
         } else if (line == QByteArrayView("}")) {
@@ -126,7 +131,7 @@ Expected<ClusterConfig> parseCorosyncConf(QByteArrayView text)
         return lines.failure(
             1, Message::tr("“}” behind the section %1", {QString::fromUtf8(sections.last())}));
     finish(config);
-    if (config.name.isEmpty() && config.nodes.isEmpty())
+    if (!hasTotem && config.nodes.isEmpty())
         return lines.failure(1, Message::tr("the lines of corosync.conf"));
     return config;
 }

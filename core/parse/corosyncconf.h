@@ -10,6 +10,6 @@
 namespace Core
 {
 // corosync.conf(5) of corosync 2 and 3. ParseFailed where corosync would refuse the file, or with a
-// file that names neither a cluster nor a node.
+// file that has neither a totem section nor a node.
 Expected<ClusterConfig> parseCorosyncConf(QByteArrayView text);
 } // namespace Core

@@ -65,19 +65,21 @@ class LinkByLink
 {
 public:
     void read(Cursor cursor, CorosyncLinks &links);
+    void removeLocalNode(CorosyncLinks &links) const;
 
 private:
-    void readNode(Cursor cursor, CorosyncLinks &links) const;
+    void readNode(Cursor cursor, CorosyncLinks &links);
+    bool m_byPosition = false; // 3.0.0 and 3.0.1 number the nodes from 0, in the order of their IDs
     CorosyncLink m_link; // that the lines below it are about
 };
 
 // "nodeid:   2:	connected"; 3.0: "nodeid  2:	disconnected (not enabled)"; 3.0.0: "node 1:
 // link enabled:1	link connected:1"
-void LinkByLink::readNode(Cursor cursor, CorosyncLinks &links) const
+void LinkByLink::readNode(Cursor cursor, CorosyncLinks &links)
 {
-    cursor.skip("id");
+    m_byPosition = !cursor.skip("id");
     cursor.skip(':');
-    const auto id = cursor.needed<quint32>();
+    const quint32 id = cursor.needed<quint32>() + (m_byPosition ? 1 : 0);
     cursor.skip(':');
     const QByteArrayView state = withoutBlanks(cursor.rest());
     if (state == QByteArrayView("localhost"))
@@ -110,11 +112,23 @@ void LinkByLink::read(Cursor cursor, CorosyncLinks &links)
     }
 }
 
-// As `-n` leaves it out, too.
-bool isOutOfReach(const CorosyncPeer &peer)
+// Before 3.0.4 the node lists itself like a peer, connected on every link.
+void LinkByLink::removeLocalNode(CorosyncLinks &links) const
 {
-    return std::none_of(peer.links.cbegin(), peer.links.cend(),
-                        [](const CorosyncLink &link) { return link.connected; });
+    const auto isAllConnected = [](const CorosyncPeer &peer) {
+        return std::ranges::all_of(peer.links, &CorosyncLink::connected);
+    };
+    const qsizetype removed = links.peers.removeIf([&](const CorosyncPeer &peer) {
+        return peer.id == links.nodeId && (!m_byPosition || isAllConnected(peer));
+    });
+    if (removed > 0 || !m_byPosition)
+        return;
+    // The IDs are not 1, 2, ..., so a position does not give the ID.
+    if (const auto self = std::ranges::find_if(links.peers, isAllConnected);
+        self != links.peers.end())
+        links.peers.erase(self);
+    for (CorosyncPeer &peer : links.peers)
+        peer.id = 0;
 }
 
 void readPeerLine(Cursor cursor, CorosyncLinks &links)
@@ -145,7 +159,18 @@ Expected<CorosyncLinks> parseCfgtool(QByteArrayView text)
                 readPeerLine(lines.cursor(), links);
         }
         if (byLink)
-            links.peers.removeIf(isOutOfReach);
+            byLink->removeLocalNode(links);
+        return links;
+    });
+}
+
+Expected<CorosyncLinks> parseReachablePeers(QByteArrayView text)
+{
+    return parseCfgtool(text).map([](CorosyncLinks links) {
+        links.peers.removeIf([](const CorosyncPeer &peer) {
+            return !peer.links.isEmpty()
+                && std::ranges::none_of(peer.links, &CorosyncLink::connected);
+        });
         return links;
     });
 }

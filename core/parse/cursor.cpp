@@ -226,6 +226,6 @@ bool Lines::nextFilled()
 void Lines::limit(qsizetype rows) const
 {
     if (rows >= maximumRows)
-        throw failure(1, Message::tr("fewer rows"));
+        throw failure(1, Message::tr("at most %1 rows", {qint64(maximumRows)}));
 }
 } // namespace Core

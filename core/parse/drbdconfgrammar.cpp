@@ -262,6 +262,13 @@ Place opened(Place around, const QStringList &words, std::optional<Slip> &slip)
 {
     if (around == Place::Skipped)
         return Place::Skipped;
+    // "host n1 address 127.0.0.1:7788 via proxy on n1 {"
+    const qsizetype via = words.indexOf(QStringLiteral("via"));
+    if ((around == Place::Connection || around == Place::Path) && via > 1
+        && words.value(via + 1) == QStringLiteral("proxy")) {
+        slip = slipOf(around, words.first(via));
+        return Place::ProxyHost;
+    }
     const Opening *opening = openingOf(around, words.first());
     const bool fits = opening && (opening->most < 0 || words.size() - 1 <= opening->most);
     if (fits) {

@@ -112,7 +112,8 @@ void DrbdConfReader::set(const DrbdConfFile &file, const Tokens &tokens, const T
     if (m_words.isEmpty()) // an empty statement does no harm
         return;
     if (++m_statements > maximumRows)
-        throw tokens.failure(token, Message::tr("fewer options"));
+        throw tokens.failure(token,
+                             Message::tr("at most %1 options and sections", {qint64(maximumRows)}));
     const std::optional<Slip> slip = DrbdConfGrammar::slipOf(place(), m_words);
     if (slip && m_frames.isEmpty() && slip->word == 0)
         throw tokens.failure(m_places.first(),
@@ -123,6 +124,7 @@ void DrbdConfReader::set(const DrbdConfFile &file, const Tokens &tokens, const T
         return include(file, tokens);
     if (!m_frames.isEmpty() && place() != Place::Skipped && place() != Place::Global)
         setOption(file);
+    noteEndpoint(tokens);
     forget();
 }
 
@@ -132,7 +134,7 @@ void DrbdConfReader::setOption(const DrbdConfFile &file)
     DrbdConfDraft &to = draft();
     if (place() == Place::Connection || place() == Place::Path) {
         if (m_words.value(2) == QStringLiteral("address"))
-            to.hosts.setAddress(NodeName(m_words[1]), m_words.mid(2));
+            to.hosts.setAddress(NodeName(m_words[1]), peerWords().mid(2));
         return;
     }
     if (option == QStringLiteral("floating")) {
@@ -151,10 +153,23 @@ void DrbdConfReader::setOption(const DrbdConfFile &file)
     (linked ? to.ofConnection : to.resource.settings).insert(keyOf(option), setting);
 }
 
+QStringList DrbdConfReader::peerWords() const
+{
+    return m_words.mid(0, m_words.indexOf(QStringLiteral("via")));
+}
+
+void DrbdConfReader::noteEndpoint(const Tokens &tokens)
+{
+    if (!m_inCommon && !m_frames.isEmpty() && place() != Place::Skipped)
+        m_endpoints.note(peerWords(), nodes(), tokens, m_places.first());
+}
+
 void DrbdConfReader::include(const DrbdConfFile &file, const Tokens &tokens)
 {
     if (m_depth == deepestInclude || ++m_includes > mostIncludes)
-        throw tokens.failure(m_places.first(), Message::tr("fewer includes"));
+        throw tokens.failure(m_places.first(),
+                             Message::tr("at most %1 includes, nested at most %2 levels deep",
+                                         {qint64(mostIncludes), qint64(deepestInclude)}));
     const QString pattern = patternPath(file.path, m_words[1]);
     const bool wild = pattern.contains(u'*') || pattern.contains(u'?') || pattern.contains(u'[');
     const QRegularExpression match(QRegularExpression::wildcardToRegularExpression(pattern));
@@ -181,7 +196,8 @@ DrbdConfig DrbdConfReader::result()
     for (DrbdConfDraft &draft : m_drafts) {
         rows += m_common.resource.settings.size() + draft.hosts.rows();
         if (rows > maximumRows)
-            throw parseFailure(1, 1, Message::tr("fewer options"), {});
+            throw parseFailure(
+                1, 1, Message::tr("at most %1 options and sections", {qint64(maximumRows)}), {});
         draft.resource.settings.insert(draft.ofConnection);
         addCommon(draft.resource, m_common.resource);
         draft.resource.hosts = draft.hosts.result();
@@ -196,8 +212,11 @@ void DrbdConfReader::open(const Tokens &tokens, const Token &token)
 {
     if (m_words.isEmpty())
         throw tokens.failure(token, Message::tr("the name of the section"));
-    if (m_frames.size() == deepest || ++m_statements > maximumRows)
-        throw tokens.failure(token, Message::tr("fewer sections"));
+    if (m_frames.size() == deepest)
+        throw tokens.failure(token, Message::tr("at most %1 levels of nesting", {qint64(deepest)}));
+    if (++m_statements > maximumRows)
+        throw tokens.failure(token,
+                             Message::tr("at most %1 options and sections", {qint64(maximumRows)}));
     if (m_frames.isEmpty()) {
         openAtTop(tokens);
     } else {
@@ -205,6 +224,9 @@ void DrbdConfReader::open(const Tokens &tokens, const Token &token)
         const Place inner = DrbdConfGrammar::opened(place(), m_words, slip);
         if (slip)
             throw refuse(tokens, token, *slip);
+        if (inner == Place::ProxyHost && m_words.value(2) == QStringLiteral("address"))
+            draft().hosts.setAddress(NodeName(m_words[1]), peerWords().mid(2));
+        noteEndpoint(tokens);
         m_frames << inside(tokens);
         m_frames.last().place = inner;
     }
@@ -297,6 +319,8 @@ void DrbdConfReader::close(const Tokens &tokens, const Token &token)
     if (m_frames.isEmpty())
         throw tokens.failure(token, Message::tr("no closing brace"));
     const DrbdConfFrame frame = m_frames.takeLast();
+    if (frame.place == Place::Resource)
+        m_endpoints.endResource(draft().resource.name);
     if (frame.place != Place::Host)
         return;
     draft().hosts.begin(frame.nodes);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/parse/drbdconfendpoints.h"
 #include "core/parse/drbdconfgrammar.h"
 #include "core/parse/drbdconfhosts.h"
 #include "core/parse/drbdconftokens.h"
@@ -55,6 +56,8 @@ private:
     void close(const Tokens &tokens, const Token &token);
     void set(const DrbdConfFile &file, const Tokens &tokens, const Token &token);
     void setOption(const DrbdConfFile &file);
+    QStringList peerWords() const; // without "via proxy on NODE"
+    void noteEndpoint(const Tokens &tokens);
     void include(const DrbdConfFile &file, const Tokens &tokens);
     void forget()
     {
@@ -74,6 +77,7 @@ private:
     DrbdConfDraft m_common;
     QList<DrbdConfDraft> m_drafts;
     QSet<ResourceName> m_names;
+    DrbdConfEndpoints m_endpoints;
     bool m_inCommon = false;
     QList<DrbdConfFrame> m_frames;
     QStringList m_words;

@@ -315,7 +315,7 @@ Expected<DrbdLog> parseDrbdLog(QByteArrayView text)
         if (!entry)
             continue;
         if (log.entries.size() == maximumRows)
-            return lines.failure(1, Message::tr("fewer rows"));
+            return lines.failure(1, Message::tr("at most %1 rows", {qint64(maximumRows)}));
         log.entries << *entry;
     }
     if (!now && log.entries.isEmpty())

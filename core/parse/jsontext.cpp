@@ -14,11 +14,14 @@ QJsonDocument readJson(QByteArrayView text)
     // pmxcfs keeps all of /etc/pve in a few MiB, and DRBD tells less; JSON costs memory.
     constexpr qsizetype limit = 8 * 1024 * 1024;
     if (text.size() > limit)
-        throw parseFailure(1, 1, Message::tr("a shorter file"),
+        throw parseFailure(1, 1, Message::tr("a file of at most %1", {Bytes{limit}}),
                            Cursor(text.first(limit)).until('\n'));
     QJsonParseError wrong;
     const auto bytes = QByteArray::fromRawData(text.data(), text.size());
     QJsonDocument document = QJsonDocument::fromJson(bytes, &wrong);
+    constexpr qint64 deepest = 1024; // the limit of Qt's parser
+    if (wrong.error == QJsonParseError::DeepNesting)
+        throw failureAt(text, wrong.offset, Message::tr("at most %1 levels of nesting", {deepest}));
     if (wrong.error != QJsonParseError::NoError)
         throw failureAt(text, wrong.offset, message("%1", {QStringLiteral("JSON")}));
     return document;

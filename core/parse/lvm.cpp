@@ -22,7 +22,7 @@ public:
         const Cursor place = m_cursor;
         const QByteArrayView text = field();
         if (text.size() > longest)
-            throw place.failure(Message::tr("a shorter word"));
+            throw place.failure(Message::tr("a word of at most %1", {Bytes{longest}}));
         return QString::fromUtf8(text);
     }
 

@@ -86,6 +86,7 @@ private:
     bool readProgress(Cursor &cursor);
     void readStamped(Cursor &cursor);
     void readEnd(Cursor &cursor);
+    QString withTargetCause(QByteArrayView error) const;
     void readTaskEnd(Cursor &cursor);
     bool isLastLine() const
     {
@@ -98,7 +99,9 @@ private:
     Migration m_migration;
     bool m_isLog = false;
     QString m_lastError;
+    bool m_hasTargetCause = false; // in m_lastError
     QString m_taskError;
+    QStringList m_targetLines; // "[node] ...", since the last line of the source node
 };
 
 bool LogReader::readProgress(Cursor &cursor)
@@ -131,19 +134,39 @@ void LogReader::readEnd(Cursor &cursor)
     m_migration.duration = readDuration(cursor);
     m_migration.reason = m_migration.result == MigrationResult::Ok ? QString() : m_lastError;
     if (m_migration.result == MigrationResult::Aborted && end.skipPast("): "))
-        m_migration.reason = QString::fromUtf8(end.rest());
+        m_migration.reason = m_lastError.startsWith(QString::fromUtf8(end.rest()))
+            ? m_lastError
+            : withTargetCause(end.rest());
+}
+
+// The source node reports only the exit code of a remote command; the target printed the cause.
+QString LogReader::withTargetCause(QByteArrayView error) const
+{
+    const QString text = QString::fromUtf8(error);
+    return m_targetLines.isEmpty() ? text : text + QStringLiteral(": ") + m_targetLines.join(u' ');
 }
 
 void LogReader::readStamped(Cursor &cursor)
 {
+    constexpr qsizetype mostTargetLines = 3; // QEMU's message comes before "start failed"
+    if (cursor.peek() == '[' && cursor.rest().contains("] ")) {
+        m_targetLines << QString::fromUtf8(cursor.rest());
+        if (m_targetLines.size() > mostTargetLines)
+            m_targetLines.removeFirst();
+        return;
+    }
     const bool isError = cursor.skip("ERROR: ");
     const MigrationResult before = m_migration.result;
     readEnd(cursor);
     if (m_migration.result != before)
         return;
-    if (isError)
-        m_lastError = QString::fromUtf8(cursor.rest());
-    else if (cursor.rest().contains("migration speed: ") && cursor.skipPast(" - downtime ")) {
+    // Errors of the cleanup must not hide the cause.
+    if (isError && !m_hasTargetCause) {
+        m_lastError = withTargetCause(cursor.rest());
+        m_hasTargetCause = !m_targetLines.isEmpty();
+    }
+    m_targetLines.clear();
+    if (cursor.rest().contains("migration speed: ") && cursor.skipPast(" - downtime ")) {
         if (const std::optional<qint64> ms = cursor.number<qint64>())
             m_migration.downtime = std::chrono::milliseconds(*ms);
     }

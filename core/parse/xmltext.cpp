@@ -12,12 +12,12 @@ namespace
 {
 // The reader holds the text in UTF-16, twice. A cluster of a hundred guests needs a tenth of it.
 constexpr qsizetype longestText = 4 * 1024 * 1024;
+constexpr qsizetype longestTag = 16 * 1024;
 
 // Qt compares each attribute of a tag with all others of it; a hostile tag of megabytes would take
 // minutes. No tag of a cluster's tool is that long.
 bool hasShortTags(QByteArrayView text)
 {
-    constexpr qsizetype longestTag = 16 * 1024;
     for (qsizetype at = 0; at < text.size();) {
         const qsizetype next = text.indexOf('<', at + 1);
         if ((next < 0 ? text.size() : next) - at > longestTag)
@@ -40,8 +40,10 @@ XmlText::XmlText(QByteArrayView text) : m_text(text)
 
 bool XmlText::next()
 {
+    if (m_tooLong && m_text.size() > longestText)
+        throw failure(Message::tr("a file of at most %1", {Bytes{longestText}}));
     if (m_tooLong)
-        throw failure(Message::tr("a shorter file"));
+        throw failure(Message::tr("XML tags of at most %1", {Bytes{longestTag}}));
     while (!m_xml.atEnd()) {
         m_xml.readNext();
         if (m_xml.isStartElement()) {

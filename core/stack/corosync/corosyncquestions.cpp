@@ -126,7 +126,7 @@ QList<Probe> corosyncQuestions(const MachineContext &context)
     links.period = 2s;
     links.channel = ProbeChannel::Slow;
     links.traces = ownWords(context);
-    links.facts = factsBy<parseCfgtool>;
+    links.facts = factsBy<parseReachablePeers>;
     Probe linkStats;
     linkStats.id = ProbeId(u"corosync-link-stats"_s);
     linkStats.source = u"corosync-cmapctl -m stats"_s;
