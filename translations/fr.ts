@@ -322,6 +322,7 @@
     </message>
     <message>
         <source>fewer rows</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>moins de lignes</translation>
     </message>
     <message>
@@ -498,6 +499,7 @@
     </message>
     <message>
         <source>a shorter file</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>un fichier plus court</translation>
     </message>
     <message>
@@ -1481,6 +1483,7 @@
     </message>
     <message>
         <source>fewer sections</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>moins de sections</translation>
     </message>
     <message>
@@ -1505,10 +1508,12 @@
     </message>
     <message>
         <source>fewer options</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>moins d’options</translation>
     </message>
     <message>
         <source>fewer includes</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>moins d’inclusions</translation>
     </message>
     <message>
@@ -1587,6 +1592,7 @@
     </message>
     <message>
         <source>a shorter word</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>un mot plus court</translation>
     </message>
     <message>
@@ -2645,6 +2651,7 @@
     </message>
     <message>
         <source>check a cluster.conf off line</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>vérifier un cluster.conf hors ligne</translation>
     </message>
     <message>
@@ -2710,6 +2717,7 @@
     </message>
     <message>
         <source>its nodes fence themselves when they lose the quorum, and with two_node they never do</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>ses nœuds se fencent eux-mêmes en perdant le quorum, ce qui n’arrive jamais avec two_node</translation>
     </message>
     <message>
@@ -7081,6 +7089,7 @@
     </message>
     <message>
         <source>Write version %1 beside, and let corosync on %2 test it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Écrire la version %1 à côté et la faire vérifier par corosync sur %2</translation>
     </message>
     <message>
@@ -7205,6 +7214,7 @@
     </message>
     <message>
         <source>corosync refuses the whole file</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>corosync refuse tout le fichier</translation>
     </message>
     <message>
@@ -7225,6 +7235,7 @@
     </message>
     <message>
         <source>only the transport knet encrypts</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>seul le transport knet chiffre</translation>
     </message>
     <message>
@@ -7245,6 +7256,7 @@
     </message>
     <message>
         <source>this node has no nodeid above 0</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>ce nœud n’a pas de nodeid supérieur à 0</translation>
     </message>
     <message>
@@ -7261,14 +7273,17 @@
     </message>
     <message>
         <source>“%1” stands in another place already</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>«&#xa0;%1&#xa0;» figure déjà ailleurs</translation>
     </message>
     <message>
         <source>each node and each link has its own</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>chaque nœud et chaque lien a le sien</translation>
     </message>
     <message>
         <source>a running corosync turns the device off, and nobody notices before a node is lost; the next start fails</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>un corosync en marche désactive l’équipement de quorum, et personne ne le remarque avant la perte d’un nœud&#xa0;; le prochain démarrage échoue</translation>
     </message>
     <message>
@@ -7277,10 +7292,12 @@
     </message>
     <message>
         <source>beside expected_votes, or nodes with several votes, corosync does not start without</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>avec expected_votes, ou des nœuds à plusieurs votes, corosync ne démarre pas sans cela</translation>
     </message>
     <message>
         <source>no host of the quorum server stands in net</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>net n’indique aucun serveur de quorum (host)</translation>
     </message>
     <message>
@@ -7309,18 +7326,22 @@
     </message>
     <message>
         <source>the address of a link that runs cannot be changed from %1 to %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>l’adresse d’un lien en service ne peut pas passer de %1 à %2</translation>
     </message>
     <message>
         <source>corosync refuses the reload: take the link away in one version, and add it with its new address in the next one</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>corosync refuse la relecture&#xa0;: retirez le lien dans une version et ajoutez-le avec sa nouvelle adresse dans la suivante</translation>
     </message>
     <message>
         <source>%1 counts from the next start of corosync</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 ne compte qu’au prochain démarrage de corosync</translation>
     </message>
     <message>
         <source>a running one takes it from no reload: restart one node after the other, each while the other has quorum</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>une relecture ne suffit pas&#xa0;: redémarrez un nœud après l’autre, chacun pendant que l’autre a le quorum</translation>
     </message>
     <message>
@@ -7872,6 +7893,7 @@
     </message>
     <message>
         <source>a quorum server knows a cluster by its name, and totem has no cluster_name</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>un serveur de quorum connaît un cluster par son nom, et totem n’a pas de cluster_name</translation>
     </message>
     <message>
@@ -10162,6 +10184,426 @@
     <message>
         <source>The guest may not have run since an earlier copy, which then holds its last writes: %1</source>
         <translation>La VM n’a peut-être pas tourné depuis une copie antérieure, qui contient alors ses dernières écritures&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of %3 votes</source>
+        <translation>%1 a %2 votes sur %3</translation>
+    </message>
+    <message>
+        <source>The BMC %1 refused the cipher suite. Set a suite that it accepts on the fence device, usually 3 or 17.</source>
+        <translation>La carte IPMI %1 a refusé la suite de chiffrement. Indiquez sur le dispositif de fencing une suite qu’elle accepte, en général 3 ou 17.</translation>
+    </message>
+    <message>
+        <source>%1; stop corosync on all nodes first</source>
+        <translation>%1&#xa0;; arrêtez d’abord corosync sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>if the cluster uses SBD without a disk, first raise SBD_WATCHDOG_TIMEOUT above the sync_timeout of 30 s and stonith-watchdog-timeout with it, and restart the cluster: otherwise SBD can reset both nodes</source>
+        <translation>si le cluster utilise SBD sans disque, portez d’abord SBD_WATCHDOG_TIMEOUT au-delà du sync_timeout de 30 s, augmentez stonith-watchdog-timeout en conséquence et redémarrez le cluster&#xa0;: sinon SBD peut réinitialiser les deux nœuds</translation>
+    </message>
+    <message>
+        <source>corosync %1 does not start with this file</source>
+        <translation>corosync %1 ne démarre pas avec ce fichier</translation>
+    </message>
+    <message>
+        <source>sections are nested more than %1 levels deep</source>
+        <translation>les sections sont imbriquées sur plus de %1 niveaux</translation>
+    </message>
+    <message>
+        <source>this file keeps none of the running links</source>
+        <translation>ce fichier ne conserve aucun des liens en service</translation>
+    </message>
+    <message>
+        <source>the nodes can lose each other: add the new link first, and remove the old one once the new one is connected</source>
+        <translation>les nœuds risquent de perdre le contact&#xa0;: ajoutez d’abord le nouveau lien, puis retirez l’ancien une fois le nouveau connecté</translation>
+    </message>
+    <message>
+        <source>%1 of %2 cannot be changed on a running link</source>
+        <translation>%1 de %2 ne peut pas être modifié sur un lien en service</translation>
+    </message>
+    <message>
+        <source>corosync rejects the reload: remove the link in one version, and add it again in the next</source>
+        <translation>corosync refuse le rechargement&#xa0;: retirez le lien dans une version, puis ajoutez-le de nouveau dans la suivante</translation>
+    </message>
+    <message>
+        <source>%1 of %2 cannot be changed while corosync %3 is running</source>
+        <translation>%1 de %2 ne peut pas être modifié tant que corosync %3 est en service</translation>
+    </message>
+    <message>
+        <source>the first node that restarts could not rejoin: stop the cluster on all nodes, then replace the file on each</source>
+        <translation>le premier nœud qui redémarre ne pourrait pas rejoindre le cluster&#xa0;: arrêtez le cluster sur tous les nœuds, puis remplacez le fichier sur chacun</translation>
+    </message>
+    <message>
+        <source>%1 takes effect only after a restart of corosync</source>
+        <translation>%1 ne prend effet qu’après un redémarrage de corosync</translation>
+    </message>
+    <message>
+        <source>restart one node at a time, each while the other has quorum</source>
+        <translation>redémarrez un nœud à la fois, pendant que l’autre a le quorum</translation>
+    </message>
+    <message>
+        <source>%1 takes effect only after a restart of corosync-qdevice</source>
+        <translation>%1 ne prend effet qu’après un redémarrage de corosync-qdevice</translation>
+    </message>
+    <message>
+        <source>stop it on all nodes, then start it on all nodes</source>
+        <translation>arrêtez-le sur tous les nœuds, puis démarrez-le sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>the quorum device votes only once corosync-qdevice is started on each node</source>
+        <translation>le QDevice ne vote qu’une fois corosync-qdevice démarré sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>on corosync 3: %1</source>
+        <translation>sous corosync 3&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>this file was checked for corosync 2, whose keys it uses; corosync 3 does not start with it</source>
+        <translation>ce fichier a été vérifié pour corosync 2, dont il utilise les clés&#xa0;; corosync 3 ne démarre pas avec lui</translation>
+    </message>
+    <message>
+        <source>secauth, crypto_cipher and crypto_hash require the transport knet</source>
+        <translation>secauth, crypto_cipher et crypto_hash exigent le transport knet</translation>
+    </message>
+    <message>
+        <source>%1 must be at least %2 ms</source>
+        <translation>%1 doit valoir au moins %2 ms</translation>
+    </message>
+    <message>
+        <source>join must not exceed consensus (%1 ms)</source>
+        <translation>join ne doit pas dépasser consensus (%1 ms)</translation>
+    </message>
+    <message>
+        <source>“%1” is not an address: a comment needs its own line</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas une adresse&#xa0;: un commentaire doit être sur sa propre ligne</translation>
+    </message>
+    <message>
+        <source>“%1” is not an IP address or a host name</source>
+        <translation>«&#xa0;%1&#xa0;» n’est ni une adresse IP ni un nom d’hôte</translation>
+    </message>
+    <message>
+        <source>%1 does not match ip_version %2</source>
+        <translation>%1 ne correspond pas à ip_version %2</translation>
+    </message>
+    <message>
+        <source>the transport knet requires a nodeid above 0</source>
+        <translation>le transport knet exige un nodeid supérieur à 0</translation>
+    </message>
+    <message>
+        <source>a node with an IPv6 address requires a nodeid</source>
+        <translation>un nœud avec une adresse IPv6 exige un nodeid</translation>
+    </message>
+    <message>
+        <source>the transport knet requires a nodeid below 65536</source>
+        <translation>le transport knet exige un nodeid inférieur à 65536</translation>
+    </message>
+    <message>
+        <source>the highest link number is %1</source>
+        <translation>le numéro de lien maximal est %1</translation>
+    </message>
+    <message>
+        <source>link %1 mixes IPv4 and IPv6</source>
+        <translation>le lien %1 mélange IPv4 et IPv6</translation>
+    </message>
+    <message>
+        <source>“%1” is used twice</source>
+        <translation>«&#xa0;%1&#xa0;» est utilisé deux fois</translation>
+    </message>
+    <message>
+        <source>node names, node IDs and link addresses must be unique</source>
+        <translation>les noms de nœud, les ID de nœud et les adresses de lien doivent être uniques</translation>
+    </message>
+    <message>
+        <source>the nodelist has no node</source>
+        <translation>la nodelist ne contient aucun nœud</translation>
+    </message>
+    <message>
+        <source>a second ring requires rrp_mode passive or active</source>
+        <translation>un second anneau exige rrp_mode passive ou active</translation>
+    </message>
+    <message>
+        <source>%1 requires the transport %2</source>
+        <translation>%1 exige le transport %2</translation>
+    </message>
+    <message>
+        <source>%1 is not a multicast address</source>
+        <translation>%1 n’est pas une adresse multicast</translation>
+    </message>
+    <message>
+        <source>no node has an address for link %1</source>
+        <translation>aucun nœud n’a d’adresse pour le lien %1</translation>
+    </message>
+    <message>
+        <source>the transport udp requires mcastaddr or cluster_name</source>
+        <translation>le transport udp exige mcastaddr ou cluster_name</translation>
+    </message>
+    <message>
+        <source>a running corosync disables the quorum device, and its next start fails</source>
+        <translation>un corosync en service désactive le QDevice, et son prochain démarrage échoue</translation>
+    </message>
+    <message>
+        <source>the algorithm ffsplit requires “votes: 1” in device</source>
+        <translation>l’algorithme ffsplit exige «&#xa0;votes: 1&#xa0;» dans device</translation>
+    </message>
+    <message>
+        <source>expected_votes must include the quorum device: at least %1</source>
+        <translation>expected_votes doit inclure le QDevice&#xa0;: au moins %1</translation>
+    </message>
+    <message>
+        <source>the algorithm ffsplit requires 1 vote for each node</source>
+        <translation>l’algorithme ffsplit exige 1 vote par nœud</translation>
+    </message>
+    <message>
+        <source>the quorum device has no model</source>
+        <translation>le QDevice n’a pas de clé model</translation>
+    </message>
+    <message>
+        <source>the quorum device has no host in net</source>
+        <translation>le QDevice n’a pas de clé host dans net</translation>
+    </message>
+    <message>
+        <source>the nodes cannot connect to the quorum server</source>
+        <translation>les nœuds ne peuvent pas se connecter au serveur de quorum</translation>
+    </message>
+    <message>
+        <source>a quorum device requires cluster_name</source>
+        <translation>un QDevice exige cluster_name</translation>
+    </message>
+    <message>
+        <source>the quorum server runs on node %1</source>
+        <translation>le serveur de quorum s’exécute sur le nœud %1</translation>
+    </message>
+    <message>
+        <source>if that node fails, both votes are lost: use a third machine</source>
+        <translation>si ce nœud tombe en panne, les deux votes sont perdus&#xa0;: utilisez une troisième machine</translation>
+    </message>
+    <message>
+        <source>no node has the ID %1</source>
+        <translation>aucun nœud n’a l’ID %1</translation>
+    </message>
+    <message>
+        <source>if this file is for Proxmox VE: its nodes fence themselves when they lose quorum, and with two_node they never lose it</source>
+        <translation>si ce fichier est destiné à Proxmox VE&#xa0;: ses nœuds se réinitialisent quand ils perdent le quorum, et avec two_node ils ne le perdent jamais</translation>
+    </message>
+    <message>
+        <source>corosync ignores two_node when auto_tie_breaker is set</source>
+        <translation>corosync ignore two_node quand auto_tie_breaker est activé</translation>
+    </message>
+    <message>
+        <source>two_node is set with more than two nodes</source>
+        <translation>two_node est activé avec plus de deux nœuds</translation>
+    </message>
+    <message>
+        <source>two parts of the cluster can have quorum at the same time</source>
+        <translation>deux partitions du cluster peuvent avoir le quorum en même temps</translation>
+    </message>
+    <message>
+        <source>expected_votes is %1, but the cluster has %2 votes</source>
+        <translation>expected_votes vaut %1, mais le cluster a %2 votes</translation>
+    </message>
+    <message>
+        <source>quorum requires %1 votes, but the cluster has %2: check expected_votes and quorum_votes</source>
+        <translation>le quorum exige %1 votes, mais le cluster en a %2&#xa0;: vérifiez expected_votes et quorum_votes</translation>
+    </message>
+    <message>
+        <source>the cluster has no quorum after its next start</source>
+        <translation>le cluster n’aura pas le quorum après son prochain démarrage</translation>
+    </message>
+    <message>
+        <source>with an odd number of votes, auto_tie_breaker and last_man_standing require wait_for_all</source>
+        <translation>avec un nombre impair de votes, auto_tie_breaker et last_man_standing exigent wait_for_all</translation>
+    </message>
+    <message>
+        <source>without a nodelist, quorum requires expected_votes</source>
+        <translation>sans nodelist, quorum exige expected_votes</translation>
+    </message>
+    <message>
+        <source>%1 must be %2 or a number, not “%3”</source>
+        <translation>%1 doit valoir %2 ou un nombre, et non «&#xa0;%3&#xa0;»</translation>
+    </message>
+    <message>
+        <source>%1 must be a number from %2 to %3, not “%4”</source>
+        <translation>%1 doit être un nombre de %2 à %3, et non «&#xa0;%4&#xa0;»</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid key</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas une clé valide</translation>
+    </message>
+    <message>
+        <source>replace this no-break space with a plain space</source>
+        <translation>remplacez cette espace insécable par une espace ordinaire</translation>
+    </message>
+    <message>
+        <source>logger_subsys requires subsys</source>
+        <translation>logger_subsys exige subsys</translation>
+    </message>
+    <message>
+        <source>if this file is for Proxmox VE, pvecm and the web interface cannot read it</source>
+        <translation>si ce fichier est destiné à Proxmox VE, pvecm et l’interface web ne peuvent pas le lire</translation>
+    </message>
+    <message>
+        <source>Proxmox VE requires “%1: VALUE”, with a space after the colon and none in the value</source>
+        <translation>Proxmox VE exige «&#xa0;%1: VALEUR&#xa0;», avec une espace après le deux-points et aucune dans la valeur</translation>
+    </message>
+    <message>
+        <source>Proxmox VE requires a space before “{”</source>
+        <translation>Proxmox VE exige une espace avant «&#xa0;{&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Proxmox VE allows only one section %1 here</source>
+        <translation>Proxmox VE n’autorise qu’une section %1 ici</translation>
+    </message>
+    <message>
+        <source>%1 is larger than the limit of %2.</source>
+        <translation>%1 dépasse la limite de %2.</translation>
+    </message>
+    <message>
+        <source>check a cluster.conf or corosync.conf off line</source>
+        <translation>vérifier hors ligne un cluster.conf ou un corosync.conf</translation>
+    </message>
+    <message>
+        <source>--corosync takes a version such as 2.4 or 3.1</source>
+        <translation>--corosync attend une version telle que 2.4 ou 3.1</translation>
+    </message>
+    <message>
+        <source>--stack takes pacemaker or pve</source>
+        <translation>--stack attend pacemaker ou pve</translation>
+    </message>
+    <message>
+        <source>this is neither a cluster.conf (XML) nor a corosync.conf</source>
+        <translation>ce n’est ni un cluster.conf (XML) ni un corosync.conf</translation>
+    </message>
+    <message>
+        <source>to check a DRBD file, run “binomectl parse drbd-conf FILE”</source>
+        <translation>pour vérifier un fichier DRBD, lancez «&#xa0;binomectl parse drbd-conf FICHIER&#xa0;»</translation>
+    </message>
+    <message>
+        <source>%1 expects the output of: %2</source>
+        <translation>%1 attend la sortie de&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>binomectl-parse(1) describes the input of %1</source>
+        <translation>binomectl-parse(1) décrit l’entrée de %1</translation>
+    </message>
+    <message>
+        <source>at most %1 rows</source>
+        <translation>au plus %1 lignes</translation>
+    </message>
+    <message>
+        <source>at most %1 levels of nesting</source>
+        <translation>au plus %1 niveaux d’imbrication</translation>
+    </message>
+    <message>
+        <source>at most %1 nodes</source>
+        <translation>au plus %1 nœuds</translation>
+    </message>
+    <message>
+        <source>another address or port: resource %1 already uses %2</source>
+        <translation>une autre adresse ou un autre port&#xa0;: la ressource %1 utilise déjà %2</translation>
+    </message>
+    <message>
+        <source>at most %1 options and sections</source>
+        <translation>au plus %1 options et sections</translation>
+    </message>
+    <message>
+        <source>at most %1 includes, nested at most %2 levels deep</source>
+        <translation>au plus %1 inclusions, imbriquées sur %2 niveaux au maximum</translation>
+    </message>
+    <message>
+        <source>a file of at most %1</source>
+        <translation>un fichier d’au plus %1</translation>
+    </message>
+    <message>
+        <source>a word of at most %1</source>
+        <translation>un mot d’au plus %1</translation>
+    </message>
+    <message>
+        <source>XML tags of at most %1</source>
+        <translation>des balises XML d’au plus %1</translation>
+    </message>
+    <message>
+        <source>The running corosync.conf has not been read yet. Try again</source>
+        <translation>Le corosync.conf en service n’a pas encore été lu. Réessayez</translation>
+    </message>
+    <message>
+        <source>%1 is a member with node ID %2, which the new nodelist does not have. Stop the cluster on that node first</source>
+        <translation>%1 est membre avec l’ID de nœud %2, absent de la nouvelle nodelist. Arrêtez d’abord le cluster sur ce nœud</translation>
+    </message>
+    <message>
+        <source>%1 is a member but is unreachable from here, so the nodes would run different files. Reconnect to it first</source>
+        <translation>%1 est membre mais injoignable d’ici&#xa0;: les nœuds utiliseraient des fichiers différents. Rétablissez d’abord la connexion</translation>
+    </message>
+    <message>
+        <source>The link status of %1 is unknown, so no link can be removed. Check “corosync-cfgtool -s” there</source>
+        <translation>L’état des liens de %1 est inconnu&#xa0;: aucun lien ne peut être retiré. Vérifiez «&#xa0;corosync-cfgtool -s&#xa0;» sur ce nœud</translation>
+    </message>
+    <message>
+        <source>This file would split the cluster: it keeps no link that is connected on %1. Keep a connected link</source>
+        <translation>Ce fichier partitionnerait le cluster&#xa0;: il ne conserve aucun lien connecté sur %1. Conservez un lien connecté</translation>
+    </message>
+    <message>
+        <source>corosync-qdevice is still running and fails when its section is removed. Stop it on all nodes first</source>
+        <translation>corosync-qdevice est encore en service et échoue quand sa section est retirée. Arrêtez-le d’abord sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>%1 (restart %2 afterwards)</source>
+        <translation>%1 (redémarrer ensuite %2)</translation>
+    </message>
+    <message>
+        <source>%1 did not report its corosync version</source>
+        <translation>%1 n’a pas indiqué sa version de corosync</translation>
+    </message>
+    <message>
+        <source>The file is not valid for corosync %1 on %2: %3</source>
+        <translation>Le fichier n’est pas valide pour corosync %1 sur %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>SBD would reset %1: the sync_timeout of the quorum device (%2 s) exceeds SBD_WATCHDOG_TIMEOUT (%3 s). Raise the watchdog timeout first</source>
+        <translation>SBD réinitialiserait %1&#xa0;: le sync_timeout du QDevice (%2 s) dépasse SBD_WATCHDOG_TIMEOUT (%3 s). Augmentez d’abord le délai du watchdog</translation>
+    </message>
+    <message>
+        <source>corosync on %1 has not loaded the change of %2. Check “journalctl -u corosync” there</source>
+        <translation>corosync sur %1 n’a pas chargé la modification de %2. Consultez «&#xa0;journalctl -u corosync&#xa0;» sur ce nœud</translation>
+    </message>
+    <message>
+        <source>Check that corosync on %1 has loaded the changes</source>
+        <translation>Vérifier que corosync sur %1 a chargé les modifications</translation>
+    </message>
+    <message>
+        <source>The cluster is split: %1 no longer lists %2 as a member</source>
+        <translation>Le cluster est partitionné&#xa0;: %1 ne compte plus %2 parmi les membres</translation>
+    </message>
+    <message>
+        <source>%1 counts %2 votes instead of %3</source>
+        <translation>%1 compte %2 votes au lieu de %3</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum</source>
+        <translation>%1 n’a pas le quorum</translation>
+    </message>
+    <message>
+        <source>The new link %1 is not connected on %2. Check its addresses and its network</source>
+        <translation>Le nouveau lien %1 n’est pas connecté sur %2. Vérifiez ses adresses et son réseau</translation>
+    </message>
+    <message>
+        <source>Check the members and votes on each node</source>
+        <translation>Vérifier les membres et les votes sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>Members and votes were not checked</source>
+        <translation>Les membres et les votes n’ont pas été vérifiés</translation>
+    </message>
+    <message>
+        <source>%1 differs between %2 and %3, so they could not communicate. Copy the same key to all nodes</source>
+        <translation>%1 diffère entre %2 et %3, qui ne pourraient donc pas communiquer. Copiez la même clé sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>Check the corosync version, key and SBD on each node</source>
+        <translation>Vérifier la version de corosync, la clé et SBD sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>Test the new file with corosync on %1</source>
+        <translation>Tester le nouveau fichier avec corosync sur %1</translation>
     </message>
 </context>
 <context>

@@ -4,7 +4,10 @@
 
 #include "core/clusterconf/meaningwords.h"
 
+#include <QHash>
+
 #include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -12,97 +15,277 @@ namespace Core
 {
 namespace
 {
-// A setting under a name that it keeps wherever it moves to.
-struct Said {
-    QString subject; // "node n1", "totem"
-    QString key;
-    QString value;
-    QString path;
-    TextRange place;
+struct ReloadRule {
+    QStringView path; // with a final '*': a prefix
+    Applies applies;
 };
 
-// Of a section that there are several of: what tells it from the others.
-QString subjectOf(const CorosyncText &conf, int section)
+// The only list of settings that a reload does not apply; the first match counts. Sources:
+// remove_ro_entries() in cfg.c, totemconfig.c, votequorum_readconfig() and qdevice-cmap.c.
+constexpr std::array reloadRules{
+    ReloadRule{u"totem.transport", Applies::OnClusterRestart},
+    ReloadRule{u"totem.cluster_name", Applies::OnClusterRestart},
+    ReloadRule{u"totem.rrp_mode", Applies::OnClusterRestart},
+    ReloadRule{u"totem.interface.mcastaddr", Applies::OnClusterRestart},
+    ReloadRule{u"totem.interface.mcastport", Applies::OnClusterRestart},
+    ReloadRule{u"totem.interface.broadcast", Applies::OnClusterRestart},
+    ReloadRule{u"totem.interface.knet_transport", Applies::ReloadFails},
+    ReloadRule{u"totem.interface.bindnetaddr", Applies::OnRestart},
+    ReloadRule{u"totem.interface.ttl", Applies::OnRestart},
+    ReloadRule{u"totem.interface.member.*", Applies::OnRestart},
+    ReloadRule{u"totem.version", Applies::OnRestart},
+    ReloadRule{u"totem.ip_version", Applies::OnRestart},
+    ReloadRule{u"totem.ip_dscp", Applies::OnRestart},
+    ReloadRule{u"totem.link_mode", Applies::OnRestart},
+    ReloadRule{u"totem.netmtu", Applies::OnRestart},
+    ReloadRule{u"totem.threads", Applies::OnRestart},
+    ReloadRule{u"totem.vsftype", Applies::OnRestart},
+    ReloadRule{u"totem.nodeid", Applies::OnRestart},
+    ReloadRule{u"totem.clear_node_high_bit", Applies::OnRestart},
+    ReloadRule{u"system.*", Applies::OnRestart},
+    ReloadRule{u"qb.*", Applies::OnRestart},
+    ReloadRule{u"resources.*", Applies::OnRestart},
+    ReloadRule{u"quorum.provider", Applies::OnRestart},
+    ReloadRule{u"quorum.wait_for_all", Applies::OnRestart},
+    ReloadRule{u"quorum.last_man_standing*", Applies::OnRestart},
+    ReloadRule{u"quorum.auto_tie_breaker*", Applies::OnRestart},
+    ReloadRule{u"quorum.allow_downscale", Applies::OnRestart},
+    ReloadRule{u"quorum.expected_votes_tracking", Applies::OnRestart},
+    ReloadRule{u"quorum.device.votes", Applies::OnReload},
+    ReloadRule{u"quorum.device.heuristics.*", Applies::OnReload},
+    ReloadRule{u"quorum.device.*", Applies::OnQdeviceRestart},
+};
+
+Applies listedFor(const QString &path)
+{
+    const auto *rule = std::ranges::find_if(reloadRules, [&](const ReloadRule &one) {
+        return one.path.endsWith(u'*') ? path.startsWith(one.path.chopped(1)) : path == one.path;
+    });
+    return rule == reloadRules.end() ? Applies::OnReload : rule->applies;
+}
+
+// One version of the file, with its settings under names that survive a change of order.
+struct ComparedFile {
+    const CorosyncText &conf;
+    const QList<NodelistEntry> nodes = nodelistOf(conf);
+
+    const NodelistEntry *nodeAt(int section) const
+    {
+        const auto found = std::ranges::find(nodes, section, &NodelistEntry::section);
+        return found == nodes.end() ? nullptr : &*found;
+    }
+    bool hasLink(int link) const { return nodes.isEmpty() || nodes.first().links.contains(link); }
+    bool usesHostNames() const
+    {
+        return std::ranges::any_of(nodes, [](const NodelistEntry &node) {
+            return std::ranges::any_of(node.links, [](const CorosyncSetting *link) {
+                return addressKind(link->value) == AddressKind::HostName;
+            });
+        });
+    }
+};
+
+class CorosyncComparison
+{
+public:
+    CorosyncComparison(const CorosyncText &before, const CorosyncText &after,
+                       CorosyncRelease release)
+        : m_before{before}, m_after{after}, m_release(release)
+    {
+    }
+    QList<CorosyncChange> changes() const;
+
+private:
+    QString subjectOf(const ComparedFile &file, int section) const;
+    QString cmapKeyOf(const CorosyncChange &change) const;
+    QString defaultOf(const CorosyncChange &change, int link) const;
+    Applies forNode(const CorosyncChange &change) const;
+    Applies forCrypto(const CorosyncChange &change) const;
+    Applies appliesOf(const CorosyncChange &change) const;
+
+    const ComparedFile m_before;
+    const ComparedFile m_after;
+    const CorosyncRelease m_release;
+};
+
+// A node keeps its old label, so that a rename is one change.
+QString CorosyncComparison::subjectOf(const ComparedFile &file, int section) const
 {
     if (section < 0)
         return u"corosync.conf"_s;
-    const QString &path = conf.sections()[section].path;
-    const QString kind = path.section(u'.', -1);
-    for (const QStringView key : {u"name", u"nodeid", u"linknumber", u"subsys"}) {
-        const CorosyncSetting *own = kind == u"totem" ? nullptr : conf.in(section, key);
-        if (own)
-            return kind + u' ' + own->value;
+    if (const NodelistEntry *node = file.nodeAt(section)) {
+        const NodelistEntry *old = counterpartOf(*node, m_before.nodes);
+        const bool isSame = &file == &m_after && old && counterpartOf(*old, m_after.nodes) == node;
+        return u"node "_s + (isSame ? old : node)->label();
+    }
+    const QString &path = file.conf.sections()[section].path;
+    if (path == u"totem.interface")
+        return u"interface %1"_s.arg(linkOfInterface(file.conf, section));
+    for (const QStringView key : {u"name", u"subsys", u"memberaddr"}) {
+        if (const CorosyncSetting *own = path.contains(u'.') ? file.conf.in(section, key) : nullptr)
+            return path.section(u'.', -1) + u' ' + own->value;
     }
     return path;
 }
 
-QList<Said> saidIn(const CorosyncText &conf)
+QString CorosyncComparison::cmapKeyOf(const CorosyncChange &change) const
 {
-    QList<Said> all;
-    for (const CorosyncSetting &setting : conf.settings()) {
-        if (setting.key == u"config_version") // each change raises it
-            continue;
-        all << Said{subjectOf(conf, setting.section), setting.key, setting.value,
-                    conf.pathOf(setting), setting.whole};
+    const QString section = change.path.section(u'.', 0, -2);
+    if (section == u"nodelist.node" && change.after)
+        return u"nodelist.node.%1.%2"_s
+            .arg(m_after.nodeAt(change.after->section) - m_after.nodes.constData())
+            .arg(change.key());
+    if (section == u"totem.interface" && change.key().startsWith(u"knet_"))
+        return u"totem.interface.%1.%2"_s.arg(change.subject.section(u' ', 1), change.key());
+    const bool isPlain
+        = section == u"totem" || section == u"logging" || section.startsWith(u"quorum");
+    return isPlain ? change.path : QString();
+}
+
+// Writing out a default value, or leaving it out, changes nothing.
+QString CorosyncComparison::defaultOf(const CorosyncChange &change, int link) const
+{
+    constexpr int firstPort = 5405;
+    const bool is2 = m_release == CorosyncRelease::V2;
+    const QHash<QString, QString> defaults{
+        {u"transport"_s, is2 ? u"udp"_s : u"knet"_s},
+        {u"mcastport"_s, QString::number(is2 ? firstPort : firstPort + link)},
+        {u"rrp_mode"_s, u"none"_s},
+        {u"link_mode"_s, u"passive"_s},
+        {u"knet_transport"_s, u"udp"_s},
+        {u"broadcast"_s, u"no"_s},
+        {u"ttl"_s, u"1"_s},
+        {u"last_man_standing"_s, u"0"_s},
+        {u"auto_tie_breaker"_s, u"0"_s},
+        {u"allow_downscale"_s, u"0"_s},
+        {u"algorithm"_s, u"ffsplit"_s},
+        {u"tie_breaker"_s, u"lowest"_s},
+    };
+    return defaults.value(change.key());
+}
+
+Applies CorosyncComparison::forNode(const CorosyncChange &change) const
+{
+    const NodelistEntry *was = change.before ? m_before.nodeAt(change.before->section) : nullptr;
+    const NodelistEntry *is = change.after ? m_after.nodeAt(change.after->section) : nullptr;
+    was = was ? was : counterpartOf(*is, m_before.nodes);
+    is = is ? is : counterpartOf(*was, m_after.nodes);
+    if (!was || !is) // the whole node is added or removed
+        return Applies::OnReload;
+    const bool isReplaced = change.before && change.after;
+    if (change.key() == u"nodeid")
+        return was->effectiveId() == is->effectiveId() ? Applies::OnReload
+                                                       : Applies::OnClusterRestart;
+    if (change.key() == u"name")
+        return isReplaced ? Applies::OnClusterRestart : Applies::OnRestart;
+    if (!linkOfKey(change.key()))
+        return Applies::OnReload;
+    if (m_release == CorosyncRelease::V2)
+        return Applies::OnClusterRestart;
+    return isReplaced ? Applies::ReloadFails : Applies::OnReload;
+}
+
+// corosync changes its keys and algorithms at run time since 3.1.
+Applies CorosyncComparison::forCrypto(const CorosyncChange &change) const
+{
+    const CorosyncCrypto was = cryptoOf(m_before.conf, m_release);
+    const bool differs = was != cryptoOf(m_after.conf, m_release)
+        || (was.isOn() && change.key().startsWith(u"key"));
+    return differs && m_release != CorosyncRelease::V31 ? Applies::OnClusterRestart
+                                                        : Applies::OnReload;
+}
+
+Applies CorosyncComparison::appliesOf(const CorosyncChange &change) const
+{
+    static const QStringList cryptoPaths{u"totem.secauth"_s, u"totem.crypto_cipher"_s,
+                                         u"totem.crypto_hash"_s, u"totem.keyfile"_s,
+                                         u"totem.key"_s};
+    const QString section = change.path.section(u'.', 0, -2);
+    if (section == u"nodelist.node")
+        return forNode(change);
+    if (cryptoPaths.contains(change.path))
+        return forCrypto(change);
+    if (section.startsWith(u"quorum.device") && !m_after.conf.has(u"quorum.device"))
+        return Applies::OnReload;
+    const int link = change.subject.section(u' ', 1).toInt();
+    if (section == u"totem.interface" && !(m_before.hasLink(link) && m_after.hasLink(link)))
+        return Applies::OnReload; // goes with a link that is added or removed
+    const bool isAddedOrRemoved = !change.before || !change.after;
+    if (isAddedOrRemoved
+        && (change.after ? change.after : change.before)->value == defaultOf(change, link))
+        return Applies::OnReload;
+    const bool isMulticastKey = change.key() == u"mcastaddr" || change.key() == u"broadcast";
+    if ((isMulticastKey && transportOf(m_after.conf, m_release) != u"udp")
+        || (change.key() == u"rrp_mode" && m_release != CorosyncRelease::V2))
+        return Applies::OnReload; // ignored
+    if ((change.key() == u"ip_version" && m_after.usesHostNames())
+        || (change.key() == u"bindnetaddr" && m_release == CorosyncRelease::V2))
+        return Applies::OnClusterRestart; // can select another network
+    return listedFor(change.path);
+}
+
+QList<CorosyncChange> CorosyncComparison::changes() const
+{
+    QList<CorosyncChange> all;
+    QHash<QString, qsizetype> indexOf;
+    for (const ComparedFile *file : {&m_after, &m_before}) {
+        for (const CorosyncSetting &setting : file->conf.settings()) {
+            const QString subject = subjectOf(*file, setting.section);
+            const QString name = subject + u' ' + setting.key;
+            if (!indexOf.contains(name)) {
+                indexOf.insert(name, all.size());
+                all << CorosyncChange{.subject = subject, .path = file->conf.pathOf(setting)};
+            }
+            CorosyncChange &change = all[indexOf.value(name)];
+            (file == &m_after ? change.after : change.before) = &setting; // the last one counts
+        }
+    }
+    all.removeIf([](const CorosyncChange &change) {
+        return change.path == u"totem.config_version"
+            || (change.before && change.after && change.before->value == change.after->value);
+    });
+    for (CorosyncChange &change : all) {
+        change.applies = appliesOf(change);
+        change.cmapKey = cmapKeyOf(change);
     }
     return all;
 }
 
-const Said *sameIn(const QList<Said> &all, const Said &one)
+Effect effectOf(Applies applies)
 {
-    const auto found = std::find_if(all.cbegin(), all.cend(), [&](const Said &other) {
-        return other.subject == one.subject && other.key == one.key;
-    });
-    return found == all.cend() ? nullptr : &*found;
-}
-
-// What a running corosync takes from no reload (votequorum_readconfig, totemconfig.c). The device's
-// daemon reads its part when it starts; its votes are counted by corosync.
-Effect effectOf(const QString &path)
-{
-    if (path.startsWith(u"quorum.device.") && path != u"quorum.device.votes")
-        return Effect::QuorumServer;
-    static const QStringList atStart{u"totem.cluster_name"_s,      u"totem.transport"_s,
-                                     u"quorum.wait_for_all"_s,     u"quorum.last_man_standing"_s,
-                                     u"quorum.auto_tie_breaker"_s, u"quorum.allow_downscale"_s,
-                                     u"quorum.provider"_s};
-    return atStart.contains(path) ? Effect::Corosync : Effect::Live;
-}
-
-ConfChange changeOf(const Said *before, const Said *after)
-{
-    const Said &one = after ? *after : *before;
-    ConfChange change;
-    const bool deviceGone = !after && one.path.startsWith(u"quorum.device.");
-    change.effect = deviceGone ? Effect::Live : effectOf(one.path);
-    const auto value
-        = [](const Said *said) { return said ? std::optional(said->value) : std::nullopt; };
-    change.text
-        = changeText({one.subject, one.key}, value(before), value(after), one.path == u"totem.key");
-    return change;
+    if (applies == Applies::OnReload)
+        return Effect::Live;
+    return applies == Applies::OnQdeviceRestart ? Effect::QuorumServer : Effect::Corosync;
 }
 } // namespace
 
+QList<CorosyncChange> corosyncChanges(const CorosyncText &before, const CorosyncText &after,
+                                      CorosyncRelease release)
+{
+    return CorosyncComparison(before, after, release).changes();
+}
+
 QList<ConfChange> changesOf(const CorosyncText &before, const CorosyncText &after)
 {
-    const QList<Said> was = saidIn(before);
-    const QList<Said> is = saidIn(after);
-    QList<ConfChange> changes;
-    for (const Said &one : is) {
-        const Said *former = sameIn(was, one);
-        if (former && former->value == one.value)
-            continue;
-        changes << changeOf(former, &one);
-        changes.last().after = after.span(one.place);
-        if (former)
-            changes.last().before = before.span(former->place);
+    const CorosyncRelease release
+        = looksLikeCorosync2(before) ? CorosyncRelease::V2 : CorosyncRelease::V31;
+    const auto valueOf = [](const CorosyncSetting *setting) {
+        return setting ? std::optional(setting->value) : std::nullopt;
+    };
+    QList<ConfChange> described;
+    for (const CorosyncChange &change : corosyncChanges(before, after, release)) {
+        ConfChange one;
+        one.effect = effectOf(change.applies);
+        one.text = changeText({change.subject, change.key()}, valueOf(change.before),
+                              valueOf(change.after), change.path == u"totem.key");
+        if (change.applies >= Applies::OnClusterRestart)
+            one.text = Message::tr("%1; stop corosync on all nodes first", {MessageList{one.text}});
+        if (change.before)
+            one.before = before.span(change.before->whole);
+        if (change.after)
+            one.after = after.span(change.after->whole);
+        described << one;
     }
-    for (const Said &one : was) {
-        if (sameIn(is, one))
-            continue;
-        changes << changeOf(&one, nullptr);
-        changes.last().before = before.span(one.place);
-    }
-    return changes;
+    return described;
 }
 } // namespace Core

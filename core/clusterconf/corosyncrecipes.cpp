@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/corosyncrecipes.h"
 
+#include "core/clusterconf/corosyncfacts.h"
 #include "core/clusterconf/corosyncfiledraft.h"
 #include "core/clusterconf/numbers.h"
-
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -36,18 +35,9 @@ QList<int> linksOf(const CorosyncText &conf, int node)
     return links;
 }
 
-// An IP address without a mask, or a name: what no reader of the file or of a command takes for
-// something else.
-bool isAddress(const QString &text)
-{
-    static const QRegularExpression dotted(u"^((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}$"_s);
-    static const QRegularExpression other(u"^(?![\\d.]+$)[0-9A-Za-z:][0-9A-Za-z.:_-]*$"_s);
-    return dotted.match(text).hasMatch() || other.match(text).hasMatch();
-}
-
 void checkAddress(CorosyncFileDraft &draft, const QString &address)
 {
-    if (!isAddress(address))
+    if (addressKind(address) == AddressKind::Invalid)
         draft.refuse(address.isEmpty() ? Message::tr("an address is missing")
                                        : Message::tr("“%1” is no address", {address}));
 }
@@ -195,6 +185,9 @@ QList<Message> stepsOfTheServer(const CorosyncFileDraft &draft, const QString &h
             Message::tr("make the certificates, as root on one node: corosync-qdevice-net-certutil "
                         "-Q -n %1 %2 %3",
                         {cluster, host, nodes.join(u' ')}),
+            Message::tr("if the cluster uses SBD without a disk, first raise SBD_WATCHDOG_TIMEOUT "
+                        "above the sync_timeout of 30 s and stonith-watchdog-timeout with it, and "
+                        "restart the cluster: otherwise SBD can reset both nodes"),
             Message::tr("see both nodes online: from the activation on 2 of 3 votes are needed, "
                         "and the quorum server gives none yet"),
             newVersion(),
@@ -247,8 +240,9 @@ Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &
     return draft.finished(
         {Message::tr("give the fence device of one node a delay (pcmk_delay_base): after a cut "
                      "both fence each other otherwise"),
-         Message::tr("see both nodes online, with corosync-quorumtool -s"), newVersion(),
+         Message::tr("see both nodes online, with corosync-quorumtool -s"),
          Message::tr("stop its daemon on both nodes: systemctl disable --now corosync-qdevice"),
+         newVersion(),
          Message::tr("see the flag 2Node on both nodes, with corosync-quorumtool -s")});
 }
 

@@ -91,7 +91,8 @@ void CorosyncText::begin(TextRange line, qsizetype brace)
     for (int at = m_open; at >= 0; at = m_sections[at].parent)
         ++depth;
     if (depth >= deepest)
-        return refuse(line, Message::tr("fewer sections"));
+        return refuse(
+            line, Message::tr("sections are nested more than %1 levels deep", {qint64(deepest)}));
     const QString above = m_open < 0 ? QString() : m_sections[m_open].path + u'.';
     m_sections.append({above + name.toString(), m_open, line, {}});
     m_open = int(m_sections.size()) - 1;

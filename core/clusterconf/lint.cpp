@@ -91,11 +91,9 @@ LintResult lintCorosync(QByteArrayView bytes, const LintContext &context)
     const CorosyncText conf(QString::fromUtf8(bytes));
     if (conf.fault())
         return unread(corosyncManual, conf.span(conf.fault()->at), conf.fault()->what);
-    CorosyncSheet sheet(conf, context);
-    judgeCorosync(sheet);
     LintResult result;
     result.wellFormed = true;
-    result.findings = sheet.findings;
+    result.findings = corosyncFindings(conf, context);
     std::stable_sort(result.findings.begin(), result.findings.end(),
                      [](const Finding &a, const Finding &b) { return a.severity > b.severity; });
     return result;

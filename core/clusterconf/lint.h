@@ -15,6 +15,9 @@ struct HeartbeatBond {
     friend bool operator==(const HeartbeatBond &, const HeartbeatBond &) = default;
 };
 
+// The releases of corosync whose rules differ.
+enum class CorosyncRelease : quint8 { V2, V30, V31 };
+
 // What the checks may know beside the text. Nothing of it is needed: a rule whose fact is missing
 // says nothing, except where its reason says so.
 struct LintContext {
@@ -26,10 +29,11 @@ struct LintContext {
     std::optional<std::chrono::seconds> bootGap; // between the joins of both nodes (C14)
     QList<HeartbeatBond> bonds; // C25
     QString quorumDevice; // the device that the label was found on (C26)
-    // Of a corosync.conf: what runs, to say which changes are refused or wait for a restart; and
-    // that Pacemaker manages the guests, not Proxmox VE.
+    // For a corosync.conf. A stack or release that is not given is inferred from the files.
     QByteArray runningCorosync;
     bool byPacemaker = false;
+    bool byProxmoxVe = false;
+    std::optional<CorosyncRelease> corosyncRelease;
     quint32 highestKnown() const; // of the versions; 0: none
     friend bool operator==(const LintContext &, const LintContext &) = default;
 };
@@ -49,7 +53,7 @@ LintResult lint(const Document &document, const LintContext &context = {});
 // Of a text that could not be read: what Document::fromBytes() said of it, and its size in bytes.
 LintResult lint(const Error &unread, qsizetype size);
 
-// The same for the corosync.conf of a newer cluster: C17 to C19 and C30 to C38. There is no schema
+// The same for the corosync.conf of a newer cluster: C17 to C19 and C30 to C40. There is no schema
 // of it, so schemaValid stays false.
 LintResult lintCorosync(QByteArrayView bytes, const LintContext &context = {});
 } // namespace Core

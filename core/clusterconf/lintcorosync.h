@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// What corosync, votequorum and their daemons read of it; what runs is judged against as well.
-void judgeCorosync(CorosyncSheet &sheet);
+// The findings for the release in the context, else for the release that the files suggest.
+QList<Finding> corosyncFindings(const CorosyncText &conf, const LintContext &context);
 } // namespace Core

@@ -106,6 +106,35 @@ void addBonds(LintContext &context, const Machine &machine)
             context.bonds << HeartbeatBond{machine.name, bond.name, bond.bondMode};
     }
 }
+
+// Only 3.1 prints its transport with the link status, and only corosync 3 has a statistics map.
+std::optional<CorosyncRelease> corosyncReleaseOn(const Machine &machine)
+{
+    const CorosyncLinks *links = told(machine.corosyncLinks);
+    if (!links)
+        return std::nullopt;
+    if (!links->transport.isEmpty())
+        return CorosyncRelease::V31;
+    const bool namesPeers
+        = std::ranges::any_of(links->peers, [](const CorosyncPeer &peer) { return peer.id > 0; });
+    if (namesPeers || machine.corosyncLinkStats.value)
+        return CorosyncRelease::V30;
+    const std::optional<Error> &error = machine.corosyncLinkStats.error;
+    if (error && error->kind == ErrorKind::CommandFailed)
+        return CorosyncRelease::V2;
+    return std::nullopt;
+}
+
+// During an upgrade the older release decides what a reload can do.
+void addCorosync(LintContext &context, const Machine &machine)
+{
+    context.byPacemaker = context.byPacemaker || machine.pacemaker.value
+        || machine.providers.contains(QStringLiteral("pacemaker"));
+    context.byProxmoxVe
+        = context.byProxmoxVe || machine.providers.contains(QStringLiteral("proxmoxve"));
+    if (const std::optional<CorosyncRelease> release = corosyncReleaseOn(machine))
+        context.corosyncRelease = std::min(*release, context.corosyncRelease.value_or(*release));
+}
 } // namespace
 
 LintContext lintFacts(const ClusterSnapshot &snapshot)
@@ -114,9 +143,9 @@ LintContext lintFacts(const ClusterSnapshot &snapshot)
     context.bootGap = bootGap(snapshot);
     for (const Machine &machine : snapshot.machines) {
         addVersions(context, machine);
-        context.byPacemaker = context.byPacemaker || machine.pacemaker.value;
         if (machine.kind != MachineKind::Node)
             continue;
+        addCorosync(context, machine);
         addBonds(context, machine);
         if (const RunningGuests *running = told(machine.running);
             running && !running->ids.isEmpty())

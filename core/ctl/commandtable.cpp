@@ -40,8 +40,9 @@ constexpr std::array commands{
                    "An accepted risk stays listed, but the Failover verdict no longer counts it. "
                    "The status command shows the ID of each risk. Only the profile is changed.")},
     Subcommand{
-        "lint", runLint, QT_TRANSLATE_NOOP("Core", "check a cluster.conf off line"),
-        "lint FILE [--against RUNNING] [--json]",
+        "lint", runLint,
+        QT_TRANSLATE_NOOP("Core", "check a cluster.conf or corosync.conf off line"),
+        "lint FILE [--against RUNNING] [--corosync VERSION] [--stack pacemaker|pve] [--json]",
         QT_TRANSLATE_NOOP("Core",
                           "Says what is wrong in a cluster.conf, where and why. RUNNING is the "
                           "file that runs now: the version must be above its own, and each change "

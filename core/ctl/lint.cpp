@@ -3,7 +3,7 @@
 #include "core/ctl/lint.h"
 
 #include "core/base/terminal.h"
-#include "core/clusterconf/corosynctext.h"
+#include "core/clusterconf/corosyncfacts.h"
 #include "core/clusterconf/lint.h"
 #include "core/clusterconf/reader.h"
 #include "core/ctl/inputfile.h"
@@ -21,13 +21,35 @@ struct LintWish {
     QString file;
     QString running;
     bool json = false;
+    LintContext context;
 };
+
+// The exit code when the value is wrong.
+std::optional<int> takeTarget(const QString &option, const QString &value, LintContext &context)
+{
+    if (option == QStringLiteral("--corosync")) {
+        context.corosyncRelease = corosyncReleaseNamed(value);
+        if (context.corosyncRelease)
+            return std::nullopt;
+        return wrongUsage(Message::tr("--corosync takes a version such as 2.4 or 3.1"), "lint");
+    }
+    context.byPacemaker = value == QStringLiteral("pacemaker");
+    context.byProxmoxVe = value == QStringLiteral("pve");
+    if (context.byPacemaker || context.byProxmoxVe)
+        return std::nullopt;
+    return wrongUsage(Message::tr("--stack takes pacemaker or pve"), "lint");
+}
 
 // Takes the arguments apart; the exit code when they are wrong.
 std::optional<int> understand(const QStringList &arguments, LintWish &wish)
 {
     for (qsizetype i = 0; i < arguments.size(); ++i) {
         const QString &argument = arguments[i];
+        if (argument == QStringLiteral("--corosync") || argument == QStringLiteral("--stack")) {
+            if (const auto wrong = takeTarget(argument, arguments.value(++i), wish.context))
+                return wrong;
+            continue;
+        }
         if (argument == QStringLiteral("--json"))
             wish.json = true;
         else if (argument == QStringLiteral("--against") && i + 1 < arguments.size())
@@ -123,13 +145,23 @@ void sayText(const QString &file, const LintResult &result)
         + u'\n');
 }
 
+// For a text that is no attempt at either file, such as a DRBD resource.
+void nameExpectedFiles(Finding &finding)
+{
+    finding.text = Message::tr("this is neither a cluster.conf (XML) nor a corosync.conf");
+    finding.reason = Message::tr("to check a DRBD file, run “binomectl parse drbd-conf FILE”");
+    finding.source = QStringLiteral("binomectl-lint(1)");
+}
+
 int lintFile(const LintWish &wish, const LintContext &context)
 {
     const Expected<QByteArray> input = readInput(wish.file);
     if (!input)
         return complainAbout(wish.file, input.error(), "lint");
     const bool xml = !looksLikeCorosync(*input);
-    const LintResult result = xml ? lint(*input, context) : lintCorosync(*input, context);
+    LintResult result = xml ? lint(*input, context) : lintCorosync(*input, context);
+    if (xml && !result.wellFormed && !input->contains('<'))
+        nameExpectedFiles(result.findings.first());
     if (wish.json) {
         const QByteArray text = document(result, xml);
         Core::writeTo(stdout, text);
@@ -146,8 +178,8 @@ int runLint(const QStringList &arguments)
     if (const std::optional<int> wrong = understand(arguments, wish))
         return *wrong;
     if (wish.running.isEmpty())
-        return lintFile(wish, {});
-    LintContext context;
+        return lintFile(wish, wish.context);
+    LintContext context = wish.context;
     const Expected<QByteArray> bytes = readInput(wish.running);
     if (bytes && looksLikeCorosync(*bytes)) {
         context.runningCorosync = *bytes;

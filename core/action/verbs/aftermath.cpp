@@ -157,6 +157,10 @@ Message copy(const Verb &verb, const ClusterSnapshot &snapshot)
 Message versionOn(const Machine &machine, const QString &file)
 {
     const QuorumState *quorum = freshFact(machine, machine.quorum);
+    if (quorum && quorum->configVersion == 0) // a corosync.conf needs no config_version
+        return Message::tr(
+            "%1 has %2 of %3 votes",
+            {machine.name.text(), qint64(quorum->totalVotes), qint64(quorum->expectedVotes)});
     return quorum
         ? Message::tr("%1 runs version %2 of %3",
                       {machine.name.text(), qint64(quorum->configVersion), file})

@@ -3,41 +3,19 @@
 #include "core/stack/corosync/corosyncactivation.h"
 
 #include "core/action/configuration/nodeconffile.h"
-#include "core/action/steps/memberconditions.h"
 #include "core/action/steps/outageestimate.h"
-#include "core/action/steps/plandraft.h"
-#include "core/clusterconf/corosynctext.h"
 #include "core/clusterconf/lintfacts.h"
-#include "core/clusterconf/numbers.h"
-#include "core/model/clusterkind.h"
 #include "core/model/nextconfiguration.h"
 #include "core/parse/corosyncconf.h"
-#include "core/parse/cursor.h"
+#include "core/stack/corosync/corosyncactivationsteps.h"
 
 #include <algorithm>
 
 namespace Core
 {
-using namespace std::chrono_literals;
-
 namespace
 {
 constexpr auto fileName = "corosync.conf";
-constexpr auto reloadTakes = 60s;
-constexpr auto rereadingTakes = 60s; // pmxcfs copies the file and asks corosync to read it
-
-struct CorosyncDraft : PlanDraft {
-    const ActivationWish &wish;
-    const CorosyncText conf{QString::fromUtf8(wish.text)};
-    const ConfigurationFiles files = kindOf(snapshot).files();
-    const bool shared = files.committed != files.local; // by pmxcfs, one for all nodes
-    QList<NodeName> writers{}; // where it is written
-    QList<NodeName> members{}; // that answer and count
-
-    quint32 version() const { return corosyncVersion(conf).value_or(0); }
-};
-
-// ---- what stands in the way
 
 void findWriters(CorosyncDraft &draft)
 {
@@ -98,9 +76,10 @@ void checkOpened(CorosyncDraft &draft)
 
 void checkText(CorosyncDraft &draft)
 {
-    LintContext facts = lintFacts(draft.snapshot);
-    facts.runningCorosync = draft.wish.running;
-    addLint(draft.plan, lintCorosync(draft.wish.text, facts));
+    addLint(draft.plan, lintCorosync(draft.wish.text, draft.facts));
+    if (!draft.writers.isEmpty() && draft.wish.running.isEmpty())
+        draft.block("conf.running",
+                    Message::tr("The running corosync.conf has not been read yet. Try again"));
     const QString name = draft.conf.value(u"totem.cluster_name");
     if (!draft.snapshot.clusterName.isEmpty() && !name.isEmpty()
         && name != draft.snapshot.clusterName)
@@ -110,49 +89,118 @@ void checkText(CorosyncDraft &draft)
                                 {name, draft.snapshot.clusterName}));
 }
 
-int votesOf(const CorosyncText &conf, int node)
+// Null: the new file does not list that member, or its ID cannot be derived from the file.
+const NodelistEntry *entryOf(const CorosyncDraft &draft, const CorosyncNode &member)
 {
-    const CorosyncSetting *votes = conf.in(node, u"quorum_votes");
-    return votes ? leadingNumber(votes->value).value_or(1) : 1;
+    const auto found = std::ranges::find_if(draft.nodes, [&](const NodelistEntry &node) {
+        if (node.nodeId > 0)
+            return node.nodeId == member.id;
+        // With clear_node_high_bit, a generated ID lacks the first bit of the address.
+        return node.effectiveId() << 1U == member.id << 1U || node.name == member.name.text()
+            || node.address(0) == member.name.text();
+    });
+    return found == draft.nodes.end() ? nullptr : &*found;
 }
 
-// corosync counts by the new numbers at once. The vote of a device that is new comes only when its
-// daemon runs on the nodes.
+void checkMembers(CorosyncDraft &draft)
+{
+    for (const auto &observer : tellersOf(draft.snapshot, &Machine::corosync)) {
+        if (observer.told.nodes.size() > draft.partition.size())
+            draft.partition = observer.told.nodes;
+    }
+    const bool idsAreKnown = std::ranges::count(draft.nodes, 0U, &NodelistEntry::effectiveId) == 0;
+    for (const CorosyncNode &member : std::as_const(draft.partition)) {
+        if (!draft.nodes.isEmpty() && idsAreKnown && !entryOf(draft, member))
+            draft.block("conf.member.removed",
+                        Message::tr("%1 is a member with node ID %2, which the new nodelist does "
+                                    "not have. Stop the cluster on that node first",
+                                    {member.name.text(), QString::number(member.id)}));
+        // Every member reloads its own file, so all of them must get the new one.
+        const bool isWritten = std::ranges::any_of(draft.writers, [&](const NodeName &node) {
+            const CorosyncQuorum *own = freshFact(draft.snapshot, node, &Machine::corosync);
+            return own && own->nodeId == member.id;
+        });
+        if (!draft.shared && !isWritten)
+            draft.block("conf.member.unreachable",
+                        Message::tr("%1 is a member but is unreachable from here, so the nodes "
+                                    "would run different files. Reconnect to it first",
+                                    {member.name.text()}));
+    }
+}
+
+// The link status is compared with the new file, because the file on disk may not be the one that
+// corosync runs.
+bool keepsLink(const NodelistEntry &node, const CorosyncLink &link)
+{
+    const QString address = node.address(link.number);
+    const bool areComparable
+        = addressKind(address) == AddressKind::Ipv4 && addressKind(link.from) == AddressKind::Ipv4;
+    return link.connected && !address.isEmpty() && (!areComparable || address == link.from);
+}
+
+void checkConnectedLinks(CorosyncDraft &draft)
+{
+    const bool removesLink = std::ranges::any_of(draft.changes, [](const CorosyncChange &change) {
+        return !change.after && linkOfKey(change.key());
+    });
+    for (const auto &observer : tellersOf(draft.snapshot, &Machine::corosync)) {
+        const auto self = std::ranges::find(observer.told.nodes, true, &CorosyncNode::local);
+        const NodelistEntry *node
+            = self == observer.told.nodes.end() ? nullptr : entryOf(draft, *self);
+        if (!node || observer.told.nodes.size() < 2)
+            continue;
+        const QString name = observer.machine.name.text();
+        const CorosyncLinks *links = freshFact(observer.machine, observer.machine.corosyncLinks);
+        const auto isLost = [&](const CorosyncPeer &peer) {
+            return std::ranges::none_of(
+                peer.links, [&](const CorosyncLink &link) { return keepsLink(*node, link); });
+        };
+        if (removesLink && (!links || links->peers.isEmpty()))
+            return draft.block("conf.links",
+                               Message::tr("The link status of %1 is unknown, so no link can be "
+                                           "removed. Check “corosync-cfgtool -s” there",
+                                           {name}));
+        if (links && std::ranges::any_of(links->peers, isLost))
+            return draft.block("conf.links",
+                               Message::tr("This file would split the cluster: it keeps no link "
+                                           "that is connected on %1. Keep a connected link",
+                                           {name}));
+    }
+}
+
+// corosync applies the new numbers at once. A new device votes only once its daemon runs.
 void checkPresentVotes(CorosyncDraft &draft)
 {
-    const CorosyncText &conf = draft.conf;
-    const QList<int> nodes = conf.all(u"nodelist.node");
-    if (draft.plan.blocked() || nodes.isEmpty() || conf.isOn(u"quorum.two_node"))
+    const ConfiguredVotes votes = configuredVotes(draft.conf);
+    for (const CorosyncNode &member : std::as_const(draft.partition)) {
+        const NodelistEntry *node = entryOf(draft, member);
+        draft.votesAfter += node ? node->votes : 1;
+    }
+    if (!draft.members.isEmpty() && std::ranges::all_of(draft.members, [&](const NodeName &node) {
+            return machineOf(draft.snapshot, node).quorum.value->quorumDeviceVotes > 0;
+        }))
+        draft.votesAfter += votes.device;
+    if (draft.plan.blocked() || draft.conf.isOn(u"quorum.two_node"))
         return;
-    int all = 0;
-    int present = 0;
-    for (const int node : nodes) {
-        const CorosyncSetting *name = conf.in(node, u"name");
-        all += votesOf(conf, node);
-        if (name && draft.members.contains(NodeName(name->value)))
-            present += votesOf(conf, node);
-    }
-    if (conf.has(u"quorum.device")) {
-        const int device
-            = leadingNumber(conf.value(u"quorum.device.votes")).value_or(int(nodes.size()) - 1);
-        all += device;
-        for (const NodeName &node : std::as_const(draft.members)) {
-            const Machine machine = draft.snapshot.machines.value(node);
-            if (machine.quorum.value->quorumDeviceVotes.value_or(0) > 0) {
-                present += device;
-                break;
-            }
-        }
-    }
-    const int needed = leadingNumber(conf.value(u"quorum.expected_votes")).value_or(all) / 2 + 1;
-    if (present < needed)
+    if (draft.votesAfter < votes.quorum())
         draft.block(
             "conf.votes.present",
             Message::tr(
                 "This file needs %1 votes as soon as it is active, and %2 are there: the quorum "
                 "would be lost. Bring the missing node or the quorum server back first",
-                {qint64(needed), qint64(present)}),
+                {votes.quorum(), draft.votesAfter}),
             "rule 3");
+}
+
+void warnOfRunningQdevice(CorosyncDraft &draft)
+{
+    const bool isRegistered = std::ranges::any_of(draft.partition, [](const CorosyncNode &member) {
+        return member.qdevice && member.qdevice->registered;
+    });
+    if (isRegistered && !draft.conf.has(u"quorum.device"))
+        draft.warn("conf.qdevice",
+                   Message::tr("corosync-qdevice is still running and fails when its section is "
+                               "removed. Stop it on all nodes first"));
 }
 
 // Where nothing is said corosync adds up all votes, the quorum server's with them.
@@ -174,9 +222,10 @@ void warnOfNextFailure(CorosyncDraft &draft)
 void warnOfWatchdogs(CorosyncDraft &draft)
 {
     const HaStatus *ha = haView(draft.snapshot);
-    if (draft.shared && ha && std::ranges::any_of(ha->services, [](const HaService &service) {
-            return service.state == ServiceState::Started;
-        }))
+    if (draft.shared && ha && !ha->disarmed
+        && std::ranges::any_of(ha->services, [](const HaService &service) {
+               return service.state == ServiceState::Started;
+           }))
         draft.warn("conf.watchdog",
                    Message::tr("HA is active: should this file part the nodes, those without "
                                "quorum reset themselves after a minute. “ha-manager crm-command "
@@ -184,146 +233,41 @@ void warnOfWatchdogs(CorosyncDraft &draft)
                    "rule 1");
 }
 
-// ---- what is done
-
-QString pathOn(const CorosyncDraft &draft, const NodeName &node, const QString &path)
+// The title is also the headline of the outcome and of the audit log entry.
+Message activationTitle(const CorosyncDraft &draft)
 {
-    return draft.wish.rootPrefixes.value(node) + path;
-}
-
-Step sameFileStep(const CorosyncDraft &draft, const NodeName &node)
-{
-    const QString path = pathOn(draft, node, draft.files.committed);
-    const QByteArrayList expected{committedOn(node, draft.snapshot), sha256Of(draft.wish.text)};
-    const StepInfo info{Message::tr("Compare the files on %1 with what was opened", {node.text()}),
-                        QStringLiteral("sha256sum ") + path};
-    return lookStep(info, [=](Shell &on) -> Expected<void> {
-        const Expected<QByteArray> sum = sumOn(on, node, path);
-        if (!sum)
-            return tl::unexpected(sum.error());
-        if (expected.contains(*sum)) // the new one: a try before came that far
-            return {};
-        return unseen(Message::tr(
-            "%1 on %2 was changed by somebody else since it was opened: nothing was written",
-            {path, node.text()}));
-    });
-}
-
-// An older corosync takes the path from its environment alone.
-constexpr auto tryScript = R"(cat >"$1.binome" || exit
-told=$(corosync -t -c "$1.binome" 2>&1); code=$?
-case $told in *"invalid option"*)
- told=$(COROSYNC_MAIN_CONFIG_FILE=$1.binome corosync -t 2>&1); code=$?;;
-esac
-if [ $code = 0 ]; then exec mv -f "$1.binome" "$1"; fi
-rm -f "$1.binome"
-printf '%s\n' "$told" >&2
-exit $code)";
-
-// Outside of /etc/pve, whose every write goes to all nodes.
-Step triedStep(const CorosyncDraft &draft, const NodeName &node)
-{
-    const QString path = pathOn(draft, node, draft.files.local) + QStringLiteral(".new");
-    Command command = shellCommand(tryScript, {path}, draft.wish.text);
-    command.shownAs = QStringLiteral("corosync -t -c ") + path;
-    Step step
-        = fileStep({.title = Message::tr("Write version %1 beside, and let corosync on %2 test it",
-                                         {qint64(draft.version()), node.text()})},
-                   command,
-                   {node, path, sha256Of(draft.wish.text),
-                    Message::tr("%1 on %2 does not hold what was written", {path, node.text()})},
-                   LookAt::Once);
-    step.execute = [=](Shell &on) -> Expected<void> {
-        const Expected<CommandOutput> output = on.run(node, command);
-        if (!output)
-            return tl::unexpected(output.error());
-        if (output->exitCode == 0)
-            return {};
-        const QByteArray words = output->err.trimmed();
-        return failure(ErrorKind::CommandFailed,
-                       Message::tr("%1 does not accept the file: %2",
-                                   {node.text(), excerpt(words.split('\n').constLast())}),
-                       QString::fromUtf8(words));
-    };
-    return step;
-}
-
-// The former one is kept beside: where corosync never starts again, somebody has it at hand.
-constexpr auto placeScript = R"(cp -p "$2" "$4" 2>/dev/null
-cat "$1" >"$3" && mv -f "$3" "$2" && rm -f "$1")";
-
-Step placeStep(const CorosyncDraft &draft, const NodeName &node)
-{
-    const QString tested = pathOn(draft, node, draft.files.local) + QStringLiteral(".new");
-    const QString path = pathOn(draft, node, draft.files.committed);
-    const QString beside = path + QStringLiteral(".binome");
-    Command command = shellCommand(
-        placeScript,
-        {tested, path, beside, pathOn(draft, node, draft.files.local) + QStringLiteral(".before")});
-    command.shownAs = QStringLiteral("mv %1 %2").arg(tested, path);
-    return fileStep({.title = Message::tr("Put it in its place on %1", {node.text()}),
-                     .timeout = reloadTakes,
-                     .pointOfNoReturn = true},
-                    command, {node, path, sha256Of(draft.wish.text)}, LookAt::UntilSeen);
-}
-
-// Once, and every corosync of the cluster reads its own file again.
-Step reloadStep(const NodeName &node)
-{
-    return commandStep({.title = Message::tr("Let every corosync read its file again"),
-                        .timeout = reloadTakes,
-                        .pointOfNoReturn = true},
-                       node,
-                       {.program = QStringLiteral("corosync-cfgtool"),
-                        .arguments = {QStringLiteral("-R")},
-                        .timeout = reloadTakes},
-                       [](const ClusterSnapshot &) { return Expected<void>(); });
-}
-
-Step runsStep(const NodeName &node, quint32 version)
-{
-    const auto isRunning = [=](const ClusterSnapshot &now) {
-        const QuorumState *quorum = freshFact(now, node, &Machine::quorum);
-        return quorum && quorum->configVersion == int(version);
-    };
-    return conditionStep(
-        Message::tr("See that %1 runs version %2", {node.text(), qint64(version)}),
-        "corosync-cmapctl runtime.members", rereadingTakes,
-        seesThat(
-            isRunning,
-            Message::tr(
-                "%1 does not run version %2 yet; its journal says why, by “journalctl -u corosync”",
-                {node.text(), qint64(version)})));
-}
-
-void addSteps(CorosyncDraft &draft)
-{
-    std::vector<Step> &steps = draft.plan.steps;
-    for (const NodeName &node : std::as_const(draft.writers)) {
-        steps.push_back(sameFileStep(draft, node));
-        steps.push_back(triedStep(draft, node));
-    }
-    for (const NodeName &node : std::as_const(draft.writers))
-        steps.push_back(placeStep(draft, node));
-    if (!draft.shared && !draft.members.isEmpty())
-        steps.push_back(reloadStep(draft.members.first()));
-    for (const NodeName &node : std::as_const(draft.members))
-        steps.push_back(runsStep(node, draft.version()));
+    const QString file = QString::fromLatin1(fileName);
+    Message title = draft.version() > 0
+        ? Message::tr("Activate version %1 of %2", {qint64(draft.version()), file})
+        : Message::tr("Activate %1", {file});
+    QStringList daemons;
+    if (std::ranges::count(draft.changes, Applies::OnRestart, &CorosyncChange::applies) > 0)
+        daemons << QStringLiteral("corosync");
+    if (std::ranges::count(draft.changes, Applies::OnQdeviceRestart, &CorosyncChange::applies) > 0)
+        daemons << QStringLiteral("corosync-qdevice");
+    if (daemons.isEmpty())
+        return title;
+    return Message::tr("%1 (restart %2 afterwards)",
+                       {MessageList{title}, daemons.join(QStringLiteral(", "))});
 }
 } // namespace
 
 ActionPlan planCorosyncActivation(const ActivationWish &wish, const ClusterSnapshot &snapshot)
 {
     const Verb verb{VerbKind::ActivateConfig};
-    CorosyncDraft draft{{verb, snapshot, planFor(verb, snapshot)}, wish};
+    LintContext facts = lintFacts(snapshot);
+    facts.runningCorosync = wish.running;
+    CorosyncDraft draft{{verb, snapshot, planFor(verb, snapshot)}, wish, facts};
     draft.plan.confirmation.reason = true;
-    draft.plan.title = Message::tr("Activate version %1 of %2",
-                                   {qint64(draft.version()), QString::fromLatin1(fileName)});
+    draft.plan.title = activationTitle(draft);
     feelNothing(draft.plan);
     findWriters(draft);
     checkOpened(draft);
     checkText(draft);
+    checkMembers(draft);
+    checkConnectedLinks(draft);
     checkPresentVotes(draft);
+    warnOfRunningQdevice(draft);
     warnOfNextFailure(draft);
     warnOfWatchdogs(draft);
     draft.plan.touches = draft.members;
@@ -332,7 +276,7 @@ ActionPlan planCorosyncActivation(const ActivationWish &wish, const ClusterSnaps
             draft.plan.touches << node;
     }
     if (!draft.plan.blocked())
-        addSteps(draft);
+        addActivationSteps(draft);
     return draft.plan;
 }
 } // namespace Core

@@ -11,12 +11,18 @@ namespace Core
 {
 namespace
 {
+// corosync keeps listing a removed device, with 0 votes, until it restarts.
+bool isQdeviceRemoved(const CorosyncQuorum &quorum, const ClusterConfig *file)
+{
+    return file && !file->quorumServer && (!quorum.qdevice || quorum.qdevice->votes == 0);
+}
 
 // Both ends tell of a link, and each node of the other one's votes: once is enough.
 void addVotesAndLinks(QList<Finding> &findings, const Machine &node)
 {
     QList<Finding> own;
-    if (const CorosyncQuorum *quorum = freshFact(node, node.corosync))
+    const CorosyncQuorum *quorum = freshFact(node, node.corosync);
+    if (quorum && !isQdeviceRemoved(*quorum, freshFact(node, node.configuration)))
         own = quorumFindings(*quorum, node.corosync.evidence);
     const auto isTold
         = [&findings](QStringView id) { return firstWith(findings, &Finding::id, id); };

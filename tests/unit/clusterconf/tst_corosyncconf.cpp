@@ -140,7 +140,7 @@ void TstCorosyncConf::whatIsWrong_data()
     };
     row("nothing", whole, "");
     row("no number", with("token: 3000", "token: 3s"), "C30");
-    row("a number that is too large", with("votes: 1", "votes: 5000000000"), "C30");
+    row("a number that is too large", with("token: 3000", "token: 5000000000"), "C30");
     row("no such cipher", with("aes256", "3des"), "C30");
     row("no version of the format", with("    version: 2\n", ""), "C31");
     row("a cipher without a hash", with("sha256", "none"), "C31");
@@ -182,8 +182,8 @@ void TstCorosyncConf::oneClickPutsItRight_data()
     row(with("token: 3000", "token: 200"), "set token to 3000");
     row(with("token: 3000", "token: 3001\n consensus: 3000"), "set consensus to 3602");
     row(with("    device {", "    auto_tie_breaker: 1\n    device {"), "set auto_tie_breaker to 0");
-    row(with("        votes: 1\n", "").replace("nodeid: 2", "nodeid: 2\n quorum_votes: 2"),
-        "set votes to 1");
+    row(with("        votes: 1\n", ""), "set votes to 1");
+    row(with("    device {", "    expected_votes: 2\n    device {"), "set expected_votes to 3");
     row(with("    provider: corosync_votequorum\n", ""), "set provider to corosync_votequorum");
 }
 
@@ -211,7 +211,8 @@ void TstCorosyncConf::whatAReloadDoesNotTake()
     QCOMPARE(idsOf(lintCorosync(QByteArray(next).replace("10.78.0.12", "10.79.0.12"), context)),
              u"C37"_s);
     // Not a part of a file, since another one runs.
-    QCOMPARE(idsOf(lintCorosync(QByteArray(next).replace("totem {", "tote {"), context)), u"C31"_s);
+    QCOMPARE(idsOf(lintCorosync(QByteArray(next).replace("totem {", "tote {"), context)),
+             u"C31 C38"_s);
     QCOMPARE(idsOf(lintCorosync(QByteArray(next).replace("name: duo", "name: trio"), context)),
              u"C38"_s);
 }
@@ -256,10 +257,12 @@ void TstCorosyncConf::changesAreToldBySetting()
     QStringList told;
     for (const ConfChange &change : *changes)
         told << logText(change.text);
-    QCOMPARE(told,
-             QStringList({u"totem: transport changed from knet to udpu"_s,
-                          u"node pve2: ring0_addr changed from 10.77.0.12 to 10.77.0.13"_s,
-                          u"totem: token removed, it was 3000"_s}));
+    QCOMPARE(
+        told,
+        QStringList(
+            {u"totem: transport changed from knet to udpu; stop corosync on all nodes first"_s,
+             u"node pve2: ring0_addr changed from 10.77.0.12 to 10.77.0.13; stop corosync on all nodes first"_s,
+             u"totem: token removed, it was 3000"_s}));
     QCOMPARE(changes->first().effect, Effect::Corosync);
     QVERIFY(!changesBetween(whole, "totem {"));
 }
@@ -294,11 +297,11 @@ void TstCorosyncConf::activatedOnceForBothNodesOfProxmoxVe()
     for (const Step &step : plan.steps)
         previews << step.info.preview;
     QCOMPARE(previews,
-             QStringList({u"sha256sum /etc/pve/corosync.conf"_s,
+             QStringList({u"corosync -v"_s, u"sha256sum /etc/pve/corosync.conf"_s,
                           u"corosync -t -c /etc/corosync/corosync.conf.new"_s,
                           u"mv /etc/corosync/corosync.conf.new /etc/pve/corosync.conf"_s,
                           u"corosync-cmapctl runtime.members"_s,
-                          u"corosync-cmapctl runtime.members"_s}));
+                          u"corosync-cmapctl runtime.members"_s, u"corosync-quorumtool -s"_s}));
     QVERIFY(PvePair::told(plan).contains("conf.watchdog"));
     QVERIFY(planActivation(wishFor(whole, now), now).blocked()); // its version is that of today
     ActivationWish stale = wishFor(next, now);
@@ -315,8 +318,12 @@ void TstCorosyncConf::aNewQuorumServerMayNotCostTheQuorum()
     const QByteArray next = with("config_version: 3", "config_version: 4");
     QVERIFY2(!planActivation(wishFor(next, now), now).blocked(),
              PvePair::told(planActivation(wishFor(next, now), now)).constData());
-    const ActionPlan more = planActivation(
-        wishFor(QByteArray(next).replace("nodeid: 2", "nodeid: 2\n quorum_votes: 3"), now), now);
+    const ActionPlan more
+        = planActivation(wishFor(QByteArray(next)
+                                     .replace("ffsplit", "lms")
+                                     .replace("nodeid: 2", "nodeid: 2\n quorum_votes: 3"),
+                                 now),
+                         now);
     QVERIFY2(PvePair::told(more).contains("conf.votes.present"), PvePair::told(more).constData());
 }
 

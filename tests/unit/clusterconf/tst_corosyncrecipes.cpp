@@ -180,7 +180,7 @@ void TstCorosyncRecipes::aLinkGetsItsNewAddressInTwoVersions()
     // In one version corosync would refuse the reload.
     const QStringList others{u"10.79.0.11"_s, u"10.79.0.12"_s};
     QCOMPARE(refusal(withSecondLink(gone->text, others, known(false, two, 3))),
-             u"the address of a link that runs cannot be changed from 10.77.0.11 to 10.79.0.11"_s);
+             u"ring0_addr of node pve1 cannot be changed on a running link"_s);
     const auto again = withSecondLink(gone->text, others, known(false, gone->text, 4));
     QVERIFY2(textOf(again).contains("    ring0_addr: 10.79.0.12\n"), textOf(again).constData());
     QCOMPARE(refusal(withoutLink(ofProxmoxVe, 0, proxmoxVe)),
@@ -201,6 +201,7 @@ void TstCorosyncRecipes::theQuorumServerTakesThePlaceOfTwoNode()
     for (const Message &step : recipe->steps)
         steps << logText(step);
     QVERIFY(steps[2].endsWith(u"corosync-qdevice-net-certutil -Q -n cellar 10.0.0.9 n1 n2"_s));
+    QVERIFY(steps[3].contains(u"SBD_WATCHDOG_TIMEOUT"_s));
     const auto changes = changesBetween(ofPacemaker, recipe->text);
     QVERIFY(changes);
     QVERIFY(std::any_of(changes->cbegin(), changes->cend(), [](const ConfChange &change) {
@@ -210,6 +211,10 @@ void TstCorosyncRecipes::theQuorumServerTakesThePlaceOfTwoNode()
 
 void TstCorosyncRecipes::andTwoNodeItsPlaceAgain()
 {
+    // The daemon fails when its section goes, so it is stopped before the activation.
+    const QList<Message> steps = withoutQuorumServer(withServer(), known(true)).value().steps;
+    QVERIFY(logText(steps[2]).contains(u"disable --now"_s));
+    QVERIFY(logText(steps[3]).startsWith(u"activate"_s));
     const LintContext now = known(true, withServer(), 1);
     const auto back = withoutQuorumServer(withServer(), now);
     QCOMPARE(
@@ -280,8 +285,7 @@ void TstCorosyncRecipes::whatDoesNotFitIsRefused_data()
     row(link("", "", {u"10.78.0.11"_s, {}}), "an address is missing");
     row(link("", "", {u"10.78.0.11"_s, u"10.78.0"_s}), "“10.78.0” is no address");
     row(link("", "", {u"10.78.0.11"_s, u"n2 }"_s}), "“n2 }” is no address");
-    row(link("", "", {u"10.78.0.11"_s, u"10.0.0.1"_s}),
-        "“10.0.0.1” stands in another place already");
+    row(link("", "", {u"10.78.0.11"_s, u"10.0.0.1"_s}), "“10.0.0.1” is used twice");
     row(link("quorum {", "quorum"),
         "line 20, column 1: neither a section nor a setting stands here");
     row(withQuorumServer(withServer(), u"q"_s, pacemaker), "there is a quorum server already");

@@ -49,6 +49,8 @@ private slots:
     void lintOfABadFileIsOne();
     void lintOfAMalformedFileSaysItsPlace();
     void lintAgainstTheRunningFile();
+    void lintForAReleaseAndAStack();
+    void aRefusalNamesTheExpectedInput();
     void lintSpeaksFrench();
     void diffByLineAndByMeaning();
     void diffAsText();
@@ -140,6 +142,24 @@ void TstBinomectlConf::lintAgainstTheRunningFile()
                                QByteArray(conf).replace("\"7\"", "\"8\""));
     QCOMPARE(raised.code, 0);
     QVERIFY(raised.output.contains("note C16: cluster: version changed from 7 to 8\n"));
+}
+
+void TstBinomectlConf::lintForAReleaseAndAStack()
+{
+    const QByteArray part = "totem {\ncrypto_cipher: 3des\ncrypto_hash: sha1\ntoken:5000\n}\n";
+    QCOMPARE(run({u"lint"_s, u"-"_s, u"--corosync"_s, u"2.4"_s}, part).code, 0);
+    QCOMPARE(run({u"lint"_s, u"-"_s, u"--corosync"_s, u"3.1"_s}, part).code, 1);
+    QCOMPARE(run({u"lint"_s, u"-"_s, u"--stack"_s, u"pve"_s}, part).code, 1);
+    QCOMPARE(run({u"lint"_s, u"-"_s, u"--corosync"_s}, part).code, 64);
+}
+
+void TstBinomectlConf::aRefusalNamesTheExpectedInput()
+{
+    QVERIFY(run({u"lint"_s, u"-"_s}, "resource r0 {\n}\n").output.contains("parse drbd-conf"));
+    QVERIFY(
+        run({u"parse"_s, u"crm-mon"_s}, "Cluster name: pair\n").errors.contains("--output-as=xml"));
+    QVERIFY(run({u"parse"_s, u"crm-mon"_s}, "<a>" + QByteArray(20'000, 'x') + "</a>")
+                .errors.contains("16"));
 }
 
 void TstBinomectlConf::lintSpeaksFrench()

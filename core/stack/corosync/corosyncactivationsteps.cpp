@@ -1,0 +1,126 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/corosyncactivationsteps.h"
+
+#include "core/action/configuration/nodeconffile.h"
+#include "core/parse/cursor.h"
+#include "core/stack/corosync/corosyncactivationchecks.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto reloadTakes = 60s;
+
+QString pathOn(const CorosyncDraft &draft, const NodeName &node, const QString &path)
+{
+    return draft.wish.rootPrefixes.value(node) + path;
+}
+
+Step sameFileStep(const CorosyncDraft &draft, const NodeName &node)
+{
+    const QString path = pathOn(draft, node, draft.files.committed);
+    const std::optional<ConfigFile> &file = machineOf(draft.snapshot, node).configFile.value;
+    const QByteArrayList expected{file ? file->sha256 : QByteArray(), sha256Of(draft.wish.text)};
+    const StepInfo info{Message::tr("Compare the files on %1 with what was opened", {node.text()}),
+                        QStringLiteral("sha256sum ") + path};
+    return lookStep(info, [=](Shell &on) -> Expected<void> {
+        const Expected<QByteArray> sum = sumOn(on, node, path);
+        if (!sum)
+            return tl::unexpected(sum.error());
+        if (expected.contains(*sum)) // the new one: a try before came that far
+            return {};
+        return unseen(Message::tr(
+            "%1 on %2 was changed by somebody else since it was opened: nothing was written",
+            {path, node.text()}));
+    });
+}
+
+// An older corosync takes the path from its environment alone.
+constexpr auto tryScript = R"(umask 077; cat >"$1.binome" || exit
+told=$(corosync -t -c "$1.binome" 2>&1); code=$?
+case $told in *"invalid option"*)
+ told=$(COROSYNC_MAIN_CONFIG_FILE=$1.binome corosync -t 2>&1); code=$?;;
+esac
+if [ $code = 0 ]; then exec mv -f "$1.binome" "$1"; fi
+rm -f "$1.binome"
+printf '%s\n' "$told" >&2
+exit $code)";
+
+// Outside of /etc/pve, whose every write goes to all nodes.
+Step triedStep(const CorosyncDraft &draft, const NodeName &node)
+{
+    const QString path = pathOn(draft, node, draft.files.local) + QStringLiteral(".new");
+    Command command = shellCommand(tryScript, {path}, draft.wish.text);
+    command.shownAs = QStringLiteral("corosync -t -c ") + path;
+    Step step = fileStep(
+        {.title = Message::tr("Test the new file with corosync on %1", {node.text()})}, command,
+        {node, path, sha256Of(draft.wish.text),
+         Message::tr("%1 on %2 does not hold what was written", {path, node.text()})},
+        LookAt::Once);
+    step.execute = [=](Shell &on) -> Expected<void> {
+        const Expected<CommandOutput> output = on.run(node, command);
+        if (!output)
+            return tl::unexpected(output.error());
+        if (output->exitCode == 0)
+            return {};
+        const QByteArray words = output->err.trimmed();
+        return failure(ErrorKind::CommandFailed,
+                       Message::tr("%1 does not accept the file: %2",
+                                   {node.text(), excerpt(words.split('\n').constLast())}),
+                       QString::fromUtf8(words));
+    };
+    return step;
+}
+
+// The former one is kept beside: where corosync never starts again, somebody has it at hand. The
+// second copy gives the new file the owner and mode of the old one.
+constexpr auto placeScript = R"(cp -p "$2" "$4" 2>/dev/null
+cp -p "$2" "$3" 2>/dev/null
+cat "$1" >"$3" && mv -f "$3" "$2" && rm -f "$1")";
+
+Step placeStep(const CorosyncDraft &draft, const NodeName &node)
+{
+    const QString tested = pathOn(draft, node, draft.files.local) + QStringLiteral(".new");
+    const QString path = pathOn(draft, node, draft.files.committed);
+    const QString beside = path + QStringLiteral(".binome");
+    Command command = shellCommand(
+        placeScript,
+        {tested, path, beside, pathOn(draft, node, draft.files.local) + QStringLiteral(".before")});
+    command.shownAs = QStringLiteral("mv %1 %2").arg(tested, path);
+    return fileStep({.title = Message::tr("Put it in its place on %1", {node.text()}),
+                     .timeout = reloadTakes,
+                     .pointOfNoReturn = true},
+                    command, {node, path, sha256Of(draft.wish.text)}, LookAt::UntilSeen);
+}
+
+// Once, and every corosync of the cluster reads its own file again.
+Step reloadStep(const NodeName &node)
+{
+    return commandStep({.title = Message::tr("Let every corosync read its file again"),
+                        .timeout = reloadTakes,
+                        .pointOfNoReturn = true},
+                       node,
+                       {.program = QStringLiteral("corosync-cfgtool"),
+                        .arguments = {QStringLiteral("-R")},
+                        .timeout = reloadTakes},
+                       [](const ClusterSnapshot &) { return Expected<void>(); });
+}
+} // namespace
+
+void addActivationSteps(CorosyncDraft &draft)
+{
+    draft.add(nodeCheckStep(draft));
+    for (const NodeName &node : std::as_const(draft.writers)) {
+        draft.add(sameFileStep(draft, node));
+        draft.add(triedStep(draft, node));
+    }
+    for (const NodeName &node : std::as_const(draft.writers))
+        draft.add(placeStep(draft, node));
+    if (!draft.shared && !draft.members.isEmpty())
+        draft.add(reloadStep(draft.members.first()));
+    addVerificationSteps(draft);
+}
+} // namespace Core

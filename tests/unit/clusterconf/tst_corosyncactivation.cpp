@@ -1,0 +1,178 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/testmain.h"
+#include "tests/unit/pvepair.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+const QByteArray runningOnPair
+    = QByteArray("totem {;version: 2;cluster_name: duo;config_version: 3;};nodelist {;"
+                 "node {;name: pve1;nodeid: 1;ring0_addr: 10.77.0.11;ring1_addr: 10.78.0.11;};"
+                 "node {;name: pve2;nodeid: 2;ring0_addr: 10.77.0.12;ring1_addr: 10.78.0.12;};};"
+                 "quorum {;provider: corosync_votequorum;device {;model: net;votes: 1;net {;host: "
+                 "qs;};};};")
+          .replace(';', '\n');
+
+ActionPlan activationWith(const QByteArray &from, const QByteArray &to, const ClusterSnapshot &now)
+{
+    ActivationWish wish;
+    wish.running = runningOnPair;
+    wish.text = QByteArray(runningOnPair).replace("version: 3", "version: 4").replace(from, to);
+    wish.openedSha256 = now.machines[pve1].configFile.value->sha256;
+    return planActivation(wish, now);
+}
+
+ClusterSnapshot underPacemaker(const PvePair &pair = {})
+{
+    ClusterSnapshot now = pair.snapshot();
+    for (const NodeName &node : {pve1, pve2})
+        now.machines[node].providers = {u"corosync"_s, u"pacemaker"_s};
+    return recognised(now);
+}
+
+// Returns fixed output for each node. A wait ends after its first pause.
+class FixedOutputShell : public Shell
+{
+public:
+    QHash<NodeName, QByteArray> output;
+    ClusterSnapshot snapshot;
+    QList<std::chrono::milliseconds> pauses;
+
+    Expected<CommandOutput> run(const NodeName &on, const Command &) override
+    {
+        CommandOutput result;
+        result.exitCode = 0;
+        result.out = output.value(on);
+        return result;
+    }
+    Expected<PowerState> power(const BmcWay &) override { return PowerState::Unknown; }
+    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
+    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    SnapshotPtr freshSnapshot() override { return std::make_shared<ClusterSnapshot>(snapshot); }
+    bool sleepFor(std::chrono::milliseconds time) override
+    {
+        pauses << time;
+        return pauses.size() < 2;
+    }
+    void tell(const StepProgress &) override { }
+
+    QString errorOf(const Step &step) // empty: it succeeds
+    {
+        pauses.clear();
+        const Expected<void> done
+            = step.execute(*this).and_then([&] { return step.verify(*this); });
+        return done ? QString() : logText(done.error().what);
+    }
+};
+} // namespace
+
+class TstCorosyncActivation : public QObject
+{
+    Q_OBJECT
+private slots:
+    // Of the two links in the file, only link 0 is connected.
+    void aConnectedLinkMustStay()
+    {
+        const ClusterSnapshot now = PvePair().snapshot();
+        QVERIFY(!activationWith("ring1_addr", "# ring1_addr", now).blocked());
+        const ActionPlan plan = activationWith("ring0_addr", "# ring0_addr", now);
+        QVERIFY2(plan.blocked() && PvePair::told(plan).contains("conf.links"),
+                 PvePair::told(plan).constData());
+    }
+
+    void aMemberMustStay()
+    {
+        const ActionPlan plan = activationWith("nodeid: 2", "nodeid: 5", PvePair().snapshot());
+        QVERIFY(PvePair::told(plan).contains("conf.member.removed"));
+    }
+
+    void everyMemberMustGetTheFile()
+    {
+        ClusterSnapshot now = underPacemaker();
+        QVERIFY(!activationWith("host: qs", "host: qs2", now).blocked());
+        now.machines[pve2].contact.state = ContactState::Silent;
+        QVERIFY(PvePair::told(activationWith("host: qs", "host: qs2", now))
+                    .contains("conf.member.unreachable"));
+    }
+
+    void aPendingRestartIsInThePlanAndItsTitle()
+    {
+        const ActionPlan plan
+            = activationWith("host: qs", "host: qs\nalgorithm: lms", PvePair().snapshot());
+        QVERIFY(PvePair::told(plan).contains("algorithm takes effect only after a restart"));
+        QVERIFY(logText(plan.title).contains(u"restart corosync-qdevice"));
+    }
+
+    void disarmedHaNeedsNoWarning()
+    {
+        PvePair pair;
+        pair.disarmed = true;
+        QVERIFY(
+            !PvePair::told(activationWith("qs", "qs2", pair.snapshot())).contains("conf.watchdog"));
+    }
+
+    void doneRequiresTheMembersAndVotes()
+    {
+        const ActionPlan plan = activationWith("qs", "qs2", PvePair().snapshot());
+        FixedOutputShell shell;
+        shell.snapshot = PvePair().snapshot();
+        QCOMPARE(shell.errorOf(plan.steps.back()), QString());
+        QVERIFY(shell.pauses.first() > std::chrono::milliseconds(3000 + 3600)); // token, consensus
+        shell.snapshot = PvePair{.dead = pve2}.snapshot();
+        QVERIFY(shell.errorOf(plan.steps.back()).contains(u"no longer lists pve2"));
+        shell.snapshot = PvePair{.thirdVote = "A,NV,NMW"}.snapshot();
+        QCOMPARE(shell.errorOf(plan.steps.back()), u"pve1 counts 2 votes instead of 3"_s);
+    }
+
+    void withoutAVersionTheValuesAreTheProof()
+    {
+        const ActionPlan plan
+            = activationWith("config_version: 4", "token: 5000", underPacemaker());
+        QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+        const Step &step = plan.steps[plan.steps.size() - 2];
+        FixedOutputShell shell;
+        shell.output[pve2] = "totem.token (u32) = 3000\n";
+        QVERIFY(shell.errorOf(step).contains(u"totem.token"));
+        shell.output[pve2] = "totem.token (u32) = 5000\n";
+        QCOMPARE(shell.errorOf(step), QString());
+    }
+
+    void eachNodeIsCheckedBeforeAnyWrite()
+    {
+        const auto errorWith
+            = [](const QByteArray &from, const QByteArray &to, const QByteArray &peer) {
+                  FixedOutputShell shell;
+                  shell.output = {{pve1, "Corosync Cluster Engine, version '3.1.7'\nkey aa  -\n"},
+                                  {pve2, "Corosync Cluster Engine, version " + peer}};
+                  return shell.errorOf(activationWith(from, to, underPacemaker()).steps.at(0));
+              };
+        QCOMPARE(errorWith("duo", "duo\nsecauth: on", "'3.1.7'\nkey aa  -\n"), QString());
+        QVERIFY(errorWith("duo", "duo\nsecauth: on", "'3.1.7'\nkey bb  -\n").contains(u"differs"));
+        QVERIFY(errorWith("duo", "duo\nsecauth: on", "'3.0.4'\nkey aa  -\n").contains(u"3.0.4"));
+        const QByteArray longerSync = "model: net\nsync_timeout: 40000";
+        const QByteArray sbd = "'3.1.7'\nkey aa  -\nsbd running\n";
+        QVERIFY(errorWith("model: net", longerSync, sbd).startsWith(u"SBD would reset pve2"));
+        QCOMPARE(errorWith("model: net", longerSync, sbd + "SBD_WATCHDOG_TIMEOUT=45\n"), QString());
+        QCOMPARE(errorWith("model: net", longerSync, sbd + "SBD_DEVICE=\"/dev/sdb\"\n"), QString());
+    }
+
+    void aRemovedQuorumDeviceIsNoFinding()
+    {
+        ClusterSnapshot now = PvePair{.registered = {false, false}}.snapshot();
+        QVERIFY(PvePair::found(healthOf(now), u"corosync.thirdvote"_s));
+        for (const NodeName &node : {pve1, pve2}) {
+            now.machines[node].configuration.value->quorumServer.reset();
+            now.machines[node].corosync.value->qdevice->votes = 0;
+        }
+        QVERIFY(!PvePair::found(healthOf(now), u"corosync.thirdvote"_s));
+    }
+};
+
+BINOME_TEST(TstCorosyncActivation)
+#include "tst_corosyncactivation.moc"
