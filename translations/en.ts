@@ -201,6 +201,7 @@
     </message>
     <message numerus="yes">
         <source>%n guest(s) are not copied any more: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>
             <numerusform>%n guest is not copied any more: %1</numerusform>
             <numerusform>%n guests are not copied any more: %1</numerusform>
@@ -255,6 +256,13 @@
         <translation>
             <numerusform>%n clone running</numerusform>
             <numerusform>%n clones running</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) replicated on schedule</source>
+        <translation>
+            <numerusform>%n guest replicated on schedule</numerusform>
+            <numerusform>%n guests replicated on schedule</numerusform>
         </translation>
     </message>
 </context>

@@ -6750,6 +6750,7 @@
     </message>
     <message>
         <source>No node tells that the HA manager works: without quorum it does nothing</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucun nœud ne dit que le gestionnaire HA travaille&#xa0;: sans quorum il ne fait rien</translation>
     </message>
     <message>
@@ -7010,14 +7011,17 @@
     </message>
     <message>
         <source>the oldest copy is of %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>la plus vieille copie est du %1</translation>
     </message>
     <message>
         <source>nothing was copied yet</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>rien n’a encore été copié</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) are not copied any more: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>
             <numerusform>%n VM n’est plus copiée&#xa0;: %1</numerusform>
             <numerusform>%n VM ne sont plus copiées&#xa0;: %1</numerusform>
@@ -7025,6 +7029,7 @@
     </message>
     <message>
         <source>Each guest is copied now and then</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Chaque VM est copiée de temps en temps</translation>
     </message>
     <message>
@@ -7053,6 +7058,7 @@
     </message>
     <message>
         <source>restart on %1 with old data: its replication fails</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>redémarrage sur %1 avec de vieilles données&#xa0;: sa réplication échoue</translation>
     </message>
     <message>
@@ -7154,6 +7160,7 @@
     </message>
     <message>
         <source>Down until %1 is back, as HA leaves them where they are: %3. Its maintenance moves them first, while they run</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrêtées jusqu’au retour de %1, car la HA les laisse où elles sont&#xa0;: %3. Sa maintenance les déplace d’abord, à chaud</translation>
     </message>
     <message>
@@ -10604,6 +10611,253 @@
     <message>
         <source>Test the new file with corosync on %1</source>
         <translation>Tester le nouveau fichier avec corosync sur %1</translation>
+    </message>
+    <message>
+        <source>when the replication schedule “%1” is due</source>
+        <translation>quand la planification de réplication «&#xa0;%1&#xa0;» arrive à échéance</translation>
+    </message>
+    <message>
+        <source>the replica is %1 old, with schedule %2</source>
+        <translation>le réplica date de %1, pour une planification %2</translation>
+    </message>
+    <message>
+        <source>replication failed</source>
+        <translation>la réplication a échoué</translation>
+    </message>
+    <message>
+        <source>replication failed: %1</source>
+        <translation>la réplication a échoué&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>the replica is %1 old; %2</source>
+        <translation>le réplica date de %1&#xa0;; %2</translation>
+    </message>
+    <message>
+        <source>the first replication is still running</source>
+        <translation>la première réplication est encore en cours</translation>
+    </message>
+    <message>
+        <source>the first replication has not completed</source>
+        <translation>la première réplication n’est pas terminée</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) replicated on schedule</source>
+        <translation>
+            <numerusform>%n VM répliquée selon sa planification</numerusform>
+            <numerusform>%n VM répliquées selon leur planification</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the oldest replica is %1 old</source>
+        <translation>le plus ancien réplica date de %1</translation>
+    </message>
+    <message>
+        <source>the oldest replica is %1 old; local disks without a replica: %2</source>
+        <translation>le plus ancien réplica date de %1&#xa0;; disques locaux sans réplica&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>No replica yet: %1</source>
+        <translation>Pas encore de réplica&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Replication disabled: %1</source>
+        <translation>Réplication désactivée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Replication overdue: %1</source>
+        <translation>Réplication en retard&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Replication failed: %1</source>
+        <translation>Échec de la réplication&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Replication unknown: %1</source>
+        <translation>État de la réplication inconnu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>the replica is %1 old, and its job is disabled</source>
+        <translation>le réplica date de %1, et sa tâche est désactivée</translation>
+    </message>
+    <message>
+        <source>its replication job is disabled</source>
+        <translation>sa tâche de réplication est désactivée</translation>
+    </message>
+    <message>
+        <source>%1 has no replica of its disks: %2</source>
+        <translation>%1 n’a pas de réplica de ses disques&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>restart on %1 with old data: %2</source>
+        <translation>redémarrage sur %1 avec des données anciennes&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not running on %2</source>
+        <translation>%1 ne tourne pas sur %2</translation>
+    </message>
+    <message>
+        <source>pve-ha-lrm on %1 has not reported for %2</source>
+        <translation>pve-ha-lrm sur %1 n’a pas écrit son état depuis %2</translation>
+    </message>
+    <message>
+        <source>pve-ha-lrm on %1 has lost its lock</source>
+        <translation>pve-ha-lrm sur %1 a perdu son verrou</translation>
+    </message>
+    <message>
+        <source>pve-ha-lrm on %1 is in mode “%2”</source>
+        <translation>pve-ha-lrm sur %1 est en mode «&#xa0;%2&#xa0;»</translation>
+    </message>
+    <message>
+        <source>no pve-ha-crm is active as HA manager</source>
+        <translation>aucun pve-ha-crm n’est actif comme gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>whether pve-ha-lrm is running on %1</source>
+        <translation>si pve-ha-lrm tourne sur %1</translation>
+    </message>
+    <message>
+        <source>the HA manager is idle: no guest is under HA</source>
+        <translation>le gestionnaire HA est inactif&#xa0;: aucune VM n’est sous HA</translation>
+    </message>
+    <message>
+        <source>the HA manager does not count %1 as online</source>
+        <translation>le gestionnaire HA ne considère pas %1 comme en ligne</translation>
+    </message>
+    <message>
+        <source>the HA services are running on %1</source>
+        <translation>les services HA tournent sur %1</translation>
+    </message>
+    <message>
+        <source>%1 is moving from %2 to %3</source>
+        <translation>%1 est en cours de déplacement de %2 vers %3</translation>
+    </message>
+    <message>
+        <source>%1 is in state “%2” on %3</source>
+        <translation>%1 est dans l’état «&#xa0;%2&#xa0;» sur %3</translation>
+    </message>
+    <message>
+        <source>%1 is starting on %2</source>
+        <translation>%1 démarre sur %2</translation>
+    </message>
+    <message>
+        <source>not known: whether the HA manager works</source>
+        <translation>inconnu&#xa0;: si le gestionnaire HA fonctionne</translation>
+    </message>
+    <message>
+        <source>Moving %1 to %2 failed</source>
+        <translation>Le déplacement de %1 vers %2 a échoué</translation>
+    </message>
+    <message>
+        <source>%1 failed to start on %2</source>
+        <translation>Le démarrage de %1 sur %2 a échoué</translation>
+    </message>
+    <message>
+        <source>The HA manager has not reached the expected state (%1)</source>
+        <translation>Le gestionnaire HA n’a pas atteint l’état attendu (%1)</translation>
+    </message>
+    <message>
+        <source>HA cannot continue until this is fixed: %1</source>
+        <translation>La HA ne peut pas continuer tant que ce problème subsiste&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>of its replicated disks only the changes are sent: %1</source>
+        <translation>pour ses disques répliqués, seules les modifications sont envoyées&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>If %1 has not shut down after 60 s, the command fails</source>
+        <translation>Si %1 ne s’est pas arrêté après 60 s, la commande échoue</translation>
+    </message>
+    <message>
+        <source>If %1 has not shut down after 60 s, HA powers it off, and unsaved data is lost</source>
+        <translation>Si %1 ne s’est pas arrêtée après 60 s, la HA l’éteint, et les données non enregistrées sont perdues</translation>
+    </message>
+    <message>
+        <source>HA would move %1 straight back, because group %3 prefers %2. Change its priorities or set nofailback</source>
+        <translation>La HA ramènerait aussitôt %1, car le groupe %3 préfère %2. Modifiez ses priorités ou activez nofailback</translation>
+    </message>
+    <message>
+        <source>HA would move %1 straight back, because rule %3 prefers %2. Change its priorities or disable failback</source>
+        <translation>La HA ramènerait aussitôt %1, car la règle %3 préfère %2. Modifiez ses priorités ou désactivez failback</translation>
+    </message>
+    <message>
+        <source>Shut down and restarted on %1: %2</source>
+        <translation>Arrêt puis redémarrage sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 is an HA resource in state “ignored”. To manage it again, run: ha-manager set %2 --state started</source>
+        <translation>%1 est une ressource HA dans l’état «&#xa0;ignored&#xa0;». Pour la gérer de nouveau, lancez&#xa0;: ha-manager set %2 --state started</translation>
+    </message>
+    <message>
+        <source>%1 is removed from HA rule %2. Adding the guest again does not restore that</source>
+        <translation>%1 est retirée de la règle HA %2. La remettre sous HA ne l’y replace pas</translation>
+    </message>
+    <message>
+        <source>%1 is removed from HA group %2. Adding the guest again does not restore that</source>
+        <translation>%1 est retirée du groupe HA %2. La remettre sous HA ne l’y replace pas</translation>
+    </message>
+    <message>
+        <source>HA rule %2 is deleted, because %1 is its only resource. Adding the guest again does not restore it</source>
+        <translation>La règle HA %2 est supprimée, car %1 en est la seule ressource. Remettre la VM sous HA ne la rétablit pas</translation>
+    </message>
+    <message>
+        <source>HA rules keep these guests running on %1: %2</source>
+        <translation>Des règles HA maintiennent ces VM en marche sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>These guests return to %1: %2</source>
+        <translation>Ces VM reviennent sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Down until %1 is back, as HA leaves them where they are: %3</source>
+        <translation>À l’arrêt jusqu’au retour de %1, car la HA les laisse en place&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>%1 starts from its replica and loses the changes since the last replication. Migrate it first to keep them</source>
+        <translation>%1 démarre depuis son réplica et perd les modifications faites depuis la dernière réplication. Migrez-la d’abord pour les conserver</translation>
+    </message>
+    <message>
+        <source>Shut down, and HA cannot start them on %1: %2</source>
+        <translation>Arrêt, sans que la HA puisse les démarrer sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Shut down, and started on %1 about 2 minutes later: %2</source>
+        <translation>Arrêt, puis démarrage sur %1 environ 2 minutes plus tard&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>With shutdown policy “migrate”, %1 would wait forever for guests that HA rules keep there. Stop them first: %2</source>
+        <translation>Avec la politique d’arrêt «&#xa0;migrate&#xa0;», %1 attendrait indéfiniment les VM que des règles HA y retiennent. Arrêtez-les d’abord&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The HA shutdown policy is “%1”. To avoid an outage of VMs, put %2 into maintenance first</source>
+        <translation>La politique d’arrêt HA est «&#xa0;%1&#xa0;». Pour éviter une interruption des VM, mettez d’abord %2 en maintenance</translation>
+    </message>
+    <message>
+        <source>Wait until the HA guests of %1 are running</source>
+        <translation>Attendre que les VM sous HA de %1 soient en marche</translation>
+    </message>
+    <message>
+        <source>The login on %1 may not read /etc/pve, so the state of the cluster is unknown. Log in as root, or allow this user to use sudo</source>
+        <translation>Le compte utilisé sur %1 ne peut pas lire /etc/pve&#xa0;: l’état du cluster est inconnu. Connectez-vous en root, ou autorisez ce compte à utiliser sudo</translation>
+    </message>
+    <message>
+        <source>HA cannot recover guests on %1: %2</source>
+        <translation>La HA ne peut pas relancer de VM sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The HA manager is not active. It needs quorum and a running pve-ha-crm</source>
+        <translation>Le gestionnaire HA n’est pas actif. Il lui faut le quorum et un pve-ha-crm en marche</translation>
+    </message>
+    <message>
+        <source>HA would not carry out the command: %1</source>
+        <translation>La HA n’exécuterait pas la commande&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Containers are shut down and restart on %1: %2</source>
+        <translation>Les conteneurs sont arrêtés puis redémarrent sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%2 has a replica of the disks of %1, so only the changes are sent</source>
+        <translation>%2 a un réplica des disques de %1&#xa0;: seules les modifications sont envoyées</translation>
     </message>
 </context>
 <context>

@@ -41,7 +41,10 @@ struct ArgumentText {
     QString operator()(std::chrono::milliseconds time) const { return durationText(time, locale); }
     QString operator()(const QDateTime &time) const
     {
-        return locale.toString(time.toLocalTime().time(), QStringLiteral("HH:mm:ss"));
+        const QDateTime local = time.toLocalTime();
+        if (local.date() == QDate::currentDate())
+            return locale.toString(local.time(), QStringLiteral("HH:mm:ss"));
+        return locale.toString(local, QStringLiteral("yyyy-MM-dd HH:mm:ss"));
     }
     QString operator()(const MessageList &messages) const
     {

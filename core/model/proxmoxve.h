@@ -6,7 +6,10 @@
 
 #include <QDateTime>
 #include <QList>
+#include <QMap>
+#include <QStringList>
 
+#include <chrono>
 #include <optional>
 
 // What the files of /etc/pve tell of a cluster of Proxmox VE 4 to 9. Each node has its own copy,
@@ -80,27 +83,59 @@ struct PveHaService {
     NodeName home; // where it returns to after a maintenance; empty: none
     bool running = false; // as its node last told
     QList<NodeName> failedNodes; // where it did not start
+    QString moveId; // differs for each attempt to move it; empty: it is not moving
     friend bool operator==(const PveHaService &, const PveHaService &) = default;
 };
 
-// What keeps guests under HA off a node, so that they stay down when theirs is lost: a strict rule
-// or a restricted group.
+enum class PveRuleKind : quint8 { Nodes, Apart, Together };
+
+// An enabled HA rule (release 9) or an HA group (up to release 8).
 struct PveHaRule {
     QString name;
+    PveRuleKind kind = PveRuleKind::Nodes;
     QList<ServiceName> services;
-    QList<NodeName> nodes; // where alone they may run; empty: anywhere, but no two on one node
+    QMap<NodeName, int> priorities; // of kind Nodes; the highest is preferred
+    bool strict = false; // of kind Nodes: the services run on no other node
+    bool isGroup = false;
     friend bool operator==(const PveHaRule &, const PveHaRule &) = default;
 };
 
-// /etc/pve/ha/manager_status, written every ten seconds by the node that decides.
+// An entry of /etc/pve/ha/resources.cfg.
+struct PveHaResource {
+    ServiceName name;
+    bool ignored = false;
+    bool failback = true; // the manager moves it to a preferred node as soon as it can
+    friend bool operator==(const PveHaResource &, const PveHaResource &) = default;
+};
+
+// /etc/pve/nodes/NODE/lrm_status, which pve-ha-lrm rewrites every few seconds while it has quorum.
+struct PveLrm {
+    NodeName node;
+    QString state; // "wait_for_agent_lock", "active", "maintenance", "lost_agent_lock"
+    QString mode; // "active", "maintenance", "disarm", "restart", "shutdown"
+    std::optional<std::chrono::minutes> silentFor; // none: the file is current
+    friend bool operator==(const PveLrm &, const PveLrm &) = default;
+};
+
+// What happens to the HA guests of a node that shuts down or reboots (datacenter.cfg).
+enum class PveShutdownPolicy : quint8 { Conditional, Freeze, Failover, Migrate };
+
+// /etc/pve/ha/manager_status, written every ten seconds by the node that decides, and the other
+// files that the HA stack acts on.
 struct PveHaStatus {
     NodeName decides; // "master"; empty: none yet
     QDateTime at;
     bool disarmed = false; // nobody is fenced and nothing recovered, by order
+    bool disarming = false; // requested, and not every node has followed yet
     bool old = false; // nobody has written it for half a minute: it tells how it was
+    bool idle = false; // no guest is under HA, so the manager writes nothing; never `old`
     QList<PveHaNode> nodes; // by name
     QList<PveHaService> services; // by name
     QList<PveHaRule> rules;
+    QList<PveHaResource> resources;
+    QList<PveLrm> lrms;
+    PveShutdownPolicy shutdownPolicy = PveShutdownPolicy::Conditional;
+    QStringList stoppedUnits; // HA daemons that systemd does not run on the node that was asked
     friend bool operator==(const PveHaStatus &, const PveHaStatus &) = default;
 };
 
@@ -112,6 +147,9 @@ struct PveCopy {
     std::optional<QDateTime> last; // that ended well; none: never yet
     int failures = 0; // since then
     QString error; // of the last try; empty: it went well
+    bool running = false;
+    std::chrono::seconds duration{0}; // of the last try
+    QDateTime readAt; // by the node's clock and with its UTC offset; invalid: not known
     friend bool operator==(const PveCopy &, const PveCopy &) = default;
 };
 using PveCopies = QList<PveCopy>;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/storage.h"
 
+#include <QRegularExpression>
+
 namespace Core
 {
 bool isShared(const Storage &storage)
@@ -12,6 +14,25 @@ bool isShared(const Storage &storage)
         QStringLiteral("iscsidirect"), QStringLiteral("cephfs"),    QStringLiteral("pbs"),
         QStringLiteral("zfs"),         QStringLiteral("drbd")};
     return storage.shared || types.contains(storage.type);
+}
+
+bool isCloudInit(const GuestDisk &disk)
+{
+    static const QRegularExpression name(QStringLiteral(R"((^|/)(vm-\d+-)?cloudinit(\.\w+)?$)"));
+    return !disk.storage.isEmpty() && name.match(disk.volume).hasMatch();
+}
+
+bool isLocal(const GuestDisk &disk, const Storage &storage)
+{
+    return !isShared(storage) && !disk.markedShared && !isCloudInit(disk);
+}
+
+// Of the built-in storage types only local ZFS can be replicated, and a job skips the volumes that
+// another guest owns. A linked clone is named "base-9000-disk-0/vm-100-disk-0".
+bool isReplicable(const GuestDisk &disk, const Storage &storage)
+{
+    const QString owner = disk.volume.section(u'/', -1).section(u'-', 1, 1);
+    return storage.type == u"zfspool" && !disk.skipsReplication && owner.toInt() == disk.guest;
 }
 
 // "vm-100-disk-1" is its name; of "pm-12cf742a_100" what stands before the guest (linstor-proxmox).

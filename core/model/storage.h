@@ -34,8 +34,16 @@ struct GuestDisk {
     QString storage; // empty: a path on the node
     QString volume; // "vm-100-disk-1"; the path without a storage
     int line = 0; // of the answer that told it, from 1; 0: not known
+    bool markedShared = false; // "shared=1": the administrator provides it on every node
+    bool skipsReplication = false; // "replicate=0", or a CD image
     friend bool operator==(const GuestDisk &, const GuestDisk &) = default;
 };
+// Proxmox VE regenerates such a drive at each start.
+bool isCloudInit(const GuestDisk &disk);
+// Whether the guest needs this disk and only its own node has the original.
+bool isLocal(const GuestDisk &disk, const Storage &storage);
+// Whether a replication job of the guest includes this disk.
+bool isReplicable(const GuestDisk &disk, const Storage &storage);
 // LINSTOR makes a resource of each disk; empty: this one is on another storage.
 ResourceName linstorResourceOf(const GuestDisk &disk, const Storage &storage);
 // What a guest's file says about moving it (qm.conf(5)).
@@ -51,12 +59,13 @@ struct GuestSettings {
     QStringList bridges = {}; // that its network cards hang on: "vmbr0"
     friend bool operator==(const GuestSettings &, const GuestSettings &) = default;
 };
-// A job of Proxmox VE's storage replication: the guest's volumes are copied to `target` every now
-// and then, fifteen minutes unless told otherwise.
+// A job of Proxmox VE's storage replication: the guest's volumes are copied to `target` on a
+// schedule.
 struct GuestCopy {
     int guest = 0;
     NodeName target;
     bool disabled = false;
+    QString schedule = QStringLiteral("*/15"); // a calendar event
     friend bool operator==(const GuestCopy &, const GuestCopy &) = default;
 };
 struct GuestStorage {

@@ -4,6 +4,7 @@
 
 #include "core/model/divergence.h"
 #include "core/model/firstof.h"
+#include "core/model/replicationjob.h"
 #include "core/model/resourceuse.h"
 
 #include <algorithm>
@@ -174,32 +175,25 @@ void Takeover::seeCopy(GuestFate &fate, const ReplicationView &copy, const NodeN
 
 bool Takeover::isCopied(int guest, const NodeName &to) const
 {
-    return firstOf(m_files->copies, [&](const GuestCopy &one) {
-        return one.guest == guest && one.target == to && !one.disabled;
-    });
+    return replicationTo(guest, to, *m_files);
 }
 
-// A copy some minutes old is what such a cluster is meant to go on with; one that is no longer made
-// is not.
+// Such a cluster is designed to continue from a replica that is on schedule.
 void Takeover::seeReplicated(GuestFate &fate, const NodeName &to) const
 {
-    for (const Teller<PveCopies> &node : tellersOf(m_snapshot, &Machine::pveCopies)) {
-        const PveCopy *copy = firstOf(node.told, [&](const PveCopy &one) {
-            return one.guest == fate.id && one.target == to;
-        });
-        if (!copy)
-            continue;
-        fate.evidence << node.evidence;
-        if (copy->failures > 0 || !copy->last)
-            return worsen(
-                fate, Fate::RestartsOnOldData, "rule 13",
-                QT_TRANSLATE_NOOP("Core", "restart on %1 with old data: its replication fails"),
-                {to.text()});
+    const ReplicationJob job = judgeReplication(*replicationTo(fate.id, to, *m_files), m_snapshot);
+    fate.evidence << job.evidence;
+    const QList<Argument> words{to.text(), MessageList{job.detail}};
+    if (job.state == ReplicaState::Unknown)
+        worsen(fate, Fate::Unknown, "rule 13", job.detail.source, job.detail.args);
+    else if (!job.hasReplica)
+        worsen(fate, Fate::StaysDown, "rule 20",
+               QT_TRANSLATE_NOOP("Core", "%1 has no replica of its disks: %2"), words);
+    else if (job.state != ReplicaState::Current)
+        worsen(fate, Fate::RestartsOnOldData, "rule 13",
+               QT_TRANSLATE_NOOP("Core", "restart on %1 with old data: %2"), words);
+    else if (fate.fate == Fate::Restarts)
         fate.why = Message::tr("restart on %1 with the data of its last replication", {to.text()});
-        return;
-    }
-    worsen(fate, Fate::Unknown, "rule 13",
-           QT_TRANSLATE_NOOP("Core", "when it was last replicated to %1"), {to.text()});
 }
 
 void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &to, bool apart) const
@@ -209,6 +203,8 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
         return worsen(fate, Fate::StaysDown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "storage.cfg does not give %1 to %2"),
                       {disk.storage, to.text()});
+    if (isCloudInit(disk))
+        return;
     if (m_groupsSeen.contains(storage.volumeGroup))
         fate.evidence << m_groupsSeen.value(storage.volumeGroup);
     if (const ReplicationView *copy = below(disk))
@@ -220,9 +216,9 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
         return worsen(fate, Fate::Unknown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "on which device the volume group %1 lies"),
                       {storage.volumeGroup});
-    if (!isShared(storage) && isCopied(disk.guest, to))
+    if (isLocal(disk, storage) && isReplicable(disk, storage) && isCopied(disk.guest, to))
         return seeReplicated(fate, to);
-    if (!isShared(storage))
+    if (isLocal(disk, storage))
         return worsen(
             fate, Fate::StaysDown, "rule 20",
             QT_TRANSLATE_NOOP("Core", "the drive %1 is on its node alone: %2"),

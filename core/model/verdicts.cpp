@@ -3,6 +3,7 @@
 #include "core/model/verdicts.h"
 
 #include "core/model/clusterkind.h"
+#include "core/model/replicationjob.h"
 
 #include <QSet>
 
@@ -113,29 +114,8 @@ Verdict dataVerdict(const QList<ReplicationView> &views)
 
 Verdict copiesVerdict(const ClusterSnapshot &snapshot)
 {
-    QStringList late;
-    std::optional<QDateTime> oldest;
-    QList<EvidenceRef> evidence;
-    for (const Teller<PveCopies> &node : tellersOf(snapshot, &Machine::pveCopies)) {
-        if (!node.told.isEmpty())
-            evidence << node.evidence;
-        for (const PveCopy &copy : node.told) {
-            if (copy.failures > 0 || !copy.last)
-                late << QString::number(copy.guest);
-            if (copy.last && (!oldest || *copy.last < *oldest))
-                oldest = copy.last;
-        }
-    }
-    if (evidence.isEmpty())
-        return dataVerdict({});
-    const Message age = oldest ? Message::tr("the oldest copy is of %1", {*oldest})
-                               : Message::tr("nothing was copied yet");
-    if (!late.isEmpty())
-        return {VerdictState::Warning,
-                message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) are not copied any more: %1"),
-                        {late.join(QStringLiteral(", "))}, int(late.size())),
-                age, evidence};
-    return {VerdictState::Ok, Message::tr("Each guest is copied now and then"), age, evidence};
+    const std::optional<Verdict> jobs = replicationJobsVerdict(snapshot);
+    return jobs ? *jobs : dataVerdict({});
 }
 
 void addDataFindings(QList<Finding> &findings, const QList<ReplicationView> &views)

@@ -62,7 +62,7 @@ std::optional<Bytes> sizeOf(QByteArrayView value)
 
 bool isDrive(QByteArrayView key)
 {
-    return isNumbered({"ide", "sata", "scsi", "virtio"}, key);
+    return isNumbered({"ide", "sata", "scsi", "virtio", "efidisk", "tpmstate"}, key);
 }
 
 void takeSetting(GuestSettings &guest, const KeyValue &pair, int line)

@@ -36,9 +36,40 @@ bool isVolume(QByteArrayView key)
         || (key.startsWith("mp") && number<int>(key.sliced(2)));
 }
 
+// The options of a drive or mount point. The volume may come anywhere, with or without its key.
+struct DriveOptions {
+    QByteArrayView volume;
+    bool shared = false;
+    bool skipsReplication = false;
+};
+
+DriveOptions driveOptionsOf(QByteArrayView text)
+{
+    DriveOptions drive;
+    for (Cursor cursor(text); !cursor.rest().isEmpty(); cursor.skip(',')) {
+        const QByteArrayView option = withoutBlanks(cursor.until(','));
+        const qsizetype equals = option.indexOf('=');
+        const QByteArrayView key = option.first(std::max<qsizetype>(equals, 0));
+        const QByteArrayView value = option.sliced(equals + 1);
+        const bool isOff = isOneOf(value, "0|no|off|false");
+        const bool isBareVolume = equals < 0 || key.contains('/') || key.contains(':');
+        if (isBareVolume && drive.volume.isEmpty())
+            drive.volume = option;
+        else if (isOneOf(key, "file|volume"))
+            drive.volume = value;
+        else if (key == QByteArrayView("shared"))
+            drive.shared = !isOff;
+        else if ((key == QByteArrayView("replicate") && isOff)
+                 || option == QByteArrayView("media=cdrom"))
+            drive.skipsReplication = true;
+    }
+    return drive;
+}
+
 void takeDrive(QList<GuestDisk> &disks, int guest, const KeyValue &drive, int line)
 {
-    const QByteArrayView volume = withoutBlanks(Cursor(drive.value).until(','));
+    const DriveOptions options = driveOptionsOf(drive.value);
+    const QByteArrayView volume = options.volume;
     if (volume.isEmpty() || volume == QByteArrayView("none"))
         return;
     GuestDisk disk{guest, shortenedPath(drive.key), {}, shortenedPath(volume), line};
@@ -47,6 +78,9 @@ void takeDrive(QList<GuestDisk> &disks, int guest, const KeyValue &drive, int li
         disk.storage = shortenedPath(volume.first(colon));
         disk.volume = shortenedPath(volume.sliced(colon + 1));
     }
+    // On a container the mark counts only for a bind mount or a device.
+    disk.markedShared = options.shared && (isDrive(drive.key) || disk.storage.isEmpty());
+    disk.skipsReplication = options.skipsReplication;
     disks << disk;
 }
 
@@ -72,6 +106,21 @@ void takeGuestLine(GuestStorage &found, int guest, QByteArrayView line, int numb
     takeSetting(settings, *pair, number);
 }
 
+QList<GuestCopy> copyJobsOf(const QList<PveSection> &sections)
+{
+    QList<GuestCopy> jobs;
+    for (const PveSection &section : sections) {
+        if (!section.value("remove_job").isEmpty())
+            continue;
+        GuestCopy job{.guest = section.name.section(u'-', 0, 0).toInt(), // "local: 100-0"
+                      .target = NodeName(section.value("target")),
+                      .disabled = section.isTrue("disable")};
+        if (const QString schedule = section.value("schedule"); !schedule.isEmpty())
+            job.schedule = schedule;
+        jobs << job;
+    }
+    return jobs;
+}
 } // namespace
 
 Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
@@ -108,9 +157,7 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
                                       one.isTrue("shared"),
                                       one.nodes(),
                                       one.isTrue("disable")};
-        for (const PveSection &one : std::as_const(copies)) // "local: 100-0"
-            found.copies << GuestCopy{one.name.section(u'-', 0, 0).toInt(),
-                                      NodeName(one.value("target")), one.isTrue("disable")};
+        found.copies = copyJobsOf(copies);
         return found;
     });
 }

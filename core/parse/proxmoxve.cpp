@@ -4,11 +4,11 @@
 
 #include "core/parse/cursor.h"
 #include "core/parse/jsontext.h"
-#include "core/parse/pvesections.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -68,6 +68,8 @@ QList<PveHaService> haServices(QByteArrayView text, const QJsonObject &list)
         service.target = nodeIn(told, "target");
         service.home = nodeIn(told, "maintenance_node");
         service.running = isPerlTrue(told[QStringLiteral("running")]);
+        if (!service.target.isEmpty())
+            service.moveId = told[QStringLiteral("uid")].toString();
         for (const QJsonValue node : told[QStringLiteral("failed_nodes")].toArray())
             service.failedNodes.append(NodeName(node.toString()));
         if (service.node.isEmpty())
@@ -123,6 +125,7 @@ Expected<PveHaStatus> parsePveHaStatus(QByteArrayView text)
         status.at = time;
         status.disarmed = file[QStringLiteral("disarm")][QStringLiteral("state")].toString()
             == QStringLiteral("disarmed");
+        status.disarming = !status.disarmed && file[QStringLiteral("disarm")].isObject();
         status.nodes = haNodes(file[QStringLiteral("node_status")].toObject(),
                                file[QStringLiteral("node_request")].toObject());
         status.services = haServices(text, file[QStringLiteral("service_status")].toObject());
@@ -141,7 +144,26 @@ PveCopy copyOf(const QString &guest, const QString &job, const QJsonObject &told
         copy.last = QDateTime::fromSecsSinceEpoch(last, Qt::UTC);
     copy.failures = told[QStringLiteral("fail_count")].toVariant().toInt();
     copy.error = told[QStringLiteral("error")].toString().trimmed();
+    copy.running = told.contains(QStringLiteral("pid"));
+    constexpr double longestRun = 7 * 86400;
+    copy.duration = std::chrono::seconds(qint64(
+        std::clamp(told[QStringLiteral("duration")].toVariant().toDouble(), 0.0, longestRun)));
     return copy;
+}
+
+// Removes the last line, "now 1797810030 +0100", if it is there.
+QDateTime takeNodeClock(QByteArrayView &text)
+{
+    static const QRegularExpression form(QStringLiteral(R"(^now (\d{1,11}) ([+-])(\d\d)(\d\d)$)"));
+    const qsizetype start = text.trimmed().lastIndexOf('\n') + 1;
+    const QRegularExpressionMatch line
+        = form.match(QString::fromLatin1(text.trimmed().sliced(start)));
+    if (!line.hasMatch())
+        return {};
+    text = text.trimmed().first(start);
+    const int offset = line.captured(3).toInt() * 3600 + line.captured(4).toInt() * 60;
+    return QDateTime::fromSecsSinceEpoch(line.captured(1).toLongLong(), Qt::OffsetFromUTC,
+                                         line.captured(2) == u"-" ? -offset : offset);
 }
 } // namespace
 
@@ -149,12 +171,14 @@ Expected<PveCopies> parsePveCopies(QByteArrayView text)
 {
     return parsed([&] {
         PveCopies copies;
+        const QDateTime now = takeNodeClock(text);
         const QJsonObject guests
             = text.trimmed().isEmpty() ? QJsonObject() : readJson(text).object();
         for (auto guest = guests.begin(); guest != guests.end(); ++guest) {
             const QJsonObject jobs = guest->toObject();
             for (auto job = jobs.begin(); job != jobs.end(); ++job) {
                 copies << copyOf(guest.key(), job.key(), job->toObject());
+                copies.last().readAt = now;
                 if (copies.last().guest <= 0 || copies.last().target.isEmpty())
                     throw failureAtKey(text, guest.key(), Message::tr("a guest's job"));
             }
@@ -195,47 +219,6 @@ Expected<PveModeTurns> parsePveModes(QByteArrayView text)
         }
         return turns;
     });
-}
-
-namespace
-{
-std::optional<PveHaRule> ruleOf(const PveSection &section)
-{
-    PveHaRule rule;
-    rule.name = section.name;
-    for (const QString &resource : section.list("resources"))
-        rule.services << ServiceName(resource);
-    if (section.isTrue("disable"))
-        return std::nullopt;
-    if (section.type == u"node-affinity" && section.isTrue("strict")) {
-        rule.nodes = section.nodes();
-        return rule;
-    }
-    const bool apart
-        = section.type == u"resource-affinity" && section.value("affinity") == u"negative";
-    return apart ? std::optional(rule) : std::nullopt;
-}
-} // namespace
-
-QList<PveHaRule> parsePveHaRules(QByteArrayView text)
-{
-    QList<PveSection> sections;
-    for (Lines lines(text); lines.next() && lines.number() < maximumRows;)
-        takeLine(sections, lines.line());
-    QList<PveHaRule> rules;
-    for (const PveSection &section : std::as_const(sections)) {
-        if (const std::optional<PveHaRule> rule = ruleOf(section))
-            rules << *rule;
-        if (section.type != u"group" || !section.isTrue("restricted"))
-            continue;
-        PveHaRule group{section.name, {}, section.nodes()};
-        for (const PveSection &member : std::as_const(sections)) {
-            if (member.value("group") == section.name)
-                group.services << ServiceName(member.type + u':' + member.name);
-        }
-        rules << group;
-    }
-    return rules;
 }
 
 // {"nodelist": {"node1": {"id": 1, "online": 1, "ip": "192.0.2.1"}}} of pmxcfs

@@ -98,13 +98,13 @@ QByteArray storageScript(const MachineContext &context)
 set --
 for f in storage.cfg replication.cfg; do [ -e $f ] && set -- "$@" $f; done
 if [ $# -gt 0 ]; then
- grep -H -E '^([a-z]+:|[[:blank:]]+((vgname|nodes|target)[[:blank:]]|(shared|disable)([[:blank:]]|$)))' "$@"
+ grep -H -E '^([a-z]+:|[[:blank:]]+((vgname|nodes|target|schedule|remove_job)[[:blank:]]|(shared|disable)([[:blank:]]|$)))' "$@"
  [ $? -lt 2 ] || exit 1
 fi
 set --
 for f in nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf; do [ -f "$f" ] && set -- "$@" "$f"; done
 [ $# -gt 0 ] || exit 0
-grep -H -E '^((ide|sata|scsi|virtio|hostpci|usb|serial|parallel|unused|net|mp)[0-9]+:|rootfs:|(memory|cpu|lock|vmstate):|\[)' -- "$@"
+grep -H -E '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|serial|parallel|unused|net|mp)[0-9]+:|rootfs:|(memory|cpu|lock|vmstate):|\[)' -- "$@"
 [ $? -lt 2 ]
 )";
 }

@@ -83,7 +83,7 @@ write()
 # The manager of the cluster, and pmxcfs: each second they write how it is.
 manage()
 {
-    local guest node services places state now
+    local guest node services places state now written
     set +eE
     while sleep 1; do
         services='' places='' now=$(date +%s)
@@ -99,6 +99,12 @@ manage()
         done
         write ha/manager_status "{\"service_status\":{$services},\"timestamp\":$now," \
             "\"node_status\":{$(json_of_nodes ha)},\"master_node\":\"n1\"}"
+        for node in n1 n2; do
+            state=active written=$now
+            [ ! -e "$played/stopped-lrm-$node" ] || written=$((now - 600))
+            [ "$(cat "$played/node/$node")" != maintenance ] || state=maintenance
+            write "nodes/$node/lrm_status" "{\"timestamp\":$written,\"state\":\"$state\",\"mode\":\"$state\"}"
+        done
         write .vmlist "{\"version\":4,\"ids\":{$places}}"
         write .members '{"nodename":"n1","version":5,"cluster":' \
             '{"name":"duo","version":3,"nodes":2,"quorate":1},' "\"nodelist\":{$(json_of_nodes members)}}"
@@ -109,19 +115,25 @@ behaviour "the nodes start"
 start_cluster play_tools
 write_profile
 manage >"$world/manager" 2>&1 &
-healthy='Service +good +2 of 2 .*Next failure +good +Yes'
+healthy='Service +good +2 of 2 .*Failover +good +Ready'
 binomectl_says "$healthy"
 
 behaviour "a node is emptied, and used again"
 act node maintenance n2
-binomectl_says 'Service +good +2 of 2 .*Next failure +warning +Not n1'
+binomectl_says 'Service +good +2 of 2 .*Failover +warning +Not n1'
 act node end-maintenance n2
+binomectl_says "$healthy"
+
+behaviour "pve-ha-lrm of a node is dead, so that nothing would start there"
+touch "$played/stopped-lrm-n2"
+binomectl_says 'Failover +warning +Not n1.*pve-ha-lrm on n2 has not reported'
+rm "$played/stopped-lrm-n2"
 binomectl_says "$healthy"
 
 behaviour "the witness dies, and the verdict turns"
 power_off qs
 touch "$played/without-vote"
-binomectl_says 'Service +good +2 of 2 .*Next failure +warning +Not n1.*n1 loses quorum|n2 loses quorum'
+binomectl_says 'Service +good +2 of 2 .*Failover +warning +Not n1.*n1 loses quorum|n2 loses quorum'
 power_on qs
 rm "$played/without-vote"
 binomectl_says "$healthy"
@@ -134,7 +146,7 @@ binomectl_says 'n2 is lost: 1 guest is down .101. until its watchdog has surely 
 behaviour "then its guest runs on the other one"
 say unknown >"$played/node/n2"
 say n1 >"$played/guest/101"
-binomectl_says 'Service +good +2 of 2 .*Next failure +warning +Not n1'
+binomectl_says 'Service +good +2 of 2 .*Failover +warning +Not n1'
 
 behaviour "the node comes back"
 power_on n2

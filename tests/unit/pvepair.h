@@ -31,11 +31,29 @@ struct PvePair {
 
     QByteArray copies; // of the storage replication on pve2
     QByteArray haRules; // the files of /etc/pve/ha that hold guests to nodes
+    QByteArray services; // the members of "service_status", in place of `serviceStates`
+    QByteArray maintenanceOf; // the node for which it was requested
+    QByteArray lrm[2] = {lrmStatus("active"), lrmStatus("active")}; // empty: there is no file
+    QByteArray moreHaLines; // of the HA probe
+    qint64 managerTime = 1'797'810'029;
     bool secondLink = false;
     QByteArray qnetd = "Cluster \"duo\":\n    Algorithm:\t\tFifty-Fifty split\n";
     int qnetdExit = 0;
 
     static QDateTime at() { return QDateTime::fromSecsSinceEpoch(1'797'810'030, Qt::UTC); }
+
+    static QByteArray lrmStatus(const QByteArray &state, const QByteArray &mode = "active",
+                                qint64 age = 3)
+    {
+        return R"({"state":")" + state + R"(","mode":")" + mode + R"(","timestamp":)"
+            + QByteArray::number(at().toSecsSinceEpoch() - age) + '}';
+    }
+    static QByteArray service(const QByteArray &name, const QByteArray &node,
+                              const QByteArray &state, const QByteArray &more = R"("running":1)")
+    {
+        return '"' + name + R"(":{"node":")" + node + R"(","state":")" + state + '"'
+            + (more.isEmpty() ? more : ',' + more) + '}';
+    }
 
     Core::ClusterSnapshot snapshot() const
     {
@@ -92,7 +110,7 @@ private:
             read("corosync-conf", conf()),
             read("pve-members", members(node)),
             read("pve-ha", ha()),
-            read("pve-copies", node == 1 ? copies : QByteArray()),
+            read("pve-copies", node == 1 ? copies + "\nnow 1797810030 +0100\n" : QByteArray()),
             read("running-guests", running[node]),
             read("guest-storage", storage),
             read("capacity", "MemFree: 64000000 kB\nmodel name\t: One\n"),
@@ -177,15 +195,29 @@ quorum {
             + online(0) + R"(,"ip":"10.77.0.11"},"pve2":{"id":2,"online":)" + online(1)
             + R"(,"ip":"10.77.0.12"}}})";
     }
+    QByteArray managerStatus() const
+    {
+        const QByteArray usual = service("vm:100", "pve1", serviceStates[0]) + ','
+            + service("vm:101", "pve2", serviceStates[1]);
+        return R"({"master_node":"pve1","timestamp":)" + QByteArray::number(managerTime) + ','
+            + (disarmed ? R"("disarm":{"mode":"freeze","state":"disarmed"},)" : "")
+            + R"("node_request":{")" + maintenanceOf + R"(":{"maintenance":1}},)"
+            + R"("node_status":{"pve1":")" + nodeStates[0] + R"(","pve2":")" + nodeStates[1]
+            + R"("},"service_status":{)" + (services.isEmpty() ? usual : services) + "}}";
+    }
     QByteArray ha() const
     {
-        return QByteArray(haIsOld ? "old\n" : "")
-            + R"({"master_node":"pve1","timestamp":1797810029,)"
-            + (disarmed ? R"("disarm":{"mode":"freeze","state":"disarmed"},)" : "")
-            + R"("node_status":{"pve1":")" + nodeStates[0] + R"(","pve2":")" + nodeStates[1]
-            + R"("},"service_status":{"vm:100":{"node":"pve1","running":1,"state":")"
-            + serviceStates[0] + R"("},"vm:101":{"node":"pve2","running":1,"state":")"
-            + serviceStates[1] + "\"}}}\n" + haRules;
+        QByteArray text = "now " + QByteArray::number(at().toSecsSinceEpoch() + (haIsOld ? 40 : 0))
+            + "\n.members:\"cluster\": { \"quorate\": 1 },\nha/manager_status:" + managerStatus()
+            + '\n';
+        for (const QByteArray &line : haRules.split('\n'))
+            text += "ha/rules.cfg:" + line + '\n';
+        for (int node = 0; node < 2; ++node) {
+            if (!lrm[node].isEmpty())
+                text += "nodes/pve" + QByteArray::number(node + 1) + "/lrm_status:" + lrm[node]
+                    + '\n';
+        }
+        return text + moreHaLines;
     }
 };
 } // namespace Testing

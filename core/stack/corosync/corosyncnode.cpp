@@ -17,6 +17,7 @@ namespace
 {
 struct NodeOrder : NodeDraft {
     const ClusterKind &kind = kindOf(snapshot);
+    ManagedGuestsPlanner managedGuests = nullptr; // null: the manager moves them
 
     void tell(Severity severity, const char *id, const char *text, const char *rule = "")
     {
@@ -176,16 +177,10 @@ void tellManaged(NodeOrder &order)
     if (managed.isEmpty())
         return;
     const QString names = namesOf(managed);
-    const bool stay = order.verb.kind == VerbKind::RebootNode && !order.kind.fencesByBmc();
     warn(order.plan, "services.move",
-         message(stay
-                     ? QT_TRANSLATE_NOOP("Core",
-                                         "Down until %1 is back, as HA leaves them where they are: "
-                                         "%3. Its maintenance moves them first, while they run")
-                     : QT_TRANSLATE_NOOP("Core",
-                                         "Moved to %2, some with an outage: %3. The maintenance of "
-                                         "%1 moves them first, while they run"),
-                 {order.node().text(), order.stays.text(), names}),
+         Message::tr("Moved to %2, some with an outage: %3. The maintenance of %1 moves them "
+                     "first, while they run",
+                     {order.node().text(), order.stays.text(), names}),
          "rule 11");
     order.plan.feels(Harm::Outage, Message::tr("Down for a while: %1", {names}));
 }
@@ -194,15 +189,20 @@ void planFromWithin(NodeOrder &order)
 {
     order.askName(order.node().text());
     checkLeaving(order);
-    tellManaged(order);
+    std::vector<Step> afterwards;
+    if (order.managedGuests)
+        afterwards = order.managedGuests(order.plan, order.verb, order.snapshot);
+    else
+        tellManaged(order);
     const bool reboots = order.verb.kind == VerbKind::RebootNode;
     if (!reboots)
         checkBmc(order); // nothing else tells that it is off
     order.add(reboots ? rebootStep(order.node()) : haltStep(order.way));
-    if (!reboots)
-        return;
-    addGone(order);
-    addJoin(order);
+    if (reboots) {
+        addGone(order);
+        addJoin(order);
+    }
+    order.add(std::move(afterwards));
 }
 
 constexpr VerbRow<NodeOrder> nodeVerbs[] = {
@@ -224,10 +224,17 @@ bool hasForCorosyncNode(VerbKind kind)
 
 ActionPlan planCorosyncNode(const Verb &verb, const ClusterSnapshot &snapshot)
 {
+    return planCorosyncNodeWith(verb, snapshot, nullptr);
+}
+
+ActionPlan planCorosyncNodeWith(const Verb &verb, const ClusterSnapshot &snapshot,
+                                ManagedGuestsPlanner managedGuests)
+{
     const VerbRow<NodeOrder> &row = *rowOf(verb.kind, nodeVerbs);
     NodeOrder order{{{verb, snapshot, nodePlan(verb, snapshot, row.title)}}};
     if (order.plan.blocked())
         return order.plan;
+    order.managedGuests = managedGuests;
     row.plan(order);
     feelNothing(order.plan); // unless something worse was said
     return order.made();

@@ -11,4 +11,11 @@ namespace Core
 bool hasForCorosyncNode(VerbKind kind);
 // Fence: off and on again by the BMC, for a cluster that fences nobody itself.
 ActionPlan planCorosyncNode(const Verb &verb, const ClusterSnapshot &snapshot);
+
+// Describes in the plan what the HA manager does with the guests of a node that reboots or shuts
+// down, and returns the steps that wait for the result.
+using ManagedGuestsPlanner
+    = std::vector<Step> (*)(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot);
+ActionPlan planCorosyncNodeWith(const Verb &verb, const ClusterSnapshot &snapshot,
+                                ManagedGuestsPlanner managedGuests);
 } // namespace Core

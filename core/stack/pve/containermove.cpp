@@ -7,6 +7,7 @@
 #include "core/action/steps/nodetask.h"
 #include "core/action/steps/outageestimate.h"
 #include "core/stack/pve/preflightstep.h"
+#include "core/stack/pve/pvesteps.h"
 
 #include <algorithm>
 
@@ -44,7 +45,7 @@ void checkDisks(GuestDraft &draft, const NodeName &target)
         else if (!isShared(storage))
             copied << storage.id;
     }
-    if (!copied.isEmpty())
+    if (!copied.isEmpty() && !noteReplicatedDisks(draft.plan, draft.guest, target, draft.snapshot))
         draft.warn(
             "migrate.copied",
             Message::tr(

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/preflightstep.h"
 
+#include "core/model/firstof.h"
+#include "core/model/replicationjob.h"
 #include "core/parse/movepreflight.h"
 
 namespace Core
@@ -67,13 +69,25 @@ MessageList refusals(const MovePreflight &told, const Move &move)
     return all;
 }
 
-MessageList notes(const MovePreflight &told, const Move &move)
+MessageList notes(const MovePreflight &told, const Move &move, const ClusterSnapshot &snapshot)
 {
+    const QList<GuestDisk> replicated = localDisksOf(move.vmid, move.target, snapshot).replicated;
     MessageList all;
     MessageList copied;
-    for (const LocalVolume &disk : told.disks)
-        copied << (disk.size ? message("%1 (%2)", {disk.volume, *disk.size})
-                             : message("%1", {disk.volume}));
+    QStringList updated;
+    for (const LocalVolume &disk : told.disks) {
+        const auto isSame = [&disk](const GuestDisk &one) {
+            return one.storage + u':' + one.volume == disk.volume;
+        };
+        if (firstOf(replicated, isSame))
+            updated << disk.volume;
+        else
+            copied << (disk.size ? message("%1 (%2)", {disk.volume, *disk.size})
+                                 : message("%1", {disk.volume}));
+    }
+    if (!updated.isEmpty())
+        all << Message::tr("of its replicated disks only the changes are sent: %1",
+                           {updated.join(QStringLiteral(", "))});
     if (!copied.isEmpty())
         all << Message::tr("its disks on %1 alone are copied, which can take long: %2",
                            {move.source.text(), copied});
@@ -95,7 +109,7 @@ Expected<void> judged(Shell &shell, const MovePreflight &told, const Move &move)
 {
     if (const MessageList against = refusals(told, move); !against.isEmpty())
         return refusal(move, MessageList{inOne(against)});
-    if (const MessageList beside = notes(told, move); !beside.isEmpty())
+    if (const MessageList beside = notes(told, move, *shell.latestSnapshot()); !beside.isEmpty())
         shell.tell({Message::tr("Proxmox VE lets %1 go to %2: %3",
                                 {move.name, move.target.text(), MessageList{inOne(beside)}}),
                     {}});

@@ -4,10 +4,10 @@
 
 #include "core/action/guest/migratecheck.h"
 #include "core/action/steps/verbtable.h"
-#include "core/model/takeover.h"
 #include "core/stack/corosync/managedguest.h"
+#include "core/stack/pve/harules.h"
+#include "core/stack/pve/haservices.h"
 #include "core/stack/pve/preflightstep.h"
-#include "core/stack/pve/pvestack.h"
 #include "core/stack/pve/pvesteps.h"
 
 namespace Core
@@ -20,20 +20,34 @@ constexpr auto liveMoveTakes = 3600s; // the memory of a guest goes through the 
 constexpr auto copyTakes = 12h; // and its disks
 
 struct ManagedDraft : ManagedGuest {
-    QString sid() const { return guest.service->name.text(); }
-    void want(const QString &state, const char *title, Condition condition)
+    const ServiceName &sid() const { return guest.service->name; }
+    const PveHaStatus &status() const { return *freshFact(snapshot, by, &Machine::pveHa); }
+    void want(const QString &state, const char *title, HaGoalState goal)
     {
-        add(haManagerStep(by, message(title, {name(), verb.target.text()}),
-                          {QStringLiteral("set"), sid(), QStringLiteral("--state"), state},
-                          std::move(condition), 600s));
+        add(haCommandStep(by, message(title, {name(), verb.target.text()}),
+                          {QStringLiteral("set"), sid().text(), QStringLiteral("--state"), state},
+                          {.services = {{sid(), goal}}, .workers = {owner()}}, 600s));
     }
     void start()
     {
         want(QStringLiteral("started"), QT_TRANSLATE_NOOP("Core", "Let the HA manager start %1"),
-             both(seesService(guest.id, ServiceState::Started, {}),
-                  seesGuestOn(guest.id, {owner()})));
+             HaGoalState::Running);
     }
 };
+
+// The manager's own time limit, which `ha-manager set` cannot change.
+void warnOfShutdownLimit(ManagedDraft &draft)
+{
+    if (draft.isContainer())
+        draft.note(
+            "service.timeout",
+            Message::tr("If %1 has not shut down after 60 s, the command fails", {draft.name()}));
+    else
+        draft.warn("service.killed",
+                   Message::tr("If %1 has not shut down after 60 s, HA powers it off, and unsaved "
+                               "data is lost",
+                               {draft.name()}));
+}
 
 void planManagedStart(ManagedDraft &draft)
 {
@@ -51,31 +65,78 @@ void planManagedStop(ManagedDraft &draft)
     draft.askNumber();
     if (draft.state() != ServiceState::Started)
         return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not started"));
+    warnOfShutdownLimit(draft);
     draft.want(QStringLiteral("stopped"),
-               QT_TRANSLATE_NOOP("Core", "Let the HA manager shut %1 down"),
-               seesServiceOn(draft.guest.id, ServiceState::Disabled, {}));
+               QT_TRANSLATE_NOOP("Core", "Let the HA manager shut %1 down"), HaGoalState::Stopped);
 }
 
-// The manager drops such an order with a line in its log, or moves the guest back at once.
+// The manager drops such a command with a line in its log, or moves the guest back at once.
 void checkRules(ManagedDraft &draft, const NodeName &target)
 {
-    const PveHaStatus *told = freshFact(draft.snapshot, draft.by, &Machine::pveHa);
-    const PveHaRule *rule = told ? ruleAgainst(draft.guest.service->name, target, *told) : nullptr;
-    if (rule)
-        draft.block("service.rule",
-                    Message::tr("a rule bans it from %1: %2", {target.text(), rule->name}),
-                    "rule 19");
+    if (const PveHaRule *ban = ruleAgainst(draft.sid(), target, draft.status()))
+        return draft.block("service.rule",
+                           Message::tr("a rule bans it from %1: %2", {target.text(), ban->name}),
+                           "rule 19");
+    const PveHaRule *rule = rulePreferring(draft.sid(), draft.node(), target, draft.status());
+    if (!rule || isInHaMaintenance(draft.node(), draft.snapshot))
+        return;
+    const QList<Argument> words{draft.name(), draft.node().text(), rule->name};
+    draft.block("service.failback",
+                rule->isGroup ? Message::tr("HA would move %1 straight back, because group %3 "
+                                            "prefers %2. Change its priorities or set nofailback",
+                                            words)
+                              : Message::tr("HA would move %1 straight back, because rule %3 "
+                                            "prefers %2. Change its priorities or disable failback",
+                                            words),
+                "rule 19");
+}
+
+// The started services that positive affinity moves along.
+QList<ServiceName> followersOf(const ManagedDraft &draft, const NodeName &target)
+{
+    const QList<ServiceName> together = servicesKeptWith(draft.sid(), draft.status());
+    QList<ServiceName> followers;
+    for (const PveHaService &service : draft.status().services) {
+        if (service.name != draft.sid() && together.contains(service.name)
+            && service.state == PveServiceState::Started && service.node != target)
+            followers << service.name;
+    }
+    return followers;
+}
+
+HaGoal goalOfMove(ManagedDraft &draft, const NodeName &target, bool live)
+{
+    HaGoal goal{.services = {{.service = draft.sid(), .node = target, .staysUp = live}},
+                .workers = {draft.node(), target}};
+    const QList<ServiceName> followers = followersOf(draft, target);
+    if (followers.isEmpty())
+        return goal;
+    const QString names = namesOf(guestsOfServices(followers, draft.snapshot));
+    draft.warn("service.followers", Message::tr("HA moves these along: %1", {names}));
+    if (!live) // they get the same command
+        draft.plan.feels(Harm::Outage,
+                         Message::tr("Shut down and restarted on %1: %2",
+                                     {target.text(), draft.name() + QStringLiteral(", ") + names}));
+    for (HaServiceGoal follower : planHaMoves(draft.plan, followers, target, draft.snapshot)) {
+        follower.staysUp = follower.staysUp && live;
+        goal.services << follower;
+    }
+    return goal;
 }
 
 void planMove(ManagedDraft &draft, const NodeName &target, bool live)
 {
-    live ? feelMove(draft.plan) : feelReboot(draft.plan); // the manager starts it there
-    if (!live)
+    if (!live) {
         draft.askNumber();
+        warnOfShutdownLimit(draft);
+    }
+    const HaGoal goal = goalOfMove(draft, target, live);
+    live ? feelMove(draft.plan) : feelReboot(draft.plan); // the manager starts it there
     draft.checkMove(target);
+    checkHaTarget(draft.plan, target, draft.snapshot);
     checkRules(draft, target);
     const bool copies = copiesDisks(draft.guest.id, draft.node(), draft.snapshot);
-    if (copies)
+    if (copies && !noteReplicatedDisks(draft.plan, draft.guest, target, draft.snapshot))
         draft.warn(
             "migrate.copied",
             Message::tr(
@@ -86,14 +147,14 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
     if (live || draft.isContainer())
         draft.add(preflightStep({draft.guest.id, draft.name(), draft.node(), target},
                                 draft.isContainer()));
-    draft.add(haManagerStep(
+    draft.add(haCommandStep(
         draft.by,
         live ? Message::tr("Let the HA manager move %1 to %2", {draft.name(), target.text()})
              : Message::tr("Let the HA manager stop %1 and start it on %2",
                            {draft.name(), target.text()}),
-        {live ? QStringLiteral("migrate") : QStringLiteral("relocate"), draft.sid(), target.text()},
-        seesServiceOn(draft.guest.id, ServiceState::Started, target),
-        copies ? copyTakes : liveMoveTakes));
+        {live ? QStringLiteral("migrate") : QStringLiteral("relocate"), draft.sid().text(),
+         target.text()},
+        goal, copies ? copyTakes : liveMoveTakes));
 }
 
 // The manager takes a guest out of `error` only when it is told to leave it first.
@@ -106,7 +167,7 @@ void planReset(ManagedDraft &draft)
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     draft.want(QStringLiteral("disabled"),
                QT_TRANSLATE_NOOP("Core", "Let the HA manager forget the failure of %1"),
-               seesService(draft.guest.id, ServiceState::Disabled, {}));
+               HaGoalState::ErrorCleared);
     draft.start();
 }
 
@@ -149,72 +210,8 @@ ActionPlan planManaged(const Verb &verb, const ClusterSnapshot &snapshot)
             "service.frozen",
             Message::tr("%1 is frozen: HA is disarmed, or its node restarts", {draft.name()}),
             "P22");
-    else
+    else if (!checkArmed(draft.plan, snapshot) && !checkLrm(draft.plan, draft.owner(), snapshot))
         rowOf(verb.kind, managedVerbs)->plan(draft);
-    return draft.made();
-}
-
-namespace
-{
-// ---- under HA, and out of it
-
-QString sidOf(const GuestDraft &draft)
-{
-    return (draft.isContainer() ? QStringLiteral("ct:") : QStringLiteral("vm:"))
-        + QString::number(draft.guest.id);
-}
-
-// Elsewhere HA starts only what finds its disks there.
-void warnOfDisks(GuestDraft &draft)
-{
-    const QList<ReplicationView> copies = replicationOf(draft.snapshot);
-    const NodeName peer = peerOf(draft.snapshot, draft.node());
-    if (peer.isEmpty())
-        return;
-    const GuestFate fate = Takeover(draft.snapshot, copies).disksOn(peer, draft.guest, false);
-    if (fate.fate == Fate::StaysDown)
-        draft.warn(
-            "service.disks",
-            Message::tr("HA could not start it on %1: %2", {peer.text(), MessageList{fate.why}}),
-            "rule 20");
-}
-} // namespace
-
-ActionPlan planMembership(const Verb &verb, const ClusterSnapshot &snapshot)
-{
-    const bool joins = verb.kind == VerbKind::ManageGuest;
-    const char *title = joins ? QT_TRANSLATE_NOOP("Core", "Put %1 under HA")
-                              : QT_TRANSLATE_NOOP("Core", "Take %1 out of HA");
-    GuestDraft draft = guestDraft(verb, snapshot, title);
-    const NodeName by = haManagerNode(snapshot);
-    feelNothing(draft.plan);
-    if (draft.plan.blocked())
-        return draft.plan;
-    if (by.isEmpty())
-        tellNoHaManager(draft.plan);
-    if (draft.guest.service.has_value() == joins)
-        draft.block("service.managed",
-                    joins ? Message::tr("%1 is under HA already", {draft.name()})
-                          : Message::tr("%1 is not under HA", {draft.name()}));
-    if (joins)
-        warnOfDisks(draft);
-    else
-        draft.warn(
-            "service.unprotected",
-            Message::tr("It goes on running; when its node dies, nothing starts it elsewhere"),
-            "rule 19");
-    const auto isDone = [id = draft.guest.id, joins](const ClusterSnapshot &now) {
-        const std::optional<GuestView> view = guestNumber(id, now);
-        return view && view->service.has_value() == joins;
-    };
-    // It stays as it is: started or not.
-    const QString state
-        = draft.guest.hosts.isEmpty() ? QStringLiteral("stopped") : QStringLiteral("started");
-    draft.add(haManagerStep(
-        by, message(title, {draft.name()}),
-        joins ? QStringList{QStringLiteral("add"), sidOf(draft), QStringLiteral("--state"), state}
-              : QStringList{QStringLiteral("remove"), sidOf(draft)},
-        managerTells(isDone), 60s));
     return draft.made();
 }
 } // namespace Core

@@ -12,24 +12,36 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// The manager writes every ten seconds, with quorum alone. What it wrote before is history, which
-// ha-manager itself prints as if it were so now. There is no file before the first guest is put
-// under HA. Behind it stands what may keep a guest off a node.
-constexpr QByteArrayView old("old\n");
+// One process for all files. The shell's own `read` would call into pmxcfs for each byte, and the
+// rest of datacenter.cfg may hold a proxy password. systemd keeps a link for each running unit; the
+// one of pve-cluster shows that this release does so.
 QByteArray haScript(const MachineContext &context)
 {
-    return "f=" + rooted(context, QStringLiteral("/etc/pve/ha/manager_status")) + R"(
-[ -e "$f" ] || exit 0
-read -r told <"$f" || [ -n "$told" ] || exit 1
-at=${told##*\"timestamp\":}; at=${at%%[!0-9]*}
-now=${BINOME_NOW:-$(date +%s)}
-[ $((now - ${at:-0})) -le 30 ] || echo old
-printf '%s\n' "$told"
-for f in "${f%/*}"/resources.cfg "${f%/*}"/groups.cfg "${f%/*}"/rules.cfg; do
- [ -r "$f" ] || continue
- while IFS= read -r told || [ -n "$told" ]; do printf '%s\n' "$told"; done <"$f"
+    return "u=" + rooted(context, u"/run/systemd/units/invocation"_s) + "; cd "
+        + rooted(context, u"/etc/pve"_s) + R"sh( || exit 1
+echo "now ${BINOME_NOW:-$(date +%s)}"
+if [ -L "$u:pve-cluster.service" ]; then
+ for unit in pve-ha-lrm pve-ha-crm watchdog-mux; do
+  [ -L "$u:$unit.service" ] || echo "stopped $unit"
+ done
+fi
+set -- .members
+for f in ha/manager_status ha/resources.cfg ha/groups.cfg ha/rules.cfg nodes/*/lrm_status \
+ datacenter.cfg; do
+ [ -e "$f" ] && set -- "$@" "$f"
 done
-)";
+exec grep -H -E '^([{[:blank:]]|"cluster"|(ha|vm|ct|group|[a-z]+-affinity):)' -- "$@"
+)sh";
+}
+
+// The age of a replica is judged by the node's own clock and time zone. `date` is the one process.
+QByteArray copiesScript(const MachineContext &context, const QString &file)
+{
+    return "f=" + rooted(context, file) + R"sh(
+[ -e "$f" ] || exit 0
+while IFS= read -r line || [ -n "$line" ]; do printf '%s\n' "$line"; done <"$f" || exit 1
+exec date '+now %s %z'
+)sh";
 }
 
 // The journal is looked through only while there is a mode; nothing found is a failure there.
@@ -42,20 +54,6 @@ case $told in *'"maintenance"'*|*'"disarm"'*) ;; *) exit 0;; esac
 journalctl -q --no-pager -o short-unix -t pve-ha-crm -n 500 \
  -g "state changed from .*'maintenance'|got crm command: (dis)?arm-ha" || [ $? = 1 ]
 )sh";
-}
-
-Expected<PveHaStatus> readHa(QByteArrayView text)
-{
-    const bool isOld = text.startsWith(old);
-    if (text.isEmpty())
-        return PveHaStatus();
-    const QByteArrayView told = isOld ? text.sliced(old.size()) : text;
-    const qsizetype end = told.indexOf('\n') < 0 ? told.size() : told.indexOf('\n');
-    return parsePveHaStatus(told.first(end)).map([&](PveHaStatus status) {
-        status.old = isOld;
-        status.rules = parsePveHaRules(told.sliced(end));
-        return status;
-    });
 }
 
 Expected<Members> readMembers(QByteArrayView text)
@@ -76,8 +74,21 @@ Expected<Members> readMembers(QByteArrayView text)
 
 QList<Fact> haFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
-    const auto told = observedBy(result, failure, readHa);
+    const auto told = observedBy(result, failure, parsePveHaFiles);
     return {told, derived(told, [](const PveHaStatus &status) { return haStatusOf(status); })};
+}
+
+// Recordings made by earlier releases lack the node's clock.
+QList<Fact> copiesFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    Observed<PveCopies> copies = observedBy(result, failure, parsePveCopies);
+    if (!copies.value)
+        return {copies};
+    for (PveCopy &copy : *copies.value) {
+        if (!copy.readAt.isValid())
+            copy.readAt = result.at;
+    }
+    return {copies};
 }
 } // namespace
 
@@ -104,11 +115,10 @@ QList<Probe> pveQuestions(const MachineContext &context)
     copies.id = ProbeId(u"pve-copies"_s);
     copies.source = u"/var/lib/pve-manager/pve-replication-state.json"_s;
     const QString file = u"/var/lib/pve-manager/pve-replication-state.json"_s;
-    const QByteArray state = rooted(context, file);
-    copies.script = "[ ! -e " + state + " ] || exec cat " + state;
+    copies.script = copiesScript(context, file);
     copies.period = 10s;
     copies.traces = tracesIn(context, {file}, 60s);
-    copies.facts = factsBy<parsePveCopies>;
+    copies.facts = copiesFacts;
     copies.refusal
         = QT_TRANSLATE_NOOP("Core", "The state of the storage replication cannot be read on %1");
     Probe modes;

@@ -2,15 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pvestack.h"
 
-#include "core/model/firstof.h"
 #include "core/model/takeover.h"
 #include "core/parse/proxmoxve.h"
 #include "core/stack/corosync/corosyncquestions.h"
 #include "core/stack/corosync/corosyncstack.h"
+#include "core/stack/pve/harules.h"
+#include "core/stack/pve/haservices.h"
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/pvequestions.h"
-
-#include <algorithm>
 
 namespace Core
 {
@@ -24,13 +23,6 @@ constexpr TimeRange givenUp{60s, 75s};
 constexpr TimeRange lockRunsOut{60s, 95s};
 constexpr TimeRange guestBoots{10s, 44s};
 constexpr int watchdogSeconds = 67; // measured on a pair of release 9
-
-bool runsServices(const NodeName &node, const HaStatus &ha)
-{
-    return std::ranges::any_of(ha.services, [&node](const HaService &service) {
-        return service.owner == node && service.state != ServiceState::Disabled;
-    });
-}
 
 // What every node wrote down; nothing where one of them was never asked, since it may know of a
 // later turn.
@@ -77,6 +69,34 @@ QList<Finding> modesIn(const ClusterSnapshot &snapshot)
     return {};
 }
 
+QList<Finding> haFaultsIn(const ClusterSnapshot &snapshot)
+{
+    QList<Finding> findings;
+    for (const NodeName &node : nodesOf(snapshot)) {
+        const Machine &machine = machineOf(snapshot, node);
+        const std::optional<Error> &error = machine.pveHa.error;
+        if (answers(machine) && error && error->detail.contains(u"Permission denied"))
+            findings << findingOf(
+                "pve.permissions", Severity::Warning,
+                QT_TRANSLATE_NOOP(
+                    "Core",
+                    "The login on %1 may not read /etc/pve, so the state of the "
+                    "cluster is unknown. Log in as root, or allow this user to use sudo"),
+                {node.text()}, machine.pveHa.evidence);
+        const Message fault = haDaemonFaultOf(node, snapshot);
+        const PveHaStatus *status = freshFact(machine, machine.pveHa);
+        // Some sites stop the HA daemons on purpose while no guest is under HA.
+        if (fault.isEmpty() || !status
+            || (status->services.isEmpty() && status->resources.isEmpty()))
+            continue;
+        findings << findingOf("pve.services", Severity::Warning,
+                              QT_TRANSLATE_NOOP("Core", "HA cannot recover guests on %1: %2"),
+                              {node.text(), MessageList{fault}}, machine.pveHa.evidence);
+        findings.last().about = node;
+    }
+    return findings;
+}
+
 class PveStack : public CorosyncStack
 {
 public:
@@ -87,7 +107,10 @@ public:
                                       const ClusterSnapshot &snapshot) const override;
     Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
                         const ClusterSnapshot &snapshot) const override;
-    Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const override;
+    Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const override
+    {
+        return haServicesOf(node, snapshot);
+    }
     GuestFate storage(const GuestRestart &restart) const override
     {
         return restart.takeover.disksOn(restart.to, restart.guest, restart.replicationCut);
@@ -121,36 +144,6 @@ public:
 };
 } // namespace
 
-std::optional<PveHaNode> haNodeOf(const NodeName &node, const ClusterSnapshot &snapshot)
-{
-    for (const Machine &machine : snapshot.machines) {
-        const PveHaStatus *ha = freshFact(machine, machine.pveHa);
-        for (const PveHaNode &one : ha && !ha->old ? ha->nodes : QList<PveHaNode>()) {
-            if (one.name == node)
-                return one;
-        }
-    }
-    return std::nullopt;
-}
-
-const PveHaRule *ruleAgainst(const ServiceName &service, const NodeName &to,
-                             const PveHaStatus &status)
-{
-    const auto runsThere = [&](const ServiceName &other) {
-        return other != service
-            && std::ranges::any_of(status.services, [&](const PveHaService &one) {
-                   return one.name == other && (one.node == to || one.target == to);
-               });
-    };
-    for (const PveHaRule &rule : status.rules) {
-        const bool kept = rule.nodes.isEmpty() ? std::ranges::any_of(rule.services, runsThere)
-                                               : !rule.nodes.contains(to);
-        if (kept && rule.services.contains(service))
-            return &rule;
-    }
-    return nullptr;
-}
-
 // To keep a guest off is a wish that is kept in /etc/pve/ha/resources.cfg.
 PveStack::PveStack()
     : CorosyncStack(
@@ -181,21 +174,20 @@ std::optional<FailoverTimes> PveStack::times(const ClusterSnapshot &) const
 // The reset takes what is not under HA with it.
 bool PveStack::stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const
 {
-    const HaStatus *ha = haView(snapshot);
-    return guest.service
-        || (ha && !guest.hosts.isEmpty() && runsServices(guest.hosts.first(), *ha));
+    if (guest.service)
+        return true;
+    const NodeName host = guest.hosts.value(0);
+    const PveHaStatus *status = freshFact(snapshot, host, &Machine::pveHa);
+    return status && isWatchdogArmed(host, *status);
 }
 
 // The manager's file is written every ten seconds, with quorum alone: its last time is that of the
-// loss. The watchdog of a node with HA guests runs out a minute later.
+// loss. An armed watchdog runs out a minute later.
 std::optional<QDateTime> PveStack::resetsAt(const NodeName &node,
                                             const ClusterSnapshot &snapshot) const
 {
     const PveHaStatus *told = freshFact(snapshot, node, &Machine::pveHa);
-    const bool armed = told && !told->disarmed
-        && std::ranges::any_of(told->services, [&node](const PveHaService &one) {
-                           return one.node == node && one.running;
-                       });
+    const bool armed = told && isWatchdogArmed(node, *told);
     return armed && told->at.isValid() ? std::optional(told->at.addSecs(watchdogSeconds))
                                        : std::nullopt;
 }
@@ -218,16 +210,6 @@ Consequence PveStack::fencing(const NodeName &victim, bool, const NodeName &by,
                 {by.text(), victim.text()});
 }
 
-Consequence PveStack::haManager(const NodeName &node, const ClusterSnapshot &snapshot) const
-{
-    const PveHaStatus *status = freshFact(snapshot, node, &Machine::pveHa);
-    if (!status || status->old)
-        return {.state = VerdictState::Unknown,
-                .text = Message::tr("whether the HA manager works")};
-    return {.text = Message::tr("%1 runs on %2", {words().haManager, node.text()}),
-            .evidence = {machineOf(snapshot, node).pveHa.evidence}};
-}
-
 GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
                              const ClusterSnapshot &snapshot) const
 {
@@ -235,7 +217,7 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
         return fateIs(fate, why, words, guest.evidence);
     };
     const PveHaStatus *told = freshFact(snapshot, to, &Machine::pveHa);
-    if (!told || told->old)
+    if (!told || told->old) // not even known whether the guest is under HA
         return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "whether the HA manager works"));
     if (!guest.service)
         return is(Fate::Unprotected,
@@ -247,11 +229,6 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
     if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
         return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 does with it while it is %2"),
                   {words().haManager, word(*guest.service)});
-    const PveHaNode *node = firstWith(told->nodes, &PveHaNode::name, to);
-    if (node && node->state == PveNodeState::Maintenance)
-        return is(Fate::StaysDown,
-                  QT_TRANSLATE_NOOP("Core", "%1 is in maintenance: nothing starts there"),
-                  {to.text()});
     if (const PveHaRule *rule = ruleAgainst(guest.service->name, to, *told))
         return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "a rule bans it from %1: %2"),
                   {to.text(), rule->name});
@@ -260,13 +237,12 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
 
 QList<Finding> PveStack::findings(const ClusterSnapshot &snapshot) const
 {
-    return modesIn(snapshot) + CorosyncStack::findings(snapshot);
+    return modesIn(snapshot) + haFaultsIn(snapshot) + CorosyncStack::findings(snapshot);
 }
 
 bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const
 {
-    const std::optional<PveHaNode> told = haNodeOf(node, snapshot);
-    return told && (told->state == PveNodeState::Maintenance || told->maintenanceAsked);
+    return isInHaMaintenance(node, snapshot);
 }
 
 QByteArrayList PveStack::peerQuestions() const

@@ -3,12 +3,15 @@
 #include "core/stack/pve/pvesteps.h"
 
 #include "core/action/steps/guestplan.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/model/replicationjob.h"
 #include "core/stack/corosync/hamanager.h"
+#include "core/stack/pve/haservices.h"
+
+#include <algorithm>
 
 namespace Core
 {
-using namespace std::chrono_literals;
-
 NodeName haManagerNode(const ClusterSnapshot &snapshot)
 {
     for (const NodeName &node : nodesOf(snapshot)) {
@@ -22,16 +25,85 @@ NodeName haManagerNode(const ClusterSnapshot &snapshot)
 void tellNoHaManager(ActionPlan &plan)
 {
     block(plan, "service.manager",
-          Message::tr("No node tells that the HA manager works: without quorum it does nothing"),
+          Message::tr("The HA manager is not active. It needs quorum and a running pve-ha-crm"),
           "rule 1");
 }
 
-Step haManagerStep(const NodeName &on, Message title, const QStringList &words, Condition condition,
-                   std::chrono::seconds takes)
+bool checkArmed(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
-    const Command order{.program = QStringLiteral("ha-manager"),
-                        .arguments = words,
-                        .timeout = 30s}; // it writes a file, after half a second of Perl
-    return managerStep(on, std::move(title), order, std::move(condition), takes);
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    const bool isDisarmed = status && (status->disarmed || status->disarming);
+    if (isDisarmed)
+        tellDisarmed(plan);
+    return isDisarmed;
+}
+
+bool checkLrm(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const Message fault = lrmFaultOf(node, snapshot);
+    if (!fault.isEmpty())
+        block(plan, "service.lrm",
+              Message::tr("HA would not carry out the command: %1", {MessageList{fault}}),
+              "rule 19", {machineOf(snapshot, node).pveHa.evidence});
+    return !fault.isEmpty();
+}
+
+bool checkHaTarget(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const std::optional<PveHaNode> state = haNodeOf(node, snapshot);
+    if (!state || (state->state == PveNodeState::Online && !state->maintenanceAsked))
+        return checkLrm(plan, node, snapshot);
+    block(plan, "service.target",
+          isInHaMaintenance(node, snapshot)
+              ? Message::tr("%1 is in maintenance: nothing starts there", {node.text()})
+              : Message::tr("the HA manager does not count %1 as online", {node.text()}),
+          "rule 19");
+    return true;
+}
+
+QList<GuestView> guestsOfServices(const QList<ServiceName> &services,
+                                  const ClusterSnapshot &snapshot)
+{
+    QList<GuestView> guests = guestsOf(snapshot);
+    guests.removeIf([&services](const GuestView &guest) {
+        return !guest.service || !services.contains(guest.service->name);
+    });
+    return guests;
+}
+
+QList<HaServiceGoal> planHaMoves(ActionPlan &plan, const QList<ServiceName> &services,
+                                 const NodeName &target, const ClusterSnapshot &snapshot)
+{
+    if (services.isEmpty())
+        return {};
+    QList<HaServiceGoal> goals;
+    QList<ServiceName> containers;
+    for (const ServiceName &service : services) {
+        goals << HaServiceGoal{
+            .service = service, .node = target, .staysUp = !isContainerService(service)};
+        if (isContainerService(service))
+            containers << service;
+    }
+    feelMove(plan);
+    if (!containers.isEmpty())
+        plan.feels(Harm::Outage,
+                   Message::tr("Containers are shut down and restart on %1: %2",
+                               {target.text(), namesOf(guestsOfServices(containers, snapshot))}));
+    checkArrival(plan, guestsOfServices(services, snapshot), target,
+                 plan.touches.value(0, target).text(), snapshot);
+    return goals;
+}
+
+bool noteReplicatedDisks(ActionPlan &plan, const GuestView &guest, const NodeName &target,
+                         const ClusterSnapshot &snapshot)
+{
+    const LocalDisks disks = localDisksOf(guest.id, target, snapshot);
+    if (disks.replicated.isEmpty() || !disks.unreplicated.isEmpty())
+        return false;
+    note(plan, "migrate.replicated",
+         Message::tr("%2 has a replica of the disks of %1, so only the changes are sent",
+                     {guestName(guest), target.text()}),
+         "P29");
+    return true;
 }
 } // namespace Core

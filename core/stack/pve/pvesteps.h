@@ -3,6 +3,8 @@
 #pragma once
 
 #include "core/action/steps/steps.h"
+#include "core/model/guests.h"
+#include "core/stack/pve/hawatch.h"
 
 // What the planners of Proxmox VE's nodes and of its guests share.
 namespace Core
@@ -11,6 +13,18 @@ namespace Core
 // Empty: no node tells that it works.
 NodeName haManagerNode(const ClusterSnapshot &snapshot);
 void tellNoHaManager(ActionPlan &plan); // a blocker
-Step haManagerStep(const NodeName &on, Message title, const QStringList &words, Condition condition,
-                   std::chrono::seconds takes);
+// Blockers: the manager would drop the command, or no daemon would carry it out. True: blocked.
+bool checkArmed(ActionPlan &plan, const ClusterSnapshot &snapshot);
+bool checkLrm(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
+bool checkHaTarget(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
+
+QList<GuestView> guestsOfServices(const QList<ServiceName> &services,
+                                  const ClusterSnapshot &snapshot);
+// The manager moves these to `target`: VMs live, containers with a restart. Adds the impact and
+// the checks of their data to the plan, and returns their end state.
+QList<HaServiceGoal> planHaMoves(ActionPlan &plan, const QList<ServiceName> &services,
+                                 const NodeName &target, const ClusterSnapshot &snapshot);
+// A note if `target` has a replica of each local disk of the guest. True: it has.
+bool noteReplicatedDisks(ActionPlan &plan, const GuestView &guest, const NodeName &target,
+                         const ClusterSnapshot &snapshot);
 } // namespace Core

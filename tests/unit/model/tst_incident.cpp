@@ -42,7 +42,7 @@ QString inEnglish(const Message &text)
 
 QString clockOf(const QDateTime &time)
 {
-    return time.toLocalTime().toString(QStringLiteral("HH:mm:ss"));
+    return time.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
 }
 
 void letStandAlone(ClusterSnapshot &s, int minor)

@@ -32,7 +32,7 @@ void TstProxmoxVeRules::switchesAreReadAsProxmoxDoes()
     QFETCH(QByteArray, switches);
     QFETCH(bool, holds);
     const QByteArray rule = "node-affinity: here\n\tnodes pve1\n\tresources vm:100\n" + switches;
-    QCOMPARE(!parsePveHaRules(rule).isEmpty(), holds);
+    QCOMPARE(parsePveHaRules(rule).value(0).strict, holds);
 }
 
 BINOME_TEST(TstProxmoxVeRules)

@@ -26,6 +26,10 @@ private slots:
     void theJournalIsAskedWhileThereIsAMode();
     void theRulesOfTheHaManagerStandBehindItsState_data() { addShells(); }
     void theRulesOfTheHaManagerStandBehindItsState();
+    void haProbeReadsDaemonsAndShutdownPolicy_data() { addShells(); }
+    void haProbeReadsDaemonsAndShutdownPolicy();
+    void replicationProbesReadClockScheduleAndVolumes_data() { addShells(); }
+    void replicationProbesReadClockScheduleAndVolumes();
 };
 
 namespace
@@ -149,14 +153,63 @@ void TstCorosyncScripts::theRulesOfTheHaManagerStandBehindItsState()
     const Box box;
     box.write(
         u"/etc/pve/ha/manager_status"_s,
-        R"({"timestamp":1797810019,"node_status":{},"service_status":{},"master_node":"pve1"})");
+        R"({"timestamp":1700000000,"node_status":{},"service_status":{},"master_node":"pve1"})");
+    box.write(u"/etc/pve/.members"_s, "{}\n");
     box.write(u"/etc/pve/ha/resources.cfg"_s, "vm: 100\n\tgroup here\n\tstate started\n");
     box.write(u"/etc/pve/ha/groups.cfg"_s, "group: here\n\tnodes pve1\n\trestricted 1");
     const std::optional<PveHaStatus> status = told<PveHaStatus>(box, u"pve-ha"_s, shell);
     QVERIFY(status && status->old);
     QCOMPARE(status->rules.size(), 1);
     QCOMPARE(status->rules[0].services, QList<ServiceName>{ServiceName(u"vm:100"_s)});
-    QCOMPARE(status->rules[0].nodes, QList<NodeName>{NodeName(u"pve1"_s)});
+    QCOMPARE(status->rules[0].priorities.keys(), QList<NodeName>{NodeName(u"pve1"_s)});
+}
+
+void TstCorosyncScripts::haProbeReadsDaemonsAndShutdownPolicy()
+{
+    QFETCH(QString, shell);
+    const Box box;
+    const QString probe = u"pve-ha"_s;
+    QVERIFY(box.run(probe, shell).exitCode != 0); // pmxcfs is not mounted
+    box.write(u"/etc/pve/.members"_s, "{\n\"cluster\": { \"nodes\": 2, \"quorate\": 1 },\n}\n");
+    QVERIFY(told<PveHaStatus>(box, probe, shell)->idle); // no guest was ever under HA
+    box.write(u"/etc/pve/nodes/pve1/lrm_status"_s,
+              R"({"timestamp":1000,"mode":"restart","state":"wait_for_agent_lock"})");
+    box.write(u"/etc/pve/datacenter.cfg"_s,
+              "http_proxy: http://me:hunter2@proxy\nha: shutdown_policy=migrate\n");
+    QVERIFY(!box.run(probe, shell).output.contains("hunter2"));
+    const std::optional<PveHaStatus> status = told<PveHaStatus>(box, probe, shell);
+    QVERIFY(status && status->stoppedUnits.isEmpty()); // systemd keeps no links here
+    QCOMPARE(status->shutdownPolicy, PveShutdownPolicy::Migrate);
+    QCOMPARE(status->lrms.size(), 1);
+    QVERIFY(status->lrms[0].node.text() == u"pve1" && status->lrms[0].silentFor);
+    const QString units = box.root() + u"/run/systemd/units/"_s;
+    QVERIFY(QDir().mkpath(units));
+    for (const QString &unit : {u"pve-cluster"_s, u"pve-ha-lrm"_s, u"watchdog-mux"_s})
+        QVERIFY(QFile::link(u"0123"_s, units + u"invocation:"_s + unit + u".service"_s));
+    QCOMPARE(told<PveHaStatus>(box, probe, shell)->stoppedUnits, QStringList{u"pve-ha-crm"_s});
+}
+
+void TstCorosyncScripts::replicationProbesReadClockScheduleAndVolumes()
+{
+    QFETCH(QString, shell);
+    const Box box;
+    QVERIFY(told<PveCopies>(box, u"pve-copies"_s, shell)->isEmpty());
+    box.write(u"/var/lib/pve-manager/pve-replication-state.json"_s,
+              R"({"100":{"local/pve2":{"last_sync":1000,"error":"a\nb"}}})");
+    box.command(u"date"_s, "echo 'now 5000 -0330'");
+    const PveCopy copy = told<PveCopies>(box, u"pve-copies"_s, shell)->value(0);
+    QCOMPARE(copy.error, u"a\nb"_s);
+    if (shell != u"busybox") // which may prefer its own date
+        QCOMPARE(copy.readAt.toString(Qt::ISODate), u"1969-12-31T21:53:20-03:30"_s);
+    box.write(u"/etc/pve/replication.cfg"_s,
+              "local: 100-0\n\ttarget pve2\n\tschedule mon..fri 22:30\n\n"
+              "local: 101-0\n\ttarget pve2\n\tremove_job full\n");
+    box.write(u"/etc/pve/nodes/pve1/qemu-server/100.conf"_s,
+              "efidisk0: tank:vm-100-disk-0\ntpmstate0: tank:vm-100-disk-1\n");
+    const std::optional<GuestStorage> files = told<GuestStorage>(box, u"guest-storage"_s, shell);
+    QCOMPARE(files->disks.size(), 2);
+    QCOMPARE(files->copies.size(), 1);
+    QCOMPARE(files->copies[0].schedule, u"mon..fri 22:30"_s);
 }
 
 BINOME_TEST(TstCorosyncScripts)

@@ -1,0 +1,250 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/replicationjob.h"
+
+#include "core/model/calendarevent.h"
+#include "core/model/firstof.h"
+#include "core/model/freshfacts.h"
+#include "core/model/verdicts.h"
+
+#include <QSet>
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+// The age up to which a replica is on schedule: the interval in which it was made, as much again
+// within limits for a run that starts late, and time for the runs themselves. None: the schedule
+// cannot be evaluated.
+std::optional<std::chrono::seconds> allowedAge(const QString &schedule, const PveCopy &copy)
+{
+    using std::chrono::seconds;
+    const std::optional<CalendarEvent> event = CalendarEvent::parse(schedule);
+    if (!event || !copy.last)
+        return std::nullopt;
+    const QDateTime last = copy.last->toOffsetFromUtc(copy.readAt.offsetFromUtc());
+    const QDateTime before = event->lastUntil(last);
+    const QDateTime due = event->firstAfter(last);
+    if (!due.isValid())
+        return std::nullopt;
+    seconds interval((before.isValid() ? before : last).secsTo(due));
+    // After the clocks go back, the last run before a long pause appears to be an hour early.
+    const seconds pause(last.secsTo(event->firstAfter(last.addSecs(3600))));
+    if (pause > 3h && interval <= 1h)
+        interval = pause;
+    return interval + std::clamp<seconds>(interval, 15min, 2h) + 2 * copy.duration;
+}
+
+void judgeAge(ReplicationJob &judged, const GuestCopy &job, const PveCopy &copy)
+{
+    const std::optional<std::chrono::seconds> allowed = allowedAge(job.schedule, copy);
+    if (!judged.age)
+        return;
+    if (!allowed) {
+        judged.detail = Message::tr("when the replication schedule “%1” is due", {job.schedule});
+    } else if (*judged.age > *allowed) {
+        judged.state = ReplicaState::Overdue;
+        judged.detail
+            = Message::tr("the replica is %1 old, with schedule %2", {*judged.age, job.schedule});
+    } else {
+        judged.state = ReplicaState::Current;
+        judged.detail = {};
+    }
+}
+
+Message failureDetail(const ReplicationJob &judged, const PveCopy &copy)
+{
+    const QString error = copy.error.simplified();
+    const Message failed = error.isEmpty() ? Message::tr("replication failed")
+                                           : Message::tr("replication failed: %1", {error});
+    if (!judged.age)
+        return failed;
+    return Message::tr("the replica is %1 old; %2", {*judged.age, MessageList{failed}});
+}
+
+void judgeState(ReplicationJob &judged, const GuestCopy &job, const PveCopy &copy)
+{
+    judged.hasReplica = copy.last.has_value();
+    if (copy.last && copy.readAt.isValid()) {
+        const std::chrono::seconds age(std::max<qint64>(copy.last->secsTo(copy.readAt), 0));
+        judged.age = age < 2min ? age : std::chrono::floor<std::chrono::minutes>(age);
+    }
+    if (copy.failures > 0) {
+        judged.state = ReplicaState::Failing;
+        judged.detail = failureDetail(judged, copy);
+    } else if (!copy.last) {
+        judged.state = ReplicaState::FirstRun;
+        judged.detail = copy.running ? Message::tr("the first replication is still running")
+                                     : Message::tr("the first replication has not completed");
+    } else {
+        judgeAge(judged, job, copy);
+    }
+}
+
+Storage storageOfDisk(const GuestDisk &disk, const GuestStorage &files)
+{
+    const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
+    return storage ? *storage : Storage();
+}
+
+// Guests with a local disk that no job copies.
+QStringList unreplicatedGuests(const GuestStorage &files)
+{
+    QStringList guests;
+    for (const GuestDisk &disk : files.disks) {
+        const Storage storage = storageOfDisk(disk, files);
+        const bool isCopied
+            = isReplicable(disk, storage) && firstWith(files.copies, &GuestCopy::guest, disk.guest);
+        if (isLocal(disk, storage) && !isCopied && !disk.volume.startsWith(u"iso/"))
+            guests << QString::number(disk.guest);
+    }
+    guests.removeDuplicates();
+    return guests;
+}
+
+Verdict allReplicasCurrent(const QList<ReplicationJob> &jobs, const GuestStorage &files)
+{
+    QSet<int> guests;
+    std::chrono::milliseconds oldest{0};
+    for (const ReplicationJob &job : jobs) {
+        guests << job.guest;
+        oldest = std::max(oldest, job.age.value_or(0ms));
+    }
+    const QStringList others = unreplicatedGuests(files);
+    return {VerdictState::Ok,
+            message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) replicated on schedule"), {},
+                    int(guests.size())),
+            others.isEmpty()
+                ? Message::tr("the oldest replica is %1 old", {oldest})
+                : Message::tr("the oldest replica is %1 old; local disks without a replica: %2",
+                              {oldest, others.join(QStringLiteral(", "))}),
+            {}};
+}
+
+const char *replicaHeadline(ReplicaState state)
+{
+    switch (state) {
+    case ReplicaState::FirstRun:
+        return QT_TRANSLATE_NOOP("Core", "No replica yet: %1");
+    case ReplicaState::Disabled:
+        return QT_TRANSLATE_NOOP("Core", "Replication disabled: %1");
+    case ReplicaState::Overdue:
+        return QT_TRANSLATE_NOOP("Core", "Replication overdue: %1");
+    case ReplicaState::Failing:
+        return QT_TRANSLATE_NOOP("Core", "Replication failed: %1");
+    case ReplicaState::Current:
+    case ReplicaState::Unknown:
+        break;
+    }
+    return QT_TRANSLATE_NOOP("Core", "Replication unknown: %1");
+}
+
+// The headline names the guests in the worst state; the reason covers the lesser ones too.
+Verdict someReplicasBehind(QList<ReplicationJob> jobs)
+{
+    constexpr qsizetype mostDetails = 3;
+    jobs.removeIf([](const ReplicationJob &job) { return job.state == ReplicaState::Current; });
+    std::ranges::stable_sort(jobs, std::ranges::greater(), &ReplicationJob::state);
+    const ReplicaState worst = jobs.first().state;
+    QStringList guests;
+    MessageList details;
+    for (const ReplicationJob &job : std::as_const(jobs)) {
+        const QString guest = QString::number(job.guest);
+        if (job.state == worst)
+            guests << guest;
+        const Message detail = job.state == ReplicaState::Unknown
+            ? Message::tr("not known: %1", {MessageList{job.detail}})
+            : job.detail;
+        if (details.size() < mostDetails)
+            details << Message::tr("%1: %2", {guest, MessageList{detail}});
+    }
+    guests.removeDuplicates();
+    Message reason = details.takeFirst();
+    for (const Message &detail : std::as_const(details))
+        reason = Message::tr("%1; %2", {MessageList{reason}, MessageList{detail}});
+    return {worst == ReplicaState::Unknown ? VerdictState::Unknown : VerdictState::Warning,
+            message(replicaHeadline(worst), {guests.join(QStringLiteral(", "))}),
+            reason,
+            {}};
+}
+} // namespace
+
+const GuestCopy *replicationTo(int guest, const NodeName &target, const GuestStorage &files)
+{
+    return firstOf(files.copies,
+                   [&](const GuestCopy &job) { return job.guest == guest && job.target == target; });
+}
+
+ReplicationJob judgeReplication(const GuestCopy &job, const ClusterSnapshot &snapshot)
+{
+    ReplicationJob judged{.guest = job.guest,
+                          .detail
+                          = Message::tr("when it was last replicated to %1", {job.target.text()})};
+    for (const Teller<PveCopies> &node : tellersOf(snapshot, &Machine::pveCopies)) {
+        const PveCopy *copy = firstOf(node.told, [&job](const PveCopy &one) {
+            return one.guest == job.guest && one.target == job.target;
+        });
+        if (!copy)
+            continue;
+        judged.evidence << node.evidence;
+        judgeState(judged, job, *copy);
+        break;
+    }
+    if (job.disabled) {
+        judged.state = ReplicaState::Disabled;
+        judged.detail = judged.age
+            ? Message::tr("the replica is %1 old, and its job is disabled", {*judged.age})
+            : Message::tr("its replication job is disabled");
+    }
+    return judged;
+}
+
+LocalDisks localDisksOf(int guest, const NodeName &target, const ClusterSnapshot &snapshot)
+{
+    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    if (nodes.empty())
+        return {};
+    const GuestStorage &files = nodes.front().told;
+    const GuestCopy *job = replicationTo(guest, target, files);
+    const bool hasReplica = job && !job->disabled && judgeReplication(*job, snapshot).hasReplica;
+    LocalDisks disks;
+    for (const GuestDisk &disk : files.disks) {
+        if (disk.guest != guest)
+            continue;
+        const Storage storage = storageOfDisk(disk, files);
+        if (!isLocal(disk, storage))
+            continue;
+        if (hasReplica && isReplicable(disk, storage))
+            disks.replicated << disk;
+        else
+            disks.unreplicated << disk;
+    }
+    return disks;
+}
+
+std::optional<Verdict> replicationJobsVerdict(const ClusterSnapshot &snapshot)
+{
+    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    if (nodes.empty())
+        return std::nullopt;
+    const GuestStorage &files = nodes.front().told;
+    QList<ReplicationJob> jobs;
+    for (const GuestCopy &job : files.copies) {
+        if (files.settings.contains(job.guest)) // the scheduler skips the job of a deleted guest
+            jobs << judgeReplication(job, snapshot);
+    }
+    if (jobs.isEmpty())
+        return std::nullopt;
+    const bool allCurrent = std::ranges::all_of(
+        jobs, [](const ReplicationJob &job) { return job.state == ReplicaState::Current; });
+    Verdict verdict = allCurrent ? allReplicasCurrent(jobs, files) : someReplicasBehind(jobs);
+    for (const ReplicationJob &job : std::as_const(jobs))
+        addEvidence(verdict.evidence, job.evidence);
+    addEvidence(verdict.evidence, {nodes.front().evidence});
+    return verdict;
+}
+} // namespace Core

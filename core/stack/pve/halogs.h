@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+// Why the HA manager failed, from the logs of the nodes.
+namespace Core
+{
+struct MigrationTask {
+    QString name; // of its log file; empty: the guest was never migrated from this node
+    QString lastLine;
+    QString error; // empty: it is still running, or it succeeded
+};
+// The newest one on the node of the service; none: the node did not answer.
+std::optional<MigrationTask> lastMigrationTask(Shell &shell, const PveHaService &service);
+
+// The last warnings and errors of pve-ha-crm and pve-ha-lrm on each node that answers.
+QString haWarningsOfLast(Shell &shell, std::chrono::seconds time);
+} // namespace Core

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/harules.h"
+
+#include "core/model/firstof.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+bool namesAnyOf(const PveHaRule &rule, const QList<ServiceName> &services)
+{
+    return std::ranges::any_of(
+        services, [&rule](const ServiceName &service) { return rule.services.contains(service); });
+}
+
+// A node rule of one service also binds those that are kept with it.
+const PveHaRule *nodeRuleOf(const ServiceName &service, const PveHaStatus &status)
+{
+    const QList<ServiceName> together = servicesKeptWith(service, status);
+    return firstOf(status.rules, [&together](const PveHaRule &rule) {
+        return rule.kind == PveRuleKind::Nodes && namesAnyOf(rule, together);
+    });
+}
+
+// A node that the rule does not list ranks below all that it does.
+int priorityIn(const PveHaRule &rule, const NodeName &node)
+{
+    return rule.priorities.value(node, -1);
+}
+
+bool failsBack(const ServiceName &service, const PveHaStatus &status)
+{
+    const PveHaResource *resource = firstWith(status.resources, &PveHaResource::name, service);
+    return !resource || resource->failback;
+}
+} // namespace
+
+QList<ServiceName> servicesKeptWith(const ServiceName &service, const PveHaStatus &status)
+{
+    QList<ServiceName> together{service};
+    for (qsizetype next = 0; next < together.size(); ++next) {
+        for (const PveHaRule &rule : status.rules) {
+            if (rule.kind != PveRuleKind::Together || !rule.services.contains(together[next]))
+                continue;
+            for (const ServiceName &other : rule.services) {
+                if (!together.contains(other))
+                    together << other;
+            }
+        }
+    }
+    return together;
+}
+
+const PveHaRule *ruleAgainst(const ServiceName &service, const NodeName &to,
+                             const PveHaStatus &status)
+{
+    const QList<ServiceName> together = servicesKeptWith(service, status);
+    const auto isThere = [&](const ServiceName &name) {
+        const PveHaService *other = firstWith(status.services, &PveHaService::name, name);
+        return other && !together.contains(name) && (other->node == to || other->target == to);
+    };
+    return firstOf(status.rules, [&](const PveHaRule &rule) {
+        if (!namesAnyOf(rule, together))
+            return false;
+        if (rule.kind == PveRuleKind::Apart)
+            return std::ranges::any_of(rule.services, isThere);
+        return rule.kind == PveRuleKind::Nodes && rule.strict && !rule.priorities.contains(to);
+    });
+}
+
+const PveHaRule *rulePreferring(const ServiceName &service, const NodeName &other,
+                                const NodeName &current, const PveHaStatus &status)
+{
+    const PveHaRule *rule = nodeRuleOf(service, status);
+    if (!rule || !failsBack(service, status))
+        return nullptr;
+    return priorityIn(*rule, other) > priorityIn(*rule, current) ? rule : nullptr;
+}
+
+bool returnsTo(const PveHaService &service, const NodeName &node, const PveHaStatus &status)
+{
+    if (service.state != PveServiceState::Started || service.node == node
+        || !failsBack(service.name, status) || ruleAgainst(service.name, node, status))
+        return false;
+    if (rulePreferring(service.name, node, service.node, status))
+        return true;
+    return service.home == node && !rulePreferring(service.name, service.node, node, status);
+}
+} // namespace Core

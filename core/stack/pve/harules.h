@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/proxmoxve.h"
+
+// Where the HA manager of Proxmox VE places a service, by its groups and rules.
+namespace Core
+{
+// The service itself and those that positive affinity keeps on its node.
+QList<ServiceName> servicesKeptWith(const ServiceName &service, const PveHaStatus &status);
+// The rule that keeps the service off that node; null: none does.
+const PveHaRule *ruleAgainst(const ServiceName &service, const NodeName &to,
+                             const PveHaStatus &status);
+// The rule by which the manager moves the service from `current` to `other` on its own, once
+// `other` is online; null: it leaves the service on `current`.
+const PveHaRule *rulePreferring(const ServiceName &service, const NodeName &other,
+                                const NodeName &current, const PveHaStatus &status);
+// Whether the manager moves the service to `node` when the maintenance of `node` ends.
+bool returnsTo(const PveHaService &service, const NodeName &node, const PveHaStatus &status);
+} // namespace Core

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/health.h"
+
+// Whether the HA daemons of a Proxmox VE node work.
+namespace Core
+{
+// Whether the HA services of the node would start a guest that is recovered to it. Ok, Warning or
+// Unknown; an idle manager is Ok.
+Consequence haServicesOf(const NodeName &node, const ClusterSnapshot &snapshot);
+
+// Why pve-ha-lrm does not carry out commands on the node; empty: no fault is known.
+Message lrmFaultOf(const NodeName &node, const ClusterSnapshot &snapshot);
+// The same, for the other HA daemons of the node too.
+Message haDaemonFaultOf(const NodeName &node, const ClusterSnapshot &snapshot);
+
+int guestOfHaService(const ServiceName &service); // "vm:100" is 100
+bool isContainerService(const ServiceName &service);
+
+// Whether the node resets itself when it loses quorum.
+bool isWatchdogArmed(const NodeName &node, const PveHaStatus &status);
+
+// The manager's current state, from the first node that has one; null: none has.
+const PveHaStatus *currentHaStatus(const ClusterSnapshot &snapshot);
+// As the HA manager has it now; none: it does not tell.
+std::optional<PveHaNode> haNodeOf(const NodeName &node, const ClusterSnapshot &snapshot);
+bool isInHaMaintenance(const NodeName &node, const ClusterSnapshot &snapshot);
+} // namespace Core

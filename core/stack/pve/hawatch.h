@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/steps/steps.h"
+
+// Follows the HA manager of Proxmox VE until it has carried out a command, or has given up.
+namespace Core
+{
+enum class HaGoalState : quint8 {
+    Running, // started, with a process on its node and nowhere else
+    Stopped,
+    ErrorCleared, // stopped, coming from the state `error`
+    Removed,
+};
+
+struct HaServiceGoal {
+    ServiceName service;
+    HaGoalState state = HaGoalState::Running;
+    NodeName node = {}; // where it has to run; empty: wherever the manager puts it
+    bool staysUp = false; // by live migration, so that there is no start to confirm
+};
+
+// The end state of a command.
+struct HaGoal {
+    QList<HaServiceGoal> services = {};
+    Condition cluster = {}; // about nodes or the whole manager; may be null
+    // Whether the manager has accepted that part and is working on it; may be null.
+    std::function<bool(const PveHaStatus &)> isUnderWay = {};
+    QList<NodeName> workers = {}; // the command fails without pve-ha-lrm on these nodes
+    // For how long a silent daemon is waited for: an idle manager has to wake up first.
+    std::chrono::seconds patience{30};
+};
+
+// Sends `ha-manager WORDS` and waits for the goal. Fails with the cluster's reason when a start,
+// stop or move fails, or when the manager drops the command.
+Step haCommandStep(const NodeName &on, Message title, const QStringList &words, const HaGoal &goal,
+                   std::chrono::seconds takes);
+// The same for what the manager does without a command.
+Step haWatchStep(Message title, const HaGoal &goal, std::chrono::seconds takes);
+} // namespace Core

@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/guest/guestdraft.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/model/firstof.h"
+#include "core/model/takeover.h"
+#include "core/stack/pve/haservices.h"
+#include "core/stack/pve/pveguests.h"
+#include "core/stack/pve/pvesteps.h"
+
+// Putting a guest under HA, and taking it out.
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+ServiceName sidOf(const GuestDraft &draft)
+{
+    return ServiceName((draft.isContainer() ? QStringLiteral("ct:") : QStringLiteral("vm:"))
+                       + QString::number(draft.guest.id));
+}
+
+// Elsewhere HA starts only what finds its disks there.
+void warnOfDisks(GuestDraft &draft)
+{
+    const QList<ReplicationView> copies = replicationOf(draft.snapshot);
+    const NodeName peer = peerOf(draft.snapshot, draft.node());
+    if (peer.isEmpty())
+        return;
+    const GuestFate fate = Takeover(draft.snapshot, copies).disksOn(peer, draft.guest, false);
+    if (fate.fate == Fate::StaysDown)
+        draft.warn(
+            "service.disks",
+            Message::tr("HA could not start it on %1: %2", {peer.text(), MessageList{fate.why}}),
+            "rule 20");
+}
+
+void planJoining(GuestDraft &draft, const NodeName &by, const PveHaStatus &status)
+{
+    const ServiceName sid = sidOf(draft);
+    const PveHaResource *resource = firstWith(status.resources, &PveHaResource::name, sid);
+    if (resource && resource->ignored)
+        return draft.block("service.ignored",
+                           Message::tr("%1 is an HA resource in state “ignored”. To manage it "
+                                       "again, run: ha-manager set %2 --state started",
+                                       {draft.name(), sid.text()}));
+    if (draft.guest.service || resource)
+        return draft.block("service.managed", Message::tr("%1 is under HA already", {draft.name()}));
+    checkLrm(draft.plan, draft.node(), draft.snapshot);
+    warnOfDisks(draft);
+    const bool runs = !draft.guest.hosts.isEmpty(); // and it stays as it is
+    const HaServiceGoal goal{.service = sid,
+                             .state = runs ? HaGoalState::Running : HaGoalState::Stopped,
+                             .staysUp = true};
+    draft.add(haCommandStep(by, draft.plan.title,
+                            {QStringLiteral("add"), sid.text(), QStringLiteral("--state"),
+                             runs ? QStringLiteral("started") : QStringLiteral("stopped")},
+                            {.services = {goal}, .workers = {draft.node()}}, 180s));
+}
+
+// `ha-manager remove` purges by default, and a group is a property of the resource.
+void warnOfLostRules(GuestDraft &draft, const PveHaStatus &status)
+{
+    const ServiceName sid = sidOf(draft);
+    for (const PveHaRule &rule : status.rules) {
+        if (!rule.services.contains(sid))
+            continue;
+        const char *text = QT_TRANSLATE_NOOP(
+            "Core", "%1 is removed from HA rule %2. Adding the guest again does not restore that");
+        if (rule.isGroup)
+            text = QT_TRANSLATE_NOOP(
+                "Core",
+                "%1 is removed from HA group %2. Adding the guest again does not restore that");
+        else if (rule.services.size() == 1)
+            text = QT_TRANSLATE_NOOP(
+                "Core", "HA rule %2 is deleted, because %1 is its only resource. Adding the guest "
+                        "again does not restore it");
+        draft.warn("service.purged", message(text, {draft.name(), rule.name}));
+    }
+}
+
+void planLeaving(GuestDraft &draft, const NodeName &by, const PveHaStatus &status)
+{
+    const ServiceName sid = sidOf(draft);
+    const PveHaService *service = firstWith(status.services, &PveHaService::name, sid);
+    if (!service)
+        return draft.block("service.managed", Message::tr("%1 is not under HA", {draft.name()}));
+    if (!service->target.isEmpty())
+        draft.block("service.state",
+                    Message::tr("%1 is moving from %2 to %3",
+                                {draft.name(), service->node.text(), service->target.text()}),
+                    "P22");
+    draft.warn("service.unprotected",
+               Message::tr("It goes on running; when its node dies, nothing starts it elsewhere"),
+               "rule 19");
+    warnOfLostRules(draft, status);
+    draft.add(haCommandStep(by, draft.plan.title, {QStringLiteral("remove"), sid.text()},
+                            {.services = {{sid, HaGoalState::Removed}}}, 60s));
+}
+} // namespace
+
+ActionPlan planMembership(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const bool joins = verb.kind == VerbKind::ManageGuest;
+    GuestDraft draft = guestDraft(verb, snapshot,
+                                  joins ? QT_TRANSLATE_NOOP("Core", "Put %1 under HA")
+                                        : QT_TRANSLATE_NOOP("Core", "Take %1 out of HA"));
+    const NodeName by = haManagerNode(snapshot);
+    feelNothing(draft.plan);
+    if (draft.plan.blocked())
+        return draft.plan;
+    const PveHaStatus *status = freshFact(snapshot, by, &Machine::pveHa);
+    if (!status)
+        tellNoHaManager(draft.plan);
+    else if (!checkArmed(draft.plan, snapshot))
+        (joins ? planJoining : planLeaving)(draft, by, *status);
+    return draft.made();
+}
+} // namespace Core

@@ -1,0 +1,320 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/pvenodes.h"
+
+#include "core/action/node/nodedraft.h"
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/outageestimate.h"
+#include "core/model/firstof.h"
+#include "core/model/replicationjob.h"
+#include "core/model/takeover.h"
+#include "core/stack/corosync/corosyncnode.h"
+#include "core/stack/pve/harules.h"
+#include "core/stack/pve/haservices.h"
+#include "core/stack/pve/pvesteps.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto emptyingTakes = 3600s; // the memory of its guests goes through the network
+constexpr auto daemonsStart = 180s; // after the node has joined, or a new manager takes over
+
+// The node of a plan, with the started HA services that are on it.
+struct LeavingNode {
+    LeavingNode(ActionPlan &draft, NodeName name, const ClusterSnapshot &now, const PveHaStatus &ha)
+        : plan(draft), node(std::move(name)), peer(peerOf(now, node)), snapshot(now), status(ha)
+    {
+        for (const PveHaService &service : status.services) {
+            const bool isStarted
+                = service.node == node && service.state == PveServiceState::Started;
+            if (isStarted || service.target == node)
+                (ruleAgainst(service.name, peer, status) ? pinned : movable) << service.name;
+        }
+    }
+    QString namesOf(const QList<ServiceName> &services) const
+    {
+        return Core::namesOf(guestsOfServices(services, snapshot));
+    }
+
+    ActionPlan &plan;
+    NodeName node;
+    NodeName peer;
+    const ClusterSnapshot &snapshot;
+    const PveHaStatus &status;
+    QList<ServiceName> movable;
+    QList<ServiceName> pinned; // a rule keeps them off the peer
+};
+
+// ---- maintenance
+
+HaGoal maintenanceGoal(const NodeName &node, bool wanted)
+{
+    HaGoal goal{.workers = {node}};
+    goal.cluster = [=](const ClusterSnapshot &now) -> Expected<void> {
+        const std::optional<PveHaNode> state = haNodeOf(node, now);
+        if (!state)
+            return untold(Message::tr("not known: the state of %1", {node.text()}));
+        if (wanted ? state->state == PveNodeState::Maintenance : !isInHaMaintenance(node, now))
+            return {};
+        return unseen(Message::tr("%1 is %2", {node.text(), word(state->state)}));
+    };
+    // The manager has noted the request, and pve-ha-lrm has yet to follow it.
+    goal.isUnderWay = [=](const PveHaStatus &status) {
+        const PveHaNode *state = firstWith(status.nodes, &PveHaNode::name, node);
+        return state && state->maintenanceAsked == wanted
+            && (state->state == PveNodeState::Maintenance) != wanted;
+    };
+    return goal;
+}
+
+HaGoal planEmptying(const LeavingNode &leaving)
+{
+    ActionPlan &plan = leaving.plan;
+    const QString node = leaving.node.text();
+    const QString peer = leaving.peer.text();
+    HaGoal goal = maintenanceGoal(leaving.node, true);
+    if (checkArmed(plan, leaving.snapshot) || checkHaTarget(plan, leaving.node, leaving.snapshot))
+        return goal;
+    QList<GuestView> unmanaged = guestsOn(leaving.node, leaving.snapshot);
+    unmanaged.removeIf([](const GuestView &guest) { return guest.service.has_value(); });
+    if (!unmanaged.isEmpty())
+        warn(plan, "node.stays",
+             Message::tr("Not under HA, so they stay on %1: %2", {node, namesOf(unmanaged)}));
+    if (!leaving.pinned.isEmpty())
+        warn(plan, "node.pinned",
+             Message::tr("HA rules keep these guests running on %1: %2",
+                         {node, leaving.namesOf(leaving.pinned)}));
+    warn(plan, "node.alone",
+         Message::tr("Until it ends, %1 must not fail: nothing starts on %2", {peer, node}),
+         "rule 20");
+    checkNode(plan, leaving.peer, leaving.snapshot);
+    if (leaving.movable.isEmpty())
+        return goal;
+    note(plan, "node.moves",
+         Message::tr("These guests move to %1, and back afterwards: %2",
+                     {peer, leaving.namesOf(leaving.movable)}));
+    checkHaTarget(plan, leaving.peer, leaving.snapshot);
+    goal.services = planHaMoves(plan, leaving.movable, leaving.peer, leaving.snapshot);
+    goal.workers << leaving.peer;
+    return goal;
+}
+
+HaGoal planReturning(const LeavingNode &back)
+{
+    HaGoal goal = maintenanceGoal(back.node, false);
+    checkLrm(back.plan, back.node, back.snapshot);
+    QList<ServiceName> returning;
+    for (const PveHaService &service : back.status.services) {
+        if (!back.status.disarmed && returnsTo(service, back.node, back.status))
+            returning << service.name;
+    }
+    if (returning.isEmpty())
+        return goal;
+    note(back.plan, "node.moves",
+         Message::tr("These guests return to %1: %2", {back.node.text(), back.namesOf(returning)}));
+    checkLrm(back.plan, back.peer, back.snapshot);
+    goal.services = planHaMoves(back.plan, returning, back.node, back.snapshot);
+    goal.workers << back.peer;
+    return goal;
+}
+
+// ---- reboot and shutdown
+
+// A node in maintenance ignores the policy, and a disarmed manager moves nothing.
+PveShutdownPolicy effectivePolicy(const LeavingNode &leaving, bool reboots)
+{
+    if (leaving.status.disarmed || isInHaMaintenance(leaving.node, leaving.snapshot))
+        return PveShutdownPolicy::Freeze;
+    if (leaving.status.shutdownPolicy != PveShutdownPolicy::Conditional)
+        return leaving.status.shutdownPolicy;
+    return reboots ? PveShutdownPolicy::Freeze : PveShutdownPolicy::Failover;
+}
+
+void warnOfFreeze(const LeavingNode &leaving, const QList<GuestView> &guests, bool reboots)
+{
+    if (guests.isEmpty())
+        return;
+    const QList<Argument> words{leaving.node.text(), leaving.peer.text(), namesOf(guests)};
+    warn(leaving.plan, "services.move",
+         Message::tr("Down until %1 is back, as HA leaves them where they are: %3", words),
+         "rule 11");
+    leaving.plan.feels(reboots ? Harm::Outage : Harm::Down,
+                       Message::tr("Down until its node is up again: %1", {namesOf(guests)}));
+}
+
+// Returns the services that start on the peer.
+QList<ServiceName> planFailover(const LeavingNode &leaving, bool reboots)
+{
+    const bool peerWorks
+        = haServicesOf(leaving.peer, leaving.snapshot).state != VerdictState::Warning;
+    const Takeover takeover(leaving.snapshot, replicationOf(leaving.snapshot));
+    QList<ServiceName> recovered;
+    QList<ServiceName> down = leaving.pinned;
+    for (const GuestView &guest : guestsOfServices(leaving.movable, leaving.snapshot)) {
+        const bool starts
+            = peerWorks && takeover.disksOn(leaving.peer, guest, false).fate != Fate::StaysDown;
+        (starts ? recovered : down) << guest.service->name;
+        if (starts && !localDisksOf(guest.id, leaving.peer, leaving.snapshot).replicated.isEmpty())
+            warn(leaving.plan, "services.replica",
+                 Message::tr("%1 starts from its replica and loses the changes since the last "
+                             "replication. Migrate it first to keep them",
+                             {guestName(guest)}),
+                 "rule 13");
+    }
+    if (!down.isEmpty()) {
+        const Message text = Message::tr("Shut down, and HA cannot start them on %1: %2",
+                                         {leaving.peer.text(), leaving.namesOf(down)});
+        warn(leaving.plan, "services.down", text, "rule 20");
+        leaving.plan.feels(reboots ? Harm::Outage : Harm::Down, text);
+    }
+    if (!recovered.isEmpty()) {
+        const Message text = Message::tr("Shut down, and started on %1 about 2 minutes later: %2",
+                                         {leaving.peer.text(), leaving.namesOf(recovered)});
+        warn(leaving.plan, "services.move", text, "rule 11");
+        leaving.plan.feels(Harm::Outage, text);
+    }
+    return recovered;
+}
+
+// The shutdown waits without a limit until every HA guest has left.
+void planMigrateFirst(const LeavingNode &leaving)
+{
+    const QString node = leaving.node.text();
+    if (!leaving.pinned.isEmpty())
+        block(leaving.plan, "node.pinned",
+              Message::tr("With shutdown policy “migrate”, %1 would wait forever for guests that "
+                          "HA rules keep there. Stop them first: %2",
+                          {node, leaving.namesOf(leaving.pinned)}));
+    if (leaving.movable.isEmpty())
+        return;
+    checkHaTarget(leaving.plan, leaving.peer, leaving.snapshot);
+    warn(leaving.plan, "services.move",
+         Message::tr("These guests move to %1, and back afterwards: %2",
+                     {leaving.peer.text(), leaving.namesOf(leaving.movable)}),
+         "rule 11");
+    planHaMoves(leaving.plan, leaving.movable, leaving.peer, leaving.snapshot);
+}
+
+void noteShutdownPolicy(const LeavingNode &leaving)
+{
+    constexpr std::array names{"conditional", "freeze", "failover", "migrate"};
+    note(leaving.plan, "services.policy",
+         Message::tr("The HA shutdown policy is “%1”. To avoid an outage of VMs, put %2 into "
+                     "maintenance first",
+                     {QString::fromLatin1(names.at(size_t(leaving.status.shutdownPolicy))),
+                      leaving.node.text()}));
+}
+
+HaGoal goalAfterReboot(const LeavingNode &leaving, PveShutdownPolicy policy)
+{
+    HaGoal goal{.workers = {leaving.node}, .patience = daemonsStart};
+    for (const ServiceName &name : leaving.movable + leaving.pinned) {
+        const PveHaService moved{.name = name,
+                                 .state = PveServiceState::Started,
+                                 .node = leaving.peer,
+                                 .target = {},
+                                 .home = leaving.node,
+                                 .failedNodes = {},
+                                 .moveId = {}};
+        const bool endsHere = policy == PveShutdownPolicy::Freeze
+            || (policy == PveShutdownPolicy::Migrate
+                && returnsTo(moved, leaving.node, leaving.status));
+        goal.services << HaServiceGoal{.service = name,
+                                       .node = endsHere ? leaving.node : NodeName()};
+    }
+    // Until its pve-ha-lrm has started, the node keeps the mode in which it went down.
+    goal.isUnderWay = [node = leaving.node](const PveHaStatus &status) {
+        const PveLrm *lrm = firstWith(status.lrms, &PveLrm::node, node);
+        return lrm && (lrm->silentFor || lrm->mode != u"active");
+    };
+    return goal;
+}
+
+std::vector<Step> planShutdownPolicy(ActionPlan &plan, const Verb &verb,
+                                     const ClusterSnapshot &snapshot)
+{
+    const bool reboots = verb.kind == VerbKind::RebootNode;
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    QList<GuestView> managed = guestsOn(verb.node, snapshot);
+    managed.removeIf([](const GuestView &guest) { return !guest.service; });
+    if (!status || managed.isEmpty())
+        return {};
+    const LeavingNode leaving(plan, verb.node, snapshot, *status);
+    const PveShutdownPolicy policy = effectivePolicy(leaving, reboots);
+    QList<ServiceName> onPeer;
+    if (policy == PveShutdownPolicy::Migrate) {
+        planMigrateFirst(leaving);
+        onPeer = leaving.movable;
+    } else {
+        noteShutdownPolicy(leaving);
+    }
+    if (policy == PveShutdownPolicy::Failover)
+        onPeer = planFailover(leaving, reboots);
+    // The manager does nothing for a guest that is frozen or in error already.
+    if (policy != PveShutdownPolicy::Freeze)
+        managed.removeIf([&leaving](const GuestView &guest) {
+            return (leaving.movable + leaving.pinned).contains(guest.service->name);
+        });
+    warnOfFreeze(leaving, managed, reboots);
+    HaGoal goal{.workers = {leaving.peer}, .patience = daemonsStart};
+    for (const ServiceName &service : std::as_const(onPeer))
+        goal.services << HaServiceGoal{.service = service, .node = leaving.peer};
+    if (reboots)
+        goal = goalAfterReboot(leaving, policy);
+    if (goal.services.isEmpty() || status->disarmed)
+        return {};
+    return {haWatchStep(Message::tr("Wait until the HA guests of %1 are running", {verb.node.text()}),
+                        goal, emptyingTakes)};
+}
+} // namespace
+
+ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const bool begins = verb.kind == VerbKind::Maintenance;
+    const QString node = verb.node.text();
+    ActionPlan plan = nodePlan(verb, snapshot,
+                               begins ? QT_TRANSLATE_NOOP("Core", "Put %1 into maintenance")
+                                      : QT_TRANSLATE_NOOP("Core", "End the maintenance of %1"));
+    plan.confirmation = {ConfirmationKind::OneClick, {}, false};
+    if (plan.blocked())
+        return plan;
+    feelNothing(plan);
+    const NodeName by = haManagerNode(snapshot);
+    const PveHaStatus *status = freshFact(snapshot, by, &Machine::pveHa);
+    if (!status)
+        tellNoHaManager(plan);
+    else if (!haNodeOf(verb.node, snapshot))
+        block(plan, "node.untold",
+              Message::tr("The HA manager does not tell of %1: it knows a node from the first "
+                          "guest under HA on",
+                          {node}));
+    else if (isInHaMaintenance(verb.node, snapshot) == begins)
+        block(plan, "node.maintenance",
+              begins ? Message::tr("%1 is in maintenance already", {node})
+                     : Message::tr("%1 is not in maintenance", {node}));
+    if (!status || plan.blocked())
+        return plan;
+    const LeavingNode leaving(plan, verb.node, snapshot, *status);
+    const HaGoal goal = begins ? planEmptying(leaving) : planReturning(leaving);
+    if (plan.blocked())
+        return plan;
+    plan.steps.push_back(
+        haCommandStep(by,
+                      begins ? Message::tr("Let the HA manager empty %1", {node})
+                             : Message::tr("Let the HA manager use %1 again", {node}),
+                      {QStringLiteral("crm-command"), QStringLiteral("node-maintenance"),
+                       begins ? QStringLiteral("enable") : QStringLiteral("disable"), node},
+                      goal, emptyingTakes));
+    return plan;
+}
+
+ActionPlan planPvePower(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return planCorosyncNodeWith(verb, snapshot, planShutdownPolicy);
+}
+} // namespace Core
