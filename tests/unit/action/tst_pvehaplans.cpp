@@ -8,7 +8,11 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-#define VERIFY_HAS(text, part) QVERIFY2(QByteArray(text).contains(part), QByteArray(text).constData())
+#define VERIFY_HAS(text, part)                                                                     \
+    do {                                                                                           \
+        const QByteArray whole(text);                                                              \
+        QVERIFY2(whole.contains(part), whole.constData());                                         \
+    } while (false)
 
 namespace
 {
@@ -181,9 +185,9 @@ void TstPveHaPlans::failedMigrationEndsWithItsReason()
 
 void TstPveHaPlans::earlierFailedTaskIsNotOurs()
 {
-    PlayedManager manager({},
-                          {serviceIs("pve1", "migrate", toPve2, "pve1"),
-                           serviceIs("pve2", "started", "", "pve2")});
+    PlayedManager manager(
+        {},
+        {serviceIs("pve1", "migrate", toPve2, "pve1"), serviceIs("pve2", "started", "", "pve2")});
     manager.earlierTask = manager.task = failedTask;
     QCOMPARE(manager.outcomeOf(guestPlan(VerbKind::Migrate, 100, {})), "done");
 }
@@ -226,7 +230,8 @@ void TstPveHaPlans::failedStartEnds()
 
 void TstPveHaPlans::deadLrmEndsTheWait()
 {
-    const Change dies = [](PvePair &pair) { pair.lrm[0] = PvePair::lrmStatus("active", "restart"); };
+    const Change dies
+        = [](PvePair &pair) { pair.lrm[0] = PvePair::lrmStatus("active", "restart"); };
     PlayedManager manager({}, {serviceIs("pve1", "migrate", toPve2, "pve1"), dies});
     VERIFY_HAS(manager.outcomeOf(guestPlan(VerbKind::Migrate, 100, {})), "pve-ha-lrm on pve1");
     QVERIFY(manager.looks < manager.patience);
@@ -244,7 +249,8 @@ void TstPveHaPlans::commandsTheManagerWouldDropAreBlocked()
     pair = {};
     pair.disarmed = true; // in mode "ignore" the services are not frozen
     QCOMPARE(blockerOf(planOfPve1(VerbKind::Maintenance, pair)), "service.disarmed");
-    for (const VerbKind kind : {VerbKind::Migrate, VerbKind::DisableService, VerbKind::ReleaseGuest})
+    for (const VerbKind kind :
+         {VerbKind::Migrate, VerbKind::DisableService, VerbKind::ReleaseGuest})
         QCOMPARE(blockerOf(guestPlan(kind, 100, pair)), "service.disarmed");
     pair = {};
     pair.lrm[1] = PvePair::lrmStatus("active", "active", 600);
@@ -311,7 +317,8 @@ void TstPveHaPlans::shutdownPolicyDecides_data()
     QTest::newRow("conditional") << frozen << recovered;
     QTest::newRow("freeze") << frozen << frozen;
     QTest::newRow("failover") << recovered << recovered;
-    QTest::newRow("migrate") << "No interruption"_qba << "No interruption"_qba;
+    QTest::newRow("migrate") << "No interruption"_qba
+                             << "No interruption"_qba;
 }
 
 void TstPveHaPlans::shutdownPolicyDecides()
