@@ -17,16 +17,12 @@ constexpr int daysSearched = 4 * 366;
 
 QString expandedSchedule(const QString &text)
 {
-    static const QHash<QString, QString> words{{u"minutely"_s, u"*:*"_s},
-                                               {u"hourly"_s, u"*:0"_s},
-                                               {u"daily"_s, u"0:0"_s},
-                                               {u"weekly"_s, u"mon"_s},
-                                               {u"monthly"_s, u"*-1"_s},
-                                               {u"quarterly"_s, u"1/3-1"_s},
-                                               {u"semiannually"_s, u"1/6-1"_s},
-                                               {u"semi-annually"_s, u"1/6-1"_s},
-                                               {u"yearly"_s, u"1-1"_s},
-                                               {u"annually"_s, u"1-1"_s}};
+    static const QHash<QString, QString> words{
+        {u"minutely"_s, u"*:*"_s},       {u"hourly"_s, u"*:0"_s},
+        {u"daily"_s, u"0:0"_s},          {u"weekly"_s, u"mon"_s},
+        {u"monthly"_s, u"*-1"_s},        {u"quarterly"_s, u"1/3-1"_s},
+        {u"semiannually"_s, u"1/6-1"_s}, {u"semi-annually"_s, u"1/6-1"_s},
+        {u"yearly"_s, u"1-1"_s},         {u"annually"_s, u"1-1"_s}};
     return words.value(text, text);
 }
 

@@ -175,8 +175,9 @@ Verdict someReplicasBehind(QList<ReplicationJob> jobs)
 
 const GuestCopy *replicationTo(int guest, const NodeName &target, const GuestStorage &files)
 {
-    return firstOf(files.copies,
-                   [&](const GuestCopy &job) { return job.guest == guest && job.target == target; });
+    return firstOf(files.copies, [&](const GuestCopy &job) {
+        return job.guest == guest && job.target == target;
+    });
 }
 
 ReplicationJob judgeReplication(const GuestCopy &job, const ClusterSnapshot &snapshot)

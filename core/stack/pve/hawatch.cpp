@@ -29,8 +29,9 @@ bool isMoving(const PveHaService &service)
 tl::unexpected<Error> serviceIsStill(const PveHaService &service)
 {
     if (isMoving(service))
-        return unseen(Message::tr("%1 is moving from %2 to %3",
-                                  {service.name.text(), service.node.text(), service.target.text()}));
+        return unseen(
+            Message::tr("%1 is moving from %2 to %3",
+                        {service.name.text(), service.node.text(), service.target.text()}));
     return unseen(Message::tr("%1 is in state “%2” on %3",
                               {service.name.text(), word(service.state), service.node.text()}));
 }
@@ -185,7 +186,8 @@ std::optional<HaWatch::Failure> HaWatch::failureIn(const ClusterSnapshot &now, c
     if (!status)
         return std::nullopt;
     for (const HaServiceGoal &goal : std::as_const(m_goal.services)) {
-        const PveHaService *service = firstWith(status->services, &PveHaService::name, goal.service);
+        const PveHaService *service
+            = firstWith(status->services, &PveHaService::name, goal.service);
         if (std::optional<Failure> failure = service ? failureOf(goal, *service) : std::nullopt)
             return failure;
     }
@@ -238,9 +240,9 @@ tl::unexpected<Error> HaWatch::explained(Shell &shell, const Failure &failure) c
             reason = task->error;
     }
     if (reason.isEmpty())
-        reason = haWarningsOfLast(shell,
-                                  std::chrono::ceil<std::chrono::seconds>(
-                                      std::chrono::steady_clock::now() - m_begun));
+        reason = haWarningsOfLast(
+            shell,
+            std::chrono::ceil<std::chrono::seconds>(std::chrono::steady_clock::now() - m_begun));
     if (reason.isEmpty())
         return Core::failure(ErrorKind::CommandFailed, failure.what);
     return Core::failure(ErrorKind::CommandFailed,
@@ -267,8 +269,8 @@ Expected<void> HaWatch::await(Shell &shell)
         const Message fault = daemonFault(*now);
         faultLasts = fault.isEmpty() ? 0ms : faultLasts + pause;
         if (faultLasts > m_goal.patience)
-            return unseen(Message::tr("HA cannot continue until this is fixed: %1",
-                                      {MessageList{fault}}));
+            return unseen(
+                Message::tr("HA cannot continue until this is fixed: %1", {MessageList{fault}}));
         if (!shell.sleepFor(pause))
             return seen;
     }

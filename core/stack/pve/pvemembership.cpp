@@ -46,7 +46,8 @@ void planJoining(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
                                        "again, run: ha-manager set %2 --state started",
                                        {draft.name(), sid.text()}));
     if (draft.guest.service || resource)
-        return draft.block("service.managed", Message::tr("%1 is under HA already", {draft.name()}));
+        return draft.block("service.managed",
+                           Message::tr("%1 is under HA already", {draft.name()}));
     checkLrm(draft.plan, draft.node(), draft.snapshot);
     warnOfDisks(draft);
     const bool runs = !draft.guest.hosts.isEmpty(); // and it stays as it is
@@ -74,8 +75,9 @@ void warnOfLostRules(GuestDraft &draft, const PveHaStatus &status)
                 "%1 is removed from HA group %2. Adding the guest again does not restore that");
         else if (rule.services.size() == 1)
             text = QT_TRANSLATE_NOOP(
-                "Core", "HA rule %2 is deleted, because %1 is its only resource. Adding the guest "
-                        "again does not restore it");
+                "Core",
+                "HA rule %2 is deleted, because %1 is its only resource. Adding the guest "
+                "again does not restore it");
         draft.warn("service.purged", message(text, {draft.name(), rule.name}));
     }
 }

@@ -268,8 +268,9 @@ std::vector<Step> planShutdownPolicy(ActionPlan &plan, const Verb &verb,
         goal = goalAfterReboot(leaving, policy);
     if (goal.services.isEmpty() || status->disarmed)
         return {};
-    return {haWatchStep(Message::tr("Wait until the HA guests of %1 are running", {verb.node.text()}),
-                        goal, emptyingTakes)};
+    return {
+        haWatchStep(Message::tr("Wait until the HA guests of %1 are running", {verb.node.text()}),
+                    goal, emptyingTakes)};
 }
 } // namespace
 

@@ -25,7 +25,8 @@ PvePair replicated(qint64 age, const QByteArray &job = {}, const QByteArray &sta
                    "replication.cfg:\t"
         + job + "\nnodes/pve2/qemu-server/101.conf:scsi0: tank:vm-101-disk-0,size=8G\n";
     const qint64 last = age < 0 ? 0 : PvePair::at().toSecsSinceEpoch() - age;
-    pair.copies = R"({"101":{"local/pve1":{"last_sync":)" + QByteArray::number(last) + state + "}}}";
+    pair.copies
+        = R"({"101":{"local/pve1":{"last_sync":)" + QByteArray::number(last) + state + "}}}";
     return pair;
 }
 
@@ -148,9 +149,8 @@ void TstPveFailover::everyVolumeCounts_data()
 {
     QTest::addColumn<QByteArray>("line");
     QTest::addColumn<bool>("starts");
-    const auto row = [](const char *line, bool starts) {
-        QTest::newRow(line) << QByteArray(line) << starts;
-    };
+    const auto row
+        = [](const char *line, bool starts) { QTest::newRow(line) << QByteArray(line) << starts; };
     row("scsi1: tank:vm-101-disk-1,replicate=0", false);
     row("scsi1: replicate=no,file=tank:vm-101-disk-1", false);
     row("scsi1: tank:vm-101-disk-1,replicate=1", true);
@@ -187,10 +187,10 @@ void TstPveFailover::survivorNeedsItsHaServices_data()
     QTest::addColumn<QByteArray>("more");
     QTest::addColumn<VerdictState>("state");
     QTest::addColumn<QString>("words");
-    const auto row = [](const QByteArray &lrm, const char *more, VerdictState state,
-                        const char *words) {
-        QTest::newRow(words) << lrm << QByteArray(more) << state << QString::fromUtf8(words);
-    };
+    const auto row
+        = [](const QByteArray &lrm, const char *more, VerdictState state, const char *words) {
+              QTest::newRow(words) << lrm << QByteArray(more) << state << QString::fromUtf8(words);
+          };
     using enum VerdictState;
     const QByteArray waiting = "wait_for_agent_lock";
     row(PvePair::lrmStatus(waiting), "", Ok, "are running on pve1");
