@@ -15,6 +15,7 @@
 #include "core/action/steps/outageestimate.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
+#include "core/model/freshfacts.h"
 #include "core/model/policyoutcome.h"
 #include "core/model/repairnotices.h"
 #include "core/model/savedcopies.h"
@@ -53,6 +54,15 @@ ActionPlan blockedPlan(const RepairRequest &request, const char *id, Message why
                   snapshot, Message::tr("Repair %1", {request.resource.text()}));
     block(plan, id, std::move(why));
     return plan;
+}
+
+Message nothingToRepair(const QString &resource, const ClusterSnapshot &snapshot)
+{
+    for (const NodeName &node : nodesOf(snapshot)) {
+        if (!freshFact(snapshot, node, &Machine::drbd))
+            return Message::tr("not known: the state of DRBD on %1", {node.text()});
+    }
+    return Message::tr("%1 has no split brain and no unfinished repair", {resource});
 }
 
 Repair repairOf(const NodeName &victim, const ResourceName &resource,
@@ -325,9 +335,8 @@ ActionPlan planRepair(const RepairRequest &request, const ClusterSnapshot &snaps
                          QString::fromLatin1(repairRecordFolder)}),
             snapshot);
     if (!brain && unfinished.isEmpty())
-        return blockedPlan(
-            request, "splitbrain.unknown",
-            Message::tr("%1 has no split brain and no unfinished repair", {resource}), snapshot);
+        return blockedPlan(request, "splitbrain.unknown", nothingToRepair(resource, snapshot),
+                           snapshot);
     if (!brain)
         return planResumption(unfinished, std::nullopt, snapshot);
     const RepairRecord latest = unfinished.isEmpty() ? RepairRecord() : unfinished.last();

@@ -172,6 +172,15 @@ private slots:
         QCOMPARE(writeOriginOf(101, {node(2), node(1), {}}, s), WriteOrigin::Unknown);
     }
 
+    void unreadNodesAreNotSaidToHaveNoSplitBrain()
+    {
+        QVERIFY(words(planRepair(saving(2), whole())).contains("has no split brain"));
+        ClusterSnapshot s = bothWrote();
+        for (const int id : {1, 2})
+            s.machines[node(id)].drbd = {};
+        QVERIFY(words(planRepair(saving(2), s)).contains("not known: the state of DRBD"));
+    }
+
     void twoWaitingSidesMeanThatTheLinkIsDown()
     {
         ClusterSnapshot s = bothWrote();
