@@ -39,8 +39,14 @@ Expected<void> testLink(Shell &shell, const Repair &repair, const Command &ping,
         return tl::unexpected(pinged.error());
     if (pinged->exitCode == 0 || pinged->exitCode == commandNotFound)
         return {};
-    const Expected<CommandOutput> known = shell.run(repair.victimNode(), neighbour);
-    if (known && known->out.contains("REACHABLE"))
+    const auto answersArp = [&] {
+        const Expected<CommandOutput> known = shell.run(repair.victimNode(), neighbour);
+        return known && known->out.contains("REACHABLE");
+    };
+    // The kernel keeps that state for up to 45 s after the link fails, so force a new request.
+    const Command forget{u"ip"_s, {u"neigh"_s, u"flush"_s, ping.arguments.last()}};
+    if (answersArp() && shell.run(repair.victimNode(), forget)
+        && shell.run(repair.victimNode(), ping) && answersArp())
         return {};
     return refused(Message::tr("The replication link is down: %1 cannot reach %2. Restore the link "
                                "first.",

@@ -200,6 +200,21 @@ private slots:
         VERIFY_DONE(shell.repair());
     }
 
+    void aCachedArpEntryDoesNotProveTheLink()
+    {
+        RepairShell shell;
+        shell.picture.machines[node(1)].drbdNames
+            = told(node(1), "drbd-names", DrbdNames{{r1, 1, u"127.0.0.2"_s}});
+        shell.answers[u"ping -c 1 -W 3 127.0.0.2"_s].exitCode = 1;
+        const QString show = u"ip neigh show 127.0.0.2"_s;
+        shell.answers[show] = {0, "127.0.0.2 dev eth1 REACHABLE\n", {}, {}};
+        shell.beforeCommand = [&show](Testing::FakeShell &self, const QString &line) {
+            if (line.contains(u"neigh flush"))
+                self.answers[show].out = "127.0.0.2 dev eth1 FAILED\n";
+        };
+        VERIFY_FAILS(shell.repair(), "replication link is down");
+    }
+
     void anUnsuitableFolderIsRefusedInThePlanAndOnTheNode_data()
     {
         QTest::addColumn<QString>("device");
