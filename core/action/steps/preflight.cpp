@@ -176,6 +176,7 @@ void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
         if (!there || (guest.hosts.isEmpty() && !guest.ownerLost))
             continue;
         const bool restarts = !survivor.isEmpty() && isRecovered(guest)
+            && kindOf(snapshot).haManager(survivor, snapshot).state != VerdictState::Warning
             && kindOf(snapshot).recovery(guest, survivor, snapshot).fate != Fate::StaysDown;
         (restarts ? recovered : lost) << guest;
     }

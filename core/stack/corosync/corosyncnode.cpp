@@ -173,7 +173,19 @@ void checkLeaving(NodeOrder &order)
 void tellManaged(NodeOrder &order)
 {
     QList<GuestView> managed = guestsOn(order.node(), order.snapshot);
-    managed.removeIf([](const GuestView &guest) { return !guest.service; });
+    QList<GuestView> stranded;
+    managed.removeIf([&](const GuestView &guest) {
+        const bool staysDown = guest.service
+            && order.kind.recovery(guest, order.stays, order.snapshot).fate == Fate::StaysDown;
+        if (staysDown)
+            stranded << guest;
+        return !guest.service || staysDown;
+    });
+    if (!stranded.isEmpty()) {
+        const Message text = Message::tr("Stopped, and started nowhere: %1", {namesOf(stranded)});
+        warn(order.plan, "services.down", text, "rule 20");
+        order.plan.feels(Harm::Down, text);
+    }
     if (managed.isEmpty())
         return;
     const QString names = namesOf(managed);

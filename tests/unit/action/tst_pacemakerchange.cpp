@@ -199,6 +199,14 @@ private slots:
         QVERIFY(findingText(plan.findings, "guests.stop").isEmpty());
     }
 
+    void aRebootPlanNamesWhatStartsNowhere()
+    {
+        const ActionPlan plan
+            = planVerb({VerbKind::RebootNode, n1}, Outputs(u"restricted"_s).snapshot());
+        QVERIFY(findingText(plan.findings, "services.down").contains(u"nfs-ip"));
+        QVERIFY(findingText(plan.findings, "services.move").isEmpty());
+    }
+
     void armingIsBlockedWhileALiveNodeRunsResourcesOutsideTheCluster()
     {
         Outputs outputs;
