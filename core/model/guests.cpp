@@ -4,6 +4,7 @@
 
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
+#include "core/model/membership.h"
 #include "core/model/powerproof.h"
 
 #include <QSet>
@@ -111,6 +112,17 @@ void takeState(GuestView &guest, const Machine &machine)
                                      : GuestState::Running;
 }
 
+// On Proxmox VE 4-9, only the node that holds a guest's file may run it. HA moves that file away
+// from a lost node only after fencing it.
+bool belongsToSurvivor(const GuestView &guest, const Machine &lost, const ClusterSnapshot &snapshot)
+{
+    const Machine &survivor = machineOf(snapshot, peerOf(snapshot, lost.name));
+    const QuorumState *quorum = freshFact(survivor, survivor.quorum);
+    return !answers(lost) && guest.home == survivor.name && quorum && quorum->quorate
+        && freshFact(survivor, survivor.pveHa) && freshFact(survivor, survivor.placements)
+        && isDeniedByPeer(lost, snapshot);
+}
+
 void takeProcesses(GuestView &guest, const ClusterSnapshot &snapshot)
 {
     bool everyNodeTold = true;
@@ -121,7 +133,8 @@ void takeProcesses(GuestView &guest, const ClusterSnapshot &snapshot)
         const std::optional<bool> runs = freshFact(machine, machine.pacemaker) && !off
             ? byPacemaker(machine, guest.id, snapshot)
             : runsOn(machine, guest.id, off, snapshot);
-        everyNodeTold = everyNodeTold && runs.has_value();
+        everyNodeTold
+            = everyNodeTold && (runs.has_value() || belongsToSurvivor(guest, machine, snapshot));
         if (off && machine.running.value.value_or(RunningGuests()).ids.contains(guest.id)) {
             guest.fellWith = machine.name;
             guest.byOrder = orderedState(machine, snapshot) == OrderedState::Off;

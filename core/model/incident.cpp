@@ -64,7 +64,8 @@ template <typename Test> Missing missing(const Scene &scene, Test isMeant)
 Missing missingOf(const Scene &scene, const NodeName &dead)
 {
     return missing(scene, [&dead](const GuestView &guest) {
-        return guest.highlyAvailable
+        const bool frozen = guest.service && guest.service->frozen; // fencing does not start it
+        return guest.highlyAvailable && !frozen
             && (guest.service ? guest.service->owner == dead : guest.home == dead);
     });
 }

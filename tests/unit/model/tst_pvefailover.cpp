@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/calendarevent.h"
+#include "core/model/failuremodel.h"
 #include "core/model/incident.h"
 #include "core/stack/pve/haservices.h"
 #include "tests/testmain.h"
@@ -51,6 +52,7 @@ private slots:
     void survivorNeedsItsHaServices_data();
     void survivorNeedsItsHaServices();
     void idleManagerIsHealthy();
+    void aGuestOfTheSurvivorIsDownWithoutABmc();
     void watchdogFollowsTheLrm();
     void missingRightsAreNamed();
     void earlierRecordingsStillOpen();
@@ -268,6 +270,17 @@ void TstPveFailover::earlierRecordingsStillOpen()
     ProbeResult copies = answer(u"pve-copies"_s, R"({"100":{"local/pve2":{"last_sync":5}}})");
     copies.at = PvePair::at();
     QCOMPARE(valueOf<PveCopies>(patchOf(copies))->value(0).readAt, PvePair::at());
+}
+
+void TstPveFailover::aGuestOfTheSurvivorIsDownWithoutABmc()
+{
+    PvePair pair;
+    pair.dead = pve2;
+    pair.running[0].clear();
+    const QList<GuestView> guests = guestsOf(pair.snapshot());
+    QCOMPARE(guests.first().state, GuestState::Stopped);
+    QCOMPARE(guests.last().state, GuestState::Unknown); // its file is still on the lost node
+    QCOMPARE(healthOf(pair.snapshot()).service.state, VerdictState::Bad);
 }
 
 void TstPveFailover::timeCarriesItsDateUnlessToday()
