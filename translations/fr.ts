@@ -9660,10 +9660,6 @@
         <translation>État des réparations illisible sur %1</translation>
     </message>
     <message>
-        <source>The repair of %1 is not finished. Finish it first.</source>
-        <translation>La réparation de %1 est inachevée. Terminez-la d’abord.</translation>
-    </message>
-    <message>
         <source>The copy is an image of the whole disk. Extract the data you need by hand, then drop the copy.</source>
         <translation>La copie est une image du disque entier. Extrayez-en à la main les données utiles, puis abandonnez-la.</translation>
     </message>
@@ -10350,7 +10346,7 @@
     </message>
     <message>
         <source>the algorithm ffsplit requires “votes: 1” in device</source>
-        <translation>l’algorithme ffsplit exige «&#xa0;votes: 1&#xa0;» dans device</translation>
+        <translation>l’algorithme ffsplit exige que votes vaille 1 dans device</translation>
     </message>
     <message>
         <source>expected_votes must include the quorum device: at least %1</source>
@@ -10450,7 +10446,7 @@
     </message>
     <message>
         <source>Proxmox VE requires “%1: VALUE”, with a space after the colon and none in the value</source>
-        <translation>Proxmox VE exige «&#xa0;%1: VALEUR&#xa0;», avec une espace après le deux-points et aucune dans la valeur</translation>
+        <translation>Proxmox VE exige une espace après le deux-points qui suit %1, et aucune dans la valeur</translation>
     </message>
     <message>
         <source>Proxmox VE requires a space before “{”</source>

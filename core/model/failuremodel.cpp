@@ -49,9 +49,9 @@ QList<Failure> FailureModel::single() const
     return all + bmcs;
 }
 
-FailureModel::Loss FailureModel::lossOf(const QList<Failure> &failures) const
+LostParts FailureModel::lossOf(const QList<Failure> &failures) const
 {
-    Loss loss;
+    LostParts loss;
     for (const Failure &failure : failures) {
         const bool node
             = failure.kind == FailureKind::Hang || failure.kind == FailureKind::PowerLoss;
@@ -76,7 +76,7 @@ FailureModel::Loss FailureModel::lossOf(const QList<Failure> &failures) const
 
 Foretold FailureModel::foretell(const QList<Failure> &failures) const
 {
-    const Loss loss = lossOf(failures);
+    const LostParts loss = lossOf(failures);
     Foretold told;
     told.failures = failures;
     const bool two = nodesOf(m_snapshot).size() == 2;
@@ -90,7 +90,7 @@ Foretold FailureModel::foretell(const QList<Failure> &failures) const
     else if (loss.nodes.isEmpty())
         keepNodes(told, loss);
     else
-        loseNode(told, loss);
+        NodeLoss(m_snapshot, m_guests, m_takeover).loseNode(told, loss);
     told.state = VerdictState::Ok;
     for (const Consequence &line : told.timeline)
         told.state = rank(line.state) > rank(told.state) ? line.state : told.state;
@@ -99,65 +99,9 @@ Foretold FailureModel::foretell(const QList<Failure> &failures) const
     return told;
 }
 
-Consequence FailureModel::votes(const NodeName &observer, const Loss &loss) const
-{
-    const Machine &machine = machineOf(m_snapshot, observer);
-    const QList<EvidenceRef> evidence{machine.quorum.evidence, machine.members.evidence};
-    const auto votes = answers(machine)
-        ? votesLeft(observer, {loss.nodes.value(0), loss.disk}, m_snapshot)
-        : std::nullopt;
-    if (!votes)
-        return timelineEntry(VerdictState::Unknown, "rule 2",
-                             QT_TRANSLATE_NOOP("Core", "how many votes %1 would have"),
-                             {observer.text()}, evidence);
-    // With wait_for_all, a node can have enough votes and still no quorum.
-    if (!machine.quorum.value->quorate && votes->left >= votes->needed) {
-        Consequence waiting = timelineEntry(
-            VerdictState::Warning, "rule 2",
-            QT_TRANSLATE_NOOP("Core", "%1 has no quorum until it has seen the other node"),
-            {observer.text()}, evidence);
-        waiting.turn = Turn::LosesQuorum;
-        waiting.node = observer;
-        return waiting;
-    }
-    const NodeName server = silentServer(m_snapshot);
-    const auto alone = votesLeft(observer, {loss.nodes.value(0), true}, m_snapshot);
-    if (!loss.disk && !server.isEmpty() && votes->left >= votes->needed && alone
-        && alone->left < alone->needed)
-        return timelineEntry(
-            VerdictState::Unknown, "rule 22",
-            QT_TRANSLATE_NOOP("Core", "whether the vote of %1 lasts: it is silent"),
-            {server.text()}, evidence);
-    const QList<Argument> words{observer.text(), qint64(votes->left), qint64(votes->needed)};
-    if (votes->left >= votes->needed)
-        return timelineEntry(
-            VerdictState::Ok, "rule 2",
-            QT_TRANSLATE_NOOP("Core", "%1 keeps quorum (votes left: %2, needed: %3)"), words,
-            evidence);
-    Consequence lost = timelineEntry(
-        VerdictState::Warning, "rule 2",
-        QT_TRANSLATE_NOOP("Core", "%1 loses quorum (votes left: %2, needed: %3)"), words, evidence);
-    lost.turn = Turn::LosesQuorum;
-    lost.node = observer;
-    return lost;
-}
-
-// Nothing decides between two nodes that both have quorum and reach the other one's BMC.
-void FailureModel::fenceEachOther(Foretold &told) const
-{
-    told.designRisk = true;
-    told.timeline << timelineEntry(
-        VerdictState::Warning, "rule 20",
-        QT_TRANSLATE_NOOP("Core",
-                          "both nodes keep quorum and fence each other: the faster one lives"));
-    for (GuestFate &fate : told.guests)
-        setFate(fate, Fate::Unknown, "rule 20",
-                QT_TRANSLATE_NOOP("Core", "which of the nodes lives"));
-}
-
 // ---- both nodes go on
 
-void FailureModel::keepNodes(Foretold &told, const Loss &loss) const
+void FailureModel::keepNodes(Foretold &told, const LostParts &loss) const
 {
     if (loss.disk || !loss.cutOff.isEmpty())
         countAlone(told, !loss.cutOff.isEmpty());
@@ -188,7 +132,7 @@ void FailureModel::cutClusterLink(Foretold &told) const
 void FailureModel::loseUsersNetwork(Foretold &told, const QList<NodeName> &nodes) const
 {
     for (const NodeName &node : nodes)
-        told.timeline << votes(node, {.disk = true});
+        told.timeline << quorumAfter(node, {.disk = true}, m_snapshot);
     if (nodes.size() > 1) {
         // A switch that they share may carry the other link as well.
         const char *const missing
@@ -228,11 +172,11 @@ void FailureModel::countAlone(Foretold &told, bool apart) const
 {
     QList<NodeName> quorate;
     for (const NodeName &node : nodesOf(m_snapshot)) {
-        Loss loss;
+        LostParts loss;
         loss.disk = true;
         if (apart)
             loss.nodes << peerOf(m_snapshot, node);
-        const Consequence quorum = votes(node, loss);
+        const Consequence quorum = quorumAfter(node, loss, m_snapshot);
         told.timeline << quorum;
         if (quorum.state == VerdictState::Ok)
             quorate << node;

@@ -1,19 +1,76 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of FailureModel that predicts the loss of a node.
-#include "core/model/failuremodel.h"
+#include "core/model/nodeloss.h"
 
 #include "core/model/freshfacts.h"
 #include "core/model/membership.h"
 #include "core/model/timeline.h"
 #include "core/model/verdicts.h"
+#include "core/model/votes.h"
 
 #include <algorithm>
 
 namespace Core
 {
+Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
+                        const ClusterSnapshot &snapshot)
+{
+    const Machine &machine = machineOf(snapshot, observer);
+    const QList<EvidenceRef> evidence{machine.quorum.evidence, machine.members.evidence};
+    const auto votes = answers(machine)
+        ? votesLeft(observer, {loss.nodes.value(0), loss.disk}, snapshot)
+        : std::nullopt;
+    if (!votes)
+        return timelineEntry(VerdictState::Unknown, "rule 2",
+                             QT_TRANSLATE_NOOP("Core", "how many votes %1 would have"),
+                             {observer.text()}, evidence);
+    // With wait_for_all, a node can have enough votes and still no quorum.
+    if (!machine.quorum.value->quorate && votes->left >= votes->needed) {
+        Consequence waiting = timelineEntry(
+            VerdictState::Warning, "rule 2",
+            QT_TRANSLATE_NOOP("Core", "%1 has no quorum until it has seen the other node"),
+            {observer.text()}, evidence);
+        waiting.turn = Turn::LosesQuorum;
+        waiting.node = observer;
+        return waiting;
+    }
+    const NodeName server = silentServer(snapshot);
+    const auto alone = votesLeft(observer, {loss.nodes.value(0), true}, snapshot);
+    if (!loss.disk && !server.isEmpty() && votes->left >= votes->needed && alone
+        && alone->left < alone->needed)
+        return timelineEntry(
+            VerdictState::Unknown, "rule 22",
+            QT_TRANSLATE_NOOP("Core", "whether the vote of %1 lasts: it is silent"),
+            {server.text()}, evidence);
+    const QList<Argument> words{observer.text(), qint64(votes->left), qint64(votes->needed)};
+    if (votes->left >= votes->needed)
+        return timelineEntry(
+            VerdictState::Ok, "rule 2",
+            QT_TRANSLATE_NOOP("Core", "%1 keeps quorum (votes left: %2, needed: %3)"), words,
+            evidence);
+    Consequence lost = timelineEntry(
+        VerdictState::Warning, "rule 2",
+        QT_TRANSLATE_NOOP("Core", "%1 loses quorum (votes left: %2, needed: %3)"), words, evidence);
+    lost.turn = Turn::LosesQuorum;
+    lost.node = observer;
+    return lost;
+}
+
+// Nothing decides between two nodes that both have quorum and reach the other one's BMC.
+void fenceEachOther(Foretold &told)
+{
+    told.designRisk = true;
+    told.timeline << timelineEntry(
+        VerdictState::Warning, "rule 20",
+        QT_TRANSLATE_NOOP("Core",
+                          "both nodes keep quorum and fence each other: the faster one lives"));
+    for (GuestFate &fate : told.guests)
+        setFate(fate, Fate::Unknown, "rule 20",
+                QT_TRANSLATE_NOOP("Core", "which of the nodes lives"));
+}
+
 // A line that is good when the node that stays is there, by its own word.
-Consequence FailureModel::survivor(const NodeName &lost, const NodeName &stays) const
+Consequence NodeLoss::survivor(const NodeName &lost, const NodeName &stays) const
 {
     const Machine &gone = machineOf(m_snapshot, lost);
     const Machine &left = machineOf(m_snapshot, stays);
@@ -39,7 +96,7 @@ Consequence FailureModel::survivor(const NodeName &lost, const NodeName &stays) 
     return {};
 }
 
-SurvivorChecks FailureModel::checkSurvivor(const Loss &loss, const NodeName &stays) const
+SurvivorChecks NodeLoss::checkSurvivor(const LostParts &loss, const NodeName &stays) const
 {
     const NodeName lost = loss.nodes.first();
     QList<GuestView> moving = m_guests;
@@ -47,7 +104,7 @@ SurvivorChecks FailureModel::checkSurvivor(const Loss &loss, const NodeName &sta
         return !guest.hosts.contains(lost)
             || m_kind.recovery(guest, stays, m_snapshot).fate != Fate::Restarts;
     });
-    SurvivorChecks checks{.quorum = votes(stays, loss),
+    SurvivorChecks checks{.quorum = quorumAfter(stays, loss, m_snapshot),
                           .haManager = m_kind.haManager(stays, m_snapshot),
                           .fencing
                           = m_kind.fencing(lost, loss.bmcs.contains(lost), stays, m_snapshot),
@@ -66,7 +123,7 @@ SurvivorChecks FailureModel::checkSurvivor(const Loss &loss, const NodeName &sta
     return checks;
 }
 
-void FailureModel::loseNode(Foretold &told, const Loss &loss) const
+void NodeLoss::loseNode(Foretold &told, const LostParts &loss) const
 {
     const NodeName lost = loss.nodes.first();
     const NodeName stays = peerOf(m_snapshot, lost);
@@ -85,13 +142,14 @@ void FailureModel::loseNode(Foretold &told, const Loss &loss) const
     if (checks.quorum.state == VerdictState::Warning)
         return loseQuorum(told, lost, stays);
     const bool bothKeepQuorum = !loss.cutOff.isEmpty()
-        && votes(lost, {.nodes = {stays}, .disk = true}).state == VerdictState::Ok;
+        && quorumAfter(lost, {.nodes = {stays}, .disk = true}, m_snapshot).state
+            == VerdictState::Ok;
     if (bothKeepQuorum)
         return raceToFence(told, loss);
     failOver(told, checks, stays);
 }
 
-void FailureModel::withoutSurvivor(Foretold &told, const Loss &loss, const Consequence &why) const
+void NodeLoss::withoutSurvivor(Foretold &told, const LostParts &loss, const Consequence &why) const
 {
     told.timeline << why;
     decide(told, [&](const GuestView &guest, GuestFate &fate) {
@@ -105,7 +163,7 @@ void FailureModel::withoutSurvivor(Foretold &told, const Loss &loss, const Conse
         appendGuestOutcomes(told, {});
 }
 
-void FailureModel::raceToFence(Foretold &told, const Loss &loss) const
+void NodeLoss::raceToFence(Foretold &told, const LostParts &loss) const
 {
     const NodeName winner = m_kind.fenceRaceWinner(m_snapshot);
     if (winner.isEmpty()) {
@@ -128,7 +186,7 @@ void FailureModel::raceToFence(Foretold &told, const Loss &loss) const
               .link = loss.link});
 }
 
-void FailureModel::loseQuorum(Foretold &told, const NodeName &lost, const NodeName &stays) const
+void NodeLoss::loseQuorum(Foretold &told, const NodeName &lost, const NodeName &stays) const
 {
     told.timeline << m_kind.withoutQuorum(stays);
     decide(told, [&](const GuestView &guest, GuestFate &fate) {
@@ -142,8 +200,7 @@ void FailureModel::loseQuorum(Foretold &told, const NodeName &lost, const NodeNa
     appendGuestOutcomes(told, {});
 }
 
-void FailureModel::failOver(Foretold &told, const SurvivorChecks &checks,
-                            const NodeName &stays) const
+void NodeLoss::failOver(Foretold &told, const SurvivorChecks &checks, const NodeName &stays) const
 {
     told.timeline << checks.fencing;
     const auto restarts = [](const GuestFate &guest) { return !guest.to.isEmpty(); };

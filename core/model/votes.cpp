@@ -78,8 +78,7 @@ std::optional<VotesLeft> votesLeft(const NodeName &observer, const VotesGone &go
     return VotesLeft{left, quorum.quorum};
 }
 
-// qdiskd turns master_wins on by itself unless the disk has explicit votes, and off if it has
-// heuristics. See qdisk(5).
+// master_wins is on by default unless the disk has explicit votes, and off if it has heuristics.
 bool bothKeepQuorumDisk(const ClusterSnapshot &snapshot)
 {
     if (!snapshot.configuration || !snapshot.configuration->quorumDisk)

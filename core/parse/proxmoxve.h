@@ -20,13 +20,6 @@ Expected<PveHaStatus> parsePveHaStatus(QByteArrayView text);
 Expected<PveCopies> parsePveCopies(QByteArrayView text);
 // Lines of pve-ha-crm as `journalctl -o short-unix` prints them.
 Expected<PveModeTurns> parsePveModes(QByteArrayView text);
-// The files resources.cfg, groups.cfg (until release 8) and rules.cfg (from 9 on) of /etc/pve/ha,
-// one behind the other: the groups and the enabled rules.
-QList<PveHaRule> parsePveHaRules(QByteArrayView text);
-// The output of the HA probe: "now SECONDS", "stopped UNIT" for each HA daemon that is not running,
-// then "FILE:LINE" for the files of /etc/pve/ha, each lrm_status, .members and the "ha:" line of
-// datacenter.cfg.
-Expected<PveHaStatus> parsePveHaFiles(QByteArrayView text);
 
 // Of the nodes that have one there, whatever else is missing in the file.
 constexpr auto pveMembersQuestion = R"sh(cat "$R/etc/pve/.members" 2>/dev/null)sh";

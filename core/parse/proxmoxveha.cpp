@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/parse/proxmoxveha.h"
+
 #include "core/parse/cursor.h"
 #include "core/parse/proxmoxve.h"
 #include "core/parse/pvesections.h"
@@ -9,7 +11,6 @@
 
 #include <algorithm>
 
-// The configuration of the HA stack and the state of its daemons.
 namespace Core
 {
 namespace

@@ -119,7 +119,7 @@ Probe predictionsProbe(const Probe &monitor, const MachineContext &context)
     probe.id = ProbeId(u"pacemaker-simulation"_s);
     probe.source = u"crm_simulate --node-fail"_s;
     probe.script = predictionsScript(context.name);
-    probe.period = 30s;
+    probe.period = 60s;
     probe.timeout = 20s;
     probe.outputCap = simulationOutputCap;
     probe.channel = ProbeChannel::Heavy;
@@ -136,7 +136,7 @@ Probe fencerProbe(const MachineContext &context)
     probe.id = ProbeId(u"pacemaker-fencer"_s);
     probe.source = u"stonith_admin --list"_s;
     probe.script = fencerScript(context.name);
-    probe.period = 10s;
+    probe.period = 60s;
     probe.timeout = 20s;
     probe.channel = ProbeChannel::Heavy;
     probe.traces = tracesIn(context, {cib}, 600s);

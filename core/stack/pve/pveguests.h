@@ -9,6 +9,4 @@ namespace Core
 // A guest under HA: its service, and its moves.
 ActionPlan planManaged(const Verb &verb, const ClusterSnapshot &snapshot);
 QList<VerbKind> verbsOfManaged();
-// Put under HA, or taken out of it.
-ActionPlan planMembership(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/pvemembership.h"
+
 #include "core/action/guest/guestdraft.h"
 #include "core/action/steps/outageestimate.h"
 #include "core/model/firstof.h"
@@ -8,7 +10,6 @@
 #include "core/stack/pve/pveguests.h"
 #include "core/stack/pve/pvesteps.h"
 
-// Putting a guest under HA, and taking it out.
 namespace Core
 {
 using namespace std::chrono_literals;

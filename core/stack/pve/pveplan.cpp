@@ -13,6 +13,7 @@
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pveguests.h"
+#include "core/stack/pve/pvemembership.h"
 #include "core/stack/pve/pvenodes.h"
 #include "core/stack/pve/pvesteps.h"
 

@@ -3,6 +3,7 @@
 #include "core/stack/pve/pvequestions.h"
 
 #include "core/parse/proxmoxve.h"
+#include "core/parse/proxmoxveha.h"
 #include "core/provider/answers.h"
 
 namespace Core

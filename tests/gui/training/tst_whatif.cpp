@@ -226,7 +226,7 @@ private slots:
         QVERIFY(fails);
         emit fails->findChild<QMenu *>()->aboutToShow();
         const QList<QAction *> all = fails->findChild<QMenu *>()->actions();
-        QCOMPARE(all.size(), 11); // and the supplies and switches
+        QCOMPARE(all.size(), 12); // with the submenus of supplies and risks
         QCOMPARE(all.first()->text(), u"node1 hangs"_s);
         all.first()->trigger();
         QCOMPARE(desk.whatIf().foretold().failures, QList{node1Hangs});

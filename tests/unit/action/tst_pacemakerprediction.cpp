@@ -30,7 +30,7 @@ Requirement fencingOfN1(const ClusterSnapshot &snapshot,
         .requirements.value(int(RequirementKind::Fencing));
 }
 
-const QByteArray hostListOfN1 = R"(<nvpair name="pcmk_host_list" value="n1")";
+const QByteArray hostListOfN1 = "<nvpair name=\"pcmk_host_list\" value=\"n1\"";
 
 Outputs withTwoNodeQuorum(Outputs outputs)
 {
@@ -129,7 +129,7 @@ private slots:
         Outputs outputs;
         outputs.replace("== eligible", "== unanswered");
         QCOMPARE(fencingOfN1(outputs.snapshot()).state, RequirementState::Met);
-        outputs.replace(hostListOfN1, R"(<nvpair name="pcmk_host_list" value="n1.example.org")");
+        outputs.replace(hostListOfN1, "<nvpair name=\"pcmk_host_list\" value=\"n1.example.org\"");
         QCOMPARE(fencingOfN1(outputs.snapshot()).state, RequirementState::NotMet);
     }
 
@@ -151,7 +151,7 @@ private slots:
         const auto withLevel = [](const QByteArray &devices) {
             return Outputs()
                 .replace("== eligible",
-                         R"(<fencing-level id="l" target="n1" index="1" devices=")" + devices
+                         "<fencing-level id=\"l\" target=\"n1\" index=\"1\" devices=\"" + devices
                              + "\"/>\n== eligible")
                 .snapshot();
         };
@@ -165,7 +165,7 @@ private slots:
         Outputs outputs;
         QCOMPARE(fencingOfN1(outputs.snapshot(), mains).state, RequirementState::NotMet);
         QCOMPARE(openRiskCount(freshHealth(outputs.snapshot()).designRisks), 2);
-        outputs.replace(R"(name="have-watchdog" value="false"/>)",
+        outputs.replace("name=\"have-watchdog\" value=\"false\"/>",
                         "name=\"have-watchdog\" value=\"true\"/>\n<nvpair "
                         "name=\"stonith-watchdog-timeout\" value=\"10s\"/>");
         QCOMPARE(fencingOfN1(outputs.snapshot(), mains).state, RequirementState::Met);
@@ -175,8 +175,8 @@ private slots:
     void aFailedFencingCountsUntilOneSucceeds()
     {
         const auto event = [](const QByteArray &status, const QByteArray &day) -> QByteArray {
-            return R"(<fence_event action="reboot" target="n1" status=")" + status
-                + R"(" completed="2026-01-)" + day + R"( 10:00:00Z"/>)";
+            return "<fence_event action=\"reboot\" target=\"n1\" status=\"" + status
+                + "\" completed=\"2026-01-" + day + " 10:00:00Z\"/>";
         };
         const auto withHistory = [](const QByteArray &events) {
             return Outputs()
@@ -195,9 +195,9 @@ private slots:
     {
         const ClusterSnapshot snapshot
             = Outputs()
-                  .replace(
-                      "<status code",
-                      R"(<failures><failure op_key="fence-n1_monitor_60000" node="n2" task="monitor"/></failures><status code)")
+                  .replace("<status code",
+                           "<failures><failure op_key=\"fence-n1_monitor_60000\" node=\"n2\" "
+                           "task=\"monitor\"/></failures><status code")
                   .snapshot();
         QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Ok);
         QVERIFY(findingText(freshHealth(snapshot).findings, "pacemaker.fencedevice")
@@ -207,9 +207,7 @@ private slots:
     void withoutStonithGuestsRestartUnfenced()
     {
         const ClusterSnapshot snapshot
-            = Outputs()
-                  .replace(R"(stonith-enabled="true")", R"(stonith-enabled="false")")
-                  .snapshot();
+            = Outputs().replace("stonith-enabled=\"true\"", "stonith-enabled=\"false\"").snapshot();
         QCOMPARE(fateOf(u"app"_s, predicted(snapshot)).fate, Fate::Restarts);
         QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Warning);
     }
@@ -244,14 +242,14 @@ private slots:
             return "<clone id=\"db-clone\" multi_state=\"" + kind + "\"><resource id=\"db\" " + copy
                 + "</resource></clone>";
         };
-        const QByteArray onN1 = R"(active="true"><node name="n1"/>)";
+        const QByteArray onN1 = "active=\"true\"><node name=\"n1\"/>";
         QTest::newRow("nobody promoted")
             << clone("true", "role=\"Unpromoted\" " + onN1) << u"Guest db-clone does not run"_s;
         QTest::newRow("clone stopped")
-            << clone("false", R"(role="Stopped">)") << u"Stopped on every node: db-clone"_s;
-        QTest::newRow("blocked") << QByteArray(
-            R"(<resource id="db" role="Started" failed="true" blocked="true" managed="false" )"
-            + onN1 + "</resource>")
+            << clone("false", "role=\"Stopped\">") << u"Stopped on every node: db-clone"_s;
+        QTest::newRow("blocked") << QByteArray("<resource id=\"db\" role=\"Started\" "
+                                               "failed=\"true\" blocked=\"true\" managed=\"false\" "
+                                               + onN1 + "</resource>")
                                  << u"db has failed on n1"_s;
     }
     void serviceCoversClonesAndFailures()

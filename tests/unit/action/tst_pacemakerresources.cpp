@@ -173,7 +173,9 @@ void TstPacemakerResources::corosyncWithoutAManagerIsNoProxmoxVe3()
 
 void TstPacemakerResources::aNameThatTheConsoleHasNotIsNoOutage()
 {
-    ClusterSnapshot now = clusterOf(sample());
+    PacemakerStatus healthy = sample();
+    healthy.resources.removeIf([](const PacemakerResource &one) { return one.failed; });
+    ClusterSnapshot now = clusterOf(healthy);
     for (Machine &machine : now.machines) {
         for (HaService &service : machine.ha.value->services)
             service.owner = NodeName(u"oboe.example.org"_s);

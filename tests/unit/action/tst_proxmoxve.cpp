@@ -206,7 +206,8 @@ void TstProxmoxVe::withASecondLinkACutCableMovesNothing()
         const FailureModel model(now, {});
         const Foretold cut = model.foretell({{FailureKind::Network, pve1}});
         QCOMPARE(cut.guests[0].fate, second ? Fate::GoesOn : Fate::Restarts);
-        QCOMPARE(cut.state, VerdictState::Ok);
+        QCOMPARE(cut.state, second ? VerdictState::Warning : VerdictState::Ok);
+        QCOMPARE(cut.designRisk, second); // the guest runs, out of reach
         // Their switch may carry the second one, too.
         const Foretold both
             = model.foretell({{FailureKind::Network, pve1}, {FailureKind::Network, pve2}});

@@ -59,10 +59,10 @@ void enterMaintenance(PvePair &pair)
 }
 
 // Runs the last step of a plan. Each poll sees one more round of the manager, and the next change.
-class PlayedManager : public FakeShell
+class SimulatedHaStack : public FakeShell
 {
 public:
-    PlayedManager(const PvePair &pair, QList<Change> rounds)
+    SimulatedHaStack(const PvePair &pair, QList<Change> rounds)
         : FakeShell(pair.snapshot()), m_pair(pair), m_rounds(std::move(rounds))
     {
         obeys = false;
@@ -140,12 +140,12 @@ void TstPveHaPlans::maintenanceEndsWhenTheContainerRunsAgain()
     QCOMPARE(plan.felt->harm, Harm::Outage);
     VERIFY_HAS(impactOf(plan), "restart on pve2: 100");
     QList<Change> rounds{enterMaintenance, serviceIs("pve1", "relocate", toPve2, "", "ct:100")};
-    QCOMPARE(PlayedManager(pair, rounds).outcomeOf(plan),
+    QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan),
              "not confirmed: ct:100 is moving from pve1 to pve2");
     rounds << serviceIs("pve2", "started", "", "pve2", "ct:100");
-    VERIFY_HAS(PlayedManager(pair, rounds).outcomeOf(plan), "is starting on pve2");
+    VERIFY_HAS(SimulatedHaStack(pair, rounds).outcomeOf(plan), "is starting on pve2");
     rounds << serviceIs("pve2", "started", confirmed, "pve2", "ct:100");
-    QCOMPARE(PlayedManager(pair, rounds).outcomeOf(plan), "done");
+    QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan), "done");
 }
 
 void TstPveHaPlans::endOfMaintenanceBringsGuestsBack()
@@ -161,9 +161,9 @@ void TstPveHaPlans::endOfMaintenanceBringsGuestsBack()
         now.nodeStates[0] = "online";
     }};
     rounds << serviceIs("pve2", "relocate", R"("target":"pve1")", "", "ct:100");
-    VERIFY_HAS(PlayedManager(pair, rounds).outcomeOf(plan), "not confirmed");
+    VERIFY_HAS(SimulatedHaStack(pair, rounds).outcomeOf(plan), "not confirmed");
     rounds << serviceIs("pve1", "started", confirmed, "pve1", "ct:100");
-    QCOMPARE(PlayedManager(pair, rounds).outcomeOf(plan), "done");
+    QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan), "done");
     pair.haRules = "ct: 100\n\tfailback 0\n";
     QCOMPARE(planOfPve1(VerbKind::EndMaintenance, pair).felt->harm, Harm::None);
 }
@@ -172,12 +172,12 @@ void TstPveHaPlans::failedMigrationEndsWithItsReason()
 {
     const ActionPlan plan = guestPlan(VerbKind::Migrate, 100, {});
     const Change moving = serviceIs("pve1", "migrate", toPve2, "pve1");
-    PlayedManager byTask({}, {moving});
+    SimulatedHaStack byTask({}, {moving});
     byTask.task = failedTask;
     QCOMPARE(byTask.outcomeOf(plan),
              "failed: Moving vm:100 to pve2 failed: [pve2] kvm: out of memory; online migrate "
              "failure");
-    PlayedManager byState({}, {moving, serviceIs("pve1", "started", "", "pve1")});
+    SimulatedHaStack byState({}, {moving, serviceIs("pve1", "started", "", "pve1")});
     byState.journal = "service 'vm:100' - migration failed (exit code 1)\n";
     VERIFY_HAS(byState.outcomeOf(plan), "failed: Moving vm:100 to pve2 failed: service 'vm:100'");
     QCOMPARE(byState.looks, 2);
@@ -185,7 +185,7 @@ void TstPveHaPlans::failedMigrationEndsWithItsReason()
 
 void TstPveHaPlans::earlierFailedTaskIsNotOurs()
 {
-    PlayedManager manager(
+    SimulatedHaStack manager(
         {},
         {serviceIs("pve1", "migrate", toPve2, "pve1"), serviceIs("pve2", "started", "", "pve2")});
     manager.earlierTask = manager.task = failedTask;
@@ -194,9 +194,10 @@ void TstPveHaPlans::earlierFailedTaskIsNotOurs()
 
 void TstPveHaPlans::retriedMigrationFailsTheMaintenance()
 {
-    PlayedManager manager({},
-                          {enterMaintenance, serviceIs("pve1", "migrate", toPve2, "pve1"),
-                           serviceIs("pve1", "migrate", R"("target":"pve2","uid":"b")", "pve1")});
+    SimulatedHaStack manager(
+        {},
+        {enterMaintenance, serviceIs("pve1", "migrate", toPve2, "pve1"),
+         serviceIs("pve1", "migrate", R"("target":"pve2","uid":"b")", "pve1")});
     VERIFY_HAS(manager.outcomeOf(planOfPve1(VerbKind::Maintenance, {})), "failed: Moving vm:100");
 }
 
@@ -206,7 +207,7 @@ void TstPveHaPlans::droppedCommandEndsWithTheManagersReason()
          {guestPlan(VerbKind::Migrate, 100, {}), guestPlan(VerbKind::DisableService, 100, {}),
           guestPlan(VerbKind::ReleaseGuest, 100, {}), planOfPve1(VerbKind::Maintenance, {}),
           planOfPve1(VerbKind::DisarmHa, {})}) {
-        PlayedManager manager({}, {});
+        SimulatedHaStack manager({}, {});
         manager.journal = "crm command error\n";
         const QByteArray outcome = manager.outcomeOf(plan);
         VERIFY_HAS(outcome, "failed: The HA manager has not reached");
@@ -222,17 +223,18 @@ void TstPveHaPlans::failedStartEnds()
     const ActionPlan plan = guestPlan(VerbKind::EnableService, 100, pair);
     const Change starting = serviceIs("pve1", "started", "", "pve1");
     const Change retried = serviceIs("pve1", "started", R"("failed_nodes":["pve1"])", "");
-    QCOMPARE(PlayedManager(pair, {starting, retried}).outcomeOf(plan),
+    QCOMPARE(SimulatedHaStack(pair, {starting, retried}).outcomeOf(plan),
              "failed: vm:100 failed to start on pve1");
-    VERIFY_HAS(PlayedManager(pair, {starting, serviceIs("pve1", "error", "", "")}).outcomeOf(plan),
-               "failed: vm:100 is in state “error”");
+    VERIFY_HAS(
+        SimulatedHaStack(pair, {starting, serviceIs("pve1", "error", "", "")}).outcomeOf(plan),
+        "failed: vm:100 is in state “error”");
 }
 
 void TstPveHaPlans::deadLrmEndsTheWait()
 {
     const Change dies
         = [](PvePair &pair) { pair.lrm[0] = PvePair::lrmStatus("active", "restart"); };
-    PlayedManager manager({}, {serviceIs("pve1", "migrate", toPve2, "pve1"), dies});
+    SimulatedHaStack manager({}, {serviceIs("pve1", "migrate", toPve2, "pve1"), dies});
     VERIFY_HAS(manager.outcomeOf(guestPlan(VerbKind::Migrate, 100, {})), "pve-ha-lrm on pve1");
     QVERIFY(manager.looks < manager.patience);
 }
@@ -335,9 +337,9 @@ void TstPveHaPlans::rebootEndsWhenFrozenGuestsRun()
 {
     const ActionPlan plan = planOfPve1(VerbKind::RebootNode, {});
     QList<Change> rounds{serviceIs("pve1", "freeze", "", "")};
-    VERIFY_HAS(PlayedManager({}, rounds).outcomeOf(plan), "vm:100 is in state “freeze”");
+    VERIFY_HAS(SimulatedHaStack({}, rounds).outcomeOf(plan), "vm:100 is in state “freeze”");
     rounds << serviceIs("pve1", "started", confirmed, "pve1");
-    QCOMPARE(PlayedManager({}, rounds).outcomeOf(plan), "done");
+    QCOMPARE(SimulatedHaStack({}, rounds).outcomeOf(plan), "done");
 }
 
 void TstPveHaPlans::stopAndRemovalNameTheirSideEffects()

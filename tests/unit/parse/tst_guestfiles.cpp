@@ -51,7 +51,11 @@ void TstGuestFiles::volumesOfSnapshotsAndUnusedOnesAreKept()
     QCOMPARE(files->kept,
              QList<GuestDisk>({{100, u"unused0"_s, u"local"_s, u"100/old.raw"_s, 1},
                                {100, u"virtio0"_s, u"nas"_s, u"100/a.qcow2"_s, 5},
-                               {100, u"ide2"_s, {}, u"cdrom"_s, 6}}));
+                               {.guest = 100,
+                                .slot = u"ide2"_s,
+                                .volume = u"cdrom"_s,
+                                .line = 6,
+                                .skipsReplication = true}}));
 }
 
 void TstGuestFiles::capacityPrefersWhatTheKernelTells()

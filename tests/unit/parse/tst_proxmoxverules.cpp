@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/proxmoxve.h"
+#include "core/parse/proxmoxveha.h"
 #include "tests/testmain.h"
 
 #include <QTest>

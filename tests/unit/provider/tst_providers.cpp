@@ -22,6 +22,7 @@ struct Look {
     Seen operator()(const MoveFact &) const { return {}; }
     Seen operator()(const ProvidersFact &) const { return {}; }
     Seen operator()(const HangsOn &) const { return {}; }
+    Seen operator()(const AcceptedRisksFact &) const { return {}; }
     Seen operator()(const BmcFact &) const { return {}; }
     template <typename T> Seen operator()(const Observed<T> &fact) const
     {
