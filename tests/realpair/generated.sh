@@ -60,7 +60,9 @@ add_constraint()
     esac
 }
 
-settle() { on "$1" timeout "$patience" crm_resource --wait; }
+# crm_resource --wait can wait for ever for an action that the scheduler never runs.
+is_idle() { like S_IDLE on "$1" crmadmin --status "$(on "$1" crmadmin --dc_lookup | sed 's/.* //')"; }
+settle() { wait_for "$patience" stays 4 is_idle "$1"; }
 
 configure_seed()
 {
