@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 #define VERIFY_HAS(text, part)                                                                     \
     do {                                                                                           \
-        const QByteArray whole(text);                                                              \
+        const QByteArray &whole(text);                                                             \
         QVERIFY2(whole.contains(part), whole.constData());                                         \
     } while (false)
 

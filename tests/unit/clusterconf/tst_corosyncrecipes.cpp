@@ -272,7 +272,7 @@ void TstCorosyncRecipes::whatDoesNotFitIsRefused_data()
         QTest::newRow(reason) << refusal(recipe) << QString::fromUtf8(reason);
     };
     const auto link
-        = [](const QByteArray &from, const QByteArray &to, QStringList wish = addresses) {
+        = [](const QByteArray &from, const QByteArray &to, const QStringList &wish = addresses) {
               return withSecondLink(changed(ofPacemaker, {{from, to}}), wish, known(true));
           };
     row(link("version: 2", "version: 2\n\ttransport: udpu"),
