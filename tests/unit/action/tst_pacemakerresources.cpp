@@ -34,10 +34,10 @@ ClusterSnapshot clusterOf(const PacemakerStatus &told)
     ClusterSnapshot picture;
     QList<Patch> patches;
     for (const NodeName &name : {oboe, bassoon}) {
-        Machine machine;
-        machine.name = name;
-        machine.contact.state = ContactState::Connected;
-        picture.machines.insert(name, machine);
+        Machine member;
+        member.name = name;
+        member.contact.state = ContactState::Connected;
+        picture.machines.insert(name, member);
         patches << Patch{name, Observer(name), {ProvidersFact{{u"corosync"_s, u"pacemaker"_s}}}};
         const auto tell = [&](const QString &probe, const QByteArray &text) {
             ProbeResult result = answer(probe, text);
@@ -48,8 +48,8 @@ ClusterSnapshot clusterOf(const PacemakerStatus &told)
         tell(u"crm-mon"_s, goldenText(u"crm-mon/2.1/containers.in"_s));
     }
     ClusterSnapshot now = recognised(applied(picture, patches));
-    for (Machine &machine : now.machines)
-        machine.pacemaker.value = told;
+    for (Machine &member : now.machines)
+        member.pacemaker.value = told;
     return now;
 }
 
@@ -165,8 +165,8 @@ void TstPacemakerResources::aQuorumServerDecidesNothingAboutTheKind()
 void TstPacemakerResources::corosyncWithoutAManagerIsNoProxmoxVe3()
 {
     ClusterSnapshot now = clusterOf(sample());
-    for (Machine &machine : now.machines)
-        machine.providers = {u"corosync"_s};
+    for (Machine &member : now.machines)
+        member.providers = {u"corosync"_s};
     QCOMPARE(stackOf(now).words().configuration, u"corosync.conf"_s);
     QCOMPARE(stackOf(now).words().membership, u"corosync"_s);
 }
@@ -176,8 +176,8 @@ void TstPacemakerResources::aNameThatTheConsoleHasNotIsNoOutage()
     PacemakerStatus healthy = sample();
     healthy.resources.removeIf([](const PacemakerResource &one) { return one.failed; });
     ClusterSnapshot now = clusterOf(healthy);
-    for (Machine &machine : now.machines) {
-        for (HaService &service : machine.ha.value->services)
+    for (Machine &member : now.machines) {
+        for (HaService &service : member.ha.value->services)
             service.owner = NodeName(u"oboe.example.org"_s);
     }
     const std::optional<GuestView> guest = guestNamed(u"site"_s, now);

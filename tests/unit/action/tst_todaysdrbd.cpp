@@ -59,8 +59,8 @@ ClusterSnapshot underPacemaker()
         }
     }
     ClusterSnapshot now = recognised(applied(picture, patches));
-    for (Machine &machine : now.machines) {
-        machine.pacemaker.value->resources
+    for (Machine &member : now.machines) {
+        member.pacemaker.value->resources
             << PacemakerResource{.id = u"data"_s, .agent = u"ocf:linbit:drbd"_s};
     }
     addDrbd(now, u"8.4.11"_s, u"r1"_s);
@@ -93,8 +93,8 @@ private slots:
         ClusterSnapshot now = underPacemaker();
         const int guest = numberOfName(u"vm-100"_s);
         QCOMPARE(fateOf(guest, now), Fate::Restarts);
-        for (Machine &machine : now.machines)
-            machine.pacemaker.value->resources.last().managed = false;
+        for (Machine &member : now.machines)
+            member.pacemaker.value->resources.last().managed = false;
         QCOMPARE(fateOf(guest, now), Fate::StaysDown);
     }
 
