@@ -6,6 +6,7 @@
 #include "core/model/patch.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace Core
 {
@@ -33,15 +34,22 @@ bool spoke(const AwaitedAnswer &who, const QList<Patch> &patches)
     });
 }
 
+QList<AwaitedAnswer> processLists(const QList<NodeName> &hosts, const ClusterSnapshot &snapshot)
+{
+    QList<AwaitedAnswer> lists;
+    for (const NodeName &host : hosts)
+        lists << AwaitedAnswer{host, machineOf(snapshot, host).running.evidence.probe};
+    return lists;
+}
+
 // Who can still say something that decides.
 QList<AwaitedAnswer> witnesses(int guest, const QList<NodeName> &hosts,
                                const ClusterSnapshot &snapshot)
 {
-    QList<AwaitedAnswer> all;
+    QList<AwaitedAnswer> all = processLists(hosts, snapshot);
     const bool managed = serviceOf(guest, snapshot);
     for (const NodeName &host : hosts) {
         const Machine &machine = machineOf(snapshot, host);
-        all << AwaitedAnswer{host, machine.running.evidence.probe};
         if (managed && freshFact(machine, machine.ha))
             all << AwaitedAnswer{host, machine.ha.evidence.probe};
         if (!managed && freshFact(machine, machine.guestStorage))
@@ -100,10 +108,14 @@ DoubledGuests doubledGuests(const ClusterSnapshot &snapshot, const QList<Patch> 
         const auto known = snapshot.doubled.constFind(guest.key());
         const bool isNew = known == snapshot.doubled.cend();
         Doubled one = isNew ? Doubled{firstHost(*guest, snapshot, patches), {}} : *known;
-        if (isNew || isToldToMove(guest.key(), snapshot))
+        if (isNew || isToldToMove(guest.key(), snapshot)) {
             one.awaited = witnesses(guest.key(), *guest, snapshot);
-        else
+            one.confirming = false;
+        } else {
             one.awaited.removeIf([&](const AwaitedAnswer &who) { return spoke(who, patches); });
+        }
+        if (one.awaited.isEmpty() && !std::exchange(one.confirming, true))
+            one.awaited = processLists(*guest, snapshot);
         now.insert(guest.key(), one);
     }
     return now;

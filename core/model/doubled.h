@@ -24,6 +24,9 @@ struct Doubled {
     // Who has yet to speak again before it counts as running twice: both process lists, and what
     // would tell of a migration (its HA manager; outside HA the lock of its file).
     QList<AwaitedAnswer> awaited;
+    // Then both process lists are awaited once more, because a migration may have ended between
+    // their answers and the one that reported no migration.
+    bool confirming = false;
     friend bool operator==(const Doubled &, const Doubled &) = default;
 };
 using DoubledGuests = QMap<int, Doubled>; // by guest

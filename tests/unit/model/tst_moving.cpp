@@ -117,9 +117,23 @@ private slots:
         QVERIFY(!runsTwice(a.guest()));
         a.again(1, "clustat").again(2, "clustat").again(1, "qemu-pids");
         QVERIFY(!runsTwice(a.guest()));
+        a.again(2, "qemu-pids").again(1, "qemu-pids");
+        QVERIFY(!runsTwice(a.guest()));
         a.again(2, "qemu-pids");
         QVERIFY(runsTwice(a.guest()));
         QCOMPARE(a.verdict().state, VerdictState::Bad);
+    }
+
+    void aMigrationThatEndsBeforeItsLockIsReadIsNoAlarm()
+    {
+        MoveAnswers a;
+        a.processes(1, {100, 101, 103}).lock(1, 103, {});
+        a.processes(2, {102, 103}).again(1, "qemu-pids").again(2, "qemu-pids");
+        a.lock(1, 103, {});
+        QVERIFY(!runsTwice(a.guest(103)));
+        a.processes(1, {100, 101});
+        QCOMPARE(a.guest(103).hosts, QList<NodeName>{node(2)});
+        QCOMPARE(a.alarms(), 0);
     }
 
     void itsProgressIsThatOfTheActionHere()
