@@ -11,10 +11,12 @@ namespace Core
 {
 namespace
 {
-// The tool ran to its end and said no; a time-out or a lost connection tells nothing.
+// The tool ran to its end and said no. A time-out, a lost connection or missing rights prove
+// nothing.
 template <typename T> bool saidNo(const Machine &node, const Observed<T> &fact)
 {
-    return answers(node) && fact.error && fact.error->kind == ErrorKind::CommandFailed;
+    return answers(node) && fact.error && fact.error->kind == ErrorKind::CommandFailed
+        && !loginLacksRights(node);
 }
 } // namespace
 
@@ -29,6 +31,14 @@ std::optional<bool> countsQuorumDisk(const Machine &node, const ClusterSnapshot 
         tellersOf(snapshot, &Machine::quorum),
         [](const Teller<QuorumState> &one) { return one.told.quorumDeviceVotes.value_or(0) > 0; });
     return another ? std::optional(true) : std::nullopt;
+}
+
+bool loginLacksRights(const Machine &node)
+{
+    const auto isDenied = [](const std::optional<Error> &error) {
+        return error && error->detail.contains(QStringLiteral("Permission denied"));
+    };
+    return isDenied(node.quorum.error) || isDenied(node.pveHa.error);
 }
 
 bool isOutsideCluster(const Machine &node)

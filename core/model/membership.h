@@ -12,6 +12,8 @@ namespace Core
 // elected.
 std::optional<bool> countsQuorumDisk(const Machine &node, const ClusterSnapshot &snapshot);
 
+// Without rights, the cluster's tools fail in the same way as on a node outside the cluster.
+bool loginLacksRights(const Machine &node);
 // It answers, and says that it is no member or that nothing counts there.
 bool isOutsideCluster(const Machine &node);
 // A member that is in no fence domain: it fences nobody, and nobody fences it. Such a node has no

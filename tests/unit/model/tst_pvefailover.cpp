@@ -255,8 +255,14 @@ void TstPveFailover::missingRightsAreNamed()
 {
     ProbeResult denied = answer(u"pve-ha"_s, {}, 2, "grep: .members: Permission denied\n");
     denied.machine = pve1;
-    const ClusterSnapshot now = applied(PvePair().snapshot(), patchOf(denied));
-    QVERIFY(PvePair::found(healthOf(now), u"pve.permissions"_s));
+    ProbeResult quorum = answer(u"corosync-quorum"_s, {}, 1, "Cannot initialize CMAP service\n");
+    quorum.machine = pve1;
+    const ClusterSnapshot now = applied(PvePair().snapshot(), {patchOf(denied), patchOf(quorum)});
+    const Health health = healthOf(now);
+    QVERIFY(PvePair::found(health, u"pve.permissions"_s));
+    QCOMPARE(health.nextFailure.state, VerdictState::Unknown);
+    for (const Finding &finding : health.findings)
+        QVERIFY(!logText(finding.text).contains(u"not in the cluster"_s));
 }
 
 void TstPveFailover::earlierRecordingsStillOpen()
