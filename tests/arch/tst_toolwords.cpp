@@ -4,6 +4,7 @@
 #include "tests/arch/toolwords.h"
 #include "tests/testmain.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 class TstToolWords : public QObject
@@ -22,6 +23,34 @@ private slots:
         }
         QVERIFY2(read > 20, "the sources were not found");
         QVERIFY2(complaints.isEmpty(), qPrintable(complaints.join(u'\n')));
+    }
+
+    // The list may shrink. New code asks ClusterKind instead of reading a stack's own facts.
+    void onlyKnownFilesReadTheFactsOfOneStack()
+    {
+        using namespace Qt::StringLiterals;
+        const QList<QString> known{u"core/action/node/overrideplan.cpp"_s,
+                                   u"core/action/verbs/aftermath.cpp"_s,
+                                   u"core/clusterconf/lintfacts.cpp"_s,
+                                   u"core/collect/fencepathwatch.cpp"_s,
+                                   u"core/ctl/statusjson.cpp"_s,
+                                   u"core/model/guests.cpp"_s,
+                                   u"core/model/health.cpp"_s,
+                                   u"core/model/incident.cpp"_s,
+                                   u"core/model/membership.cpp"_s,
+                                   u"core/model/patch.cpp"_s,
+                                   u"core/model/patch.h"_s,
+                                   u"core/model/replicationjob.cpp"_s};
+        const QRegularExpression fact(
+            uR"((\.|->|Machine::)(pacemaker|pveHa|pveModes|pveCopies|cibVersions))"_s);
+        QList<QString> readers;
+        for (const QString &file : Arch::cppSources()) {
+            const bool neutral = file.startsWith(u"gui/")
+                || (file.startsWith(u"core/") && !file.startsWith(u"core/stack/"));
+            if (neutral && Arch::contents(file).contains(fact))
+                readers << file;
+        }
+        QCOMPARE(readers, known);
     }
 
     void aWordOutsideIsRefused_data()
