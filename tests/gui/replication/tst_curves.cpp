@@ -207,6 +207,13 @@ private slots:
                             "1970-01-01T00:00:01Z,2,3\r\n"));
     }
 
+    void aNameIsNoFormulaInATable()
+    {
+        const QByteArray text
+            = curvesAsCsv({plotted({point(0, 1)}, u"=1+1"_s)}, CurveUnit::Bytes, {0, 10}, 1);
+        QVERIFY(text.startsWith("time (UTC),'=1+1 (B)"));
+    }
+
     void aCoarseTableHasMinimaAndMaximaWithinTheSpan()
     {
         const QByteArray text = curvesAsCsv({plotted({{0, 1, 2, 3}, {600, 4, 5, 6}}, u"a"_s)},

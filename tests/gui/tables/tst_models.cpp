@@ -216,6 +216,15 @@ private slots:
         QCOMPARE(Tone(model.index(1, 1).data(ToneRole).toInt()), Tone::Unknown);
     }
 
+    void aSilentNodeShowsNoOldVotes()
+    {
+        constexpr int votesColumn = 4;
+        NodeModel model;
+        feed(model, SampleCluster::silentNode2());
+        QVERIFY(model.index(0, votesColumn).data().toString().contains(u'/'));
+        QVERIFY(!model.index(1, votesColumn).data().toString().contains(u'/'));
+    }
+
     void aBmcTellsHowFastItAnswered()
     {
         Core::ClusterSnapshot snapshot = SampleCluster::healthy();

@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/topology/topologypanel.h"
+#include "gui/topology/whatif.h"
+#include "gui/window/mainwindow.h"
+#include "gui/window/openclusters.h"
+#include "tests/gui/samplecluster.h"
+#include "tests/testmain.h"
+#include "tests/unit/provensample.h"
+
+#include <QMenu>
+#include <QSignalSpy>
+#include <QTest>
+
+#include <algorithm>
+
+using namespace Gui;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+class JustOpenedSource : public SampleCluster::Source
+{
+public:
+    using SampleCluster::Source::Source;
+    bool awaitsFirstPoll() const override { return true; }
+};
+
+qsizetype labelsSaying(const QString &text, const QWidget &window)
+{
+    return std::ranges::count_if(window.findChildren<QWidget *>(), [&text](const QWidget *widget) {
+        return widget->property("text").toString().contains(text)
+            || widget->accessibleName().contains(text);
+    });
+}
+} // namespace
+
+class TstVerdictDisplay : public QObject
+{
+    Q_OBJECT
+private slots:
+    void verdictsSayCheckingOnlyUntilTheFirstPoll()
+    {
+        const Theme theme;
+        JustOpenedSource opened(SampleCluster::untold());
+        MainWindow first(theme);
+        first.addCluster(u"pair"_s, opened);
+        QVERIFY(labelsSaying(u"Checking…"_s, first) >= 3);
+
+        SampleCluster::Source polled(SampleCluster::untold());
+        MainWindow second(theme);
+        second.addCluster(u"pair"_s, polled);
+        QCOMPARE(labelsSaying(u"Checking…"_s, second), 0);
+    }
+
+    // The guests of a node that awaits its fencing are unknown, which alone would be grey or amber.
+    void theIconIsAsRedAsTheBanner()
+    {
+        Core::ClusterSnapshot lost = Sample::proven();
+        Sample::silence(lost, 2);
+        Core::Machine &survivor = lost.machines[Sample::node(1)];
+        survivor.members.value->last().state = Core::MemberState::Dead;
+        survivor.fenceDomain.value->victimCount = 1;
+        survivor.fenceDomain.value->victimNow = 2;
+        QVERIFY(Core::healthOf(lost).service.state != Core::VerdictState::Bad);
+        SampleCluster::Source source(lost);
+        OpenClusters clusters;
+        clusters.add(u"pair"_s, source);
+        QCOMPARE(clusters.tone(u"pair"_s), Tone::Bad);
+    }
+
+    void aDesignRiskIsAcceptedFromTheMenu()
+    {
+        const Theme theme;
+        SampleCluster::Source source(Sample::proven());
+        MainWindow window(theme);
+        window.addCluster(u"pair"_s, source);
+        window.actions().action(ActionId::WhatIf)->trigger();
+        WhatIf &whatIf = window.topology().whatIf();
+        const QSignalSpy stored(&whatIf, &WhatIf::acceptedRisksChanged);
+        for (QMenu *menu : whatIf.findChildren<QMenu *>())
+            emit menu->aboutToShow();
+        const QList<QAction *> actions = whatIf.findChildren<QAction *>();
+        const auto accept = std::ranges::find(actions, u"Accept this risk"_s, &QAction::text);
+        QVERIFY(accept != actions.cend());
+        (*accept)->trigger();
+        QCOMPARE(stored.size(), 1);
+        QCOMPARE(stored.first().first().toStringList(), QStringList{u"node-power+bmc:node1"_s});
+    }
+};
+
+BINOME_TEST(TstVerdictDisplay)
+#include "tst_verdictdisplay.moc"
