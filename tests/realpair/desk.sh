@@ -32,6 +32,7 @@ act()
 # Each takes an extended regular expression, in which "." is also the end of a line, and waits until the whole
 # answer is like it.
 binomectl_says() { wait_for "$patience" like "$1" ctl status; }
+pacemaker_says() { wait_for "$patience" like "$1" on n2 crm_mon -1r; }
 like() { [[ $("${@:2}") =~ $1 ]]; }
 
 behaviour() { say "$SECONDS s: $*"; }

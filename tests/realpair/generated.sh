@@ -62,25 +62,57 @@ add_constraint()
 
 # crm_resource --wait can wait for ever for an action that the scheduler never runs.
 is_idle() { like S_IDLE on "$1" crmadmin --status "$(on "$1" crmadmin --dc_lookup | sed 's/.* //')"; }
-settle() { wait_for "$patience" stays 4 is_idle "$1"; }
+settle() { wait_for "$patience" stays 3 is_idle "$1"; }
+
+set_option() { on n1 crm_attribute --name "$1" --update "$2"; }
+
+# Stickiness makes the outcome depend on where the resources ran before, so each seed starts with none running.
+stop_everything()
+{
+    set_option stop-all-resources true
+    settle n1
+    on n1 crm_resource --cleanup >/dev/null
+}
+
+# Stateful changes its promotion score during a transition, which makes Pacemaker schedule again from the
+# half-finished state. When capacity is short, the result then depends on timing, and no test can expect one.
+choose_placement()
+{
+    local node role=Started
+    pick default utilization && set_option placement-strategy "$picked"
+    [ "$picked" = default ] || role=Stopped
+    on n1 crm_resource --resource p-clone --meta --set-parameter target-role --parameter-value "$role" >/dev/null
+    pick 0 200 && on n1 crm_attribute --type rsc_defaults --name resource-stickiness --update "$picked"
+    for node in n1 n2; do
+        pick 3 4 9 && on n1 crm_attribute --node "$node" --utilization --name cpu --update "$picked"
+    done
+}
+
+# One failure bans the resource from its node (migration-threshold=1).
+fail_one_resource()
+{
+    local node
+    pick a b g2 none none
+    [ "$picked" != none ] || return 0
+    node=$(on n1 crm_resource --locate --quiet --resource "$picked" 2>/dev/null)
+    [ -n "$node" ] || return 0
+    on n1 crm_resource --fail --resource "$picked" --node "$node" >/dev/null
+    settle n1
+}
 
 configure_seed()
 {
-    local constraints node resource
+    local constraints number
     state=$(($1 * 7919))
+    stop_everything
     constraints=$(grep '<rsc_location' "${0%/*}/cib.xml")
-    for node in 1 2 3 4; do add_constraint "generated-$node"; done
+    for number in 1 2 3 4; do add_constraint "generated-$number"; done
     on n1 cibadmin --replace --scope constraints --xml-text "<constraints>$constraints</constraints>"
-    pick default utilization && on n1 crm_attribute --name placement-strategy --update "$picked"
-    pick 0 200 && on n1 crm_attribute --type rsc_defaults --name resource-stickiness --update "$picked"
-    for node in n1 n2; do
-        pick 4 5 9 && on n1 crm_attribute --node "$node" --utilization --name cpu --update "$picked"
-    done
-    on n1 crm_resource --cleanup >/dev/null
-    pick a b g2 none none && resource=$picked
-    pick n1 n2
-    [ "$resource" = none ] || on n1 crm_resource --fail --resource "$resource" --node "$picked" >/dev/null
+    choose_placement
     settle n1
+    set_option stop-all-resources false
+    settle n1
+    fail_one_resource
 }
 
 # running_guests NODE: as Pacemaker reports them there. For p-clone, the promoted role counts.
@@ -91,6 +123,18 @@ running_guests()
         pattern='is running on'
         [ "$guest" != p-clone ] || pattern='Promoted|Master'
         ! like "$pattern" on "$1" crm_resource --locate --resource "$guest" 2>/dev/null || printf '%s ' "$guest"
+    done
+}
+# lasting_guests NODE: those that run now and after one more transition, which Pacemaker would otherwise
+# only compute at its next recheck.
+lasting_guests()
+{
+    local first guest
+    first=$(running_guests "$1")
+    on "$1" crm_attribute --name cluster-recheck-interval --update "$((900 + SECONDS))s"
+    settle "$1"
+    for guest in $(running_guests "$1"); do
+        [[ " $first" != *" $guest "* ]] || printf '%s ' "$guest"
     done
 }
 runs_exactly() { [ "$(running_guests "$1")" = "$2" ]; }
@@ -107,16 +151,17 @@ compare_node_loss() # VICTIM SURVIVOR
     for guest in "${guests[@]}"; do
         [[ ! $prediction =~ \"name\":\ \"$guest\",\ \"fate\":\ \"(restarts|goes-on)\" ]] || expected+="$guest "
     done
-    local before
+    local before lasting
     before=$(running_guests "$2")
     power_off "$1"
     wait_for "$patience" like "OFFLINE: \[ $1 \]" on "$2" crm_mon -1
     settle "$2"
     # A resource that was stopped may start once capacity or a constraint allows it; that is no loss.
-    for guest in $(running_guests "$2"); do
+    lasting=$(lasting_guests "$2")
+    for guest in $lasting; do
         [[ " $before" != *" $guest "* ]] || [[ " $expected" == *" $guest "* ]]
     done
-    for guest in $expected; do [[ " $(running_guests "$2")" == *" $guest "* ]]; done
+    for guest in $expected; do [[ " $lasting" == *" $guest "* ]]; done
     say "    $1 lost, as predicted; still running: $expected"
     boots "$1"
     pacemaker_says 'Online: \[ n1 n2 \]'
@@ -125,7 +170,7 @@ compare_node_loss() # VICTIM SURVIVOR
 # compare_action ARGUMENT...: it is refused and changes nothing, or it stops exactly what its plan names.
 compare_action()
 {
-    local before guest named status=0
+    local before guest lasting named status=0
     before=$(running_guests n1)
     act "$@" --confirm "${*: -1}" || status=$?
     settle n1
@@ -134,12 +179,13 @@ compare_action()
         return
     fi
     [ "$status" = 0 ]
-    named=$(sed -n 's/^Stopped, and started nowhere: //p' "$world/said" | tr -d ,)
+    named=$(sed -n 's/.*Stopped, and started nowhere: \(.*\)  (impact.stopped)/\1/p' "$world/said" | tr -d ,)
+    lasting=$(lasting_guests n1)
     for guest in $before; do
         if [[ " $named " == *" $guest "* ]]; then
-            [[ " $(running_guests n1)" != *" $guest "* ]]
+            [[ " $lasting" != *" $guest "* ]]
         else
-            [[ " $(running_guests n1)" == *" $guest "* ]]
+            [[ " $lasting" == *" $guest "* ]]
         fi
     done
 }

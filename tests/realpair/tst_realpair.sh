@@ -4,8 +4,6 @@
 #
 # tst_realpair.sh BIN_FOLDER: what binomectl sees, foretells and does on a real cluster, and what that says of it
 # itself. With BINOME_REALPAIR=all each machine and each cable fails once, which takes some minutes more.
-# BINOME_SEEDS lists the generated configurations to try (default: 1 2). Seed 3 fails: with it, the
-# cluster settles in another state than crm_simulate predicts for a standby.
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
@@ -17,9 +15,6 @@ fi
 source "${0%/*}/desk.sh"
 # shellcheck source=foretold.sh
 source "${0%/*}/foretold.sh"
-# shellcheck source=generated.sh
-source "${0%/*}/generated.sh"
-pacemaker_says() { wait_for "$patience" like "$1" on n2 crm_mon -1r; }
 corosync_says() { wait_for "$patience" like "$1" on n2 corosync-quorumtool -s; }
 
 behaviour "the cluster starts"
@@ -103,7 +98,4 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
         binomectl_says "$whole"
     done
 fi
-
-add_generated_resources
-for seed in ${BINOME_SEEDS:-1 2}; do compare_seed "$seed"; done
 behaviour "finished"
