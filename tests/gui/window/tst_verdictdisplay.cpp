@@ -26,11 +26,10 @@ public:
     bool awaitsFirstPoll() const override { return true; }
 };
 
-qsizetype labelsSaying(const QString &text, const QWidget &window)
+qsizetype cellsSaying(const QString &text, const QWidget &window)
 {
     return std::ranges::count_if(window.findChildren<QWidget *>(), [&text](const QWidget *widget) {
-        return widget->property("text").toString().contains(text)
-            || widget->accessibleName().contains(text);
+        return widget->toolTip() == text;
     });
 }
 } // namespace
@@ -41,16 +40,16 @@ class TstVerdictDisplay : public QObject
 private slots:
     void verdictsSayCheckingOnlyUntilTheFirstPoll()
     {
-        const Theme theme;
+        Theme theme;
         JustOpenedSource opened(SampleCluster::untold());
         MainWindow first(theme);
         first.addCluster(u"pair"_s, opened);
-        QVERIFY(labelsSaying(u"Checking…"_s, first) >= 3);
+        QVERIFY(cellsSaying(u"Checking…"_s, first) >= 3);
 
         SampleCluster::Source polled(SampleCluster::untold());
         MainWindow second(theme);
         second.addCluster(u"pair"_s, polled);
-        QCOMPARE(labelsSaying(u"Checking…"_s, second), 0);
+        QCOMPARE(cellsSaying(u"Checking…"_s, second), 0);
     }
 
     // The guests of a node that awaits its fencing are unknown, which alone would be grey or amber.
@@ -71,7 +70,7 @@ private slots:
 
     void aDesignRiskIsAcceptedFromTheMenu()
     {
-        const Theme theme;
+        Theme theme;
         SampleCluster::Source source(Sample::proven());
         MainWindow window(theme);
         window.addCluster(u"pair"_s, source);
