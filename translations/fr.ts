@@ -6027,22 +6027,27 @@
     </message>
     <message>
         <source>Down until somebody starts it again: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrêt jusqu’à ce que quelqu’un redémarre&#xa0;: %1</translation>
     </message>
     <message>
         <source>HA guests are down for about %1 to %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>VM en HA interrompues pendant %1 à %2 environ</translation>
     </message>
     <message>
         <source>HA guests are down until they have started elsewhere</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>VM en HA interrompues jusqu’à leur démarrage ailleurs</translation>
     </message>
     <message>
         <source>No guest that runs is touched</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucune VM en marche n’est touchée</translation>
     </message>
     <message>
         <source>No interruption: a guest goes on while it moves, and stands still for less than a second</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pas d’interruption&#xa0;: une VM continue pendant qu’elle migre, et se fige moins d’une seconde</translation>
     </message>
     <message>
@@ -6051,6 +6056,7 @@
     </message>
     <message>
         <source>The guest is down until it has booted</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM est interrompue jusqu’à ce qu’elle ait redémarré</translation>
     </message>
     <message>
@@ -7389,6 +7395,7 @@
     </message>
     <message>
         <source>Down for a while: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Coupure passagère&#xa0;: %1</translation>
     </message>
     <message>
@@ -7612,6 +7619,7 @@
     </message>
     <message>
         <source>No guest that runs is touched; HA guests that are down start again</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucune VM en marche n’est touchée&#xa0;; les VM en HA arrêtées redémarrent</translation>
     </message>
     <message>
@@ -7631,6 +7639,7 @@
     </message>
     <message>
         <source>Down until its service is enabled again, or the cluster starts anew: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrêt jusqu’à ce que son service soit réactivé, ou que le cluster redémarre&#xa0;: %1</translation>
     </message>
     <message>
@@ -7651,6 +7660,7 @@
     </message>
     <message>
         <source>No guest stops, but those with a disk on %1 may be slower meanwhile</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucune VM ne s’arrête, mais celles qui ont un disque sur %1 peuvent être plus lentes pendant ce temps</translation>
     </message>
     <message>
@@ -7884,6 +7894,7 @@
     </message>
     <message>
         <source>Down until its node is up again: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrêt jusqu’au redémarrage de son nœud&#xa0;: %1</translation>
     </message>
     <message>
@@ -8422,6 +8433,7 @@
     </message>
     <message>
         <source>What moves is stopped and started again, unless Pacemaker migrates it live (allow-migrate)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Ce qui se déplace est arrêté puis redémarré, sauf si Pacemaker le migre à chaud (allow-migrate)</translation>
     </message>
     <message>
@@ -9276,6 +9288,7 @@
     </message>
     <message>
         <source>Guests stopped on %2: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>VM arrêtées sur %2&#xa0;: %1</translation>
     </message>
     <message>
@@ -9757,6 +9770,7 @@
     </message>
     <message>
         <source>Stay down: %1. Restart on %2: %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Restent à l’arrêt&#xa0;: %1. Redémarrent sur %2&#xa0;: %3</translation>
     </message>
     <message>
@@ -9908,14 +9922,17 @@
     </message>
     <message>
         <source>Moved with an outage: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Déplacement avec interruption&#xa0;: %1</translation>
     </message>
     <message>
         <source>Restarted in place: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Redémarrage sur place&#xa0;: %1</translation>
     </message>
     <message>
         <source>Migrated live: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Migration à chaud&#xa0;: %1</translation>
     </message>
     <message>
@@ -10777,6 +10794,7 @@
     </message>
     <message>
         <source>Shut down and restarted on %1: %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrêt puis redémarrage sur %1&#xa0;: %2</translation>
     </message>
     <message>
@@ -10849,11 +10867,213 @@
     </message>
     <message>
         <source>Containers are shut down and restart on %1: %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Les conteneurs sont arrêtés puis redémarrent sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>%2 has a replica of the disks of %1, so only the changes are sent</source>
         <translation>%2 a un réplica des disques de %1&#xa0;: seules les modifications sont envoyées</translation>
+    </message>
+    <message>
+        <source>Guests with a disk on %1 may be slower meanwhile</source>
+        <translation>Les VM qui ont un disque sur %1 peuvent ralentir pendant l’opération</translation>
+    </message>
+    <message>
+        <source>No failover to %1</source>
+        <translation>Pas de bascule vers %1</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>en échec</translation>
+    </message>
+    <message>
+        <source>in an unknown state</source>
+        <translation>dans un état inconnu</translation>
+    </message>
+    <message>
+        <source>%1 is not seen as a member</source>
+        <translation>%1 n’apparaît pas parmi les membres</translation>
+    </message>
+    <message>
+        <source>%1 is still a member</source>
+        <translation>%1 est toujours membre</translation>
+    </message>
+    <message>
+        <source>%1 does not report its votes</source>
+        <translation>%1 n’indique pas ses votes</translation>
+    </message>
+    <message>
+        <source>the vote count on %1 is %2 instead of %3</source>
+        <translation>le nombre de votes sur %1 est de %2 au lieu de %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more difference(s)</source>
+        <translation>
+            <numerusform>%n autre écart</numerusform>
+            <numerusform>%n autres écarts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All steps ran, but the cluster is not in the predicted state: %1</source>
+        <translation>Toutes les étapes ont été exécutées, mais le cluster n’est pas dans l’état prévu : %1</translation>
+    </message>
+    <message>
+        <source>not predicted</source>
+        <translation>non prévu</translation>
+    </message>
+    <message>
+        <source>not running</source>
+        <translation>à l’arrêt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other guest(s)</source>
+        <translation>
+            <numerusform>%n autre VM</numerusform>
+            <numerusform>%n autres VM</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>neither stopped nor started</source>
+        <translation>ni arrêt ni démarrage</translation>
+    </message>
+    <message>
+        <source>no member</source>
+        <translation>aucun membre</translation>
+    </message>
+    <message>
+        <source>%1 (not predicted: %2)</source>
+        <translation>%1 (non prévu : %2)</translation>
+    </message>
+    <message>
+        <source>running on either node</source>
+        <translation>en marche sur l’un des nœuds</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Membres</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Votes</translation>
+    </message>
+    <message>
+        <source>%1 (quorum needs %2)</source>
+        <translation>%1 (quorum à %2)</translation>
+    </message>
+    <message>
+        <source>Expected end state:</source>
+        <translation>État final attendu :</translation>
+    </message>
+    <message>
+        <source>fence loop: the fenced node reboots and fences the other; keep one node powered off until the link is repaired</source>
+        <translation>boucle de fencing : le nœud fencé redémarre et fence l’autre ; laissez un nœud éteint jusqu’à la réparation du lien</translation>
+    </message>
+    <message>
+        <source>whether the VMs fit on %1: it has %2 free, and %3 uses %4</source>
+        <translation>si les VM tiennent sur %1 : il lui reste %2, et %3 utilise %4</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1 et %n autre</numerusform>
+            <numerusform>%1 et %n autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Down until the node is back: %1</source>
+        <translation>Arrêt jusqu’au retour du nœud : %1</translation>
+    </message>
+    <message>
+        <source>Down until the saved copy is restored or dropped: %1</source>
+        <translation>Arrêt jusqu’à la restauration ou l’abandon de la copie sauvegardée : %1</translation>
+    </message>
+    <message>
+        <source>Restarted: %1</source>
+        <translation>Redémarrage : %1</translation>
+    </message>
+    <message>
+        <source>Restarted on %2: %1</source>
+        <translation>Redémarrage sur %2 : %1</translation>
+    </message>
+    <message>
+        <source>%1 (down for about %2 to %3)</source>
+        <translation>%1 (coupure de %2 à %3 environ)</translation>
+    </message>
+    <message>
+        <source>Migrated live to %2, without an outage: %1</source>
+        <translation>Migration à chaud vers %2, sans coupure : %1</translation>
+    </message>
+    <message>
+        <source>HA may start or move: %1</source>
+        <translation>La HA peut démarrer ou déplacer : %1</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>The effect on other resources is not predicted</source>
+        <translation>L’effet sur les autres ressources n’est pas prévu</translation>
+    </message>
+    <message>
+        <source>No running guest is affected</source>
+        <translation>Aucune VM en marche n’est touchée</translation>
+    </message>
+    <message>
+        <source>HA starts the guests that are down</source>
+        <translation>La HA démarre les VM à l’arrêt</translation>
+    </message>
+    <message>
+        <source>This user may not read the cluster configuration. Log in as root, or turn on sudo.</source>
+        <translation>Cet utilisateur n’a pas le droit de lire la configuration du cluster. Connectez-vous en root, ou activez sudo.</translation>
+    </message>
+    <message>
+        <source>Pacemaker rejects this change as invalid for the CIB&apos;s schema. Check it with crm_verify, or update it with cibadmin --upgrade.</source>
+        <translation>Pacemaker rejette cette modification, non conforme au schéma de la CIB. Vérifiez la CIB avec crm_verify, ou mettez-la à niveau avec cibadmin --upgrade.</translation>
+    </message>
+    <message>
+        <source>%1 is in standby, also after a restart: no resource starts there until somebody ends it</source>
+        <translation>%1 est en standby, même après un redémarrage : aucune ressource n’y démarre tant que le standby n’est pas levé</translation>
+    </message>
+    <message>
+        <source>Pacemaker changes its decision for %1 at its next recheck. The plan shows the worse of the two outcomes.</source>
+        <translation>Pacemaker reverra sa décision pour %1 à son prochain contrôle périodique. Le plan montre la pire des deux issues.</translation>
+    </message>
+    <message>
+        <source>Restarted, with an outage: %1</source>
+        <translation>Redémarrage, avec coupure : %1</translation>
+    </message>
+    <message>
+        <source>%1 is still in standby or in maintenance mode</source>
+        <translation>%1 est toujours en standby ou en mode maintenance</translation>
+    </message>
+    <message>
+        <source>Standby demotes %1, so resources that depend on it cannot migrate live. Move them first to avoid their outage.</source>
+        <translation>Le standby rétrograde %1 : les ressources qui en dépendent ne peuvent pas migrer à chaud. Déplacez-les d’abord pour éviter la coupure.</translation>
+    </message>
+    <message>
+        <source>%1 is already in standby</source>
+        <translation>%1 est déjà en standby</translation>
+    </message>
+    <message>
+        <source>%1 is neither in standby nor in maintenance mode</source>
+        <translation>%1 n’est ni en standby ni en mode maintenance</translation>
+    </message>
+    <message>
+        <source>%1 is in standby</source>
+        <translation>%1 est en standby</translation>
+    </message>
+    <message>
+        <source>%1 is in maintenance mode</source>
+        <translation>%1 est en mode maintenance</translation>
+    </message>
+    <message>
+        <source>Put %1 into standby</source>
+        <translation>Mettre %1 en standby</translation>
+    </message>
+    <message>
+        <source>End standby or maintenance on %1</source>
+        <translation>Sortir %1 du standby ou de la maintenance</translation>
     </message>
 </context>
 <context>
@@ -10981,24 +11201,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Elle a déjà été confirmée.</translation>
     </message>
     <message>
-        <source>FINDINGS</source>
-        <translation>CONSTATATIONS</translation>
-    </message>
-    <message>
-        <source>STEPS</source>
-        <translation>ÉTAPES</translation>
-    </message>
-    <message>
         <source>OUTPUT</source>
         <translation>SORTIES</translation>
     </message>
     <message>
         <source>What the commands print</source>
         <translation>Ce qu’affichent les commandes</translation>
-    </message>
-    <message>
-        <source>The plan</source>
-        <translation>Le plan</translation>
     </message>
     <message>
         <source>Copy as text</source>
@@ -12880,6 +13088,21 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>at %1</source>
         <translation>à %1</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::EndStateView</name>
+    <message>
+        <source>END STATE</source>
+        <translation>ÉTAT FINAL</translation>
+    </message>
+    <message>
+        <source>NOW</source>
+        <translation>MAINTENANT</translation>
+    </message>
+    <message>
+        <source>AFTERWARDS</source>
+        <translation>APRÈS</translation>
     </message>
 </context>
 <context>
@@ -14785,6 +15008,21 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>Add the power strips that the fencing uses: %1</source>
         <translation>Ajouter les multiprises commandées du fencing&#xa0;: %1</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::PlanView</name>
+    <message>
+        <source>FINDINGS</source>
+        <translation>CONSTATATIONS</translation>
+    </message>
+    <message>
+        <source>STEPS</source>
+        <translation>ÉTAPES</translation>
+    </message>
+    <message>
+        <source>The plan</source>
+        <translation>Le plan</translation>
     </message>
 </context>
 <context>

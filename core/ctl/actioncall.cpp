@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actioncall.h"
-#include "core/base/whendone.h"
 
+#include "core/action/verbs/endstatetext.h"
 #include "core/base/endsignals.h"
 #include "core/base/terminal.h"
 #include "core/base/whendone.h"
@@ -32,6 +32,19 @@ ExitCode exitCodeOf(const Outcome &outcome)
                                                  : NotWell;
 }
 
+QString endStateText(const EndState &end)
+{
+    const QList<EndStateRow> rows = rowsOf(end);
+    qsizetype width = 0;
+    for (const EndStateRow &row : rows)
+        width = std::max(width, rendered(row.subject).size());
+    QString text = rendered(Message::tr("Expected end state:")) + u'\n';
+    for (const EndStateRow &row : rows)
+        text += QStringLiteral("  %1  %2\n")
+                    .arg(rendered(row.subject).leftJustified(width), rendered(row.after));
+    return text;
+}
+
 // One action over the time of one call. Main thread.
 class ActionCall : public QObject
 {
@@ -53,10 +66,11 @@ public:
 
 private:
     ActionRunner &actions() { return m_cluster.session().actions(); }
+    SnapshotPtr snapshot() { return m_cluster.session().store().current(); }
 
     std::optional<int> begin()
     {
-        const SnapshotPtr first = m_cluster.session().store().current();
+        const SnapshotPtr first = snapshot();
         if (!m_options.plan)
             actions().lookUp(*first);
         const std::variant<Planner, int> made = m_make(m_cluster.session());
@@ -78,10 +92,11 @@ private:
 
     std::optional<int> show(const Planner &planner)
     {
+        m_endState = predictEndState(m_plan, *snapshot());
         if (m_options.plan && m_options.json)
-            writeTo(stdout, planDocument(m_name, m_plan));
+            writeTo(stdout, planDocument(m_name, m_plan, m_endState));
         else
-            tell(planText(m_plan));
+            tell(planText(m_plan, m_endState));
         if (m_options.plan)
             return m_plan.blocked() ? NotAllowed : Done;
         return start(planner);
@@ -131,8 +146,9 @@ private:
             tell(rendered(message(word(note.severity))) + QStringLiteral("  ") + m_notes.last()
                  + u'\n');
         });
-        connect(run.get(), &ActionRun::changed, this,
-                [this](const ActionPlan &now) { tell(planText(now)); });
+        connect(run.get(), &ActionRun::changed, this, [this](const ActionPlan &now) {
+            tell(planText(now, predictEndState(now, *snapshot())));
+        });
         connect(run.get(), &ActionRun::finished, this, &ActionCall::end);
         onEndSignal([this] { interrupt(); });
     }
@@ -165,7 +181,7 @@ private:
                 writeTo(stderr, (outcome.error->detail.trimmed() + u'\n').toUtf8());
         }
         if (m_options.epilogue)
-            tell(m_options.epilogue(*m_cluster.session().store().current()));
+            tell(m_options.epilogue(*snapshot()));
         tellOutcome(outcome);
         leave(m_interrupted ? Interrupted : exitCodeOf(outcome));
     }
@@ -190,7 +206,7 @@ private:
     void tellOutcome(const Outcome &outcome) const
     {
         if (m_options.json)
-            writeTo(stdout, actionDocument(m_name, m_plan, m_notes, outcome));
+            writeTo(stdout, actionDocument(m_name, m_plan, m_endState, m_notes, outcome));
     }
 
     // For people: beside the document, when one is wanted.
@@ -205,6 +221,7 @@ private:
     const char *const m_command;
     OneCluster m_cluster;
     ActionPlan m_plan;
+    EndState m_endState;
     QStringList m_notes;
     ActionRunPtr m_run;
     bool m_interrupted = false;
@@ -224,11 +241,11 @@ QString outcomeText(const Outcome &outcome)
     return rendered(message(sentences[size_t(outcome.kind)]));
 }
 
-QString planText(const ActionPlan &plan)
+QString planText(const ActionPlan &plan, const EndState &end)
 {
     QString text = rendered(plan.title) + u'\n';
-    if (plan.felt)
-        text += rendered(plan.felt->text) + u'\n';
+    if (!plan.blocked())
+        text += rendered(plan.impact().text) + u'\n';
     QStringList touched;
     for (const NodeName &node : plan.touches)
         touched << node.text();
@@ -248,7 +265,7 @@ QString planText(const ActionPlan &plan)
                     .arg(rendered(info.title),
                          QString(info.preview).replace(u'\n', QStringLiteral("\n       ")));
     }
-    return text;
+    return plan.blocked() ? text : text + endStateText(end);
 }
 
 int runAction(const ClusterProfile &profile, const ActionOptions &options, MakePlanner make,

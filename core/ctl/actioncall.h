@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/action/verbs/endstate.h"
 #include "core/ctl/actionoptions.h"
 #include "core/ctl/onecluster.h"
 
 namespace Ctl
 {
-// The plan as text: what it touches, findings, steps with their commands, the point of no return.
-QString planText(const Core::ActionPlan &plan);
+// Its impact, findings, steps with their commands, the point of no return and the end state.
+QString planText(const Core::ActionPlan &plan, const Core::EndState &end);
 
 QString outcomeText(const Core::Outcome &outcome); // one sentence
 

@@ -23,6 +23,47 @@ void writeStep(JsonWriter &json, const Step &step)
                  {"effect", [&step](JsonWriter &to) { writeEffect(to, step.info.effect); }}});
 }
 
+std::optional<bool> isPresent(Presence presence)
+{
+    return presence == Presence::Unpredicted ? std::nullopt
+                                             : std::optional(presence == Presence::Present);
+}
+
+void writeGuestEnd(JsonWriter &json, const GuestEndState &guest)
+{
+    constexpr std::array changeWords{"unpredicted", "starts", "migrates", "restarts", "stops"};
+    json.object(
+        {{"name", guest.name},
+         {"change", guest.change ? scriptWord(changeWords, *guest.change) : QStringLiteral("none")},
+         {"running", isPresent(guest.runs)},
+         {"node", orNull(guest.on)}});
+}
+
+void writeNodeEnd(JsonWriter &json, const NodeEndState &node)
+{
+    json.object({{"name", node.name}, {"member", isPresent(node.member)}});
+}
+
+void writeVerdictEnd(JsonWriter &json, const Verdict &verdict)
+{
+    json.object({{"state", scriptWord(verdictWords, verdict.state)},
+                 {"headline", rendered(verdict.headline)}});
+}
+
+void writeEndState(JsonWriter &json, const ActionPlan &plan, const EndState &end)
+{
+    constexpr std::array harmWords{"none", "pause", "outage", "down"};
+    const Impact impact = plan.impact();
+    json.object({{"harm", scriptWord(harmWords, impact.harm)},
+                 {"impact", rendered(impact.text)},
+                 {"guests", listOf(end.guests, writeGuestEnd)},
+                 {"nodes", listOf(end.nodes, writeNodeEnd)},
+                 {"votes", end.voter.isEmpty() ? std::nullopt : std::optional(end.votes.left)},
+                 {"service", orNull(end.service.after, writeVerdictEnd)},
+                 {"data", orNull(end.data.after, writeVerdictEnd)},
+                 {"nextFailure", orNull(end.failover.after, writeVerdictEnd)}});
+}
+
 void writePlan(JsonWriter &json, const ActionPlan &plan)
 {
     json.members({{"title", rendered(plan.title)},
@@ -38,12 +79,17 @@ void writePlan(JsonWriter &json, const ActionPlan &plan)
 }
 
 QByteArray documentOf(const char *format, const QString &cluster, const ActionPlan &plan,
-                      std::initializer_list<JsonWriter::Member> more)
+                      const EndState &end, std::initializer_list<JsonWriter::Member> more)
 {
     JsonWriter json;
     json.beginObject();
     json.members({{"format", format}, {"cluster", cluster}});
     writePlan(json, plan);
+    json.key("endState");
+    if (plan.blocked())
+        json.null();
+    else
+        writeEndState(json, plan, end);
     json.members(more);
     json.endObject();
     return json.document();
@@ -70,16 +116,16 @@ void writeOutcome(JsonWriter &json, const Outcome &outcome)
          {"error", orNull(outcome.error, writeError)}});
 }
 
-QByteArray planDocument(const QString &cluster, const ActionPlan &plan)
+QByteArray planDocument(const QString &cluster, const ActionPlan &plan, const EndState &end)
 {
-    return documentOf("plan", cluster, plan, {});
+    return documentOf("plan", cluster, plan, end, {});
 }
 
-QByteArray actionDocument(const QString &cluster, const ActionPlan &plan, const QStringList &notes,
-                          const Outcome &outcome)
+QByteArray actionDocument(const QString &cluster, const ActionPlan &plan, const EndState &end,
+                          const QStringList &notes, const Outcome &outcome)
 {
-    return documentOf("action", cluster, plan, {{"notes", notes}, {"outcome", [&](JsonWriter &to) {
-                                                                       writeOutcome(to, outcome);
-                                                                   }}});
+    return documentOf(
+        "action", cluster, plan, end,
+        {{"notes", notes}, {"outcome", [&](JsonWriter &to) { writeOutcome(to, outcome); }}});
 }
 } // namespace Ctl

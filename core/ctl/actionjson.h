@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/action/verbs/endstate.h"
 #include "core/ctl/jsonwriter.h"
 #include "core/plan/plan.h"
 #include "core/store/outcome.h"
@@ -10,10 +11,12 @@
 // rename.
 namespace Ctl
 {
-QByteArray planDocument(const QString &cluster, const Core::ActionPlan &plan);
+QByteArray planDocument(const QString &cluster, const Core::ActionPlan &plan,
+                        const Core::EndState &end);
 // notes: found on the way.
 QByteArray actionDocument(const QString &cluster, const Core::ActionPlan &plan,
-                          const QStringList &notes, const Core::Outcome &outcome);
+                          const Core::EndState &end, const QStringList &notes,
+                          const Core::Outcome &outcome);
 
 void writeEffect(JsonWriter &json, const Core::StepEffect &effect); // null in older audit logs
 void writeOutcome(JsonWriter &json, const Core::Outcome &outcome);

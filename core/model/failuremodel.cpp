@@ -14,8 +14,14 @@
 namespace Core
 {
 FailureModel::FailureModel(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies)
-    : m_snapshot(snapshot), m_kind(kindOf(snapshot)), m_copies(copies),
-      m_guests(guestsOf(snapshot)), m_takeover(snapshot, copies)
+    : FailureModel(snapshot, copies, guestsOf(snapshot))
+{
+}
+
+FailureModel::FailureModel(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies,
+                           QList<GuestView> guests)
+    : m_snapshot(snapshot), m_kind(kindOf(snapshot)), m_copies(copies), m_guests(std::move(guests)),
+      m_takeover(snapshot, copies)
 {
     m_guests.removeIf([](const GuestView &guest) { return guest.hosts.isEmpty(); });
 }
@@ -120,8 +126,15 @@ void FailureModel::keepNodes(Foretold &told, const LostParts &loss) const
 
 void FailureModel::cutClusterLink(Foretold &told) const
 {
-    if (bothKeepQuorumDisk(m_snapshot))
-        return fenceEachOther(told);
+    if (bothKeepQuorumDisk(m_snapshot)) {
+        fenceEachOther(told);
+        told.timeline << timelineEntry(
+            VerdictState::Warning, "rule 20",
+            QT_TRANSLATE_NOOP("Core",
+                              "fence loop: the fenced node reboots and fences the other; keep one "
+                              "node powered off until the link is repaired"));
+        return;
+    }
     const char *const missing = QT_TRANSLATE_NOOP("Core", "which node keeps the deciding vote");
     told.timeline << timelineEntry(VerdictState::Unknown, "rule 2", missing);
     for (GuestFate &fate : told.guests)

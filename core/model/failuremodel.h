@@ -14,6 +14,9 @@ class FailureModel
 {
 public:
     FailureModel(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies);
+    // With the guests where a plan will have put them.
+    FailureModel(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies,
+                 QList<GuestView> guests);
 
     QList<Failure> single() const; // what can fail alone, and has not failed yet
     Foretold foretell(const QList<Failure> &failures) const; // all at once

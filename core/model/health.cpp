@@ -144,62 +144,11 @@ Verdict countVerdict(const QList<GuestView> &guests)
         evidence};
 }
 
-Verdict guestsVerdict(const ClusterSnapshot &snapshot)
-{
-    const auto anyNode = [&snapshot](bool (*tells)(const Machine &node)) {
-        return std::ranges::any_of(snapshot.machines, [tells](const Machine &one) {
-            return one.kind == MachineKind::Node && answers(one) && tells(one);
-        });
-    };
-    if (!anyNode([](const Machine &) { return true; }))
-        return notKnown(Message::tr("no node answers"));
-    // By processes or by `qm list`.
-    if (!anyNode([](const Machine &node) { return node.running.known() || node.vms.known(); }))
-        return notKnown(Message::tr("no node tells which guests run"));
-    const QList<GuestView> guests = guestsOf(snapshot);
-    Verdict result = countVerdict(guests);
-    QList<GuestView> still;
-    for (const GuestView &guest : guests) {
-        if (runsTwice(guest))
-            return onBothNodes(guest); // outranks everything
-        if (haltedInVain(guest))
-            still << guest;
-    }
-    if (!still.isEmpty())
-        return together(still, halted, QT_TRANSLATE_N_NOOP("Core", "%n guest(s) are paused"));
-    QList<GuestView> stopped;
-    QList<GuestView> unseen;
-    QList<GuestView> blind;
-    for (const GuestView &guest : guests) {
-        if (guest.service && guest.service->frozen)
-            result = worse(std::move(result), frozen(guest));
-        if (missed(guest))
-            (guest.state == GuestState::Stopped ? stopped : unseen) << guest;
-        else if (!guest.hosts.isEmpty() && guest.state == GuestState::Unknown)
-            blind << guest;
-    }
-    if (!blind.isEmpty())
-        result = worse(
-            std::move(result),
-            together(blind, unwatched,
-                     QT_TRANSLATE_N_NOOP("Core", "Not known whether %n guest(s) are paused")));
-    for (const QList<GuestView> &lost : {stopped, unseen})
-        result = lost.isEmpty() ? result : worse(std::move(result), absences(lost, snapshot));
-    for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum)) {
-        if (!node.told.quorate && !startsAgain(node.machine, snapshot))
-            result = worse(std::move(result),
-                           {VerdictState::Bad,
-                            Message::tr("Quorum lost on %1", {node.machine.name.text()}),
-                            kindOf(snapshot).words().withoutQuorum,
-                            {node.evidence}});
-    }
-    return result;
-}
-
 // A guest still has its process while DRBD holds back its writes.
 Verdict serviceVerdict(const ClusterSnapshot &snapshot, const QList<ReplicationView> &replication)
 {
-    Verdict result = kindOf(snapshot).serviceVerdict(guestsVerdict(snapshot), snapshot);
+    Verdict result
+        = kindOf(snapshot).serviceVerdict(guestsVerdict(guestsOf(snapshot), snapshot), snapshot);
     for (const ReplicationView &view : replication) {
         for (auto side = view.sides.cbegin(); side != view.sides.cend(); ++side) {
             const Machine &machine = machineOf(snapshot, side.key());
@@ -275,6 +224,57 @@ void addRepairNotices(Health &health, const ClusterSnapshot &snapshot)
     }
 }
 } // namespace
+
+Verdict guestsVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
+{
+    const auto anyNode = [&snapshot](bool (*tells)(const Machine &node)) {
+        return std::ranges::any_of(snapshot.machines, [tells](const Machine &one) {
+            return one.kind == MachineKind::Node && answers(one) && tells(one);
+        });
+    };
+    if (!anyNode([](const Machine &) { return true; }))
+        return notKnown(Message::tr("no node answers"));
+    // By processes or by `qm list`.
+    if (!anyNode([](const Machine &node) { return node.running.known() || node.vms.known(); }))
+        return notKnown(Message::tr("no node tells which guests run"));
+    Verdict result = countVerdict(guests);
+    QList<GuestView> still;
+    for (const GuestView &guest : guests) {
+        if (runsTwice(guest))
+            return onBothNodes(guest); // outranks everything
+        if (haltedInVain(guest))
+            still << guest;
+    }
+    if (!still.isEmpty())
+        return together(still, halted, QT_TRANSLATE_N_NOOP("Core", "%n guest(s) are paused"));
+    QList<GuestView> stopped;
+    QList<GuestView> unseen;
+    QList<GuestView> blind;
+    for (const GuestView &guest : guests) {
+        if (guest.service && guest.service->frozen)
+            result = worse(std::move(result), frozen(guest));
+        if (missed(guest))
+            (guest.state == GuestState::Stopped ? stopped : unseen) << guest;
+        else if (!guest.hosts.isEmpty() && guest.state == GuestState::Unknown)
+            blind << guest;
+    }
+    if (!blind.isEmpty())
+        result = worse(
+            std::move(result),
+            together(blind, unwatched,
+                     QT_TRANSLATE_N_NOOP("Core", "Not known whether %n guest(s) are paused")));
+    for (const QList<GuestView> &lost : {stopped, unseen})
+        result = lost.isEmpty() ? result : worse(std::move(result), absences(lost, snapshot));
+    for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum)) {
+        if (!node.told.quorate && !startsAgain(node.machine, snapshot))
+            result = worse(std::move(result),
+                           {VerdictState::Bad,
+                            Message::tr("Quorum lost on %1", {node.machine.name.text()}),
+                            kindOf(snapshot).words().withoutQuorum,
+                            {node.evidence}});
+    }
+    return result;
+}
 
 Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)
 {

@@ -25,5 +25,6 @@ struct Health {
 };
 // Without ages no proof is fresh, so that `nextFailure` is never good.
 Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age = {});
-
+// The part of the Service verdict that depends on the guests, which may be predicted ones.
+Verdict guestsVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -64,7 +64,13 @@ QList<Verdict> weaknessesOf(const ClusterSnapshot &snapshot)
 
 QList<Foretold> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies)
 {
-    const FailureModel model(snapshot, copies);
+    return failuresOf(snapshot, copies, guestsOf(snapshot));
+}
+
+QList<Foretold> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies,
+                           const QList<GuestView> &guests)
+{
+    const FailureModel model(snapshot, copies, guests);
     QList<Foretold> all;
     for (const Failure &failure : model.single())
         all << model.foretell({failure});

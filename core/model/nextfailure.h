@@ -11,6 +11,9 @@ namespace Core
 QList<Verdict> weaknessesOf(const ClusterSnapshot &snapshot);
 // What each single failure would do, and the worst of it.
 QList<Foretold> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies);
+// The same with the guests where a plan will have put them.
+QList<Foretold> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies,
+                           const QList<GuestView> &guests);
 // Two failures, one after the other, that hurt while the cluster survives each of them alone; the
 // worst first. Not both nodes: nothing outlives that. `single`: what each does alone. Twice the
 // work of all of those, so for whoever looks at them, and not for each change of the picture.

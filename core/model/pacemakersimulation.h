@@ -13,6 +13,11 @@ struct PacemakerSimulation {
     PacemakerStatus after; // the state in which the cluster settles
     QStringList restarted; // ids of resources that stop and start on the same node
     QStringList migrated; // ids of resources that migrate live
+    // The state after the first transition, if a second one changes it. Pacemaker may stay in it
+    // until the next event or cluster-recheck-interval, so either state can be the outcome.
+    std::optional<PacemakerStatus> interim = {};
+
+    const PacemakerStatus &atFirst() const { return interim ? *interim : after; }
     friend bool operator==(const PacemakerSimulation &, const PacemakerSimulation &) = default;
 };
 

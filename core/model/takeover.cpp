@@ -341,7 +341,10 @@ Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &
             ? line(VerdictState::Ok,
                    QT_TRANSLATE_NOOP("Core", "%1 has memory for all that %2 uses"),
                    {to.text(), other.name.text()})
-            : line(VerdictState::Unknown, unknown, {to.text()});
+            : line(VerdictState::Unknown,
+                   QT_TRANSLATE_NOOP("Core",
+                                     "whether the VMs fit on %1: it has %2 free, and %3 uses %4"),
+                   {to.text(), there->freeMemory, other.name.text(), *used.usedMemory});
     }
     return line(VerdictState::Unknown, unknown, {to.text()});
 }

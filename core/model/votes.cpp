@@ -14,15 +14,6 @@ int votesIn(const ClusterConfig &config, const NodeName &node)
     return configured ? configured->votes : 1;
 }
 
-// By its own word, else by the file; a node has one vote where nothing is said.
-int votesOf(const NodeName &node, const Machine &observer, const ClusterSnapshot &snapshot)
-{
-    const Machine machine = snapshot.machines.value(node);
-    if (tellsQuorum(machine) && machine.quorum.value->nodeVotes)
-        return *machine.quorum.value->nodeVotes;
-    return observer.configuration.value ? votesIn(*observer.configuration.value, node) : 1;
-}
-
 int diskVotesIn(const ClusterConfig &config)
 {
     return config.quorumDisk ? config.quorumDisk->votes.value_or(int(config.nodes.size()) - 1) : 0;
@@ -41,6 +32,14 @@ int diskVotesToCome(const Machine &survivor)
 bool tellsQuorum(const Machine &machine)
 {
     return machine.kind == MachineKind::Node && machine.quorum.known();
+}
+
+int votesOf(const NodeName &node, const Machine &observer, const ClusterSnapshot &snapshot)
+{
+    const Machine machine = snapshot.machines.value(node);
+    if (tellsQuorum(machine) && machine.quorum.value->nodeVotes)
+        return *machine.quorum.value->nodeVotes;
+    return observer.configuration.value ? votesIn(*observer.configuration.value, node) : 1;
 }
 
 NodeName silentServer(const ClusterSnapshot &snapshot)

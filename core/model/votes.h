@@ -10,6 +10,9 @@ namespace Core
 // By its last word, without an error since.
 bool tellsQuorum(const Machine &machine);
 
+// As the node reports them, else from the observer's configuration, else 1.
+int votesOf(const NodeName &node, const Machine &observer, const ClusterSnapshot &snapshot);
+
 // One that does not answer; empty: none. The nodes count the vote of a quorum server that died for
 // a while yet.
 NodeName silentServer(const ClusterSnapshot &snapshot);

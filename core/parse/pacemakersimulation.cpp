@@ -17,6 +17,7 @@ struct ScriptSection {
     QByteArray kind;
     NodeName node;
     QByteArray body;
+    QByteArray interim = {}; // the body of an "interim" section that follows it
 };
 
 // `first` is the kind of section that must open the text.
@@ -30,6 +31,12 @@ QList<ScriptSection> scriptSections(QByteArrayView text, const char *first)
         } else if (!sections.isEmpty()) {
             sections.last().body += line + '\n';
         }
+    }
+    for (qsizetype i = sections.size() - 1; i > 0; --i) {
+        if (sections[i].kind != "interim")
+            continue;
+        const QByteArray body = sections.takeAt(i).body;
+        sections[i - 1].interim = body;
     }
     if (sections.isEmpty() || sections.first().kind != first)
         throw failure(ErrorKind::ParseFailed,
@@ -51,6 +58,8 @@ PacemakerStatus statusIn(const ScriptSection &section)
 PacemakerSimulation simulationIn(const ScriptSection &section)
 {
     PacemakerSimulation simulation{.after = statusIn(section)};
+    if (!section.interim.isEmpty())
+        simulation.interim = statusIn({.body = section.interim});
     for (const QByteArray &line : section.body.split('\n')) {
         const QByteArrayList words = line.simplified().split(' ');
         if (words.size() < 3 || words[0] != "*" || line.contains("(blocked)"))

@@ -13,12 +13,6 @@ bool ActionPlan::blocked() const
     return firstWith(findings, &Finding::severity, Severity::Blocker);
 }
 
-void ActionPlan::feels(Harm harm, Message text)
-{
-    if (!felt || harm > felt->harm)
-        felt = Felt{harm, std::move(text)};
-}
-
 int ActionPlan::noReturn() const
 {
     const auto step
@@ -46,7 +40,8 @@ bool ActionPlan::sameAs(const ActionPlan &other) const
         return a.id == b.id && a.severity == b.severity && sameText;
     };
     return title == other.title && touches == other.touches && confirmation == other.confirmation
-        && needs == other.needs && std::ranges::equal(findings, other.findings, sameFinding)
+        && needs == other.needs && changes.guests == other.changes.guests
+        && std::ranges::equal(findings, other.findings, sameFinding)
         && std::ranges::equal(steps, other.steps, {}, &Step::info, &Step::info);
 }
 } // namespace Core

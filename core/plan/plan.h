@@ -7,6 +7,7 @@
 #include "core/model/clustersnapshot.h"
 #include "core/model/finding.h"
 #include "core/model/stepeffect.h"
+#include "core/plan/plannedchanges.h"
 #include "core/plan/userrole.h"
 #include "core/plan/verbs.h"
 
@@ -98,18 +99,6 @@ struct Confirmation {
     friend bool operator==(const Confirmation &, const Confirmation &) = default;
 };
 
-// What people notice who use the guests.
-enum class Harm : quint8 {
-    None,
-    Pause, // less than a second
-    Outage, // guests stop, and start again by themselves
-    Down, // guests stop, and stay so
-};
-struct Felt {
-    Harm harm = Harm::None;
-    Message text;
-};
-
 struct ActionPlan;
 
 // A read-only command whose output completes a plan, such as a simulation of the planned change.
@@ -121,7 +110,7 @@ struct PlanQuery {
 
 struct ActionPlan {
     Message title;
-    std::optional<Felt> felt; // shown first; none: it is not said
+    PlannedChanges changes; // the impact and the expected end state are derived from them
     QList<NodeName> touches;
     QList<Finding> findings;
     Confirmation confirmation;
@@ -133,14 +122,14 @@ struct ActionPlan {
     // is confirmed and again before it runs.
     std::optional<PlanQuery> query;
     bool blocked() const;
-    void feels(Harm harm, Message text); // the worst that was said stays
+    Impact impact() const { return impactOf(changes); }
     // The step from which on something ends that no cancel brings back; -1: nothing does, as where
     // one click is enough. A cancel may be too late before, see StepInfo::pointOfNoReturn.
     int noReturn() const;
     // That step follows what was sent: who stops it stops the watching, and takes nothing back.
     bool watches(int step) const;
-    // Same findings, confirmation and steps: what a person approved still stands. Evidence, the
-    // revision and the figures of a note may differ.
+    // Same changes, findings, confirmation and steps: what a person approved still stands.
+    // Evidence, the revision and the figures of a note may differ.
     bool sameAs(const ActionPlan &other) const;
 };
 

@@ -77,6 +77,11 @@ Expected<NodeKnowledge> readDiscovery(const CommandOutput &output)
         }
         next += count;
     }
+    if (output.exitCode != 0 && output.err.contains("Permission denied"))
+        return failure(ErrorKind::CommandFailed,
+                       Message::tr("This user may not read the cluster configuration. Log in as "
+                                   "root, or turn on sudo."),
+                       QString::fromUtf8(output.err));
     if (output.exitCode != 0 || answers.size() != next)
         return failure(ErrorKind::CommandFailed,
                        Message::tr("The machine did not return its configuration."),

@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actiondialog.h"
 
-#include "gui/actions/actionfindings.h"
-#include "gui/actions/actionsteps.h"
 #include "gui/actions/actiontext.h"
 #include "gui/actions/approvalfields.h"
+#include "gui/actions/planview.h"
 #include "gui/actions/runbuttons.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languagechange.h"
@@ -18,7 +17,6 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QScrollBar>
 
 namespace Gui
@@ -54,7 +52,7 @@ void ActionDialog::ask(const Core::ActionPlan &plan, std::optional<Core::ActionP
     pointOut(nullptr);
     refill();
     focusFirst();
-    m_scroll->verticalScrollBar()->setValue(0);
+    m_planView->scrollToTop();
 }
 
 void ActionDialog::setWhyNever(const QString &sentence)
@@ -122,7 +120,7 @@ void ActionDialog::follow(ActionRecord &record)
     m_changedInBetween = false;
     m_output->clear();
     m_outputStep = -1;
-    m_stepSeen = -1;
+    m_planView->forgetProgress();
     connect(&record, &ActionRecord::changed, this, &ActionDialog::update);
     connect(&record, &ActionRecord::outputAdded, this, &ActionDialog::append);
     connect(&record, &ActionRecord::ended, this, &ActionDialog::takeEnd);
@@ -166,8 +164,7 @@ void ActionDialog::append(const OutputLine &line)
 
 void ActionDialog::refill()
 {
-    m_findings->show(m_plan, m_before, m_facts);
-    m_steps->show(m_plan, m_before);
+    m_planView->show(m_plan, m_before, m_facts);
     retranslate();
 }
 
@@ -178,7 +175,6 @@ void ActionDialog::retranslate()
     m_title->setText(title);
     m_summary->setText(ActionText::summary(m_plan));
     m_output->setAccessibleName(tr("What the commands print"));
-    m_scroll->setAccessibleName(tr("The plan"));
     m_confirm->setText(title);
     update();
 }
@@ -186,8 +182,7 @@ void ActionDialog::retranslate()
 void ActionDialog::update()
 {
     const bool ask = asking();
-    m_findings->setVisible(ask);
-    m_findingsLabel->setVisible(ask);
+    m_planView->setAsking(ask);
     m_output->setVisible(!ask);
     m_outputLabel->setVisible(!ask);
     m_confirm->setVisible(ask);
@@ -195,29 +190,14 @@ void ActionDialog::update()
     m_start->setVisible(m_startOffer.has_value());
     m_fields->ask(ask && !m_plan.blocked() ? m_plan.confirmation
                                            : Core::Confirmation{Core::ConfirmationKind::OneClick});
-    if (m_record) {
-        m_steps->show(*m_record);
-        lookAtStep();
-    }
+    if (m_record)
+        m_planView->showProgress(*m_record);
     if (ask)
         updateAsking();
     else if (m_record && m_record->running())
         updateRunning(ofButtons);
     else if (m_record)
         updateEnded();
-}
-
-// The step that runs, or where it ended, comes into view once; the reader may scroll away again.
-void ActionDialog::lookAtStep()
-{
-    const int step = m_record->step();
-    if (step == m_stepSeen || step < 0 || step >= m_steps->rows().size())
-        return;
-    m_stepSeen = step;
-    QTimer::singleShot(0, this, [this, row = QPointer<QWidget>(m_steps->rows()[step])] {
-        if (row)
-            m_scroll->ensureWidgetVisible(row, 0, 12);
-    });
 }
 
 void ActionDialog::updateAsking()
@@ -331,6 +311,7 @@ void ActionDialog::build()
     m_title = textLabel({}, "title");
     m_summary = textLabel({}, "muted");
     m_notice = new ActionNotice(m_theme);
+    m_planView = new PlanView(m_theme);
     m_outputLabel = worded(textLabel({}, "section"), [] { return tr("OUTPUT"); });
     m_output = quotedText(m_theme);
     m_output->setMaximumBlockCount(2000);
@@ -345,7 +326,7 @@ void ActionDialog::build()
     setLayout(inColumn({m_title,
                         m_summary,
                         m_notice,
-                        {buildPlan(), 3},
+                        {m_planView, 3},
                         m_outputLabel,
                         {m_output, 2},
                         m_fields,
@@ -354,23 +335,6 @@ void ActionDialog::build()
                        8, {24, 20, 24, 16}));
     resize(720, 640);
     setMinimumSize(480, 400);
-}
-
-QWidget *ActionDialog::buildPlan()
-{
-    m_findingsLabel = worded(textLabel({}, "section"), [] { return tr("FINDINGS"); });
-    m_findings = new ActionFindings(m_theme);
-    m_findings->setContentsMargins(0, 0, 0, 8); // goes with it when it is hidden
-    auto *steps = worded(textLabel({}, "section"), [] { return tr("STEPS"); });
-    m_steps = new ActionSteps(m_theme);
-    auto *content = new QWidget;
-    content->setObjectName(QStringLiteral("panelText"));
-    content->setLayout(
-        inColumn({m_findingsLabel, m_findings, steps, m_steps, space}, 8, {12, 12, 12, 12}));
-    m_scroll = scrolled(content);
-    m_scroll->setObjectName(QStringLiteral("plan"));
-    m_scroll->setFrameShape(QFrame::StyledPanel);
-    return m_scroll;
 }
 
 QLayout *ActionDialog::buildButtons()

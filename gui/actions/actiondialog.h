@@ -15,14 +15,12 @@ class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
 class QPushButton;
-class QScrollArea;
 
 namespace Gui
 {
-class ActionFindings;
 class ActionNotice;
-class ActionSteps;
 class ApprovalFields;
+class PlanView;
 class RunButtons;
 
 // One action from its plan to its end: shown, confirmed, followed. Not modal, and closing it does
@@ -76,7 +74,6 @@ private:
     void refill(); // everything that depends on plan, language and theme
     void retranslate();
     void update();
-    void lookAtStep();
     void updateAsking();
     void updateRunning(const QString &ofButtons);
     void updateEnded();
@@ -84,7 +81,6 @@ private:
     void takeEnd();
     void append(const OutputLine &line);
     void build();
-    QWidget *buildPlan();
     QLayout *buildButtons();
 
     const Theme &m_theme;
@@ -99,16 +95,12 @@ private:
     bool m_following = false;
     bool m_changedInBetween = false;
     int m_outputStep = -1; // of the last line shown
-    int m_stepSeen = -1; // brought into view last
     QTimer m_second;
 
     QLabel *m_title = nullptr;
     QLabel *m_summary = nullptr;
     ActionNotice *m_notice = nullptr;
-    QScrollArea *m_scroll = nullptr;
-    QLabel *m_findingsLabel = nullptr;
-    ActionFindings *m_findings = nullptr;
-    ActionSteps *m_steps = nullptr;
+    PlanView *m_planView = nullptr;
     QLabel *m_outputLabel = nullptr;
     QPlainTextEdit *m_output = nullptr;
     ApprovalFields *m_fields = nullptr;

@@ -139,7 +139,8 @@ QString summary(const Core::ActionPlan &plan)
     const QString extent = plan.touches.isEmpty()
         ? count
         : Text::tr("Touches %1, in %2").arg(Words::machines(plan.touches), count);
-    return plan.felt ? Core::rendered(plan.felt->text) + u'\n' + extent : extent;
+    return plan.verb && !plan.blocked() ? Core::rendered(plan.impact().text) + u'\n' + extent
+                                        : extent;
 }
 
 QString pointOfNoReturnText()

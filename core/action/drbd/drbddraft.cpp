@@ -2,15 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/drbd/drbddraft.h"
 
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 
 namespace Core
 {
-void DrbdDraft::feelSlow()
+void DrbdDraft::noteSlowdown()
 {
-    plan.feels(Harm::None,
-               Message::tr("No guest stops, but those with a disk on %1 may be slower meanwhile",
-                           {name().text()}));
+    note("drbd.slower",
+         Message::tr("Guests with a disk on %1 may be slower meanwhile", {name().text()}));
 }
 
 bool DrbdDraft::has(const ResourceName &volume) const

@@ -22,7 +22,7 @@ struct DrbdDraft : PlanDraft {
 
     // What can be lost asks for more than a click.
     void askName(const QString &expected) { PlanDraft::askName(expected, true); }
-    void feelSlow(); // for those who use the guests
+    void noteSlowdown();
     // "drbdadm VERB RESOURCE" on the own side, %1 of the title. `what`: empty, the whole resource.
     void order(const char *title, const char *drbdVerb, Condition condition,
                const ResourceName &what = {});

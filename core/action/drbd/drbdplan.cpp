@@ -8,7 +8,7 @@
 #include "core/action/drbd/drbdplanrate.h"
 #include "core/action/drbd/drbdplanrole.h"
 #include "core/action/drbd/drbdplansync.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/verbtable.h"
 
 namespace Core
@@ -83,7 +83,6 @@ ActionPlan planDrbd(const Verb &verb, const ClusterSnapshot &snapshot)
     }
     draft.use = useOf(snapshot, draft.pair);
     planner->plan(draft);
-    feelNothing(draft.plan); // unless something else was said
     return draft.plan;
 }
 

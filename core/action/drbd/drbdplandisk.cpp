@@ -81,7 +81,7 @@ void planDetach(DrbdDraft &draft)
     if (!attached(draft.pair.own.disk()))
         draft.blockNothing(word(draft.pair.own.disk()));
     judgeLastCopy(draft);
-    draft.feelSlow();
+    draft.noteSlowdown();
     draft.warn("drbd.diskless",
                Message::tr("%1 then works over the network on the only copy: if %2 or the "
                            "replication link fails, its guests stop",

@@ -272,7 +272,7 @@ void planVerify(DrbdDraft &draft)
     judgeCopies(draft);
     judgeAlgorithm(draft);
     tellLastRun(draft);
-    draft.feelSlow();
+    draft.noteSlowdown();
     draft.note("drbd.onlyreports",
                Message::tr("It only reports and repairs nothing, and it reads both disks whole: "
                            "guests are slower meanwhile"),

@@ -3,6 +3,7 @@
 #include "core/action/engine/actionrunner.h"
 
 #include "core/action/engine/actionwork.h"
+#include "core/action/engine/approval.h"
 #include "core/action/verbs/aftermath.h"
 #include "core/base/whendone.h"
 #include "core/plan/verbs.h"

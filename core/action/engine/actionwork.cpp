@@ -3,7 +3,9 @@
 #include "core/action/engine/actionwork.h"
 
 #include "core/action/engine/actionwarnings.h"
+#include "core/action/engine/locksetup.h"
 #include "core/action/verbs/aftermath.h"
+#include "core/action/verbs/endstatecheck.h"
 
 #include <algorithm>
 
@@ -36,6 +38,11 @@ bool complete(const ActionPlan &plan)
     });
 }
 
+Error noAnswerAfterwards()
+{
+    return error(ErrorKind::Timeout, Message::tr("The machines could not be asked afterwards"));
+}
+
 Outcome noLongerWatched(int step)
 {
     return {OutcomeKind::NotConfirmed, step,
@@ -43,32 +50,7 @@ Outcome noLongerWatched(int step)
                   Message::tr("No longer watched, as requested. Commands already sent continue, "
                               "and any remaining steps were not run."))};
 }
-
-ClusterLock::Setup lockOf(const ActionSetup &setup, const ActionReach &reach)
-{
-    ClusterLock::Setup lock;
-    lock.owner = setup.user + u'@' + setup.host;
-    lock.clock = setup.clock;
-    if (!setup.lockFolder.isEmpty())
-        lock.file = lockFileOf(setup.lockFolder, setup.cluster);
-    for (const NodeName &name : setup.leases ? reach.machines() : QList<NodeName>()) {
-        const MachineContext context = reach.context(name);
-        if (context.kind == MachineKind::Node)
-            lock.leases.insert(name, leasePath(context));
-    }
-    return lock;
-}
 } // namespace
-
-std::optional<Error> approvalTrouble(const Confirmation &wanted, const Approval &given)
-{
-    if (wanted.kind == ConfirmationKind::TypeName && given.typed != wanted.expected)
-        return error(ErrorKind::Refused,
-                     Message::tr("What was typed is not “%1”", {wanted.expected}));
-    if (wanted.reason && given.reason.trimmed().isEmpty())
-        return error(ErrorKind::Refused, Message::tr("A reason has to be given"));
-    return std::nullopt;
-}
 
 bool hasGapAfter(const ActionPlan &plan, int step)
 {
@@ -142,6 +124,7 @@ ActionPlan ActionWork::plannedAgain()
 {
     for (int look = 1;; ++look) {
         const SnapshotPtr seen = m_shell.freshSnapshot();
+        m_plannedOn = seen;
         ActionPlan now = m_run.planner()(*seen);
         if (const std::optional<PlanQuery> query = now.query)
             now = query->complete(m_shell.run(query->on, query->command));
@@ -175,6 +158,8 @@ Outcome ActionWork::approvedOutcome(const ActionPlan &plan)
     Outcome outcome = runSteps(plan);
     if (outcome.kind != OutcomeKind::Done && m_gate->committed() && !m_gate->abandoned())
         goBack(plan, outcome.step);
+    if (outcome.kind == OutcomeKind::Done && plan.verb)
+        outcome = withEndStateChecked(plan, outcome);
     if (const std::optional<Error> lost = m_lock.loss(); lost && lost != outcome.error)
         note(ActionWarnings::fromError(QStringLiteral("action.leaseLost"), *lost));
     if (outcome.kind == OutcomeKind::Done)
@@ -185,6 +170,19 @@ Outcome ActionWork::approvedOutcome(const ActionPlan &plan)
     if (const Expected<void> kept = m_record.conclude(outcome); !kept)
         note(ActionWarnings::unwritten(kept.error()));
     return outcome;
+}
+
+// Each step has verified its own effect. This covers the rest of the cluster.
+Outcome ActionWork::withEndStateChecked(const ActionPlan &plan, Outcome done)
+{
+    ActionShell shell = shellOf(done.step, m_gate->watchToken(), {});
+    shell.begin(endStateTakes);
+    const Expected<void> reached = awaitEndState(shell, predictEndState(plan, *m_plannedOn));
+    if (reached && !shell.blind())
+        return done;
+    if (m_gate->watchToken().stop_requested())
+        return noLongerWatched(-1);
+    return {OutcomeKind::NotConfirmed, -1, reached ? noAnswerAfterwards() : reached.error()};
 }
 
 Message ActionWork::result(const ActionPlan &plan)
@@ -390,8 +388,6 @@ std::optional<Outcome> ActionWork::verified(ActionShell &shell, int index, const
         return Outcome{OutcomeKind::Cancelled, index, {}};
     if (step.info.mayStopWatching && m_gate->unwatched())
         return noLongerWatched(index);
-    const Error unseen
-        = error(ErrorKind::Timeout, Message::tr("The machines could not be asked afterwards"));
-    return Outcome{OutcomeKind::NotConfirmed, index, seen ? unseen : seen.error()};
+    return Outcome{OutcomeKind::NotConfirmed, index, seen ? noAnswerAfterwards() : seen.error()};
 }
 } // namespace Core

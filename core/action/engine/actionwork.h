@@ -28,7 +28,7 @@ public:
     void refreshLock(ActionReach &reach) { m_lock.refresh(reach); } // main thread
 
 private:
-    ActionPlan plannedAgain();
+    ActionPlan plannedAgain(); // sets m_plannedOn
     Outcome lockedOutcome();
     Outcome approvedOutcome(const ActionPlan &plan);
     void note(const Finding &finding);
@@ -38,6 +38,7 @@ private:
     Message result(const ActionPlan &plan); // of one that is done
     std::optional<Error> refusal(const ActionPlan &now);
     Outcome runSteps(const ActionPlan &plan);
+    Outcome withEndStateChecked(const ActionPlan &plan, Outcome done);
     void goBack(const ActionPlan &plan, int after); // what is left of the way back
     std::optional<Outcome> stoppedByLease(int index); // none: the lease allows the step
     // Why the step does not begin; none: it was told that it does.
@@ -61,6 +62,7 @@ private:
     std::atomic<int> m_recallTold = -1;
     std::mutex m_summaryMutex;
     Message m_summary; // what the last step that was complete told of itself
+    SnapshotPtr m_plannedOn;
     ClusterLock m_lock;
     QFuture<bool> m_released;
     ActionRecord m_record;
@@ -70,7 +72,4 @@ private:
 
 // A step that may be left out follows the one that runs.
 bool hasGapAfter(const ActionPlan &plan, int step);
-
-// Why this approval is not enough for that plan; none: it is.
-std::optional<Error> approvalTrouble(const Confirmation &wanted, const Approval &given);
 } // namespace Core

@@ -3,8 +3,8 @@
 #include "core/action/guest/guestverbs.h"
 
 #include "core/action/guest/guestdraft.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/nodetask.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/action/steps/verbtable.h"
 #include "core/model/clusterkind.h"
 
@@ -62,7 +62,7 @@ void askWhatIsLost(GuestDraft &draft, const char *what)
 
 void planStart(GuestDraft &draft)
 {
-    feelNothing(draft.plan);
+    expectStart(draft.plan, {draft.guest}, draft.node());
     checkNotManaged(draft);
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     checkStart(draft, draft.node());
@@ -73,7 +73,7 @@ void planStart(GuestDraft &draft)
 
 void planShutdown(GuestDraft &draft)
 {
-    feelDown(draft.plan, draft.name());
+    expectStop(draft.plan, {draft.guest});
     checkNotManaged(draft);
     checkProcesses(draft.plan, draft.guest, 1, draft.snapshot);
     draft.askNumber();
@@ -96,7 +96,7 @@ QStringList stopWords(const GuestDraft &draft)
 
 void planStop(GuestDraft &draft)
 {
-    feelDown(draft.plan, draft.name());
+    expectStop(draft.plan, {draft.guest});
     checkNotManaged(draft);
     checkProcesses(draft.plan, draft.guest, 1, draft.snapshot);
     askWhatIsLost(draft,
@@ -109,7 +109,7 @@ void planStop(GuestDraft &draft)
 
 void planReset(GuestDraft &draft)
 {
-    feelReboot(draft.plan);
+    expectRestart(draft.plan, {draft.guest}, draft.node());
     checkProcesses(draft.plan, draft.guest, 1, draft.snapshot);
     if (draft.isContainer())
         draft.block(

@@ -7,7 +7,7 @@
 #include "core/action/guest/migratedraft.h"
 #include "core/action/guest/migrateroom.h"
 #include "core/action/guest/migratesteps.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/model/clusterkind.h"
 
 #include <algorithm>
@@ -82,7 +82,7 @@ ActionPlan planMigrate(const Verb &verb, const ClusterSnapshot &snapshot)
     const NodeName target = verb.target.isEmpty() ? peerOf(snapshot, source) : verb.target;
     draft.plan.title.args = {draft.name(), target.text()};
     draft.plan.touches = {source, target};
-    feelMove(draft.plan);
+    expectMigration(draft.plan, {draft.guest}, target);
     if (draft.plan.blocked())
         return draft.plan;
     const Move move = moveOf(draft.guest, source, target, snapshot);
@@ -97,7 +97,7 @@ ActionPlan planEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
     const NodeName target = verb.target.isEmpty() ? peerOf(snapshot, verb.node) : verb.target;
     ActionPlan plan
         = planFor(verb, snapshot, Message::tr("Move all guests off %1", {verb.node.text()}));
-    feelMove(plan);
+    expectMigration(plan, guestsOn(verb.node, snapshot), target);
     plan.touches = {verb.node, target};
     checkPair(plan, verb.node, target, snapshot);
     if (!freshFact(snapshot, verb.node, &Machine::running))

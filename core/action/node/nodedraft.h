@@ -34,6 +34,7 @@ struct NodeDraft : PlanDraft {
 
     const NodeName &node() const { return verb.node; }
     bool answering() const { return answers(snapshot.machines.value(verb.node)); }
+    void expect(NodeChange change) { plan.changes.nodes.insert(verb.node, change); }
     bool isMember() const { return member && member->state == MemberState::Member; }
 };
 } // namespace Core

@@ -3,7 +3,7 @@
 #include "core/action/node/overrideplan.h"
 
 #include "core/action/node/nodedraft.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/poweroffcheck.h"
 #include "core/model/clusterkind.h"
 
@@ -44,7 +44,7 @@ void askOverride(ActionPlan &plan, VerbKind kind)
 {
     plan.needs = UserRole::Administrator;
     plan.verb->kind = kind;
-    feelRecovery(plan);
+    plan.changes.recovers = true;
 }
 
 void addProof(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)

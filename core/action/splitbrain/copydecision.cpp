@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/copydecision.h"
 
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 
@@ -91,7 +91,6 @@ ActionPlan beginDecisionPlan(VerbKind kind, const CopyDecision &decision, Messag
     }
     ActionPlan plan = planFor(verb, snapshot, std::move(title));
     plan.touches = decision.nodes;
-    feelNothing(plan);
     if (tellersOf(snapshot, &Machine::repairRecords).empty())
         block(plan, "restore.unreachable", Message::tr("No node reports its repair records"));
     else if (decision.versions.isEmpty())
@@ -112,12 +111,13 @@ void chooseRestart(ActionPlan &plan, CopyDecision &decision, const PlannedRoles 
         || !needsRestart(*stopped, snapshot) || !isReadyToRestart(decision, snapshot))
         return;
     decision.restart = placeRestart(*stopped, roles, snapshot);
-    if (decision.restart)
-        note(plan, "restore.restart",
-             Message::tr("Guest %1 is then started on %2",
-                         {decision.owner.text(), decision.restart->on.text()}));
-    else
-        warnNotRestarted(plan, *stopped);
+    if (!decision.restart)
+        return warnNotRestarted(plan, *stopped);
+    const NodeName on = decision.restart->on;
+    plan.changes.guests.insert(
+        stopped->id, {.kind = GuestChangeKind::Starts, .name = decision.owner.text(), .to = on});
+    note(plan, "restore.restart",
+         Message::tr("Guest %1 is then started on %2", {decision.owner.text(), on.text()}));
 }
 
 void changeCopies(const CopyDecision &decision, const std::function<void(SavedCopy &)> &change)

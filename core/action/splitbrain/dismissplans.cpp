@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/dismissplans.h"
 
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/model/autodiscard.h"
 #include "core/model/divergence.h"
 #include "core/model/repairnotices.h"
@@ -81,7 +81,6 @@ ActionPlan planAcknowledgeLoss(const ResourceName &resource, const ClusterSnapsh
     ActionPlan plan
         = planFor({.kind = VerbKind::AcknowledgeLoss, .resource = resource}, snapshot,
                   Message::tr("Acknowledge the data warnings of %1", {resource.text()}));
-    feelNothing(plan);
     for (const NodeName &node : nodesOf(snapshot)) {
         if (answers(machineOf(snapshot, node)))
             plan.touches << node;

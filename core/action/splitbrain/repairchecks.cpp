@@ -6,7 +6,7 @@
 #include "core/action/splitbrain/discardsteps.h"
 #include "core/action/splitbrain/restart.h"
 #include "core/action/splitbrain/savesteps.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/model/firstof.h"
 #include "core/model/policyoutcome.h"
@@ -325,14 +325,19 @@ void describeRestarts(ActionPlan &plan, const Repair &repair)
         warn(plan, "splitbrain.started", restarts);
     for (const StoppedGuest &guest : repair.stranded)
         warnNotRestarted(plan, guest);
-    QList<StoppedGuest> down = repair.waiting + repair.stranded + repair.restarted;
-    down.removeIf(std::not_fn(stopsNow));
-    const bool allReturn = std::ranges::none_of(repair.waiting + repair.stranded, stopsNow);
-    if (down.isEmpty())
-        feelNothing(plan);
-    else
-        plan.feels(
-            allReturn ? Harm::Outage : Harm::Down,
-            Message::tr("Guests stopped on %2: %1", {idsOf(down), repair.victimNode().text()}));
+    const auto expect = [&plan](const StoppedGuest &guest, GuestChange change) {
+        change.name = QString::number(guest.id);
+        plan.changes.guests.insert(guest.id, change);
+    };
+    for (const StoppedGuest &guest : repair.restarted)
+        expect(guest,
+               {.kind = stopsNow(guest) ? GuestChangeKind::Restarts : GuestChangeKind::Starts,
+                .to = guest.on});
+    for (const StoppedGuest &guest : repair.waiting + repair.stranded) {
+        const StoppedUntil until
+            = repair.waiting.contains(guest) ? StoppedUntil::CopyDecision : StoppedUntil::Started;
+        if (stopsNow(guest))
+            expect(guest, {.kind = GuestChangeKind::Stops, .until = until});
+    }
 }
 } // namespace Core

@@ -11,8 +11,8 @@
 #include "core/action/splitbrain/rolesteps.h"
 #include "core/action/splitbrain/savesteps.h"
 #include "core/action/splitbrain/writeorigin.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
@@ -202,7 +202,6 @@ ActionPlan planListing(const Repair &repair, const ClusterSnapshot &snapshot)
     const QList<Argument> words{repair.resource().text(), repair.keptNode().text()};
     ActionPlan plan = emptyPlan(
         repair, Message::tr("Make %1 Primary on %2 to list its volumes", words), snapshot);
-    feelNothing(plan);
     note(plan, "splitbrain.reading",
          Message::tr("Both sides of %1 are Secondary, so LVM cannot list the volumes. Nothing is "
                      "discarded yet. Plan the repair again afterwards.",

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/steps/nodeservices.h"
 
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 
 namespace Core
 {
@@ -35,7 +35,7 @@ bool tellLost(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sna
         plan, Severity::Warning, "guests.shutdown",
         QT_TRANSLATE_N_NOOP("Core", "%n guest(s) of %1 stop with it and start nowhere else: %2"),
         lost, node, "rule 20");
-    feelLost(plan, lost);
+    expectLoss(plan, lost);
     return true;
 }
 } // namespace Core

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/steps/preflight.h"
 
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/olddatacheck.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/model/clusterkind.h"
 #include "core/model/health.h"
 #include "core/model/membership.h"
@@ -180,11 +180,9 @@ void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
             && kindOf(snapshot).recovery(guest, survivor, snapshot).fate != Fate::StaysDown;
         (restarts ? recovered : lost) << guest;
     }
-    if (!lost.isEmpty() && !recovered.isEmpty())
-        plan.feels(Harm::Down,
-                   Message::tr("Stay down: %1. Restart on %2: %3",
-                               {namesOf(lost), survivor.text(), namesOf(recovered)}));
-    feelLost(plan, lost);
+    expectRestart(plan, recovered, survivor);
+    expectSideEffects(plan, survivor, snapshot);
+    expectLoss(plan, lost);
     tellStopping(plan, "guests.lost",
                  QT_TRANSLATE_N_NOOP(
                      "Core", "%n guest(s) of %1 are down at once and start nowhere else: %2"),

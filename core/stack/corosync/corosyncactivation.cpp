@@ -3,7 +3,7 @@
 #include "core/stack/corosync/corosyncactivation.h"
 
 #include "core/action/configuration/nodeconffile.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/clusterconf/lintfacts.h"
 #include "core/model/nextconfiguration.h"
 #include "core/parse/corosyncconf.h"
@@ -260,7 +260,6 @@ ActionPlan planCorosyncActivation(const ActivationWish &wish, const ClusterSnaps
     CorosyncDraft draft{{verb, snapshot, planFor(verb, snapshot)}, wish, facts};
     draft.plan.confirmation.reason = true;
     draft.plan.title = activationTitle(draft);
-    feelNothing(draft.plan);
     findWriters(draft);
     checkOpened(draft);
     checkText(draft);

@@ -5,8 +5,8 @@
 #include "core/action/node/nodedraft.h"
 #include "core/action/node/nodesteps.h"
 #include "core/action/node/resyncstep.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/nodeservices.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/action/steps/verbtable.h"
 #include "core/model/clusterkind.h"
 #include "core/model/powerproof.h"
@@ -38,6 +38,7 @@ void checkBmc(NodeOrder &order)
 // What goes with a node that is cut.
 void checkCut(NodeOrder &order)
 {
+    order.expect(NodeChange::Leaves);
     if (isLeftToPeople(order.node(), order.snapshot)) {
         order.plan.needs = UserRole::Administrator;
         order.tell(
@@ -52,13 +53,14 @@ void checkCut(NodeOrder &order)
     checkCopies(order.plan, order.node(), order.snapshot,
                 order.answering() ? Severity::Blocker : Severity::Error);
     checkGuests(order.plan, order.node(), order.snapshot);
-    tellFailover(order.plan, order.node(), order.snapshot);
+    expectFailoverOutage(order.plan, order.node(), order.snapshot);
     askAdministrator(order.plan);
 }
 
 // It is back when the one that stayed counts it again, and its copies are on their way.
 void addJoin(NodeOrder &order)
 {
+    order.expect(order.stays.isEmpty() ? NodeChange::Unpredicted : NodeChange::Joins);
     if (order.stays.isEmpty())
         return order.add(bootStep(order.node(), order.snapshot));
     const NodeName stays = order.stays;
@@ -118,6 +120,8 @@ void planCutOff(NodeOrder &order)
                   : powerStep(order.way,
                               order.verb.kind == VerbKind::PowerCycle ? PowerState::Cycling
                                                                       : PowerState::Off));
+    if (order.verb.kind == VerbKind::PowerOff && order.isMember() && order.kind.fencesByBmc())
+        order.expect(NodeChange::Unpredicted); // the fence may power it on again
     if (order.verb.kind == VerbKind::PowerOff)
         return;
     addGone(order);
@@ -156,6 +160,7 @@ void planLamp(NodeOrder &order)
 
 void checkLeaving(NodeOrder &order)
 {
+    order.expect(NodeChange::Leaves);
     if (!order.answering())
         order.tell(Severity::Blocker, "node.silent",
                    QT_TRANSLATE_NOOP(
@@ -181,11 +186,12 @@ void tellManaged(NodeOrder &order)
             stranded << guest;
         return !guest.service || staysDown;
     });
-    if (!stranded.isEmpty()) {
-        const Message text = Message::tr("Stopped, and started nowhere: %1", {namesOf(stranded)});
-        warn(order.plan, "services.down", text, "rule 20");
-        order.plan.feels(Harm::Down, text);
-    }
+    expectLoss(order.plan, stranded);
+    expectRestart(order.plan, managed, order.stays);
+    expectSideEffects(order.plan, order.stays, order.snapshot);
+    if (!stranded.isEmpty())
+        warn(order.plan, "services.down",
+             Message::tr("Stopped, and started nowhere: %1", {namesOf(stranded)}), "rule 20");
     if (managed.isEmpty())
         return;
     const QString names = namesOf(managed);
@@ -194,7 +200,6 @@ void tellManaged(NodeOrder &order)
                      "first, while they run",
                      {order.node().text(), order.stays.text(), names}),
          "rule 11");
-    order.plan.feels(Harm::Outage, Message::tr("Down for a while: %1", {names}));
 }
 
 void planFromWithin(NodeOrder &order)
@@ -248,7 +253,6 @@ ActionPlan planCorosyncNodeWith(const Verb &verb, const ClusterSnapshot &snapsho
         return order.plan;
     order.managedGuests = managedGuests;
     row.plan(order);
-    feelNothing(order.plan); // unless something worse was said
     return order.made();
 }
 } // namespace Core

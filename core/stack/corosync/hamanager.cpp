@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/corosync/hamanager.h"
 
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/olddatacheck.h"
-#include "core/action/steps/outageestimate.h"
 
 namespace Core
 {
@@ -53,7 +53,6 @@ ActionPlan planArmed(const Verb &verb, const ClusterSnapshot &snapshot, const ch
                   arms ? Message::tr("Arm the HA of the cluster", {verb.node.text()})
                        : Message::tr("Disarm the HA of the cluster", {verb.node.text()}));
     plan.touches = {verb.node};
-    feelNothing(plan);
     if (isArmed(snapshot) == arms)
         block(plan, "service.armed",
               arms ? Message::tr("HA is armed")

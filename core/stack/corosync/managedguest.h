@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/action/guest/guestdraft.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/stack/corosync/hamanager.h"
 
 namespace Core

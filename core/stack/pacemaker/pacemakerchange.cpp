@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pacemaker/pacemakerchange.h"
 
-#include "core/action/steps/outageestimate.h"
 #include "core/parse/pacemakersimulation.h"
+#include "core/stack/pacemaker/pacemakerimpact.h"
 #include "core/stack/pacemaker/pacemakerscripts.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 
@@ -13,83 +13,15 @@ namespace Core
 {
 namespace
 {
-// Resource names, as shown to the user.
-struct ChangeImpact {
-    QStringList stopped; // run or are promoted now, and nowhere afterwards
-    QStringList moved; // stop, and start on another node
-    QStringList migrated;
-    QStringList restarted;
-    QStringList started;
-};
+constexpr int invalidConfiguration = 78; // CRM_EX_CONFIG
 
-ChangeImpact impactOf(const PacemakerTrial &trial)
+// Happens after an upgrade: the tools write keywords that the CIB's older schema does not allow.
+ActionPlan rejected(ActionPlan plan)
 {
-    const Placements before = placementsOf(trial.basis);
-    const Placements after = placementsOf(trial.change.after);
-    const auto among = [&trial](const QString &name, const QStringList &ids) {
-        return std::ranges::any_of(
-            resourcesNamed(name, trial.basis),
-            [&ids](const PacemakerResource &one) { return ids.contains(baseId(one.id)); });
-    };
-    const auto leaves = [](const QStringList &was, const QStringList &will) {
-        return !was.isEmpty() && std::ranges::none_of(was, [&will](const QString &node) {
-            return will.contains(node);
-        });
-    };
-    ChangeImpact impact;
-    for (auto one = before.cbegin(); one != before.cend(); ++one) {
-        const QString &name = one.key();
-        const Placement then = after.value(name);
-        const bool promoted = !one->promoted.isEmpty();
-        const QStringList &was = promoted ? one->promoted : one->nodes;
-        const QStringList &will = promoted ? then.promoted : then.nodes;
-        if (!was.isEmpty() && will.isEmpty())
-            impact.stopped << name;
-        else if (leaves(was, will))
-            (among(name, trial.change.migrated) ? impact.migrated : impact.moved)
-                << name + QStringLiteral(" → ") + will.join(u'+');
-        else if (!was.isEmpty() && among(name, trial.change.restarted))
-            impact.restarted << name;
-        else if (was.isEmpty() && !will.isEmpty())
-            impact.started << name;
-    }
-    return impact;
-}
-
-void describeImpact(ActionPlan &plan, const ChangeImpact &impact, const PacemakerChange &change)
-{
-    const auto list = [](const QStringList &names) {
-        return QList<Argument>{names.join(QStringLiteral(", "))};
-    };
-    const auto report = [&](Harm harm, const char *id, Message text) {
-        plan.feels(harm, text);
-        warn(plan, id, std::move(text));
-    };
-    plan.felt.reset();
-    if (!impact.stopped.isEmpty())
-        report(Harm::Down, "impact.stopped",
-               Message::tr("Stopped, and started nowhere: %1", list(impact.stopped)));
-    if (!impact.moved.isEmpty())
-        report(Harm::Outage, "impact.moved",
-               Message::tr("Moved with an outage: %1", list(impact.moved)));
-    if (!impact.restarted.isEmpty())
-        report(Harm::Outage, "impact.restarted",
-               Message::tr("Restarted in place: %1", list(impact.restarted)));
-    if (!impact.migrated.isEmpty())
-        report(Harm::Pause, "impact.migrated",
-               Message::tr("Migrated live: %1", list(impact.migrated)));
-    if (!impact.started.isEmpty())
-        note(plan, "impact.started", Message::tr("Started: %1", list(impact.started)));
-    feelNothing(plan);
-
-    QStringList unasked = impact.stopped;
-    unasked.removeIf([&change](const QString &name) { return change.meantToStop.contains(name); });
-    if (unasked.isEmpty())
-        return;
-    addFinding(
-        plan, Severity::Error, "impact.unasked",
-        Message::tr("This causes a lasting outage that you did not request: %1", list(unasked)));
-    plan.confirmation = {ConfirmationKind::TypeName, change.subject, true};
+    block(plan, "impact.invalid",
+          Message::tr("Pacemaker rejects this change as invalid for the CIB's schema. Check it "
+                      "with crm_verify, or update it with cibadmin --upgrade."));
+    return plan;
 }
 
 Step removalStep(const PacemakerChange &change, const ExpectedState &expected, bool keepOnSuccess)
@@ -145,9 +77,11 @@ ActionPlan completed(ActionPlan plan, const PacemakerChange &change,
               Message::tr("Pacemaker would not carry this out: %1", {MessageList{missed}}));
         return plan;
     }
-    describeImpact(plan, impactOf(*trial), change);
+    expectSimulatedChanges(plan, *trial, change.meantToStop);
+    describeSimulatedChanges(plan, change.subject);
     expected.before = placementsOf(trial->basis);
     expected.after = placementsOf(trial->change.after);
+    expected.interim = placementsOf(trial->change.atFirst());
     const bool keepConstraint
         = trial->followUp && placementsOf(trial->followUp->after) != expected.after;
     if (keepConstraint)
@@ -186,6 +120,7 @@ void addChange(PlanDraft &draft, const PacemakerChange &change)
 {
     if (draft.plan.blocked())
         return;
+    draft.plan.changes.othersUnpredicted = true; // until the simulation has run
     QList<Command> simulated = change.standIn;
     if (simulated.isEmpty()) {
         for (const PacemakerCommand &one : change.commands)
@@ -196,6 +131,8 @@ void addChange(PlanDraft &draft, const PacemakerChange &change)
         followUp << *change.removeConstraint;
     const Command trial = trialCommand(simulated, followUp);
     auto complete = [plan = draft.plan, change, trial](const Expected<CommandOutput> &output) {
+        if (output && output->exitCode == invalidConfiguration)
+            return rejected(plan);
         return completed(
             plan, change,
             unlessRefused(change.on, trial, output).and_then([](const CommandOutput &answer) {

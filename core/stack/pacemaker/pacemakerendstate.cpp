@@ -91,7 +91,10 @@ Message differenceFrom(const ExpectedState &expected, const ClusterSnapshot &sna
     int count = 0;
     for (auto one = expected.after.cbegin(); one != expected.after.cend(); ++one) {
         const Placement now = actual.value(one.key());
-        if (isAsExpected(expected.before.value(one.key()), *one, now) || ++count > namedAtMost)
+        const bool isInterim
+            = expected.interim.contains(one.key()) && expected.interim.value(one.key()) == now;
+        if (isInterim || isAsExpected(expected.before.value(one.key()), *one, now)
+            || ++count > namedAtMost)
             continue;
         appendClause(difference,
                      Message::tr("%1 is %2 instead of %3",

@@ -15,6 +15,7 @@ struct ExpectedState {
     ChangeGoal goal;
     Placements before = {};
     Placements after = {}; // empty: not simulated, so only the goal counts
+    Placements interim = {}; // also accepted; see PacemakerSimulation::interim
 };
 
 // Empty: the cluster is in the expected state.

@@ -133,7 +133,7 @@ void judgeModes(AnswerFindings &findings, const PacemakerStatus &status,
         };
         if (node.standby && !node.pending) // a joining node is reported as in standby
             find(QT_TRANSLATE_NOOP("Core",
-                                   "%1 is in maintenance, also after a restart: no HA guest starts "
+                                   "%1 is in standby, also after a restart: no resource starts "
                                    "there until somebody ends it"),
                  "standby");
         if (node.maintenance)

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pacemaker/pacemakerguests.h"
 
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/action/steps/verbtable.h"
 #include "core/model/firstof.h"
 #include "core/stack/corosync/hamanager.h"
@@ -89,16 +89,30 @@ ChangeGoal someMember(const QString &name, bool (*test)(const PacemakerResource 
     };
 }
 
+QList<GuestView> runningGuestsIn(const QString &name, const ResourceDraft &draft)
+{
+    QList<GuestView> guests;
+    for (const PacemakerResource &resource : guestResources(draft.status)) {
+        if (!isOrIsIn(resource, name) || !resource.active)
+            continue;
+        if (const std::optional<GuestView> guest
+            = guestNumber(numberOfName(resource.id), draft.snapshot))
+            guests << *guest;
+    }
+    return guests;
+}
+
 void planStopped(ResourceDraft &draft)
 {
-    feelDown(draft.plan, draft.name);
     draft.askName(draft.name);
     if (!draft.any(isActive))
         return draft.block("service.state", Message::tr("%1 is already stopped", {draft.name}),
                            "P22");
+    expectDisabled(draft.plan, runningGuestsIn(draft.name, draft));
     QStringList names;
     for (const PacemakerResource &member : std::as_const(draft.members))
         names << displayName(member);
+    names << draft.name;
     draft.change(
         QT_TRANSLATE_NOOP("Core", "Let Pacemaker stop %1"),
         setMeta(draft.name, u"target-role"_s, u"Stopped"_s),
@@ -119,7 +133,6 @@ Message whyStopped(const QString &name, const PacemakerStatus &known)
 
 void planStarted(ResourceDraft &draft)
 {
-    feelNothing(draft.plan);
     const auto heldBack = [](const PacemakerResource &one) {
         return !one.active || one.target == PacemakerRole::Unpromoted;
     };
@@ -133,20 +146,6 @@ void planStarted(ResourceDraft &draft)
     };
     draft.change(QT_TRANSLATE_NOOP("Core", "Let Pacemaker start %1"),
                  setMeta(draft.name, u"target-role"_s, u"Started"_s), goal);
-}
-
-// The guests that move when `name` does.
-QList<GuestView> runningGuestsIn(const QString &name, const ResourceDraft &draft)
-{
-    QList<GuestView> guests;
-    for (const PacemakerResource &resource : guestResources(draft.status)) {
-        if (!isOrIsIn(resource, name) || !resource.active)
-            continue;
-        if (const std::optional<GuestView> guest
-            = guestNumber(numberOfName(resource.id), draft.snapshot))
-            guests << *guest;
-    }
-    return guests;
 }
 
 ChangeGoal runsOn(const QString &name, const NodeName &target, const PacemakerStatus &known)
@@ -172,7 +171,6 @@ void planMoved(ResourceDraft &draft)
     const PacemakerResource &first = draft.members.constFirst();
     const QString unit = first.top.isEmpty() ? draft.name : first.top;
     const QList<GuestView> guests = runningGuestsIn(unit, draft);
-    feelResourcesMove(draft.plan);
     if (guests.isEmpty())
         return draft.block(
             "service.state",
@@ -191,6 +189,7 @@ void planMoved(ResourceDraft &draft)
     if (guest.hosts.contains(target))
         return draft.block("service.there",
                            Message::tr("%1 runs on %2 already", {draft.name, target.text()}));
+    expectRestart(draft.plan, guests, target);
     checkArrival(draft.plan, guests, target, target.text(), draft.snapshot);
     const QStringList onTarget{u"--node"_s, target.text()};
     QStringList role;
@@ -220,8 +219,9 @@ bool hasFailureRecord(const QString &name, const PacemakerStatus &status)
 // A cleanup is a request to the controller and cannot be simulated on a copy of the CIB.
 void planCleaned(ResourceDraft &draft)
 {
-    draft.plan.feels(
-        Harm::Outage,
+    draft.plan.changes.othersUnpredicted = true;
+    draft.warn(
+        "service.mayMove",
         Message::tr("%1 may start, or move back to the node on which it failed", {draft.name}));
     draft.askName(draft.name);
     // crm_mon hides a fail count on a node where the resource has no history.
@@ -241,7 +241,6 @@ void planCleaned(ResourceDraft &draft)
 
 void planLeftAlone(ResourceDraft &draft)
 {
-    feelNothing(draft.plan);
     draft.warn("service.unprotected",
                Message::tr("Until it is managed again, %1 starts nowhere when its node dies",
                            {draft.name}),
@@ -270,7 +269,6 @@ QStringList relatedNames(const ResourceDraft &draft)
 
 void planManagedAgain(ResourceDraft &draft)
 {
-    feelNothing(draft.plan);
     if (!draft.any(isUnmanaged))
         draft.block("service.frozen", Message::tr("Pacemaker manages %1 already", {draft.name}));
     draft.change(
@@ -298,7 +296,6 @@ QStringList constrainedByCommand(QStringList names, const PacemakerStatus &statu
 
 void planCleared(ResourceDraft &draft)
 {
-    feelResourcesMove(draft.plan);
     const QStringList names
         = constrainedByCommand(relatedNames(draft), draft.status, pinsIn(draft.snapshot));
     if (names.isEmpty())

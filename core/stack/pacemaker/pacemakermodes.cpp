@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pacemaker/pacemakermodes.h"
 
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/model/firstof.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/pacemaker/pacemakerchange.h"
@@ -32,7 +32,7 @@ ChangeGoal isAvailable(const NodeName &node)
         const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
         return member && !member->standby && !member->maintenance
             ? Message()
-            : Message::tr("%1 is in maintenance: nothing starts there", {node.text()});
+            : Message::tr("%1 is still in standby or in maintenance mode", {node.text()});
     };
 }
 
@@ -53,6 +53,20 @@ void checkAbsentNodes(ActionPlan &plan, const PacemakerStatus &status,
                  Message::tr("Pacemaker fences %1 at once", {node.name.text()}), "rule 7");
     }
 }
+
+// Standby demotes the node's storage in the same transition, which rules out a live migration.
+void warnOfDualPrimary(NodeDraft &draft)
+{
+    const PacemakerStatus *status = pacemakerOn(pacemakerNode(draft.snapshot), draft.snapshot);
+    const Placements placements = status ? placementsOf(*status) : Placements();
+    for (auto one = placements.cbegin(); one != placements.cend(); ++one) {
+        if (one->promoted.size() > 1)
+            draft.warn("node.moveFirst",
+                       Message::tr("Standby demotes %1, so resources that depend on it cannot "
+                                   "migrate live. Move them first to avoid their outage.",
+                                   {one.key()}));
+    }
+}
 } // namespace
 
 void planEmptied(NodeDraft &draft)
@@ -61,18 +75,21 @@ void planEmptied(NodeDraft &draft)
     const NodeName peer = peerOf(draft.snapshot, draft.node());
     draft.askOneClick();
     const QList<GuestView> moving = guestsOn(draft.node(), draft.snapshot);
-    moving.isEmpty() ? feelNothing(draft.plan) : feelResourcesMove(draft.plan);
+    expectRestart(draft.plan, moving, peer);
+    draft.expect(NodeChange::StopsServing);
     if (!told)
         tellNoPacemaker(draft.plan);
     else if (told->standby)
         draft.block("node.maintenance",
-                    Message::tr("%1 is in maintenance already", {draft.node().text()}));
+                    Message::tr("%1 is already in standby", {draft.node().text()}));
     else if (!isArmed(draft.snapshot).value_or(true))
         tellDisarmed(draft.plan);
     draft.warn("node.alone",
                Message::tr("Until it ends, %1 must not fail: nothing starts on %2",
                            {peer.text(), draft.node().text()}),
                "rule 20");
+    if (!moving.isEmpty())
+        warnOfDualPrimary(draft);
     checkNode(draft.plan, peer, draft.snapshot);
     checkArrival(draft.plan, moving, peer, draft.node().text(), draft.snapshot);
     addChange(draft,
@@ -88,7 +105,7 @@ void planUsedAgain(NodeDraft &draft)
 {
     const std::optional<PacemakerNode> told = nodeTold(draft.node(), draft.snapshot);
     draft.askOneClick();
-    feelNothing(draft.plan);
+    draft.expect(NodeChange::ServesAgain);
     if (!told)
         return tellNoPacemaker(draft.plan);
     const NodeName by = pacemakerNode(draft.snapshot);
@@ -106,7 +123,8 @@ void planUsedAgain(NodeDraft &draft)
         change.commands << PacemakerCommand{Message::tr("Let Pacemaker use %1 again", name),
                                             {QStringLiteral("crm_standby"), deleted}};
     if (change.commands.isEmpty())
-        draft.block("node.maintenance", Message::tr("%1 is not in maintenance", name));
+        draft.block("node.maintenance",
+                    Message::tr("%1 is neither in standby nor in maintenance mode", name));
     addChange(draft, change);
 }
 
@@ -124,6 +142,7 @@ ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
         tellNoPacemaker(plan);
     else if (arms)
         checkAbsentNodes(plan, *told, snapshot);
+    plan.changes.othersUnpredicted = arms; // it catches up with what changed meanwhile
     if (plan.blocked())
         return plan;
     plan.steps.push_back(pacemakerStep(

@@ -60,6 +60,13 @@ QList<NodeName> hostsOf(const QString &guest, const PacemakerStatus &status)
     return hosts;
 }
 
+// A guest counts as placed only if it runs in both states that Pacemaker may stay in.
+QList<NodeName> hostsAfter(const QString &guest, const PacemakerSimulation &simulation)
+{
+    return hostsOf(guest, simulation.atFirst()).isEmpty() ? QList<NodeName>()
+                                                          : hostsOf(guest, simulation.after);
+}
+
 GuestFate fateOf(Fate fate, Message why, const Scenario &scenario, const NodeName &to = {})
 {
     return {.fate = fate,
@@ -85,8 +92,10 @@ Message whyNotStarted(const QString &guest, const NodeName &to, const PacemakerS
 Message obstacleOn(const NodeName &node, const QString &name, const PacemakerStatus &status)
 {
     const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
-    if (member && (member->standby || member->maintenance) && !member->pending)
-        return Message::tr("%1 is in maintenance: nothing starts there", {node.text()});
+    if (member && member->standby && !member->pending)
+        return Message::tr("%1 is in standby", {node.text()});
+    if (member && member->maintenance && !member->pending)
+        return Message::tr("%1 is in maintenance mode", {node.text()});
     for (const PacemakerResource &resource : resourcesNamed(name, status)) {
         if (!resource.managed && !resource.blocked)
             return Message::tr("not managed, so that %1 starts it nowhere",
@@ -117,7 +126,7 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
         return obstacle.isEmpty() ? fateOf(Fate::Unknown, missingSimulation(to, snapshot), scenario)
                                   : fateOf(Fate::StaysDown, obstacle, scenario);
     }
-    QList<NodeName> hosts = hostsOf(name, scenario.simulation->after);
+    QList<NodeName> hosts = hostsAfter(name, *scenario.simulation);
     hosts.removeAll(peerOf(snapshot, to)); // an unmanaged resource stays recorded on the lost node
     if (hosts.isEmpty())
         return fateOf(Fate::StaysDown, whyNotStarted(name, to, *scenario.now), scenario);
@@ -131,7 +140,7 @@ std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeNam
     const QString name = guest.name.text();
     if (!scenario.simulation)
         return std::nullopt;
-    if (hostsOf(name, scenario.simulation->after).isEmpty())
+    if (hostsAfter(name, *scenario.simulation).isEmpty())
         return fateOf(Fate::StaysDown,
                       Message::tr("Pacemaker would stop it on %1", {survivor.text()}), scenario);
     if (scenario.simulation->restarted.contains(name))
@@ -156,15 +165,19 @@ QList<Consequence> predictOtherLosses(const NodeName &survivor, const ClusterSna
         if (!guest.nodes.isEmpty())
             before.remove(guest.id);
     }
-    const Placements after = placementsOf(scenario.simulation->after);
+    const QList<Placements> outcomes{placementsOf(scenario.simulation->after),
+                                     placementsOf(scenario.simulation->atFirst())};
     const QString lost = peerOf(snapshot, survivor).text();
     const auto vanishes = [&lost](const QStringList &was, const QStringList &will) {
         return !was.isEmpty() && will.size() == will.count(lost);
     };
     QStringList stopped;
     for (auto one = before.cbegin(); one != before.cend(); ++one) {
-        const Placement then = after.value(one.key());
-        if (vanishes(one->nodes, then.nodes) || vanishes(one->promoted, then.promoted))
+        const auto losesIt = [&](const Placements &outcome) {
+            const Placement then = outcome.value(one.key());
+            return vanishes(one->nodes, then.nodes) || vanishes(one->promoted, then.promoted);
+        };
+        if (std::ranges::any_of(outcomes, losesIt))
             stopped << one.key();
     }
     if (stopped.isEmpty())
@@ -180,7 +193,7 @@ std::optional<GuestFate> predictNetworkLoss(const GuestView &guest, const Cluste
     const Scenario scenario = scenarioOn(other, snapshot, &PacemakerPredictions::networkLoss);
     if (!scenario.simulation)
         return std::nullopt;
-    const QList<NodeName> hosts = hostsOf(guest.name.text(), scenario.simulation->after);
+    const QList<NodeName> hosts = hostsAfter(guest.name.text(), *scenario.simulation);
     if (hosts.contains(host))
         return std::nullopt;
     if (hosts.isEmpty())

@@ -4,8 +4,9 @@
 
 #include "core/action/drbd/drbdplan.h"
 #include "core/action/node/overrideplan.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/hamanager.h"
@@ -33,17 +34,35 @@ std::optional<QDateTime> lastCut(const NodeName &node, const ClusterSnapshot &sn
     return std::nullopt;
 }
 
+// After a failed attempt a person may well try again, so only a missing device blocks.
+void checkFenceDevice(NodeDraft &draft, const NodeName &by)
+{
+    const Consequence fencing
+        = kindOf(draft.snapshot).fencing(draft.node(), false, by, draft.snapshot);
+    if (fencing.state != VerdictState::Warning)
+        return;
+    const PacemakerFencer *fencer = freshFact(draft.snapshot, by, &Machine::pacemakerFencer);
+    const bool hasNoDevice = fencer && !fencer->watchdogFencing
+        && fencer->eligible.contains(draft.node())
+        && fencer->eligible.value(draft.node()).isEmpty();
+    addFinding(draft.plan, hasNoDevice ? Severity::Blocker : Severity::Error, "fence.device",
+               fencing.text, "rule 9", fencing.evidence);
+}
+
 void planCut(NodeDraft &draft)
 {
     checkVotes(draft.plan, draft.node(), draft.snapshot);
     checkCopies(draft.plan, draft.node(), draft.snapshot, Severity::Error);
     checkGuests(draft.plan, draft.node(), draft.snapshot);
+    draft.expect(NodeChange::Unpredicted);
     const NodeName by = pacemakerNode(draft.snapshot, draft.node());
     const PacemakerStatus *told = pacemakerOn(by, draft.snapshot);
     if (!told || told->options.fencing != true)
         draft.block("fencing.off",
                     Message::tr("Pacemaker fences nobody: it is switched off, or does not tell"),
                     "rule 7");
+    else
+        checkFenceDevice(draft, by);
     if (told && std::ranges::any_of(told->fencing, [](const FenceEvent &event) {
             return event.outcome == FenceOutcome::Pending;
         }))
@@ -95,7 +114,7 @@ void planJoined(NodeDraft &draft)
     const QList<Argument> name{draft.node().text()};
     draft.askOneClick();
     checkMembership(draft, true);
-    feelNothing(draft.plan);
+    draft.expect(NodeChange::Joins);
     const auto isMember = [node = draft.node()](const ClusterSnapshot &now) {
         const std::optional<PacemakerNode> told = nodeTold(node, now);
         return told && told->online && pacemakerOn(node, now);
@@ -126,21 +145,20 @@ void planLeft(NodeDraft &draft)
     const QList<Argument> name{node.text()};
     draft.askName(node.text());
     checkMembership(draft, false);
+    draft.expect(NodeChange::Leaves);
     checkVotes(draft.plan, node, draft.snapshot);
     const QList<GuestView> guests = guestsOn(node, draft.snapshot);
     if (!guests.isEmpty()) {
-        feelResourcesMove(draft.plan);
+        expectRestart(draft.plan, guests, peerOf(draft.snapshot, node));
         checkArrival(draft.plan, guests, peerOf(draft.snapshot, node), node.text(), draft.snapshot);
     }
     warnOfUnmanaged(draft, guests);
-    feelNothing(draft.plan); // unless something worse was said
     const Message title = Message::tr("Stop Pacemaker and corosync on %1", name);
     const Message stillSeen = Message::tr("%1 is still seen in the cluster", name);
     if (pacemakerNode(draft.snapshot, node).isEmpty()) { // nobody is left to report the end state
         const auto hasStopped
             = [node](const ClusterSnapshot &now) { return !pacemakerOn(node, now); };
-        if (!guests.isEmpty())
-            feelDown(draft.plan, namesOf(guests));
+        expectLoss(draft.plan, guests);
         return draft.add(managerStep(node, title, serviceScript(leaveScript),
                                      seesThat(hasStopped, stillSeen), pacemakerTakes));
     }
@@ -199,8 +217,8 @@ constexpr VerbRow<NodeDraft> nodeVerbs[] = {
      planConfirmed},
     {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Let %1 join the cluster"), planJoined},
     {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Let %1 leave the cluster"), planLeft},
-    {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into maintenance"), planEmptied},
-    {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End the maintenance of %1"),
+    {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into standby"), planEmptied},
+    {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End standby or maintenance on %1"),
      planUsedAgain},
 };
 

@@ -7,7 +7,8 @@ namespace Core
 namespace
 {
 // The copy of the CIB holds passwords, so it stays in a private folder on the node. The second run
-// of crm_simulate covers what the scheduler only decides in a later transition.
+// of crm_simulate covers what the scheduler only decides in a later transition. If that changes
+// anything, the state between the two is printed too.
 constexpr auto simulatorFunctions = R"sh(set -f; umask 077
 work=$(mktemp -d) || exit
 trap 'rm -rf "$work"' EXIT
@@ -19,9 +20,12 @@ status() {
 }
 settle() {
   crm_simulate --xml-file "$work/trial" --simulate --save-output "$work/next" "$@" >"$work/log" || exit
-  crm_simulate --xml-file "$work/next" --simulate --save-output "$work/trial" >/dev/null || exit
+  crm_simulate --xml-file "$work/next" --simulate --save-output "$work/trial" >"$work/later" || exit
   grep -E '^ *\* (Restart|Migrate) ' "$work/log" | tr -d '<'
   status "$work/trial"
+  grep -qE '^ *\* (Start|Stop|Move|Migrate|Promote|Demote) ' "$work/later" || return 0
+  echo "== interim"
+  status "$work/next"
 }
 cibadmin --query >"$work/cib" || exit
 echo "== basis"

@@ -57,11 +57,4 @@ QStringList resourcesOn(const NodeName &node, const PacemakerStatus &status)
     names.removeDuplicates();
     return names;
 }
-
-void feelResourcesMove(ActionPlan &plan)
-{
-    plan.feels(Harm::Outage,
-               Message::tr("What moves is stopped and started again, unless Pacemaker migrates it "
-                           "live (allow-migrate)"));
-}
 } // namespace Core

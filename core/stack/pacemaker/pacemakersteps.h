@@ -19,7 +19,4 @@ inline constexpr std::chrono::seconds pacemakerTakes{600}; // to stop and start 
 Command standbyCommand(const NodeName &node);
 // By displayName(), without fence devices.
 QStringList resourcesOn(const NodeName &node, const PacemakerStatus &status);
-
-// The impact of a move until a simulation has refined it.
-void feelResourcesMove(ActionPlan &plan);
 } // namespace Core

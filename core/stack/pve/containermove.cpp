@@ -4,8 +4,8 @@
 
 #include "core/action/guest/guestdraft.h"
 #include "core/action/guest/migratesteps.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/nodetask.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvesteps.h"
 
@@ -83,7 +83,7 @@ ActionPlan planContainerMove(const Verb &verb, const ClusterSnapshot &snapshot)
     draft.plan.title.args = {draft.name(), target.text()};
     draft.plan.touches = {source, target};
     draft.askNumber();
-    feelReboot(draft.plan);
+    expectRestart(draft.plan, {draft.guest}, target);
     checkNode(draft.plan, source, snapshot);
     checkNode(draft.plan, target, snapshot);
     checkProcesses(draft.plan, draft.guest, 1, snapshot);

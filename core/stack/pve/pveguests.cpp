@@ -30,6 +30,7 @@ struct ManagedDraft : ManagedGuest {
     }
     void start()
     {
+        expectStart(plan, {guest}, {}); // after a failed start, HA tries the other node
         want(QStringLiteral("started"), QT_TRANSLATE_NOOP("Core", "Let the HA manager start %1"),
              HaGoalState::Running);
     }
@@ -51,7 +52,6 @@ void warnOfShutdownLimit(ManagedDraft &draft)
 
 void planManagedStart(ManagedDraft &draft)
 {
-    feelNothing(draft.plan);
     if (draft.state() != ServiceState::Disabled)
         return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not stopped"));
     checkNode(draft.plan, draft.owner(), draft.snapshot);
@@ -61,7 +61,7 @@ void planManagedStart(ManagedDraft &draft)
 
 void planManagedStop(ManagedDraft &draft)
 {
-    feelDown(draft.plan, draft.name());
+    expectDisabled(draft.plan, {draft.guest});
     draft.askNumber();
     if (draft.state() != ServiceState::Started)
         return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not started"));
@@ -113,14 +113,12 @@ HaGoal goalOfMove(ManagedDraft &draft, const NodeName &target, bool live)
         return goal;
     const QString names = namesOf(guestsOfServices(followers, draft.snapshot));
     draft.warn("service.followers", Message::tr("HA moves these along: %1", {names}));
-    if (!live) // they get the same command
-        draft.plan.feels(Harm::Outage,
-                         Message::tr("Shut down and restarted on %1: %2",
-                                     {target.text(), draft.name() + QStringLiteral(", ") + names}));
     for (HaServiceGoal follower : planHaMoves(draft.plan, followers, target, draft.snapshot)) {
         follower.staysUp = follower.staysUp && live;
         goal.services << follower;
     }
+    if (!live) // they get the same command
+        expectRestart(draft.plan, guestsOfServices(followers, draft.snapshot), target);
     return goal;
 }
 
@@ -131,7 +129,7 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
         warnOfShutdownLimit(draft);
     }
     const HaGoal goal = goalOfMove(draft, target, live);
-    live ? feelMove(draft.plan) : feelReboot(draft.plan); // the manager starts it there
+    (live ? expectMigration : expectRestart)(draft.plan, {draft.guest}, target);
     draft.checkMove(target);
     checkHaTarget(draft.plan, target, draft.snapshot);
     checkRules(draft, target);
@@ -160,7 +158,6 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
 // The manager takes a guest out of `error` only when it is told to leave it first.
 void planReset(ManagedDraft &draft)
 {
-    feelNothing(draft.plan);
     draft.askNumber();
     if (draft.state() != ServiceState::Failed)
         return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not failed"));

@@ -3,7 +3,7 @@
 #include "core/stack/pve/pvemembership.h"
 
 #include "core/action/guest/guestdraft.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/model/firstof.h"
 #include "core/model/takeover.h"
 #include "core/stack/pve/haservices.h"
@@ -110,7 +110,6 @@ ActionPlan planMembership(const Verb &verb, const ClusterSnapshot &snapshot)
                                   joins ? QT_TRANSLATE_NOOP("Core", "Put %1 under HA")
                                         : QT_TRANSLATE_NOOP("Core", "Take %1 out of HA"));
     const NodeName by = haManagerNode(snapshot);
-    feelNothing(draft.plan);
     if (draft.plan.blocked())
         return draft.plan;
     const PveHaStatus *status = freshFact(snapshot, by, &Machine::pveHa);

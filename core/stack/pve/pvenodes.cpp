@@ -3,8 +3,8 @@
 #include "core/stack/pve/pvenodes.h"
 
 #include "core/action/node/nodedraft.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/model/firstof.h"
 #include "core/model/replicationjob.h"
 #include "core/model/takeover.h"
@@ -135,7 +135,7 @@ PveShutdownPolicy effectivePolicy(const LeavingNode &leaving, bool reboots)
     return reboots ? PveShutdownPolicy::Freeze : PveShutdownPolicy::Failover;
 }
 
-void warnOfFreeze(const LeavingNode &leaving, const QList<GuestView> &guests, bool reboots)
+void warnOfFreeze(const LeavingNode &leaving, const QList<GuestView> &guests)
 {
     if (guests.isEmpty())
         return;
@@ -143,12 +143,11 @@ void warnOfFreeze(const LeavingNode &leaving, const QList<GuestView> &guests, bo
     warn(leaving.plan, "services.move",
          Message::tr("Down until %1 is back, as HA leaves them where they are: %3", words),
          "rule 11");
-    leaving.plan.feels(reboots ? Harm::Outage : Harm::Down,
-                       Message::tr("Down until its node is up again: %1", {namesOf(guests)}));
+    expectStop(leaving.plan, guests, StoppedUntil::NodeReturns);
 }
 
 // Returns the services that start on the peer.
-QList<ServiceName> planFailover(const LeavingNode &leaving, bool reboots)
+QList<ServiceName> planFailover(const LeavingNode &leaving)
 {
     const bool peerWorks
         = haServicesOf(leaving.peer, leaving.snapshot).state != VerdictState::Warning;
@@ -170,13 +169,14 @@ QList<ServiceName> planFailover(const LeavingNode &leaving, bool reboots)
         const Message text = Message::tr("Shut down, and HA cannot start them on %1: %2",
                                          {leaving.peer.text(), leaving.namesOf(down)});
         warn(leaving.plan, "services.down", text, "rule 20");
-        leaving.plan.feels(reboots ? Harm::Outage : Harm::Down, text);
+        expectStop(leaving.plan, guestsOfServices(down, leaving.snapshot),
+                   StoppedUntil::NodeReturns);
     }
     if (!recovered.isEmpty()) {
         const Message text = Message::tr("Shut down, and started on %1 about 2 minutes later: %2",
                                          {leaving.peer.text(), leaving.namesOf(recovered)});
         warn(leaving.plan, "services.move", text, "rule 11");
-        leaving.plan.feels(Harm::Outage, text);
+        expectRestart(leaving.plan, guestsOfServices(recovered, leaving.snapshot), leaving.peer);
     }
     return recovered;
 }
@@ -254,13 +254,13 @@ std::vector<Step> planShutdownPolicy(ActionPlan &plan, const Verb &verb,
         noteShutdownPolicy(leaving);
     }
     if (policy == PveShutdownPolicy::Failover)
-        onPeer = planFailover(leaving, reboots);
+        onPeer = planFailover(leaving);
     // The manager does nothing for a guest that is frozen or in error already.
     if (policy != PveShutdownPolicy::Freeze)
         managed.removeIf([&leaving](const GuestView &guest) {
             return (leaving.movable + leaving.pinned).contains(guest.service->name);
         });
-    warnOfFreeze(leaving, managed, reboots);
+    warnOfFreeze(leaving, managed);
     HaGoal goal{.workers = {leaving.peer}, .patience = daemonsStart};
     for (const ServiceName &service : std::as_const(onPeer))
         goal.services << HaServiceGoal{.service = service, .node = leaving.peer};
@@ -284,7 +284,6 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
     plan.confirmation = {ConfirmationKind::OneClick, {}, false};
     if (plan.blocked())
         return plan;
-    feelNothing(plan);
     const NodeName by = haManagerNode(snapshot);
     const PveHaStatus *status = freshFact(snapshot, by, &Machine::pveHa);
     if (!status)
@@ -300,6 +299,8 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
                      : Message::tr("%1 is not in maintenance", {node}));
     if (!status || plan.blocked())
         return plan;
+    plan.changes.nodes.insert(verb.node,
+                              begins ? NodeChange::StopsServing : NodeChange::ServesAgain);
     const LeavingNode leaving(plan, verb.node, snapshot, *status);
     const HaGoal goal = begins ? planEmptying(leaving) : planReturning(leaving);
     if (plan.blocked())

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pvesteps.h"
 
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/model/replicationjob.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/pve/haservices.h"
@@ -84,11 +84,8 @@ QList<HaServiceGoal> planHaMoves(ActionPlan &plan, const QList<ServiceName> &ser
         if (isContainerService(service))
             containers << service;
     }
-    feelMove(plan);
-    if (!containers.isEmpty())
-        plan.feels(Harm::Outage,
-                   Message::tr("Containers are shut down and restart on %1: %2",
-                               {target.text(), namesOf(guestsOfServices(containers, snapshot))}));
+    expectMigration(plan, guestsOfServices(services, snapshot), target);
+    expectRestart(plan, guestsOfServices(containers, snapshot), target);
     checkArrival(plan, guestsOfServices(services, snapshot), target,
                  plan.touches.value(0, target).text(), snapshot);
     return goals;

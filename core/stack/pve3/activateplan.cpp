@@ -3,7 +3,7 @@
 #include "core/stack/pve3/activateplan.h"
 
 #include "core/action/configuration/nodeconffile.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/plandraft.h"
 #include "core/clusterconf/lintfacts.h"
 #include "core/clusterconf/reader.h"
@@ -129,7 +129,6 @@ ActionPlan planClusterConf(const ActivationWish &wish, const ClusterSnapshot &sn
     ConfDraft draft{{verb, snapshot, planFor(verb, snapshot)}, wish};
     // Nothing is lost by it, yet why it was done is what the next person looks for.
     draft.plan.confirmation.reason = true;
-    feelNothing(draft.plan);
     chooseNode(draft);
     checkCommitted(draft);
     const quint32 version = checkNewConf(draft.plan, wish.text, snapshot);

@@ -7,7 +7,7 @@
 #include "core/action/node/nodedraft.h"
 #include "core/action/node/nodesteps.h"
 #include "core/action/node/resyncstep.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/stack/pve3/haguests.h"
 #include "core/stack/pve3/haplan.h"
@@ -146,10 +146,7 @@ void planStopBoth(BothDraft &draft)
                        {namesOf(stopping), draft.other.text()}, int(stopping.size())),
                "rule 4");
     tellForgotten(draft.plan, draft.snapshot);
-    if (!stopping.isEmpty())
-        draft.plan.feels(
-            Harm::Down,
-            Message::tr("Down until the cluster is started again: %1", {namesOf(stopping)}));
+    expectStop(draft.plan, stopping, StoppedUntil::ClusterStarts);
     if (draft.plan.blocked())
         return;
     draft.add(conditionStep(Message::tr("See that no guest runs on either node"),
@@ -235,7 +232,9 @@ ActionPlan planBothNodes(const Verb &verb, const ClusterSnapshot &snapshot)
         return draft.plan;
     draft.plan.touches << draft.other;
     up ? planColdStart(draft) : planStopBoth(draft);
-    up ? feelRecovery(draft.plan) : feelNothing(draft.plan); // unless something worse was said
+    draft.plan.changes.recovers = up;
+    for (const NodeName &node : {draft.first(), draft.other})
+        draft.plan.changes.nodes.insert(node, up ? NodeChange::Joins : NodeChange::Leaves);
     return draft.made();
 }
 } // namespace Core

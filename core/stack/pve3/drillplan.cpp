@@ -3,8 +3,8 @@
 #include "core/stack/pve3/drillplan.h"
 
 #include "core/action/node/nodedraft.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/stack/pve3/drillsteps.h"
 
 #include <algorithm>
@@ -97,11 +97,11 @@ ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot)
     if (network)
         tellCut(plan, cut);
     checkGuests(plan, verb.node, snapshot);
-    tellFailover(plan, verb.node, snapshot);
-    feelNothing(plan); // unless something worse was said
+    expectFailoverOutage(plan, verb.node, snapshot);
     if (plan.blocked())
         return plan;
     plan.touches << survivor;
+    plan.changes.nodes.insert(verb.node, NodeChange::Joins);
     const Member victim = memberOf(snapshot, survivor, verb.node).value_or(Member());
     plan.steps = drillSteps({verb, way, survivor, victim, network ? *cut : NetworkCut()});
     return plan;

@@ -4,8 +4,8 @@
 
 #include "core/action/drbd/drbdsteps.h"
 #include "core/action/node/nodedraft.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/stack/pve3/servicesteps.h"
 
 namespace Core
@@ -129,8 +129,7 @@ ActionPlan planFence(const Verb &verb, const ClusterSnapshot &snapshot)
     checkCopies(plan, verb.node, snapshot, resets ? Severity::Error : Severity::Blocker);
     askAdministrator(plan);
     checkGuests(plan, verb.node, snapshot);
-    tellFailover(plan, verb.node, snapshot);
-    feelNothing(plan); // unless something worse was said
+    expectFailoverOutage(plan, verb.node, snapshot);
     checkNeeded(draft, after);
     checkFencePath(draft);
     predict(draft, after);
@@ -138,6 +137,7 @@ ActionPlan planFence(const Verb &verb, const ClusterSnapshot &snapshot)
         return plan;
     plan.touches << draft.stays;
     const Member victim = draft.member.value_or(Member());
+    draft.expect(NodeChange::Leaves);
     draft.add(fenceStep(victim, draft.stays));
     if (after == AfterFence::Reboots)
         addReturn(draft, QT_TRANSLATE_NOOP("Core", "See %1 come back and join"),

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/haguests.h"
 
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/nodeservices.h"
 #include "core/action/steps/olddatacheck.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/model/firstof.h"
 
@@ -86,7 +86,7 @@ bool tellStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
                                        "is not seen running on another node: %2"),
                    stopping, node, "rule 11");
         tellKilled(plan, snapshot);
-        feelDown(plan, namesOf(stopping));
+        expectStop(plan, stopping, StoppedUntil::NodeReturns);
         return true;
     }
     tellGuests(plan, Severity::Warning, "services.move",
@@ -94,6 +94,7 @@ bool tellStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
                                    "%n HA guest(s) stop and start again on %1, an outage: %2. "
                                    "Emptying the node first has none"),
                stopping, stays, "rule 11");
+    expectRestart(plan, stopping, stays);
     tellRestart(plan, snapshot);
     checkRestarts(plan, stopping, stays, snapshot);
     return true;
@@ -101,7 +102,7 @@ bool tellStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
 
 void tellRestart(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
-    tellOutage(plan, shutdown + boot);
+    expectOutage(plan, shutdown + boot);
     tellKilled(plan, snapshot);
 }
 
@@ -122,6 +123,7 @@ void tellStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
                    QT_TRANSLATE_N_NOOP("Core", "%n HA guest(s) may start on %1 then: %2"), starting,
                    node, "rule 11");
     warnOfCopies(plan, starting, node, snapshot);
+    expectAnything(plan, starting);
     const QList<GuestView> ended = guestsThat(
         [&](const GuestView &guest) {
             return guest.highlyAvailable && guest.hosts.contains(node)
@@ -130,7 +132,7 @@ void tellStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
         snapshot);
     if (ended.isEmpty())
         return;
-    feelDown(plan, namesOf(ended));
+    expectStop(plan, ended);
     tellGuests(
         plan, Severity::Warning, "services.ended",
         QT_TRANSLATE_N_NOOP(

@@ -3,7 +3,7 @@
 #include "core/stack/pve3/haplan.h"
 
 #include "core/action/guest/guestdraft.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/action/steps/verbtable.h"
 #include "core/stack/pve3/clusvcadm.h"
@@ -95,7 +95,6 @@ Step disableStep(const ServiceDraft &draft)
 
 void planEnable(ServiceDraft &draft)
 {
-    feelNothing(draft.plan);
     const NodeName on = draft.verb.target.isEmpty() ? draft.guest.home : draft.verb.target;
     checkThawed(draft);
     checkTarget(draft, on);
@@ -107,15 +106,13 @@ void planEnable(ServiceDraft &draft)
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     checkStart(draft, on);
     addProofs(draft);
+    expectStart(draft.plan, {draft.guest}, on);
     draft.add(enableStep(draft, on));
 }
 
 void planDisable(ServiceDraft &draft)
 {
-    draft.plan.feels(
-        Harm::Down,
-        Message::tr("Down until its service is enabled again, or the cluster starts anew: %1",
-                    {draft.name()}));
+    expectDisabled(draft.plan, {draft.guest});
     checkThawed(draft);
     checkOwner(draft);
     if (draft.state() == ServiceState::Disabled)
@@ -154,6 +151,7 @@ void planRelocate(ServiceDraft &draft)
         "rule 11");
     tellRestart(draft.plan, draft.snapshot);
     draft.askNumber();
+    expectRestart(draft.plan, {draft.guest}, target);
     checkStart(draft, target);
     draft.plan.touches << target;
     draft.add(draft.step(
@@ -171,6 +169,7 @@ void planRestart(ServiceDraft &draft)
                Message::tr("%1 is shut down and started again: an outage", {draft.name()}));
     tellRestart(draft.plan, draft.snapshot);
     draft.askNumber();
+    expectRestart(draft.plan, {draft.guest}, draft.owner());
     draft.add(
         provenByAnswer(draft.step(QT_TRANSLATE_NOOP("Core", "Let rgmanager restart %1 in place"),
                                   ServiceOrder::Restart, {}, seesStarted(draft, draft.owner()))));
@@ -179,7 +178,6 @@ void planRestart(ServiceDraft &draft)
 void planFreeze(ServiceDraft &draft)
 {
     const bool freeze = draft.verb.kind == VerbKind::FreezeService;
-    feelNothing(draft.plan);
     if (draft.frozen() == freeze)
         draft.block("service.frozen",
                     freeze ? Message::tr("%1 is frozen already", {draft.service()})
@@ -208,7 +206,6 @@ Step nowhereStep(const ServiceDraft &draft)
 
 void planRecover(ServiceDraft &draft)
 {
-    feelNothing(draft.plan);
     const NodeName on = draft.verb.target.isEmpty() ? draft.guest.home : draft.verb.target;
     if (draft.state() != ServiceState::Failed)
         draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not failed"));
@@ -226,6 +223,7 @@ void planRecover(ServiceDraft &draft)
     addProofs(draft);
     draft.add(nowhereStep(draft));
     draft.add(disableStep(draft));
+    expectStart(draft.plan, {draft.guest}, on);
     draft.add(enableStep(draft, on));
 }
 

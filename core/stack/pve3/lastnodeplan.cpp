@@ -48,6 +48,7 @@ void checkOthersOff(NodeDraft &draft)
 void addDown(NodeDraft &draft)
 {
     const bool reboots = draft.verb.kind == VerbKind::RebootNode;
+    draft.expect(reboots ? NodeChange::Unpredicted : NodeChange::Leaves);
     if (runsCman(draft)) {
         addStopOfRgmanager(draft.plan, draft.node(), draft.snapshot, false);
         draft.add(stopLastCmanStep(draft.node()));
@@ -97,6 +98,7 @@ void planLastUp(NodeDraft &draft)
     const bool whole = draft.verb.kind == VerbKind::EndMaintenance;
     const bool inDomain
         = seesInDomain(draft.node(), draft.node(), true)(draft.snapshot).has_value();
+    draft.expect(NodeChange::Joins);
     checkQuorum(draft);
     tellRecovery(draft.plan, draft.node(), draft.snapshot);
     if (whole) // and on which copy

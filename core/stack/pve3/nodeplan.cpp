@@ -6,8 +6,8 @@
 #include "core/action/guest/migrateplan.h"
 #include "core/action/node/nodesteps.h"
 #include "core/action/node/resyncstep.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/nodeservices.h"
-#include "core/action/steps/outageestimate.h"
 #include "core/action/steps/verbtable.h"
 #include "core/parse/clustat.h"
 #include "core/stack/pve3/haguests.h"
@@ -53,6 +53,7 @@ void checkIsMember(ServicesDraft &draft)
 // rgmanager, fence domain, cman: what of it still runs.
 void addLeaving(ServicesDraft &draft, bool emptied)
 {
+    draft.expect(NodeChange::Leaves);
     if (!draft.isMember())
         return;
     addStopOfRgmanager(draft.plan, draft.node(), draft.snapshot, emptied);
@@ -78,8 +79,7 @@ void takeMoves(ServicesDraft &draft)
         if (finding.id != QStringLiteral("migrate.empty"))
             addFinding(draft.plan, finding);
     }
-    if (!moves.steps.empty())
-        feelMove(draft.plan);
+    draft.plan.changes.guests = moves.changes.guests;
     draft.add(moves.steps);
 }
 
@@ -149,6 +149,7 @@ void planMaintenance(ServicesDraft &draft)
 // Whatever of it is missing, so that a half-done return can be ended too.
 void planEndMaintenance(ServicesDraft &draft)
 {
+    draft.expect(NodeChange::Joins);
     checkBoth(draft);
     tellStarts(draft.plan, draft.node(), draft.snapshot);
     draft.askOneClick();
@@ -174,6 +175,7 @@ void planEndMaintenance(ServicesDraft &draft)
 
 void planStopRgmanager(ServicesDraft &draft)
 {
+    draft.expect(NodeChange::StopsServing);
     checkBoth(draft);
     if (!hasHaManager(draft.node(), draft.snapshot).value_or(draft.isMember()))
         draft.find(Severity::Blocker, "rgmanager.stopped",
@@ -187,6 +189,7 @@ void planStopRgmanager(ServicesDraft &draft)
 
 void planStartRgmanager(ServicesDraft &draft)
 {
+    draft.expect(NodeChange::ServesAgain);
     checkNode(draft.plan, draft.node(), draft.snapshot);
     if (draft.groups())
         draft.block("rgmanager.runs",
@@ -211,6 +214,7 @@ void planStopCman(ServicesDraft &draft)
 
 void planStartCman(ServicesDraft &draft)
 {
+    draft.expect(NodeChange::Joins);
     checkBoth(draft);
     if (draft.isMember() && draft.inDomain())
         draft.block("node.member",
@@ -272,7 +276,6 @@ ActionPlan planNode(const Verb &verb, const ClusterSnapshot &snapshot)
             draft.plan.touches << draft.stays;
         row.plan(draft);
     }
-    feelNothing(draft.plan); // unless something worse was said
     return draft.made();
 }
 } // namespace Core

@@ -4,7 +4,7 @@
 
 #include "core/action/drbd/drbdsteps.h"
 #include "core/action/node/nodesteps.h"
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/verbtable.h"
 #include "core/model/powerproof.h"
 #include "core/stack/pve3/ackplan.h"
@@ -69,6 +69,7 @@ void allowUnfenced(NodeDraft &draft)
 
 void checkTaken(NodeDraft &draft, Severity onlyCopy)
 {
+    draft.expect(NodeChange::Leaves);
     if (!draft.member)
         draft.block(
             "power.member",
@@ -79,7 +80,7 @@ void checkTaken(NodeDraft &draft, Severity onlyCopy)
     allowUnfenced(draft);
     checkCopies(draft.plan, draft.node(), draft.snapshot, onlyCopy);
     checkGuests(draft.plan, draft.node(), draft.snapshot);
-    tellFailover(draft.plan, draft.node(), draft.snapshot);
+    expectFailoverOutage(draft.plan, draft.node(), draft.snapshot);
     askAdministrator(draft.plan);
 }
 
@@ -97,6 +98,7 @@ bool startsAlone(const NodeDraft &draft)
 void addBootAndJoin(NodeDraft &draft)
 {
     if (draft.stays.isEmpty()) {
+        draft.expect(NodeChange::Unpredicted);
         if (draft.verb.kind != VerbKind::PowerOn) // the other node has to follow at once (rule 4)
             draft.add(bootStep(draft.node(), draft.snapshot));
         return;
@@ -206,7 +208,6 @@ ActionPlan planPower(const Verb &verb, const ClusterSnapshot &snapshot)
         return draft.plan;
     tellWay(draft.plan, draft.way, snapshot);
     row.plan(draft);
-    feelNothing(draft.plan); // unless something worse was said
     return draft.made();
 }
 } // namespace Core

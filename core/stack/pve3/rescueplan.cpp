@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/rescueplan.h"
 
-#include "core/action/steps/outageestimate.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/poweroffcheck.h"
 #include "core/clusterconf/reader.h"
 #include "core/model/clusterkind.h"
@@ -134,7 +134,7 @@ ActionPlan planRescue(RescueWay way, const RescueWish &wish, const ClusterSnapsh
     ActionPlan plan = planFor(Verb{VerbKind::ActivateConfig}, snapshot);
     plan.needs = UserRole::Administrator;
     plan.confirmation = {ConfirmationKind::TypeName, wish.node.text(), true};
-    feelRecovery(plan);
+    plan.changes.recovers = true;
     if (!answers(snapshot.machines.value(wish.node)))
         block(plan, "rescue.unreached", Message::tr("%1 does not answer", {wish.node.text()}),
               rule);

@@ -248,6 +248,7 @@ Step joinDomainStep(const NodeName &node, const NodeName &stays)
 
 void addReturn(NodeDraft &draft, const char *title, Condition isBack)
 {
+    draft.expect(NodeChange::Joins);
     draft.add(conditionStep(message(title, {draft.node().text()}), "cman_tool nodes", bootTakes,
                             std::move(isBack)));
     draft.add(copiesStep(draft.node(), draft.stays));

@@ -212,7 +212,7 @@ void TstActivatePlan::higherVersionPasses()
 {
     const ActionPlan plan = planActivation(wish(5, conf(6)), cluster(5));
     QVERIFY(!plan.blocked());
-    QVERIFY(plan.felt && plan.felt->harm == Harm::None);
+    QVERIFY(plan.impact().harm == Harm::None);
     QCOMPARE(plan.touches, QList<NodeName>({node1, node2}));
     QVERIFY(plan.confirmation.reason);
     QCOMPARE(plan.steps.size(), size_t(6));

@@ -81,7 +81,7 @@ void TstContainerMove::itIsDownMeanwhileAndThePlanSaysSo()
     const ActionPlan plan = planned(VerbKind::Migrate, with105(shared));
     QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
     QCOMPARE(previews(plan), QStringList({question, u"pct migrate 105 pve2 --restart"_s}));
-    QCOMPARE(plan.felt->harm, Harm::Outage);
+    QCOMPARE(plan.impact().harm, Harm::Outage);
     QCOMPARE(plan.confirmation.kind, ConfirmationKind::TypeName);
     QVERIFY(!found(plan, "migrate.copied"));
     FakeShell shell(with105(shared));
@@ -95,7 +95,7 @@ void TstContainerMove::theHaManagerMovesItTheSameWay()
     const ActionPlan plan = planned(VerbKind::Migrate, with105(shared, true));
     QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
     QCOMPARE(previews(plan), QStringList({question, u"ha-manager relocate ct:105 pve2"_s}));
-    QCOMPARE(plan.felt->harm, Harm::Outage);
+    QCOMPARE(plan.impact().harm, Harm::Outage);
 }
 
 void TstContainerMove::disksOfItsNodeMakeTheOutageLong()

@@ -159,7 +159,7 @@ void TstDrbdPlan::whatCanBeLostAsksForTheName()
     QCOMPARE(asked.expected, typed);
     QCOMPARE(asked.kind == ConfirmationKind::TypeName, !typed.isEmpty());
     QCOMPARE(asked.reason, !typed.isEmpty());
-    QVERIFY(plan.felt && plan.felt->harm == Harm::None); // what users feel is said first
+    QVERIFY(plan.impact().harm == Harm::None); // what users feel is said first
 }
 
 void TstDrbdPlan::wishesRun_data()

@@ -341,10 +341,10 @@ void TstHaPlan::whatUsersNoticeComesFirst()
     const bool plain = kind == VerbKind::ResetGuest || kind == VerbKind::ShutdownGuest;
     const ActionPlan plan
         = plain ? planGuest(of(kind, vmid), ready()) : planService(of(kind, vmid), ready());
-    QVERIFY2(!plan.blocked() && plan.felt, words(plan).constData());
-    QCOMPARE(plan.felt->harm, harm);
+    QVERIFY2(!plan.blocked(), words(plan).constData());
+    QCOMPARE(plan.impact().harm, harm);
     if (kind == VerbKind::DisableService)
-        QVERIFY(logText(plan.felt->text).contains(u"or the cluster starts anew"_s));
+        QVERIFY(words(plan).contains("or the cluster has lost its quorum"));
     QCOMPARE(plan.noReturn(), noReturn);
 }
 

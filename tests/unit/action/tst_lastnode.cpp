@@ -308,7 +308,7 @@ void TstLastNode::stoppingBothSaysWhoStartsAgain()
     ActionPlan plan = planBothNodes(wish, s);
     QVERIFY2(has(plan, Severity::Note, "services.forgotten"), words(plan).constData());
     QVERIFY(has(plan, Severity::Note, "service.killed"));
-    QVERIFY(logText(plan.felt->text).startsWith(u"Down until the cluster is started again"_s));
+    QVERIFY(logText(plan.impact().text).startsWith(u"Down until the cluster is started again"_s));
     for (const int id : {1, 2})
         s.machines[node(id)].ha.value->services[2].state = ServiceState::Disabled;
     stopGuests(s, 2);
@@ -329,7 +329,6 @@ void TstLastNode::bothStartWithoutAService()
     s = applied(s, QList<Patch>());
     const ActionPlan plan = planBothNodes(verb(VerbKind::ColdStart, 1), s);
     QVERIFY2(has(plan, Severity::Note, "services.forgotten"), words(plan).constData());
-    QVERIFY(plan.felt);
     FakeShell shell(s);
     const FakeRun run = runPlan(plan, shell);
     QCOMPARE(run.step, int(plan.steps.size()) - 1); // DRBD of the fake stays apart

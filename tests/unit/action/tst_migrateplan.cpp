@@ -52,7 +52,7 @@ void TstMigratePlan::rgmanagerMovesWhatItRuns()
     QCOMPARE(plan.steps.back().info.preview, u"clusvcadm -M pvevm:100 -m node2"_s);
     QVERIFY(plan.steps.back().info.pointOfNoReturn);
     QCOMPARE(plan.noReturn(), -1); // nothing is lost by it
-    QCOMPARE(plan.felt->harm, Harm::Pause);
+    QCOMPARE(plan.impact().harm, Harm::Pause);
     QVERIFY(!plan.steps.front().info.pointOfNoReturn);
     QVERIFY(has(plan, Severity::Note, "migrate.nocancel")); // said before it is confirmed
     QVERIFY(has(plan, Severity::Note, "migrate.asked")); // and what is not known yet

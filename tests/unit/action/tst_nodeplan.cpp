@@ -465,10 +465,10 @@ void TstNodePlan::aGuestMayComeBackWithItsNode()
 {
     ClusterSnapshot s = ready();
     s.machines[node(2)].running.value->ids << 103; // not under HA
-    const auto felt = [&s] { return logText(plan(VerbKind::RebootNode, s).felt->text); };
-    QCOMPARE(felt(), u"Down until somebody starts it again: 103"_s);
+    const auto impact = [&s] { return logText(plan(VerbKind::RebootNode, s).impact().text); };
+    QVERIFY(impact().startsWith(u"Stopped, and started nowhere: 103. Restarted on node1: 102"));
     s.machines[node(2)].bootGuests = Sample::told(node(2), "boot-guests", BootGuests{{103}});
-    QCOMPARE(felt(), u"Down until its node is up again: 103"_s);
+    QVERIFY(impact().startsWith(u"Down until the node is back: 103."));
 }
 
 BINOME_TEST(TstNodePlan)

@@ -80,7 +80,7 @@ void TstOverridePlan::aDeadBmcNeedsTheWordOfAnAdministrator()
     const ActionPlan plan = ack(fencing());
     QVERIFY2(!plan.blocked(), words(plan).constData());
     QVERIFY(has(plan, Severity::Error, "dead.attested"));
-    QVERIFY(plan.felt && plan.felt->harm == Harm::None);
+    QVERIFY(plan.impact().harm == Harm::None);
     QCOMPARE(plan.needs, UserRole::Administrator);
     QCOMPARE(plan.confirmation,
              (Confirmation{ConfirmationKind::TypeName, u"absolutely node2"_s, true}));

@@ -85,7 +85,7 @@ private slots:
         QVERIFY(!plan.query && !plan.blocked());
         QCOMPARE(plan.steps.at(0).info.preview, u"crm_resource --resource nfs --move --node n2"_s);
         QCOMPARE(findingText(plan.findings, "impact.moved"),
-                 u"Moved with an outage: nfs-fs → n2, nfs-ip → n2"_s);
+                 u"Restarted, with an outage: nfs-fs → n2, nfs-ip → n2"_s);
         QCOMPARE(plan.confirmation.kind, ConfirmationKind::OneClick);
     }
 
@@ -115,8 +115,7 @@ private slots:
     {
         const ActionPlan plan = simulatedPlan(verbOn(VerbKind::DisableService, u"nfs-fs"_s),
                                               u"healthy"_s, u"stop-nfs-fs"_s);
-        QCOMPARE(logText(plan.felt.value_or(Felt()).text),
-                 u"Stopped, and started nowhere: nfs-fs, nfs-ip"_s);
+        QCOMPARE(logText(plan.impact().text), u"Stopped, and started nowhere: nfs-fs, nfs-ip"_s);
         QVERIFY(findingText(plan.findings, "impact.unasked").endsWith(u": nfs-ip"));
     }
 
@@ -147,6 +146,16 @@ private slots:
         QCOMPARE(plan.steps.size(), 2U);
     }
 
+    void aChangeThatTheSchemaRejectsIsBlocked()
+    {
+        const ActionPlan provisional
+            = planVerb(verbOn(VerbKind::Migrate, u"db-clone"_s), Outputs().snapshot());
+        const ActionPlan plan
+            = provisional.query.value_or(PlanQuery()).complete(CommandOutput{.exitCode = 78});
+        QVERIFY(plan.blocked() && plan.steps.empty());
+        QVERIFY(findingText(plan.findings, "impact.invalid").contains(u"cibadmin --upgrade"));
+    }
+
     void aMoveIsDoneInThePredictedState()
     {
         SettledCluster cluster(afterMove());
@@ -161,6 +170,29 @@ private slots:
         const Expected<void> result = moveOfNfs().steps.at(0).execute(cluster);
         QVERIFY(!result);
         QVERIFY(logText(result.error().what).endsWith(u"web is stopped instead of on n2"));
+    }
+
+    // The cluster runs one transition and then rests, although a second one would change more.
+    void theStateAfterTheFirstTransitionIsShownAndAccepted()
+    {
+        const QByteArray trial = captured(u"move-nfs.trial"_s);
+        const qsizetype followUp = trial.indexOf("== follow-up");
+        QByteArray interim = trial.mid(trial.lastIndexOf("<pacemaker-result"));
+        const QByteArray running = R"(<resource id="web" )";
+        const QByteArray stopped
+            = R"(<resource id="web" resource_agent="ocf:pacemaker:Dummy" role="Stopped" active="false"/><resource id="other" )";
+        interim.replace(running, stopped);
+        const ActionPlan provisional
+            = planVerb(verbOn(VerbKind::Migrate, u"nfs"_s), Outputs().snapshot());
+        const ActionPlan plan
+            = provisional.query.value_or(PlanQuery())
+                  .complete(CommandOutput{.exitCode = 0,
+                                          .out = trial.first(followUp) + "== interim\n" + interim
+                                              + trial.sliced(followUp)});
+        QVERIFY(findingText(plan.findings, "impact.unsettled").contains(u"web"));
+        QVERIFY(findingText(plan.findings, "impact.unasked").endsWith(u": web"));
+        SettledCluster cluster(afterMove(running, stopped));
+        QVERIFY(plan.steps.at(0).execute(cluster));
     }
 
     void aFailedMoveEndsSoonAndLeavesNoConstraint()
@@ -197,6 +229,18 @@ private slots:
             = planVerb({VerbKind::Fence, n1}, Outputs(u"restricted"_s).snapshot());
         QVERIFY(findingText(plan.findings, "guests.lost").contains(u"db-ip"));
         QVERIFY(findingText(plan.findings, "guests.stop").isEmpty());
+    }
+
+    void aFenceWithoutADeviceIsBlocked()
+    {
+        Outputs outputs;
+        QVERIFY(!planVerb({VerbKind::Fence, n1}, outputs.snapshot()).blocked());
+        QByteArray &fencer = outputs.byNode[n2][u"pacemaker-fencer"_s];
+        fencer = fencer.first(fencer.indexOf("== eligible"))
+            + "== eligible n1\n0 fence devices found\n";
+        const ActionPlan plan = planVerb({VerbKind::Fence, n1}, outputs.snapshot());
+        QVERIFY(plan.blocked());
+        QCOMPARE(findingText(plan.findings, "fence.device"), u"n2 has no fence device for n1"_s);
     }
 
     void aRebootPlanNamesWhatStartsNowhere()

@@ -38,7 +38,7 @@ ActionPlan planOfPve1(VerbKind kind, const PvePair &pair)
 
 QByteArray impactOf(const ActionPlan &plan)
 {
-    return logText(plan.felt->text).toUtf8();
+    return logText(plan.impact().text).toUtf8();
 }
 
 // Service `name` of guest 100 in that state, and its process on that node.
@@ -137,8 +137,8 @@ void TstPveHaPlans::maintenanceEndsWhenTheContainerRunsAgain()
     PvePair pair;
     serviceIs("pve1", "started", confirmed, "pve1", "ct:100")(pair);
     const ActionPlan plan = planOfPve1(VerbKind::Maintenance, pair);
-    QCOMPARE(plan.felt->harm, Harm::Outage);
-    VERIFY_HAS(impactOf(plan), "restart on pve2: 100");
+    QCOMPARE(plan.impact().harm, Harm::Outage);
+    VERIFY_HAS(impactOf(plan), "Restarted on pve2: 100");
     QList<Change> rounds{enterMaintenance, serviceIs("pve1", "relocate", toPve2, "", "ct:100")};
     QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan),
              "not confirmed: ct:100 is moving from pve1 to pve2");
@@ -155,7 +155,7 @@ void TstPveHaPlans::endOfMaintenanceBringsGuestsBack()
     serviceIs("pve2", "started", R"("running":1,"maintenance_node":"pve1")", "pve2",
               "ct:100")(pair);
     const ActionPlan plan = planOfPve1(VerbKind::EndMaintenance, pair);
-    VERIFY_HAS(impactOf(plan), "restart on pve1: 100");
+    VERIFY_HAS(impactOf(plan), "Restarted on pve1: 100");
     QList<Change> rounds{[](PvePair &now) {
         now.maintenanceOf.clear();
         now.nodeStates[0] = "online";
@@ -165,7 +165,7 @@ void TstPveHaPlans::endOfMaintenanceBringsGuestsBack()
     rounds << serviceIs("pve1", "started", confirmed, "pve1", "ct:100");
     QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan), "done");
     pair.haRules = "ct: 100\n\tfailback 0\n";
-    QCOMPARE(planOfPve1(VerbKind::EndMaintenance, pair).felt->harm, Harm::None);
+    QCOMPARE(planOfPve1(VerbKind::EndMaintenance, pair).impact().harm, Harm::None);
 }
 
 void TstPveHaPlans::failedMigrationEndsWithItsReason()
@@ -307,20 +307,20 @@ void TstPveHaPlans::affinityMovesContainersAlong()
         + PvePair::service("ct:200", "pve1", "started");
     pair.running[0] = "100\n200\n";
     pair.haRules = "resource-affinity: both\n\taffinity positive\n\tresources ct:200,vm:100\n";
-    VERIFY_HAS(impactOf(guestPlan(VerbKind::Migrate, 100, pair)), "restart on pve2: 200");
+    VERIFY_HAS(impactOf(guestPlan(VerbKind::Migrate, 100, pair)), "Restarted on pve2: 200");
 }
 
 void TstPveHaPlans::shutdownPolicyDecides_data()
 {
     QTest::addColumn<QByteArray>("reboot");
     QTest::addColumn<QByteArray>("shutdown");
-    const QByteArray frozen = "Down until its node is up again: 100";
-    const QByteArray recovered = "Shut down, and started on pve2";
+    const QByteArray frozen = "Down until the node is back: 100";
+    const QByteArray recovered = "Restarted on pve2: 100";
     QTest::newRow("conditional") << frozen << recovered;
     QTest::newRow("freeze") << frozen << frozen;
     QTest::newRow("failover") << recovered << recovered;
-    QTest::newRow("migrate") << "No interruption"_qba
-                             << "No interruption"_qba;
+    QTest::newRow("migrate") << "Migrated live to pve2"_qba
+                             << "Migrated live to pve2"_qba;
 }
 
 void TstPveHaPlans::shutdownPolicyDecides()

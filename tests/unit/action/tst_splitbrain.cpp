@@ -423,11 +423,10 @@ void TstSplitBrain::theCopyThatIsKeptIsNamed()
 void TstSplitBrain::whoIsDownMeanwhileIsSaidFirst()
 {
     const ActionPlan both = planRepair(saving(2), bothWrote());
-    QVERIFY(both.felt);
-    QCOMPARE(rendered(both.felt->text), QStringLiteral("Guests stopped on node2: 101"));
+    QCOMPARE(rendered(both.impact().text),
+             QStringLiteral("Down until the saved copy is restored or dropped: 101"));
     const ActionPlan idle = planRepair(discarding(2), split());
-    QVERIFY(idle.felt);
-    QCOMPARE(idle.felt->harm, Harm::None);
+    QCOMPARE(idle.impact().harm, Harm::None);
 }
 
 void TstSplitBrain::theHistoryTellsTheLastWrites()

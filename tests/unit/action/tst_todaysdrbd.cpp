@@ -148,7 +148,7 @@ private slots:
         ClusterSnapshot now = underPacemaker();
         const ActionPlan calm = planVerb(verb, now);
         QCOMPARE(calm.needs, UserRole::Operator);
-        QCOMPARE(calm.felt->harm, Harm::Outage); // nobody tells that it migrates
+        QCOMPARE(calm.impact().harm, Harm::Outage); // nobody tells that it migrates
         cut(now);
         const ActionPlan plan = planVerb(verb, now);
         QVERIFY2(Sample::has(plan, Severity::Error, "copy.place"), Sample::words(plan).constData());

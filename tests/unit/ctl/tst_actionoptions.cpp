@@ -110,7 +110,7 @@ void TstActionOptions::anOptionWithoutItsTextIsWrongUsage()
 
 void TstActionOptions::aPlanIsOneDocument()
 {
-    const QJsonObject plan = object(planDocument(u"pair"_s, acknowledging()));
+    const QJsonObject plan = object(planDocument(u"pair"_s, acknowledging(), {}));
     QCOMPARE(plan[u"format"_s].toString(), u"plan"_s);
     QCOMPARE(plan[u"needs"_s].toString(), u"administrator"_s);
     QCOMPARE(plan[u"blocked"_s].toBool(true), false);
@@ -125,7 +125,7 @@ void TstActionOptions::anOutcomeIsInTheDocument()
     Outcome outcome{OutcomeKind::NotConfirmed, 0,
                     Error{ErrorKind::Timeout, message("not seen"), {}}};
     const QJsonObject told
-        = object(actionDocument(u"pair"_s, acknowledging(), {u"a note"_s}, outcome));
+        = object(actionDocument(u"pair"_s, acknowledging(), {}, {u"a note"_s}, outcome));
     QCOMPARE(told[u"format"_s].toString(), u"action"_s);
     QCOMPARE(told[u"notes"_s].toArray().size(), 1);
     QCOMPARE(told[u"outcome"_s][u"result"_s].toString(), u"not-confirmed"_s);
@@ -133,7 +133,7 @@ void TstActionOptions::anOutcomeIsInTheDocument()
     QCOMPARE(told[u"outcome"_s][u"error"_s][u"message"_s].toString(), u"not seen"_s);
     QVERIFY(told[u"outcome"_s][u"message"_s].isNull());
     outcome.result = message("down for 12 s");
-    const QJsonObject more = object(actionDocument(u"pair"_s, acknowledging(), {}, outcome));
+    const QJsonObject more = object(actionDocument(u"pair"_s, acknowledging(), {}, {}, outcome));
     QCOMPARE(more[u"outcome"_s][u"message"_s].toString(), u"down for 12 s"_s);
 }
 

@@ -70,7 +70,7 @@ void TstWronggreens::isToldInWords_data()
         "Pacemaker is in maintenance mode: no guest is watched or started elsewhere, and no node "
         "fenced, until HA is armed again");
     row("crm-mon/2.1/node_standby",
-        "n2 is in maintenance, also after a restart: no HA guest starts there until somebody ends "
+        "n2 is in standby, also after a restart: no resource starts there until somebody ends "
         "it");
     row("crm-mon/2.1/node_maintenance",
         "What runs on n2 is not watched, and nothing starts there, until somebody ends its "

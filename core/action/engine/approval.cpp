@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/engine/approval.h"
+
+namespace Core
+{
+std::optional<Error> approvalTrouble(const Confirmation &wanted, const Approval &given)
+{
+    if (wanted.kind == ConfirmationKind::TypeName && given.typed != wanted.expected)
+        return Error{
+            ErrorKind::Refused, Message::tr("What was typed is not “%1”", {wanted.expected}), {}};
+    if (wanted.reason && given.reason.trimmed().isEmpty())
+        return Error{ErrorKind::Refused, Message::tr("A reason has to be given"), {}};
+    return std::nullopt;
+}
+} // namespace Core

@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/engine/actionrunner.h"
+
+namespace Core
+{
+// Why this approval is not enough for that plan; none: it is.
+std::optional<Error> approvalTrouble(const Confirmation &wanted, const Approval &given);
+} // namespace Core

@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/steps/expectations.h"
+
+#include "core/action/steps/nodeservices.h"
+#include "core/model/clusterkind.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+std::chrono::milliseconds inTens(std::chrono::milliseconds time)
+{
+    return (time + 5s) / 10s * 10s;
+}
+
+void recordChange(ActionPlan &plan, const QList<GuestView> &guests, GuestChange change)
+{
+    for (const GuestView &guest : guests) {
+        change.name = guestName(guest);
+        plan.changes.guests.insert(guest.id, change);
+    }
+}
+} // namespace
+
+void expectStart(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &on)
+{
+    recordChange(plan, guests, {.kind = GuestChangeKind::Starts, .to = on});
+}
+
+void expectRestart(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &on)
+{
+    recordChange(plan, guests, {.kind = GuestChangeKind::Restarts, .to = on});
+}
+
+void expectMigration(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &to)
+{
+    recordChange(plan, guests, {.kind = GuestChangeKind::Migrates, .to = to});
+}
+
+void expectStop(ActionPlan &plan, const QList<GuestView> &guests, StoppedUntil until)
+{
+    recordChange(plan, guests, {.kind = GuestChangeKind::Stops, .until = until});
+}
+
+void expectDisabled(ActionPlan &plan, const QList<GuestView> &guests)
+{
+    recordChange(plan, guests, {.kind = GuestChangeKind::Stops, .disabled = true});
+}
+
+void expectLoss(ActionPlan &plan, const QList<GuestView> &guests)
+{
+    for (const GuestView &guest : guests) {
+        const bool returns = guest.highlyAvailable ? shouldRun(guest) : guest.startsAtBoot;
+        expectStop(plan, {guest}, returns ? StoppedUntil::NodeReturns : StoppedUntil::Started);
+    }
+}
+
+void expectAnything(ActionPlan &plan, const QList<GuestView> &guests)
+{
+    recordChange(plan, guests, {.kind = GuestChangeKind::Unpredicted});
+}
+
+void expectSideEffects(ActionPlan &plan, const NodeName &survivor, const ClusterSnapshot &snapshot)
+{
+    for (const GuestView &guest : guestsOn(survivor, snapshot)) {
+        const std::optional<GuestFate> effect
+            = kindOf(snapshot).sideEffect(guest, survivor, snapshot);
+        if (effect && effect->fate == Fate::Restarts)
+            expectRestart(plan, {guest}, survivor);
+        else if (effect)
+            expectStop(plan, {guest}, StoppedUntil::NodeReturns);
+    }
+}
+
+void expectOutage(ActionPlan &plan, const TimeRange &outage)
+{
+    const TimeRange rounded{inTens(outage.least), inTens(outage.most)};
+    plan.changes.outage = rounded;
+    note(plan, "outage",
+         Message::tr("Estimated outage of each HA guest: %1 to %2", {rounded.least, rounded.most}),
+         "rule 10");
+}
+
+void expectFailoverOutage(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const std::optional<FailoverTimes> times = kindOf(snapshot).times(snapshot);
+    if (times && !servicesOwnedBy(node, snapshot).isEmpty())
+        expectOutage(plan, times->noticed + times->fenced + times->booted);
+}
+} // namespace Core

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/health.h"
+#include "core/plan/plan.h"
+
+// Planners record here what a plan changes. For one guest, a later call replaces an earlier one.
+namespace Core
+{
+// An empty node means that the HA manager chooses.
+void expectStart(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &on);
+void expectRestart(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &on);
+void expectMigration(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &to);
+void expectStop(ActionPlan &plan, const QList<GuestView> &guests,
+                StoppedUntil until = StoppedUntil::Started);
+// Their HA manager is told to keep them stopped.
+void expectDisabled(ActionPlan &plan, const QList<GuestView> &guests);
+// They go down with their node and start nowhere else.
+void expectLoss(ActionPlan &plan, const QList<GuestView> &guests);
+void expectAnything(ActionPlan &plan, const QList<GuestView> &guests);
+// What the loss of its peer does to the guests that already run on `survivor`.
+void expectSideEffects(ActionPlan &plan, const NodeName &survivor, const ClusterSnapshot &snapshot);
+
+// How long each restarted guest is down, rounded to tens of seconds. Also adds a note.
+void expectOutage(ActionPlan &plan, const TimeRange &outage);
+// The same for a failover from `node`, if it has HA guests and the stack's times are known.
+void expectFailoverOutage(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
+} // namespace Core

@@ -1,0 +1,313 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/verbs/endstate.h"
+
+#include "core/model/clusterkind.h"
+#include "core/model/firstof.h"
+#include "core/model/membership.h"
+#include "core/model/nextfailure.h"
+#include "core/model/replicationjob.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+std::optional<std::chrono::milliseconds> justRead(const EvidenceRef & /*proof*/)
+{
+    return std::chrono::milliseconds(0);
+}
+
+// HA is already doing something with it, whatever the plan does.
+bool isInTransition(const GuestView &guest)
+{
+    if (guest.hosts.size() > 1 || !guest.movingTo.isEmpty() || guest.ownerLost)
+        return true;
+    if (!guest.service)
+        return false;
+    return guest.hosts.isEmpty() ? shouldRun(guest) : guest.service->state != ServiceState::Started;
+}
+
+class EndStatePredictor
+{
+public:
+    EndStatePredictor(const ActionPlan &plan, const ClusterSnapshot &snapshot)
+        : m_changes(plan.changes), m_verb(plan.verb.value_or(Verb{.kind = VerbKind::Identify})),
+          m_snapshot(snapshot), m_guests(guestsOf(snapshot))
+    {
+    }
+
+    EndState predict() const
+    {
+        EndState end;
+        for (const GuestView &guest : m_guests)
+            end.guests << guestState(guest);
+        for (const NodeName &node : nodesOf(m_snapshot))
+            end.nodes << nodeState(node);
+        countVotes(end);
+        const Health now = healthOnFreshFacts(m_snapshot);
+        end.service = {now.service, service(end, now.service)};
+        end.data = {now.data, data(now.data)};
+        end.failover = {now.nextFailure, failover(end, now.nextFailure)};
+        return end;
+    }
+
+private:
+    bool isAbout(Afterwards subject) const { return entryOf(m_verb.kind).afterwards == subject; }
+    bool changesReplication() const
+    {
+        return isAbout(Afterwards::Copies) || isAbout(Afterwards::SavedCopies);
+    }
+    bool changesHaRules() const
+    {
+        using enum VerbKind;
+        static const QList<VerbKind> verbs{FreezeService, ThawService,   RecoverService,
+                                           ManageGuest,   ReleaseGuest,  ClearBans,
+                                           ArmHa,         ActivateConfig};
+        return verbs.contains(m_verb.kind);
+    }
+    NodeName nodeThat(NodeChange change) const { return m_changes.nodes.key(change); }
+    bool nodeMayReturn() const
+    {
+        return !nodeThat(NodeChange::Joins).isEmpty()
+            || !nodeThat(NodeChange::ServesAgain).isEmpty()
+            || !nodeThat(NodeChange::Unpredicted).isEmpty();
+    }
+
+    GuestEndState guestState(const GuestView &guest) const;
+    GuestEndState changedGuestState(GuestEndState end, const GuestView &guest) const;
+    NodeEndState nodeState(const NodeName &node) const;
+    void countVotes(EndState &end) const;
+    std::optional<QList<GuestView>> guestsAfter(const EndState &end) const;
+    std::optional<Verdict> service(const EndState &end, const Verdict &now) const;
+    std::optional<Verdict> data(const Verdict &now) const;
+    std::optional<Verdict> failover(const EndState &end, const Verdict &now) const;
+    ClusterSnapshot withMemoryMoved(const EndState &end) const;
+
+    const PlannedChanges &m_changes;
+    const Verb m_verb;
+    const ClusterSnapshot &m_snapshot;
+    const QList<GuestView> m_guests;
+};
+
+GuestEndState EndStatePredictor::guestState(const GuestView &guest) const
+{
+    GuestEndState end{
+        .id = guest.id, .name = longGuestName(guest.id, guest.name), .before = guest.hosts};
+    const bool haIsUnsettled
+        = m_changes.othersUnpredicted || m_changes.recovers || !isAnyQuorate(m_snapshot);
+    const bool bootsWithNode = guest.hosts.isEmpty() && guest.startsAtBoot && nodeMayReturn();
+    if (m_changes.guests.contains(guest.id)) {
+        end = changedGuestState(end, guest);
+    } else if (isInTransition(guest) || (guest.highlyAvailable && haIsUnsettled) || bootsWithNode) {
+        end.runs = Presence::Unpredicted;
+    } else if (!guest.hosts.isEmpty()) {
+        end.runs = Presence::Present;
+        end.on = guest.hosts.first();
+    } else if (guest.state == GuestState::Stopped) {
+        end.runs = Presence::Absent;
+    }
+    // HA may move its guests back once a node, or its copy of the data, is usable again.
+    if (guest.highlyAvailable && (nodeMayReturn() || changesReplication()))
+        end.on = {};
+    return end;
+}
+
+GuestEndState EndStatePredictor::changedGuestState(GuestEndState end, const GuestView &guest) const
+{
+    const GuestChange change = m_changes.guests.value(guest.id);
+    end.change = change.kind;
+    if (change.kind == GuestChangeKind::Unpredicted || change.uncertain)
+        return end;
+    if (change.kind != GuestChangeKind::Stops) {
+        end.runs = Presence::Present;
+        end.on = change.to;
+        return end;
+    }
+    const bool mayStartAgain
+        = nodeMayReturn() && (change.until == StoppedUntil::NodeReturns || guest.highlyAvailable);
+    end.runs = mayStartAgain ? Presence::Unpredicted : Presence::Absent;
+    return end;
+}
+
+NodeEndState EndStatePredictor::nodeState(const NodeName &node) const
+{
+    NodeEndState end{.name = node};
+    if (m_changes.nodes.contains(node))
+        end.change = m_changes.nodes.value(node);
+    if (end.change == NodeChange::Joins)
+        end.member = Presence::Present;
+    else if (end.change == NodeChange::Leaves)
+        end.member = Presence::Absent;
+    else if (end.change != NodeChange::Unpredicted && !m_changes.recovers
+             && isAnyQuorate(m_snapshot) && !tellersOf(m_snapshot, &Machine::members).empty())
+        end.member = isListedAsMember(node, m_snapshot) ? Presence::Present : Presence::Absent;
+    return end;
+}
+
+// An activation verifies the votes of the new configuration itself.
+void EndStatePredictor::countVotes(EndState &end) const
+{
+    if (m_changes.recovers || isAbout(Afterwards::Versions)
+        || !nodeThat(NodeChange::Unpredicted).isEmpty())
+        return;
+    const NodeName joining = nodeThat(NodeChange::Joins);
+    for (const NodeEndState &node : std::as_const(end.nodes)) {
+        const Machine &machine = machineOf(m_snapshot, node.name);
+        if (node.member != Presence::Present || node.change == NodeChange::Joins
+            || !freshFact(machine, machine.quorum))
+            continue;
+        const std::optional<VotesLeft> votes
+            = votesLeft(node.name, {.node = nodeThat(NodeChange::Leaves)}, m_snapshot);
+        if (!votes)
+            continue;
+        end.voter = node.name;
+        end.votes = *votes;
+        if (!joining.isEmpty() && !isListedAsMember(joining, m_snapshot))
+            end.votes.left += votesOf(joining, machine, m_snapshot);
+        return;
+    }
+}
+
+// None: some guest that matters is not predicted.
+std::optional<QList<GuestView>> EndStatePredictor::guestsAfter(const EndState &end) const
+{
+    QList<GuestView> guests = m_guests;
+    for (qsizetype i = 0; i < guests.size(); ++i) {
+        GuestView &guest = guests[i];
+        const GuestEndState &after = end.guests[i];
+        if (after.runs == Presence::Unpredicted)
+            return std::nullopt;
+        if (!after.change)
+            continue;
+        const GuestChange change = m_changes.guests.value(guest.id);
+        const bool runs = after.runs == Presence::Present;
+        guest.hosts.clear();
+        if (runs)
+            guest.hosts << (change.to.isEmpty() ? guest.home : change.to);
+        guest.state = runs ? GuestState::Running : GuestState::Stopped;
+        guest.ownerLost = false;
+        if (!guest.service)
+            continue;
+        if (runs)
+            guest.service->owner = guest.hosts.first();
+        const ServiceState stopped
+            = change.disabled ? ServiceState::Disabled : ServiceState::Stopped;
+        guest.service->state = runs ? ServiceState::Started : stopped;
+        guest.service->told.clear();
+    }
+    return guests;
+}
+
+std::optional<Verdict> EndStatePredictor::service(const EndState &end, const Verdict &now) const
+{
+    if (changesHaRules() || m_verb.kind == VerbKind::DisarmHa || m_changes.recovers
+        || m_changes.othersUnpredicted)
+        return std::nullopt;
+    // Suspended I/O or a stopped clone decides the verdict; the guests say nothing about that.
+    const Verdict ofGuests = guestsVerdict(m_guests, m_snapshot);
+    if (now.state != VerdictState::Ok && !(ofGuests.headline == now.headline))
+        return std::nullopt;
+    for (auto one = m_changes.guests.cbegin(); one != m_changes.guests.cend(); ++one) {
+        if (one->kind == GuestChangeKind::Stops && !one->disabled
+            && !firstWith(m_guests, &GuestView::id, one.key()))
+            return Verdict{VerdictState::Bad,
+                           Message::tr("Stopped on every node: %1", {one->name})};
+    }
+    const std::optional<QList<GuestView>> guests = guestsAfter(end);
+    if (!guests)
+        return std::nullopt;
+    if (m_changes.guests.isEmpty())
+        return changesReplication() && now.state != VerdictState::Ok ? std::nullopt
+                                                                     : std::optional(now);
+    return guestsVerdict(*guests, m_snapshot);
+}
+
+std::optional<Verdict> EndStatePredictor::data(const Verdict &now) const
+{
+    if (!now.applies)
+        return now;
+    const bool membersChange = std::ranges::any_of(m_changes.nodes, [](NodeChange change) {
+        return change != NodeChange::StopsServing && change != NodeChange::ServesAgain;
+    });
+    // Replication jobs follow their guests, and Pacemaker runs DRBD as a resource.
+    const bool followsHa = replicationOf(m_snapshot).isEmpty()
+        || std::ranges::any_of(nodesOf(m_snapshot), [this](const NodeName &node) {
+                               return !kindOf(m_snapshot).keepsDrbdRole(node, m_snapshot).isEmpty();
+                           });
+    if (changesReplication() || membersChange || m_changes.recovers
+        || (followsHa && m_changes != PlannedChanges()))
+        return std::nullopt;
+    return now;
+}
+
+ClusterSnapshot EndStatePredictor::withMemoryMoved(const EndState &end) const
+{
+    ClusterSnapshot snapshot = m_snapshot;
+    const auto files = tellersOf(m_snapshot, &Machine::guestStorage);
+    const auto add = [&snapshot](const NodeName &node, qint64 bytes) {
+        const auto machine = snapshot.machines.find(node);
+        if (machine != snapshot.machines.end() && machine->capacity.value)
+            machine->capacity.value->freeMemory.value += bytes;
+    };
+    for (const GuestEndState &guest : end.guests) {
+        if (!guest.change || files.empty())
+            continue;
+        const qint64 memory
+            = files.front().told.settings.value(guest.id).memory.value_or(Bytes()).value;
+        add(guest.before.value(0), memory);
+        add(guest.on, -memory);
+    }
+    return snapshot;
+}
+
+std::optional<Verdict> EndStatePredictor::failover(const EndState &end, const Verdict &now) const
+{
+    const auto warning = [](Message headline) {
+        return Verdict{VerdictState::Warning, std::move(headline)};
+    };
+    if (const NodeName node = nodeThat(NodeChange::Leaves); !node.isEmpty())
+        return warning(Message::tr("%1 is not in the cluster", {node.text()}));
+    if (const NodeName node = nodeThat(NodeChange::StopsServing); !node.isEmpty())
+        return warning(Message::tr("No failover to %1", {node.text()}));
+    if (m_verb.kind == VerbKind::DisarmHa)
+        return warning(Message::tr("HA is disarmed: nothing is started elsewhere"));
+    if (nodeMayReturn() || changesReplication() || changesHaRules() || m_changes.recovers
+        || m_changes.othersUnpredicted || m_changes.failoverUnpredicted)
+        return std::nullopt;
+    if (m_changes.guests.isEmpty())
+        return now;
+    // A move reverses the direction of a replication job, and HA may choose the node of a start.
+    const bool isOpen = std::ranges::any_of(end.guests, [this](const GuestEndState &guest) {
+        return guest.change && guest.runs == Presence::Present
+            && (guest.on.isEmpty()
+                || !localDisksOf(guest.id, guest.on, m_snapshot).replicated.isEmpty());
+    });
+    const std::optional<QList<GuestView>> guests = guestsAfter(end);
+    if (!guests || isOpen)
+        return std::nullopt;
+    const ClusterSnapshot after = withMemoryMoved(end);
+    return nextFailureVerdict(failuresOf(after, replicationOf(after), *guests), justRead);
+}
+} // namespace
+
+EndState predictEndState(const ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    return EndStatePredictor(plan, snapshot).predict();
+}
+
+bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(tellersOf(snapshot, &Machine::members),
+                               [&node](const Teller<Members> &list) {
+                                   const Member *member = firstWith(list.told, &Member::name, node);
+                                   return member && member->state == MemberState::Member;
+                               });
+}
+
+Health healthOnFreshFacts(const ClusterSnapshot &snapshot)
+{
+    return healthOf(snapshot, justRead);
+}
+} // namespace Core

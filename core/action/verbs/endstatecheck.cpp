@@ -1,0 +1,162 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/verbs/endstatecheck.h"
+
+#include "core/action/steps/steps.h"
+#include "core/action/verbs/endstatetext.h"
+#include "core/model/clusterkind.h"
+#include "core/model/firstof.h"
+#include "core/model/verdicts.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto pollInterval = 1s;
+// Probes return at different moments, and the free memory may be 5 s old.
+constexpr int pollsUntilSettled = 7;
+constexpr qsizetype namedAtMost = 5;
+
+// Whether HA can still be expected to get the guest running.
+bool isOnItsWay(const GuestView &guest, const GuestEndState &expected,
+                const ClusterSnapshot &snapshot)
+{
+    if (expected.runs != Presence::Present || !guest.highlyAvailable)
+        return false;
+    if (!guest.movingTo.isEmpty())
+        return true;
+    if (!guest.hosts.isEmpty()) // recorded on a lost node until that is fenced
+        return guest.service && guest.service->state != ServiceState::Started;
+    if (!expected.change && !expected.on.isEmpty()) // nothing should have touched it
+        return false;
+    if (guest.service
+        && (guest.service->state == ServiceState::Failed
+            || guest.service->state == ServiceState::Disabled))
+        return false;
+    return std::ranges::any_of(nodesOf(snapshot), [&](const NodeName &node) {
+        return isListedAsMember(node, snapshot)
+            && kindOf(snapshot).recovery(guest, node, snapshot).fate != Fate::StaysDown;
+    });
+}
+
+Message whereItIs(const GuestView &guest)
+{
+    if (!guest.hosts.isEmpty())
+        return Message::tr("on %1", {listOf(guest.hosts, &NodeName::text)});
+    if (guest.service && guest.service->state == ServiceState::Failed)
+        return Message::tr("failed");
+    return guest.state == GuestState::Stopped ? Message::tr("stopped")
+                                              : Message::tr("in an unknown state");
+}
+
+bool isAsExpected(const GuestView &guest, const GuestEndState &expected)
+{
+    if (expected.runs == Presence::Present)
+        return expected.on.isEmpty() ? guest.hosts.size() == 1 : guest.hosts == QList{expected.on};
+    return expected.runs == Presence::Unpredicted || !expected.change || guest.hosts.isEmpty();
+}
+
+void compareGuests(QList<EndStateDifference> &found, const EndState &expected,
+                   const ClusterSnapshot &snapshot)
+{
+    const QList<GuestView> guests = guestsOf(snapshot);
+    for (const GuestEndState &one : expected.guests) {
+        const GuestView *seen = firstWith(guests, &GuestView::id, one.id);
+        const GuestView guest = seen ? *seen : GuestView{.id = one.id};
+        if (!isAsExpected(guest, one))
+            found.append({Message::tr("%1 is %2 instead of %3",
+                                      {one.name, MessageList{whereItIs(guest)},
+                                       MessageList{locationText(one)}}),
+                          isOnItsWay(guest, one, snapshot)});
+    }
+}
+
+void compareMembers(QList<EndStateDifference> &found, const EndState &expected,
+                    const ClusterSnapshot &snapshot)
+{
+    for (const NodeEndState &node : expected.nodes) {
+        const bool isMember = isListedAsMember(node.name, snapshot);
+        if (node.member == Presence::Present && !isMember)
+            found.append({Message::tr("%1 is not seen as a member", {node.name.text()})});
+        else if (node.change == NodeChange::Leaves && isMember) // until its token expires
+            found.append({Message::tr("%1 is still a member", {node.name.text()}),
+                          !answers(machineOf(snapshot, node.name))});
+    }
+    if (expected.voter.isEmpty())
+        return;
+    const QuorumState *quorum = freshFact(snapshot, expected.voter, &Machine::quorum);
+    if (!quorum)
+        found.append({Message::tr("%1 does not report its votes", {expected.voter.text()})});
+    else if (quorum->totalVotes < expected.votes.left)
+        found.append({Message::tr(
+            "the vote count on %1 is %2 instead of %3",
+            {expected.voter.text(), qint64(quorum->totalVotes), qint64(expected.votes.left)})});
+}
+
+// A verdict that was not good before may have causes that the plan does not touch.
+void compareVerdicts(QList<EndStateDifference> &found, const EndState &expected,
+                     const ClusterSnapshot &snapshot)
+{
+    const Health now = healthOnFreshFacts(snapshot);
+    const auto compare
+        = [&found](const VerdictEndState &verdict, const Verdict &actual, const Message &name) {
+              const bool staysGood = verdict.before.state == VerdictState::Ok && verdict.after
+                  && verdict.after->state == VerdictState::Ok;
+              if (staysGood && rank(actual.state) > rank(VerdictState::Unknown))
+                  found.append(
+                      {Message::tr("%1: %2", {MessageList{name}, MessageList{actual.headline}})});
+          };
+    compare(expected.service, now.service, Message::tr("Service"));
+    compare(expected.data, now.data, Message::tr("Data"));
+    compare(expected.failover, now.nextFailure, Message::tr("Failover"));
+}
+} // namespace
+
+EndStateDifference differenceFrom(const EndState &expected, const ClusterSnapshot &snapshot)
+{
+    QList<EndStateDifference> found;
+    compareGuests(found, expected, snapshot);
+    compareMembers(found, expected, snapshot);
+    if (found.isEmpty()) // otherwise the verdicts only repeat the cause
+        compareVerdicts(found, expected, snapshot);
+    if (found.isEmpty())
+        return {};
+    EndStateDifference all{found.first().text,
+                           std::ranges::all_of(found, &EndStateDifference::pending)};
+    const auto append = [&all](const Message &clause) {
+        all.text = Message::tr("%1; %2", {MessageList{all.text}, MessageList{clause}});
+    };
+    for (const EndStateDifference &next : found.mid(1, namedAtMost - 1))
+        append(next.text);
+    if (found.size() > namedAtMost)
+        append(message(QT_TRANSLATE_N_NOOP("Core", "%n more difference(s)"), {},
+                       int(found.size() - namedAtMost)));
+    return all;
+}
+
+Expected<void> awaitEndState(Shell &shell, const EndState &expected)
+{
+    Message previous;
+    for (int settledPolls = 0;;) {
+        const SnapshotPtr now = shell.freshSnapshot();
+        // An empty snapshot means that the wait was stopped or timed out.
+        const EndStateDifference difference = now->machines.isEmpty() && !previous.isEmpty()
+            ? EndStateDifference{previous}
+            : differenceFrom(expected, *now);
+        if (difference.text.isEmpty())
+            return {};
+        if (!(difference.text == previous))
+            shell.tell({difference.text, {}});
+        previous = difference.text;
+        settledPolls = difference.pending ? 0 : settledPolls + 1;
+        if (settledPolls >= pollsUntilSettled || !shell.sleepFor(pollInterval))
+            return unseen(
+                Message::tr("All steps ran, but the cluster is not in the predicted state: %1",
+                            {MessageList{difference.text}}));
+    }
+}
+} // namespace Core

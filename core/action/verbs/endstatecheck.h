@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/verbs/endstate.h"
+
+// Decides whether an action is done: the whole cluster must have reached the predicted state.
+namespace Core
+{
+struct EndStateDifference {
+    Message text; // empty: the state is reached
+    bool pending = false; // HA is still working on all that differs
+};
+// A guest that starts, a node that joins and a verdict that improves are not differences.
+EndStateDifference differenceFrom(const EndState &expected, const ClusterSnapshot &snapshot);
+
+constexpr std::chrono::minutes endStateTakes{6}; // a failover on Proxmox VE needs up to 3 minutes
+// Waits while HA is working, and for a few polls otherwise. The error names the difference.
+Expected<void> awaitEndState(Shell &shell, const EndState &expected);
+} // namespace Core

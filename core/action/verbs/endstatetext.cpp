@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/verbs/endstatetext.h"
+
+#include "core/action/steps/steps.h"
+
+namespace Core
+{
+namespace
+{
+Message notPredicted()
+{
+    return Message::tr("not predicted");
+}
+
+void appendGuestRows(QList<EndStateRow> &rows, const EndState &end)
+{
+    int unchanged = 0;
+    int open = 0;
+    for (const GuestEndState &guest : end.guests) {
+        if (!guest.change) {
+            ++(guest.runs == Presence::Unpredicted ? open : unchanged);
+            continue;
+        }
+        const Message before = guest.before.isEmpty()
+            ? Message::tr("not running")
+            : Message::tr("on %1", {listOf(guest.before, &NodeName::text)});
+        rows.append({message("%1", {guest.name}), before, locationText(guest)});
+    }
+    if (unchanged > 0)
+        rows.append({message(QT_TRANSLATE_N_NOOP("Core", "%n other guest(s)"), {}, unchanged),
+                     {},
+                     Message::tr("neither stopped nor started")});
+    if (open > 0)
+        rows.append({message(QT_TRANSLATE_N_NOOP("Core", "%n other guest(s)"), {}, open),
+                     {},
+                     notPredicted()});
+}
+
+Message membersText(const EndState &end)
+{
+    QStringList members;
+    QStringList open;
+    for (const NodeEndState &node : end.nodes) {
+        if (node.member != Presence::Absent)
+            (node.member == Presence::Present ? members : open) << node.name.text();
+    }
+    const QString names = members.join(QStringLiteral(", "));
+    if (open.isEmpty())
+        return members.isEmpty() ? Message::tr("no member") : message("%1", {names});
+    if (members.isEmpty())
+        return notPredicted();
+    return Message::tr("%1 (not predicted: %2)", {names, open.join(QStringLiteral(", "))});
+}
+
+EndStateRow verdictRow(const Message &name, const VerdictEndState &verdict)
+{
+    if (!verdict.after)
+        return {name, verdict.before.headline, notPredicted()};
+    return {name, verdict.before.headline, verdict.after->headline,
+            verdict.after->applies ? verdict.after->state : VerdictState::Unknown};
+}
+} // namespace
+
+Message locationText(const GuestEndState &guest)
+{
+    switch (guest.runs) {
+    case Presence::Present:
+        return guest.on.isEmpty() ? Message::tr("running on either node")
+                                  : Message::tr("on %1", {guest.on.text()});
+    case Presence::Absent:
+        return Message::tr("stopped");
+    case Presence::Unpredicted:
+        break;
+    }
+    return notPredicted();
+}
+
+QList<EndStateRow> rowsOf(const EndState &end)
+{
+    QList<EndStateRow> rows;
+    appendGuestRows(rows, end);
+    rows.append({Message::tr("Members"), {}, membersText(end)});
+    rows.append({Message::tr("Votes"),
+                 {},
+                 end.voter.isEmpty()
+                     ? notPredicted()
+                     : Message::tr("%1 (quorum needs %2)",
+                                   {qint64(end.votes.left), qint64(end.votes.needed)})});
+    rows << verdictRow(Message::tr("Service"), end.service)
+         << verdictRow(Message::tr("Data"), end.data)
+         << verdictRow(Message::tr("Failover"), end.failover);
+    return rows;
+}
+} // namespace Core

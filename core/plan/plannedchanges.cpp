@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/plan/plannedchanges.h"
+
+#include <algorithm>
+#include <map>
+
+namespace Core
+{
+namespace
+{
+constexpr qsizetype namedAtMost = 10;
+
+Harm harmOf(GuestChangeKind kind)
+{
+    switch (kind) {
+    case GuestChangeKind::Stops:
+        return Harm::Down;
+    case GuestChangeKind::Restarts:
+        return Harm::Outage;
+    case GuestChangeKind::Migrates:
+        return Harm::Pause;
+    case GuestChangeKind::Starts:
+    case GuestChangeKind::Unpredicted:
+        break;
+    }
+    return Harm::None;
+}
+
+Message nameList(QStringList names)
+{
+    names.sort();
+    const QString first = names.mid(0, namedAtMost).join(QStringLiteral(", "));
+    if (names.size() <= namedAtMost)
+        return message("%1", {first});
+    return message(QT_TRANSLATE_N_NOOP("Core", "%1 and %n more"), {first},
+                   int(names.size() - namedAtMost));
+}
+
+Message stopText(StoppedUntil until, const MessageList &names)
+{
+    switch (until) {
+    case StoppedUntil::NodeReturns:
+        return Message::tr("Down until the node is back: %1", {names});
+    case StoppedUntil::ClusterStarts:
+        return Message::tr("Down until the cluster is started again: %1", {names});
+    case StoppedUntil::CopyDecision:
+        return Message::tr("Down until the saved copy is restored or dropped: %1", {names});
+    case StoppedUntil::Started:
+        break;
+    }
+    return Message::tr("Stopped, and started nowhere: %1", {names});
+}
+
+Message restartText(const NodeName &to, const MessageList &names,
+                    const std::optional<TimeRange> &outage)
+{
+    const Message text = to.isEmpty() ? Message::tr("Restarted: %1", {names})
+                                      : Message::tr("Restarted on %2: %1", {names, to.text()});
+    if (!outage)
+        return text;
+    return Message::tr("%1 (down for about %2 to %3)",
+                       {MessageList{text}, outage->least, outage->most});
+}
+
+Message changeText(const GuestChange &change, const MessageList &names,
+                   const std::optional<TimeRange> &outage)
+{
+    switch (change.kind) {
+    case GuestChangeKind::Stops:
+        return stopText(change.until, names);
+    case GuestChangeKind::Restarts:
+        return restartText(change.to, names, outage);
+    case GuestChangeKind::Migrates:
+        return Message::tr("Migrated live to %2, without an outage: %1", {names, change.to.text()});
+    case GuestChangeKind::Starts:
+        return Message::tr("Started: %1", {names});
+    case GuestChangeKind::Unpredicted:
+        break;
+    }
+    return Message::tr("HA may start or move: %1", {names});
+}
+} // namespace
+
+Impact impactOf(const PlannedChanges &changes)
+{
+    using Group = std::tuple<GuestChangeKind, StoppedUntil, NodeName>;
+    std::map<Group, QStringList, std::greater<>> groups;
+    Impact impact;
+    for (const GuestChange &change : changes.guests) {
+        const NodeName to = change.kind == GuestChangeKind::Starts ? NodeName() : change.to;
+        groups[{change.kind, change.until, to}] << change.name;
+        impact.harm = std::max(impact.harm, harmOf(change.kind));
+    }
+    const auto append = [&impact](const Message &sentence) {
+        impact.text = impact.text.isEmpty()
+            ? sentence
+            : Message::tr("%1. %2", {MessageList{impact.text}, MessageList{sentence}});
+    };
+    for (const auto &[group, names] : groups) {
+        const auto &[kind, until, to] = group;
+        append(changeText({.kind = kind, .to = to, .until = until}, {nameList(names)},
+                          changes.outage));
+    }
+    if (changes.othersUnpredicted)
+        append(Message::tr("The effect on other resources is not predicted"));
+    else if (groups.empty())
+        append(Message::tr("No running guest is affected"));
+    if (changes.recovers)
+        append(Message::tr("HA starts the guests that are down"));
+    return impact;
+}
+} // namespace Core

@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/foretold.h"
+
+#include <QMap>
+
+// What a plan changes. Everything that it does not list is expected to stay as it is.
+namespace Core
+{
+enum class GuestChangeKind : quint8 { Unpredicted, Starts, Migrates, Restarts, Stops };
+enum class StoppedUntil : quint8 { Started, NodeReturns, ClusterStarts, CopyDecision };
+
+struct GuestChange {
+    GuestChangeKind kind = GuestChangeKind::Unpredicted;
+    QString name;
+    NodeName to = {}; // empty: the HA manager chooses, or the guest stops
+    StoppedUntil until = StoppedUntil::Started;
+    bool disabled = false; // its HA manager is told to keep it stopped
+    bool uncertain = false; // the worse of two possible outcomes, so it is not verified
+    friend bool operator==(const GuestChange &, const GuestChange &) = default;
+};
+
+enum class NodeChange : quint8 {
+    Unpredicted, // it goes down, and the plan does not wait for its return
+    Leaves,
+    Joins, // for the first time, or again after a restart
+    StopsServing, // it stays a member, but HA starts nothing there
+    ServesAgain,
+};
+
+struct PlannedChanges {
+    QMap<int, GuestChange> guests;
+    QMap<NodeName, NodeChange> nodes;
+    std::optional<TimeRange> outage; // of each guest that restarts; none: no estimate
+    bool othersUnpredicted = false; // the HA guests that are not listed may change too
+    bool recovers = false; // HA resumes its work and starts stopped guests
+    bool failoverUnpredicted = false;
+    friend bool operator==(const PlannedChanges &, const PlannedChanges &) = default;
+};
+
+// What the users of the guests notice.
+enum class Harm : quint8 {
+    None,
+    Pause, // less than a second
+    Outage, // guests stop, and start again by themselves
+    Down, // guests stop, and stay stopped
+};
+struct Impact {
+    Harm harm = Harm::None; // the worst for any guest
+    Message text; // every change, the worst first
+};
+Impact impactOf(const PlannedChanges &changes);
+} // namespace Core

@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerimpact.h"
+
+#include "core/action/steps/steps.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+// With the promoted role of a cloned group, which is a guest under the clone's name.
+Placements placementsWithRoles(const PacemakerStatus &status)
+{
+    Placements placements = placementsOf(status);
+    for (const PacemakerResource &guest : guestResources(status)) {
+        if (!placements.contains(guest.id))
+            placements[guest.id].nodes
+                = guest.nodes.isEmpty() ? QStringList() : QStringList{guest.nodes.first().text()};
+    }
+    return placements;
+}
+
+// For a promoted resource only the promoted role counts. None: it stays as it is.
+std::optional<GuestChange> changeOf(const QString &name, const Placement &before,
+                                    const Placement &after, const PacemakerTrial &trial)
+{
+    const auto among = [&](const QStringList &ids) {
+        return std::ranges::any_of(
+            resourcesNamed(name, trial.basis),
+            [&ids](const PacemakerResource &one) { return ids.contains(baseId(one.id)); });
+    };
+    const bool byRole = !before.promoted.isEmpty() || !after.promoted.isEmpty();
+    const QStringList &was = byRole ? before.promoted : before.nodes;
+    const QStringList &will = byRole ? after.promoted : after.nodes;
+    // An unpromoted instance is not the running guest, so no node is expected for it.
+    const bool isGuest = byRole || !trial.basis.promotableClones.contains(name);
+    const NodeName to(isGuest && will.size() == 1 ? will.first() : QString());
+    const bool stays
+        = std::ranges::any_of(was, [&will](const QString &node) { return will.contains(node); });
+    if (was.isEmpty() && will.isEmpty())
+        return std::nullopt;
+    if (will.isEmpty())
+        return GuestChange{.kind = GuestChangeKind::Stops, .name = name};
+    if (was.isEmpty())
+        return GuestChange{.kind = GuestChangeKind::Starts, .name = name, .to = to};
+    if (!stays && among(trial.change.migrated))
+        return GuestChange{.kind = GuestChangeKind::Migrates, .name = name, .to = to};
+    if (!stays || among(trial.change.restarted))
+        return GuestChange{.kind = GuestChangeKind::Restarts, .name = name, .to = to};
+    return std::nullopt;
+}
+
+} // namespace
+
+void expectSimulatedChanges(ActionPlan &plan, const PacemakerTrial &trial,
+                            const QStringList &meantToStop)
+{
+    const Placements before = placementsWithRoles(trial.basis);
+    const Placements interim = placementsWithRoles(trial.change.atFirst());
+    const Placements after = placementsWithRoles(trial.change.after);
+    plan.changes.guests.clear();
+    plan.changes.othersUnpredicted = false;
+    QStringList unsettled;
+    for (auto one = before.cbegin(); one != before.cend(); ++one) {
+        const QString &name = one.key();
+        std::optional<GuestChange> change = changeOf(name, *one, after.value(name), trial);
+        const std::optional<GuestChange> first = changeOf(name, *one, interim.value(name), trial);
+        if (change != first) {
+            unsettled << name;
+            if (!change || (first && first->kind > change->kind))
+                change = first;
+        }
+        if (!change)
+            continue;
+        change->disabled = meantToStop.contains(name);
+        change->uncertain = unsettled.contains(name);
+        plan.changes.guests.insert(numberOfName(name), *change);
+        // The node-loss simulations at hand do not include a resource that was stopped.
+        if (change->kind == GuestChangeKind::Starts)
+            plan.changes.failoverUnpredicted = true;
+    }
+    if (!unsettled.isEmpty())
+        warn(plan, "impact.unsettled",
+             Message::tr("Pacemaker changes its decision for %1 at its next recheck. The plan "
+                         "shows the worse of the two outcomes.",
+                         {unsettled.join(QStringLiteral(", "))}));
+}
+
+void describeSimulatedChanges(ActionPlan &plan, const QString &subject)
+{
+    QMap<GuestChangeKind, QStringList> names;
+    QStringList unasked;
+    for (const GuestChange &guest : std::as_const(plan.changes.guests)) {
+        const bool arrives = !guest.to.isEmpty() && guest.kind != GuestChangeKind::Starts;
+        names[guest.kind] << (arrives ? guest.name + QStringLiteral(" → ") + guest.to.text()
+                                      : guest.name);
+        if (guest.kind == GuestChangeKind::Stops && !guest.disabled)
+            unasked << guest.name;
+    }
+    const auto report = [&](Severity severity, const char *id, const char *text, QStringList list) {
+        list.sort();
+        if (!list.isEmpty())
+            addFinding(plan, severity, id, message(text, {list.join(QStringLiteral(", "))}));
+    };
+    report(Severity::Warning, "impact.stopped",
+           QT_TRANSLATE_NOOP("Core", "Stopped, and started nowhere: %1"),
+           names.value(GuestChangeKind::Stops));
+    report(Severity::Warning, "impact.moved",
+           QT_TRANSLATE_NOOP("Core", "Restarted, with an outage: %1"),
+           names.value(GuestChangeKind::Restarts));
+    report(Severity::Error, "impact.unasked",
+           QT_TRANSLATE_NOOP("Core", "This causes a lasting outage that you did not request: %1"),
+           unasked);
+    if (!unasked.isEmpty())
+        plan.confirmation = {ConfirmationKind::TypeName, subject, true};
+}
+} // namespace Core

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/pacemakersimulation.h"
+#include "core/plan/plan.h"
+
+// Derives a plan's changes from crm_simulate's result.
+namespace Core
+{
+// Replaces the provisional changes. `meantToStop`: by displayName(), what the user asked to stop.
+void expectSimulatedChanges(ActionPlan &plan, const PacemakerTrial &trial,
+                            const QStringList &meantToStop);
+// Warns of each outage. A stop that was not requested must be confirmed by typing `subject`.
+void describeSimulatedChanges(ActionPlan &plan, const QString &subject);
+} // namespace Core

@@ -1,0 +1,244 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/verbs/endstatecheck.h"
+
+#include "core/action/verbs/endstatetext.h"
+#include "core/model/firstof.h"
+#include "tests/testmain.h"
+#include "tests/unit/actionrig.h"
+#include "tests/unit/drbdsample.h"
+#include "tests/unit/provensample.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+using Sample::node;
+
+namespace
+{
+constexpr qint64 gibibyte = 1LL << 30;
+const Verb moveOf102{.kind = VerbKind::Migrate, .target = node(1), .vmid = 102};
+
+// 100 and 101 run on node1, 102 on node2; each has 1 GiB.
+ClusterSnapshot protectedPair()
+{
+    ClusterSnapshot s = Sample::proven();
+    Sample::addRgmanager(s);
+    s.machines[node(2)].configuration = s.machines[node(1)].configuration;
+    return s;
+}
+
+// `host` 0: no process anywhere.
+void place(ClusterSnapshot &s, int guest, int host, ServiceState state = ServiceState::Started)
+{
+    for (const int id : {1, 2}) {
+        Machine &machine = s.machines[node(id)];
+        QList<int> &running = machine.running.value->ids;
+        running.removeAll(guest);
+        if (id == host)
+            running << guest;
+        HaService &service = machine.ha.value->services[guest - 100];
+        service.state = state;
+        if (host != 0)
+            service.owner = node(host);
+    }
+}
+
+ClusterSnapshot afterMoveOf102()
+{
+    ClusterSnapshot s = protectedPair();
+    place(s, 102, 1);
+    return s;
+}
+
+EndState endOf(const Verb &verb, const ClusterSnapshot &s = protectedPair())
+{
+    return predictEndState(planVerb(verb, s), s);
+}
+
+QString afterwards(const EndState &end, const QString &subject)
+{
+    for (const EndStateRow &row : rowsOf(end)) {
+        if (logText(row.subject) == subject)
+            return logText(row.after);
+    }
+    return {};
+}
+
+QString differenceAfter(const Verb &verb, const ClusterSnapshot &actual)
+{
+    return logText(differenceFrom(endOf(verb), actual).text);
+}
+
+// Returns the given states one after the other, and then stays in the last.
+class ChangingCluster : public Shell
+{
+public:
+    explicit ChangingCluster(QList<ClusterSnapshot> states) : m_states(std::move(states)) { }
+
+    Expected<CommandOutput> run(const NodeName &, const Command &) override
+    {
+        return CommandOutput();
+    }
+    Expected<PowerState> power(const BmcWay &) override { return PowerState::Unknown; }
+    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
+    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    SnapshotPtr freshSnapshot() override
+    {
+        return std::make_shared<const ClusterSnapshot>(m_states.size() > 1 ? m_states.takeFirst()
+                                                                           : m_states.first());
+    }
+    bool sleepFor(std::chrono::milliseconds time) override
+    {
+        return (waited += time) < endStateTakes;
+    }
+    void tell(const StepProgress &) override { }
+
+    std::chrono::milliseconds waited{0};
+
+private:
+    QList<ClusterSnapshot> m_states;
+};
+} // namespace
+
+class TstEndState : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aMigrationMovesOneGuestAndLeavesTheRest()
+    {
+        const EndState end = endOf(moveOf102);
+        QCOMPARE(afterwards(end, u"102"_s), u"on node1"_s);
+        QCOMPARE(logText(rowsOf(end).at(1).after), u"neither stopped nor started"_s);
+        QCOMPARE(afterwards(end, u"Members"_s), u"node1, node2"_s);
+        QCOMPARE(afterwards(end, u"Votes"_s), u"3 (quorum needs 2)"_s);
+        QCOMPARE(afterwards(end, u"Failover"_s), u"Ready"_s);
+        QCOMPARE(differenceAfter(moveOf102, afterMoveOf102()), QString());
+    }
+
+    // 100 and 101 share r1, so afterwards both nodes write to it.
+    void aMigrationThatWeakensTheFailoverSaysSo()
+    {
+        const EndState end = endOf({.kind = VerbKind::Migrate, .target = node(2), .vmid = 100});
+        QCOMPARE(end.failover.before.state, VerdictState::Ok);
+        QCOMPARE(end.failover.after.value_or(Verdict()).state, VerdictState::Warning);
+        QVERIFY(afterwards(end, u"Failover"_s).contains(u"guests of both nodes write to r1"));
+    }
+
+    void memoryMovesWithTheGuest()
+    {
+        ClusterSnapshot s = protectedPair();
+        s.machines[node(2)].capacity.value->freeMemory = Bytes{2 * gibibyte};
+        QCOMPARE(afterwards(endOf(moveOf102, s), u"Failover"_s), u"Ready"_s);
+    }
+
+    void maintenanceTakesAMemberAndItsVote()
+    {
+        ActionPlan plan;
+        plan.verb = Verb{VerbKind::Maintenance, node(1)};
+        plan.changes.nodes.insert(node(1), NodeChange::Leaves);
+        const EndState end = predictEndState(plan, protectedPair());
+        QCOMPARE(afterwards(end, u"Members"_s), u"node2"_s);
+        QCOMPARE(afterwards(end, u"Votes"_s), u"2 (quorum needs 2)"_s);
+        QCOMPARE(afterwards(end, u"Failover"_s), u"node1 is not in the cluster"_s);
+        QCOMPARE(logText(differenceFrom(end, protectedPair()).text), u"node1 is still a member"_s);
+    }
+
+    void unknownMembersAreNotPredictedAsAbsent()
+    {
+        ClusterSnapshot s = protectedPair();
+        for (const int id : {1, 2})
+            s.machines[node(id)].members = {};
+        QCOMPARE(afterwards(endOf({VerbKind::Identify, node(1)}, s), u"Members"_s),
+                 u"not predicted"_s);
+    }
+
+    void theImpactNamesEveryKindOfHarm()
+    {
+        ClusterSnapshot s = protectedPair();
+        s.machines[node(1)].running.value->ids << 103;
+        const Impact impact = planVerb({VerbKind::Fence, node(1)}, s).impact();
+        QCOMPARE(impact.harm, Harm::Down);
+        QVERIFY2(logText(impact.text)
+                     .startsWith(u"Stopped, and started nowhere: 103. Restarted on node2: 100, 101 "
+                                 u"(down for about "),
+                 qPrintable(logText(impact.text)));
+    }
+
+    void aRequestedStopKeepsTheServiceVerdictGood()
+    {
+        const EndState end = endOf({.kind = VerbKind::DisableService, .vmid = 101});
+        QCOMPARE(afterwards(end, u"101"_s), u"stopped"_s);
+        QCOMPARE(end.service.after.value_or(Verdict()).state, VerdictState::Ok);
+    }
+
+    void anotherGuestThatStopsIsADifference()
+    {
+        ClusterSnapshot s = afterMoveOf102();
+        place(s, 100, 0, ServiceState::Stopped);
+        QCOMPARE(differenceAfter(moveOf102, s), u"100 is stopped instead of on node1"_s);
+    }
+
+    void aLostVoteIsADifference()
+    {
+        ClusterSnapshot s = afterMoveOf102();
+        Sample::loseThirdVote(s);
+        QCOMPARE(differenceAfter(moveOf102, s), u"the vote count on node1 is 2 instead of 3"_s);
+    }
+
+    void aVerdictThatTurnsBadIsADifference()
+    {
+        ClusterSnapshot s = afterMoveOf102();
+        Sample::drbd(s, 1, 2).disk = DiskState::Diskless;
+        QVERIFY(differenceAfter(moveOf102, s).startsWith(u"Data: r2"));
+    }
+
+    void aFenceWaitsForTheRestarts()
+    {
+        ClusterSnapshot recovering = protectedPair();
+        place(recovering, 100, 0, ServiceState::Starting);
+        QList<ClusterSnapshot> states(60, recovering);
+        ChangingCluster cluster(states << protectedPair());
+        QVERIFY(awaitEndState(cluster, endOf({VerbKind::Fence, node(1)})));
+        QCOMPARE(cluster.waited, std::chrono::minutes(1));
+    }
+
+    void aFailedRestartEndsTheWaitWithinTenSeconds()
+    {
+        ClusterSnapshot failed = protectedPair();
+        place(failed, 100, 0, ServiceState::Failed);
+        ChangingCluster cluster({failed});
+        const Expected<void> reached = awaitEndState(cluster, endOf({VerbKind::Fence, node(1)}));
+        QVERIFY(!reached);
+        QVERIFY(logText(reached.error().what)
+                    .endsWith(u"100 is failed instead of running on either node"));
+        QVERIFY(cluster.waited < std::chrono::seconds(10));
+    }
+
+    void anActionWhoseStepsSucceedIsNotDoneWhileAGuestIsMissing()
+    {
+        ActionTests::Rig rig;
+        std::atomic_bool sent = false;
+        rig.reach.picture = [&sent] {
+            ClusterSnapshot s = protectedPair();
+            if (sent)
+                place(s, 102, 0, ServiceState::Stopped);
+            return s;
+        };
+        rig.plan.verb = Verb{VerbKind::Identify, node(1)};
+        rig.plan.steps = {ActionTests::step({}, [&sent](Shell &) {
+            sent = true;
+            return Expected<void>();
+        })};
+        const ActionRunPtr run = rig.start();
+        QVERIFY(ActionTests::Rig::over(run));
+        const Outcome outcome = run->outcome().value_or(Outcome());
+        QCOMPARE(outcome.kind, OutcomeKind::NotConfirmed);
+        QVERIFY(logText(outcome.error.value_or(Error()).what)
+                    .endsWith(u"102 is stopped instead of on node2"));
+    }
+};
+
+BINOME_TEST(TstEndState)
+#include "tst_endstate.moc"
