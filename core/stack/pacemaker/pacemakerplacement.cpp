@@ -138,7 +138,8 @@ std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeNam
 {
     const Scenario scenario = scenarioOn(survivor, snapshot);
     const QString name = guest.name.text();
-    if (!scenario.simulation)
+    // A resource that has already failed is the Service verdict's matter.
+    if (!scenario.simulation || hostsOf(name, *scenario.now).isEmpty())
         return std::nullopt;
     if (hostsAfter(name, *scenario.simulation).isEmpty())
         return fateOf(Fate::StaysDown,
@@ -162,7 +163,7 @@ QList<Consequence> predictOtherLosses(const NodeName &survivor, const ClusterSna
         return entry(VerdictState::Unknown, missingSimulation(survivor, snapshot));
     Placements before = placementsOf(*scenario.now);
     for (const PacemakerResource &guest : guestResources(*scenario.now)) {
-        if (!guest.nodes.isEmpty())
+        if (!guest.nodes.isEmpty() && !guest.failed)
             before.remove(guest.id);
     }
     const QList<Placements> outcomes{placementsOf(scenario.simulation->after),

@@ -70,6 +70,26 @@ private slots:
         QCOMPARE(fateOf(u"db-clone"_s, predicted(snapshot)).to, n2);
     }
 
+    void aFailedResourceOnTheSurvivorIsNotBlamedOnTheFailover()
+    {
+        const QByteArray web
+            = R"(<resource id="web" resource_agent="ocf:pacemaker:Dummy" role="Started" active="true" orphaned="false" )";
+        Outputs outputs;
+        outputs.replace(web + R"(blocked="false" managed="true" failed="false")",
+                        web + R"(blocked="true" managed="false" failed="true")");
+        QCOMPARE(fateOf(u"web"_s, predicted(outputs.snapshot())).fate, Fate::GoesOn);
+    }
+
+    void losingTheLastWorkingInstanceOfACloneIsNotGreen()
+    {
+        const QByteArray promoted = R"(role="Promoted" active="true" orphaned="false" )";
+        Outputs outputs;
+        outputs.replace(promoted + R"(blocked="false" managed="true" failed="false")",
+                        promoted + R"(blocked="true" managed="false" failed="true")");
+        QCOMPARE(predicted(outputs.snapshot(), {{FailureKind::Hang, n2}}).state,
+                 VerdictState::Warning);
+    }
+
     void aDependentOnTheSurvivorRestartsToo()
     {
         QCOMPARE(fateOf(u"web"_s, predicted(Outputs().snapshot())).fate, Fate::Restarts);
