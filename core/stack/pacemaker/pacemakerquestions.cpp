@@ -123,6 +123,7 @@ Probe predictionsProbe(const Probe &monitor, const MachineContext &context)
     probe.timeout = 20s;
     probe.outputCap = simulationOutputCap;
     probe.channel = ProbeChannel::Heavy;
+    probe.follows = monitor.id;
     probe.traces = {.files = monitor.traces.files, .stands = 200s, .whole = monitor.traces.whole};
     probe.facts = factsBy<parsePacemakerPredictions>;
     probe.refusal = QT_TRANSLATE_NOOP("Core", "crm_simulate failed on %1");

@@ -100,6 +100,7 @@ private slots:
     void whatIsNotThereIsNotAsked();
     void whatMovedIsAskedAtOnce_data();
     void whatMovedIsAskedAtOnce();
+    void whatFollowsIsAskedAtOnce_data();
     void whatFollowsIsAskedAtOnce();
     void clockOffsetFromSecondsAndFractions_data();
     void clockOffsetFromSecondsAndFractions();
@@ -354,9 +355,17 @@ void TstMachineProbes::whatMovedIsAskedAtOnce()
     QVERIFY2(since.elapsed() < 3800, qPrintable(QString::number(since.elapsed())));
 }
 
+void TstMachineProbes::whatFollowsIsAskedAtOnce_data()
+{
+    QTest::addColumn<ProbeChannel>("channel");
+    QTest::newRow("same channel") << ProbeChannel::Fast;
+    QTest::newRow("another channel") << ProbeChannel::Heavy;
+}
+
 void TstMachineProbes::whatFollowsIsAskedAtOnce()
 {
-    const auto follower = std::make_shared<Attentive>(u"follower"_s, ProbeChannel::Fast);
+    QFETCH(const ProbeChannel, channel);
+    const auto follower = std::make_shared<Attentive>(u"follower"_s, channel);
     follower->follows = ProbeId(u"first"_s);
     follower->period = 1h;
     Asked asked(
@@ -368,8 +377,9 @@ void TstMachineProbes::whatFollowsIsAskedAtOnce()
     for (const QString &file : {u"/first"_s, u"/follower"_s})
         asked.files.write(file, "up 2\n");
     const auto changed = [&](const QString &id) {
-        const ProbeResult &last = asked.results.last();
-        return last.probe.text() == id && last.output == "up 2\n";
+        return std::ranges::any_of(asked.results, [&id](const ProbeResult &result) {
+            return result.probe.text() == id && result.output == "up 2\n";
+        });
     };
     QVERIFY(asked.within(20'000, [&] { return changed(u"first"_s); }));
     QTRY_VERIFY(changed(u"follower"_s)); // nobody looks what is due

@@ -135,7 +135,7 @@ void TstProviders::scriptsAreOfTheRightChannel()
             const bool mayHang = probe.channel == ProbeChannel::Heavy;
             QVERIFY(probe.script.isEmpty() != probe.file.isEmpty());
             const bool rare = probe.period >= std::chrono::seconds(60);
-            QCOMPARE(mayHang, rare && !probe.follows); // that one stands on the same channel
+            QVERIFY(mayHang == rare || (rare && probe.follows)); // a follower may be quick
             if (probe.channel == ProbeChannel::Fast && !probe.follows
                 && probe.period > std::chrono::seconds(1))
                 slowOnFast << probe.id.text();
