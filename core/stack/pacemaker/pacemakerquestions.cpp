@@ -19,9 +19,10 @@ const QString cib = QStringLiteral("/var/lib/pacemaker/cib/cib.xml");
 
 // 102 (CRM_EX_DISCONNECT) says in the same words that Pacemaker does not run here. Before 2.0.3
 // there is another option for it, and an unknown one gives help, with 0 as its exit status.
+// The time of the query is removed, so that the output changes only when the cluster does.
 constexpr auto monitorScript = R"(t=$(crm_mon --output-as=xml -1); s=$?
 case $t in *'<pacemaker-result'*) ;; *) exec crm_mon --as-xml;; esac
-printf '%s\n' "$t"
+printf '%s\n' "$t" | sed 's,<last_update [^>]*>,<last_update/>,; s/ last_updated="[^"]*"//'
 [ $s = 102 ] || exit $s
 )";
 
@@ -112,7 +113,7 @@ QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &
             derived(running, here(runningOn)), derived(running, here(namedGuests))};
 }
 
-// Runs again whenever Pacemaker logs something, which it does for every change of the CIB.
+// Runs when crm_mon's output changes, and once a period if Pacemaker has logged anything.
 Probe predictionsProbe(const Probe &monitor, const MachineContext &context)
 {
     Probe probe;
