@@ -253,8 +253,7 @@ void TstDrbdPlan::theVerificationTellsWhatItFound()
     QVERIFY2(!plan.blocked(), words(plan).constData());
     FakeShell shell(s);
     shell.beforeLook = [](FakeShell &to) {
-        const QString r1 = QStringLiteral("r1");
-        DrbdPeer &seen = to.side(node(1), r1).peers.first();
+        DrbdPeer &seen = to.side(node(1), QStringLiteral("r1")).peers.first();
         seen.connection = to.looks < 5 ? DrbdConnection::VerifyS : DrbdConnection::Connected;
         if (to.looks < 8)
             return;
@@ -282,10 +281,10 @@ void TstDrbdPlan::drbd9CountsWhatItFound()
     setRelease(s, QStringLiteral("9"));
     FakeShell shell(s);
     shell.beforeLook = [](FakeShell &to) {
-        DrbdResource &r1 = to.side(node(1), QStringLiteral("r1"));
+        DrbdResource &own = to.side(node(1), QStringLiteral("r1"));
         const bool runs = to.looks < 5;
-        r1.peers.first().connection = runs ? DrbdConnection::VerifyS : DrbdConnection::Connected;
-        r1.counters.outOfSync = Bytes{runs ? 4096 : 131'072};
+        own.peers.first().connection = runs ? DrbdConnection::VerifyS : DrbdConnection::Connected;
+        own.counters.outOfSync = Bytes{runs ? 4096 : 131'072};
     };
     const ActionPlan plan = planDrbd(verb(VerbKind::Verify), s);
     QCOMPARE(plan.steps.back().info.preview, QStringLiteral("drbdsetup status r1"));
