@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/drbd/drbdpair.h"
 #include "core/action/engine/actionrunner.h"
 #include "core/action/steps/guestplan.h"
 #include "core/model/savedcopies.h"
@@ -72,7 +73,14 @@ void TstRepair::cleanup()
 
 bool TstRepair::split(const QString &resource) const
 {
-    const auto split = Core::splitBrainOf(*m_lab->snapshot(), Core::ResourceName(resource));
+    const Core::SnapshotPtr now = m_lab->snapshot();
+    const Core::ResourceName name(resource);
+    // One node's kernel log proves the split while the other's last poll may still say Connected.
+    for (const Core::NodeName &node : Core::nodesOf(*now)) {
+        if (Core::isConnected(Core::pairOf(*now, node, name).own.connection()))
+            return false;
+    }
+    const auto split = Core::splitBrainOf(*now, name);
     return split && split->apart.kind == Core::ApartKind::SplitBrain && split->sides.size() == 2
         && split->sides[0].guests && split->sides[1].guests && split->sides[0].volumes
         && split->sides[1].volumes;
