@@ -4,48 +4,56 @@
 
 #include "core/action/verbs/endstatetext.h"
 #include "gui/base/statusstyle.h"
-#include "gui/base/widgets.h"
 
-#include <QGridLayout>
-#include <QLabel>
+#include <QBuffer>
 
 namespace Gui
 {
 namespace
 {
-enum EndStateColumn : quint8 { SubjectColumn, NowColumn, SignColumn, AfterwardsColumn };
 constexpr int verdictSignSize = 14;
+
+QString signHtml(const QPixmap &sign)
+{
+    QBuffer png;
+    sign.save(&png, "PNG");
+    return QStringLiteral("<img width='%1' height='%1' src='data:image/png;base64,%2'>")
+        .arg(verdictSignSize)
+        .arg(QString::fromLatin1(png.data().toBase64()));
+}
+
+// Names come from the nodes, so every text is escaped.
+QString rowHtml(const QString &subject, const QString &now, const QString &sign,
+                const QString &afterwards)
+{
+    return QStringLiteral("<tr><td width='24%'>%1</td><td width='34%'>%2</td><td "
+                          "width='18'>%3</td><td>%4</td></tr>")
+        .arg(subject.toHtmlEscaped(), now.toHtmlEscaped(), sign, afterwards.toHtmlEscaped());
+}
 } // namespace
 
-EndStateView::EndStateView(const Theme &theme, QWidget *parent) : QWidget(parent), m_theme(theme)
+EndStateView::EndStateView(const Theme &theme, QWidget *parent) : QLabel(parent), m_theme(theme)
 {
     setObjectName(QStringLiteral("endState"));
+    setTextFormat(Qt::RichText);
+    setWordWrap(true);
 }
 
 void EndStateView::show(const Core::EndState &end)
 {
-    qDeleteAll(findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
-    delete layout();
-    auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(0, 0, 0, 8);
-    grid->setVerticalSpacing(4);
-    grid->setColumnStretch(SubjectColumn, 2);
-    grid->setColumnStretch(NowColumn, 3);
-    grid->setColumnStretch(AfterwardsColumn, 3);
-    grid->addWidget(textLabel(EndStateView::tr("END STATE"), "section"), 0, SubjectColumn);
-    grid->addWidget(textLabel(EndStateView::tr("NOW"), "section"), 0, NowColumn);
-    grid->addWidget(textLabel(EndStateView::tr("AFTERWARDS"), "section"), 0, AfterwardsColumn);
+    QString rows
+        = rowHtml(EndStateView::tr("END STATE"), EndStateView::tr("NOW"), {},
+                  EndStateView::tr("AFTERWARDS"))
+              .replace(QStringLiteral("<tr>"), QStringLiteral("<tr style='font-weight: 600'>"));
     for (const Core::EndStateRow &row : Core::rowsOf(end)) {
-        const int line = grid->rowCount();
-        grid->addWidget(textLabel(Core::rendered(row.subject)), line, SubjectColumn);
-        grid->addWidget(textLabel(Core::rendered(row.before), "muted"), line, NowColumn);
-        grid->addWidget(textLabel(Core::rendered(row.after)), line, AfterwardsColumn);
-        if (row.state == Core::VerdictState::Unknown)
-            continue;
-        auto *sign = new QLabel;
-        sign->setPixmap(
-            toneSign(m_theme.colors(), toneOf(row.state), verdictSignSize, devicePixelRatioF()));
-        grid->addWidget(sign, line, SignColumn);
+        QString sign;
+        if (row.state != Core::VerdictState::Unknown)
+            sign = signHtml(toneSign(m_theme.colors(), toneOf(row.state), verdictSignSize,
+                                     devicePixelRatioF()));
+        rows += rowHtml(Core::rendered(row.subject), Core::rendered(row.before), sign,
+                        Core::rendered(row.after));
     }
+    setText(QStringLiteral("<table width='100%' cellspacing='2'>") + rows
+            + QStringLiteral("</table>"));
 }
 } // namespace Gui

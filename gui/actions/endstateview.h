@@ -5,12 +5,13 @@
 #include "core/action/verbs/endstate.h"
 #include "gui/base/theme.h"
 
-#include <QWidget>
+#include <QLabel>
 
 namespace Gui
 {
-// A plan's expected end state as a table: now and afterwards.
-class EndStateView : public QWidget
+// A plan's expected end state as a table: now and afterwards. It is a single label, because a theme
+// change restyles every widget of every open dialog and blocks the window meanwhile.
+class EndStateView : public QLabel
 {
     Q_OBJECT
 public:

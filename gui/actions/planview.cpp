@@ -10,14 +10,13 @@
 
 #include <QLabel>
 #include <QPointer>
-#include <QScrollArea>
 #include <QScrollBar>
 #include <QTimer>
 
 namespace Gui
 {
 PlanView::PlanView(const Theme &theme, QWidget *parent)
-    : QWidget(parent),
+    : QScrollArea(parent),
       m_findingsLabel(worded(textLabel({}, "section"), [] { return tr("FINDINGS"); })),
       m_findings(new ActionFindings(theme)), m_endState(new EndStateView(theme)),
       m_steps(new ActionSteps(theme))
@@ -28,16 +27,17 @@ PlanView::PlanView(const Theme &theme, QWidget *parent)
     content->setObjectName(QStringLiteral("panelText"));
     content->setLayout(inColumn({m_findingsLabel, m_findings, m_endState, steps, m_steps, space}, 8,
                                 {12, 12, 12, 12}));
-    m_scroll = scrolled(content);
-    m_scroll->setObjectName(QStringLiteral("plan"));
-    m_scroll->setFrameShape(QFrame::StyledPanel);
-    setLayout(inColumn({m_scroll}));
+    setWidget(content);
+    setWidgetResizable(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setObjectName(QStringLiteral("plan"));
+    setFrameShape(QFrame::StyledPanel);
 }
 
 void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before,
                     const ClusterSource *facts)
 {
-    m_scroll->setAccessibleName(tr("The plan"));
+    setAccessibleName(tr("The plan"));
     m_findings->show(plan, before, facts);
     m_steps->show(plan, before);
     m_hasEndState = facts && plan.verb && !plan.blocked();
@@ -62,12 +62,12 @@ void PlanView::showProgress(const ActionRecord &record)
     m_stepSeen = step;
     QTimer::singleShot(0, this, [this, row = QPointer<QWidget>(m_steps->rows()[step])] {
         if (row)
-            m_scroll->ensureWidgetVisible(row, 0, 12);
+            ensureWidgetVisible(row, 0, 12);
     });
 }
 
 void PlanView::scrollToTop()
 {
-    m_scroll->verticalScrollBar()->setValue(0);
+    verticalScrollBar()->setValue(0);
 }
 } // namespace Gui

@@ -6,10 +6,9 @@
 #include "gui/base/clustersource.h"
 #include "gui/base/theme.h"
 
-#include <QWidget>
+#include <QScrollArea>
 
 class QLabel;
-class QScrollArea;
 
 namespace Gui
 {
@@ -18,7 +17,7 @@ class ActionSteps;
 class EndStateView;
 
 // The scrolling part of the action dialog: findings, expected end state and steps.
-class PlanView : public QWidget
+class PlanView : public QScrollArea
 {
     Q_OBJECT
 public:
@@ -38,7 +37,6 @@ private:
     ActionFindings *m_findings;
     EndStateView *m_endState;
     ActionSteps *m_steps;
-    QScrollArea *m_scroll = nullptr;
     bool m_hasEndState = false;
     int m_stepSeen = -1; // brought into view last
 };

@@ -11,6 +11,7 @@
 #include <QLabel>
 #include <QPromise>
 #include <QTest>
+#include <QTextDocumentFragment>
 
 using namespace Core;
 using namespace Gui;
@@ -40,10 +41,8 @@ private:
 
 QStringList endStateTexts(const ActionDialog &dialog)
 {
-    QStringList texts;
-    for (const QLabel *label : dialog.findChild<QWidget *>(u"endState"_s)->findChildren<QLabel *>())
-        texts << label->text();
-    return texts;
+    const QString html = dialog.findChild<QLabel *>(u"endState"_s)->text();
+    return QTextDocumentFragment::fromHtml(html).toPlainText().split(u'\n', Qt::SkipEmptyParts);
 }
 } // namespace
 
