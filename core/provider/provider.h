@@ -64,8 +64,8 @@ struct Probe {
     std::chrono::milliseconds timeout{5'000};
     qint64 outputCap = 256 * 1024;
     ProbeChannel channel = ProbeChannel::Fast;
-    // Asked at once when the answer of that one changed, which stands on the same channel; `period`
-    // is for the rest.
+    // Also run as soon as that probe's output changes, on whichever channel it is. `period` covers
+    // the changes that it does not show.
     std::optional<ProbeId> follows;
     // Opens block devices, DRBD's too, which makes `drbdadm secondary` fail meanwhile.
     bool opensDevices = false;
