@@ -17,7 +17,7 @@ struct GuestChange {
     QString name;
     NodeName to = {}; // empty: the HA manager chooses, or the guest stops
     StoppedUntil until = StoppedUntil::Started;
-    bool disabled = false; // its HA manager is told to keep it stopped
+    bool disabled = false; // its HA service is disabled on request
     bool uncertain = false; // the worse of two possible outcomes, so it is not verified
     friend bool operator==(const GuestChange &, const GuestChange &) = default;
 };

@@ -14,7 +14,7 @@ void expectRestart(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
 void expectMigration(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &to);
 void expectStop(ActionPlan &plan, const QList<GuestView> &guests,
                 StoppedUntil until = StoppedUntil::Started);
-// Their HA manager is told to keep them stopped.
+// They stop, and their HA service is disabled.
 void expectDisabled(ActionPlan &plan, const QList<GuestView> &guests);
 // They go down with their node and start nowhere else.
 void expectLoss(ActionPlan &plan, const QList<GuestView> &guests);
