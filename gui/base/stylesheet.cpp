@@ -50,8 +50,11 @@ QPushButton { background: @panel; color: @text; border: 1px solid @border; borde
 QPushButton:hover { background: @linkFill; }
 QPushButton:focus { border: 2px solid @focus; padding: 5px 11px; }
 QPushButton:default { border-color: @focus; }
-QPushButton[blocked="true"] { color: @muted; }
-QPushButton:disabled { background: @sunken; color: @muted; }
+QPushButton[role="primary"] { background: @link; border-color: @link; color: @panel; font-weight: 600; }
+QPushButton[role="danger"] { background: @bad; border-color: @bad; color: @panel; font-weight: 600; }
+QPushButton[role="primary"]:focus, QPushButton[role="danger"]:focus { border-color: @text; }
+QPushButton[blocked="true"] { background: @panel; border-color: @border; color: @muted; }
+QPushButton:disabled { background: @sunken; border-color: @border; color: @muted; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
 QLineEdit, QPlainTextEdit { background: @panel; color: @text; border: 1px solid @border;
   border-radius: 6px; padding: 4px 8px; selection-background-color: @linkFill; selection-color: @text; }
