@@ -4,8 +4,8 @@
 #
 # usage: tests/bench/quietnode.sh ON-NODE CONSOLE [SECONDS]
 #   as in: tests/bench/quietnode.sh 'ssh root@n1' 'binome pair.json' 120
-# What a console that only looks costs a node where nothing happens: its processor time and the processes that
-# start there, all daemons included, with the console less without it. The node needs control groups of version 2.
+# Measures what a watching console costs an idle node: CPU time and started processes, all daemons included,
+# with the console minus without it. The node needs cgroups version 2.
 set -euo pipefail
 
 [ $# -ge 2 ] || { sed -n 's/^# \{0,1\}//; 5,6p' "$0" >&2; exit 2; }
@@ -29,10 +29,11 @@ without=$(costs "$1")
 setsid $2 >/dev/null 2>&1 </dev/null &
 console=$!
 trap 'kill -- -$console 2>/dev/null || true' EXIT
-sleep 20 # until the first picture is whole, and what was asked for it rests
+sleep 20 # until the first probes have returned
 with=$(costs "$1")
 echo "$without $with" | awk '{
     share = ($3 - $1) / 1e4; started = $4 - $2
+    if (started <= 0) { print "no probe ran on the node: check that the console connects" > "/dev/stderr"; exit 1 }
     printf "a quiet node pays %.2f %% of a core%s and %.2f processes a second%s\n",
         share, share < 0.5 ? "  (asked: < 0.5 %, met)" : "  (asked: < 0.5 %, MISSED)",
         started, started < 1 ? "  (asked: < 1, met)" : "  (asked: < 1, MISSED)" }'
