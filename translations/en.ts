@@ -390,6 +390,16 @@
     </message>
 </context>
 <context>
+    <name>Gui::ConnectionBar</name>
+    <message numerus="yes">
+        <source>%1 of %n machine(s) connected</source>
+        <translation>
+            <numerusform>%1 of %n machine connected</numerusform>
+            <numerusform>%1 of %n machines connected</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::ExercisePanel</name>
     <message numerus="yes">
         <source>%n thing(s) still to reach</source>
@@ -507,6 +517,16 @@
         <translation>
             <numerusform>If you stop waiting, %n remaining step will not run.</numerusform>
             <numerusform>If you stop waiting, the remaining %n steps will not run.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::Timeline</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
         </translation>
     </message>
 </context>

@@ -10915,7 +10915,7 @@
     </message>
     <message>
         <source>All steps ran, but the cluster is not in the predicted state: %1</source>
-        <translation>Toutes les étapes ont été exécutées, mais le cluster n’est pas dans l’état prévu : %1</translation>
+        <translation>Toutes les étapes ont été exécutées, mais le cluster n’est pas dans l’état prévu&#xa0;: %1</translation>
     </message>
     <message>
         <source>not predicted</source>
@@ -10942,7 +10942,7 @@
     </message>
     <message>
         <source>%1 (not predicted: %2)</source>
-        <translation>%1 (non prévu : %2)</translation>
+        <translation>%1 (non prévu&#xa0;: %2)</translation>
     </message>
     <message>
         <source>running on either node</source>
@@ -10962,15 +10962,15 @@
     </message>
     <message>
         <source>Expected end state:</source>
-        <translation>État final attendu :</translation>
+        <translation>État final attendu&#xa0;:</translation>
     </message>
     <message>
         <source>fence loop: the fenced node reboots and fences the other; keep one node powered off until the link is repaired</source>
-        <translation>boucle de fencing : le nœud fencé redémarre et fence l’autre ; laissez un nœud éteint jusqu’à la réparation du lien</translation>
+        <translation>boucle de fencing&#xa0;: le nœud fencé redémarre et fence l’autre&#xa0;; laissez un nœud éteint jusqu’à la réparation du lien</translation>
     </message>
     <message>
         <source>whether the VMs fit on %1: it has %2 free, and %3 uses %4</source>
-        <translation>si les VM tiennent sur %1 : il lui reste %2, et %3 utilise %4</translation>
+        <translation>si les VM tiennent sur %1&#xa0;: il lui reste %2, et %3 utilise %4</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %n more</source>
@@ -10981,19 +10981,19 @@
     </message>
     <message>
         <source>Down until the node is back: %1</source>
-        <translation>Arrêt jusqu’au retour du nœud : %1</translation>
+        <translation>Arrêt jusqu’au retour du nœud&#xa0;: %1</translation>
     </message>
     <message>
         <source>Down until the saved copy is restored or dropped: %1</source>
-        <translation>Arrêt jusqu’à la restauration ou l’abandon de la copie sauvegardée : %1</translation>
+        <translation>Arrêt jusqu’à la restauration ou l’abandon de la copie sauvegardée&#xa0;: %1</translation>
     </message>
     <message>
         <source>Restarted: %1</source>
-        <translation>Redémarrage : %1</translation>
+        <translation>Redémarrage&#xa0;: %1</translation>
     </message>
     <message>
         <source>Restarted on %2: %1</source>
-        <translation>Redémarrage sur %2 : %1</translation>
+        <translation>Redémarrage sur %2&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 (down for about %2 to %3)</source>
@@ -11001,11 +11001,11 @@
     </message>
     <message>
         <source>Migrated live to %2, without an outage: %1</source>
-        <translation>Migration à chaud vers %2, sans coupure : %1</translation>
+        <translation>Migration à chaud vers %2, sans coupure&#xa0;: %1</translation>
     </message>
     <message>
         <source>HA may start or move: %1</source>
-        <translation>La HA peut démarrer ou déplacer : %1</translation>
+        <translation>La HA peut démarrer ou déplacer&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1. %2</source>
@@ -11033,7 +11033,7 @@
     </message>
     <message>
         <source>%1 is in standby, also after a restart: no resource starts there until somebody ends it</source>
-        <translation>%1 est en standby, même après un redémarrage : aucune ressource n’y démarre tant que le standby n’est pas levé</translation>
+        <translation>%1 est en standby, même après un redémarrage&#xa0;: aucune ressource n’y démarre tant que le standby n’est pas levé</translation>
     </message>
     <message>
         <source>Pacemaker changes its decision for %1 at its next recheck. The plan shows the worse of the two outcomes.</source>
@@ -11041,7 +11041,7 @@
     </message>
     <message>
         <source>Restarted, with an outage: %1</source>
-        <translation>Redémarrage, avec coupure : %1</translation>
+        <translation>Redémarrage, avec coupure&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 is still in standby or in maintenance mode</source>
@@ -11049,7 +11049,7 @@
     </message>
     <message>
         <source>Standby demotes %1, so resources that depend on it cannot migrate live. Move them first to avoid their outage.</source>
-        <translation>Le standby rétrograde %1 : les ressources qui en dépendent ne peuvent pas migrer à chaud. Déplacez-les d’abord pour éviter la coupure.</translation>
+        <translation>Le standby rétrograde %1&#xa0;: les ressources qui en dépendent ne peuvent pas migrer à chaud. Déplacez-les d’abord pour éviter la coupure.</translation>
     </message>
     <message>
         <source>%1 is already in standby</source>
@@ -11898,12 +11898,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ClusterPage</name>
     <message>
-        <source>Width of the time axis</source>
-        <translation>Largeur de l’axe des temps</translation>
-    </message>
-    <message>
         <source>Last test, %1: %2</source>
         <translation>Dernier test, %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Change the time range</source>
+        <translation>Changer la période affichée</translation>
     </message>
 </context>
 <context>
@@ -12712,9 +12712,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <source>clocks within %1</source>
         <translation>horloges à %1 près</translation>
     </message>
-    <message>
-        <source>Ctrl+K commands</source>
-        <translation>Ctrl+K commandes</translation>
+    <message numerus="yes">
+        <source>%1 of %n machine(s) connected</source>
+        <translation>
+            <numerusform>Machine connectée&#xa0;: %1 sur %n</numerusform>
+            <numerusform>Machines connectées&#xa0;: %1 sur %n</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13535,48 +13538,48 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::HealthBanner</name>
     <message>
-        <source>SERVICE</source>
-        <translation>SERVICE</translation>
-    </message>
-    <message>
-        <source>DATA</source>
-        <translation>DONNÉES</translation>
-    </message>
-    <message>
         <source>Repair…</source>
         <translation>Réparer…</translation>
-    </message>
-    <message>
-        <source>Acknowledge…</source>
-        <translation>Acquitter…</translation>
     </message>
     <message>
         <source>Give %1 quorum…</source>
         <translation>Donner le quorum à %1…</translation>
     </message>
     <message>
-        <source>Power %1 on…</source>
-        <translation>Allumer %1…</translation>
-    </message>
-    <message>
         <source>Reset %1…</source>
         <translation>Réinitialiser %1…</translation>
     </message>
     <message>
-        <source>Understood</source>
-        <translation>Compris</translation>
+        <source>Confirm %1 is off…</source>
+        <translation>Confirmer l’arrêt de %1…</translation>
     </message>
     <message>
-        <source>The last incident</source>
-        <translation>Le dernier incident</translation>
+        <source>Power on %1…</source>
+        <translation>Allumer %1…</translation>
     </message>
     <message>
-        <source>Copy the report</source>
-        <translation>Copier le compte rendu</translation>
+        <source>Service</source>
+        <translation>Service</translation>
     </message>
     <message>
-        <source>FAILOVER</source>
-        <translation>TOLÉRANCE À LA PANNE</translation>
+        <source>Data</source>
+        <translation>Données</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>Bascule</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Masquer</translation>
+    </message>
+    <message>
+        <source>Copy report</source>
+        <translation>Copier le rapport</translation>
+    </message>
+    <message>
+        <source>Incident resolved</source>
+        <translation>Incident résolu</translation>
     </message>
 </context>
 <context>
@@ -13959,6 +13962,21 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>Failover</source>
         <translation>Tolérance à la panne</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::InspectorCard</name>
+    <message>
+        <source>Inspector</source>
+        <translation>Inspecteur</translation>
+    </message>
+    <message>
+        <source>Close the inspector</source>
+        <translation>Fermer l’inspecteur</translation>
+    </message>
+    <message>
+        <source>Close the inspector (Esc)</source>
+        <translation>Fermer l’inspecteur (Échap)</translation>
     </message>
 </context>
 <context>
@@ -14615,14 +14633,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <source>%1 — Binôme</source>
         <translation>%1 — Binôme</translation>
     </message>
-    <message>
-        <source>Language (Ctrl+Shift+L)</source>
-        <translation>Langue (Ctrl+Maj+L)</translation>
-    </message>
-    <message>
-        <source>Language</source>
-        <translation>Langue</translation>
-    </message>
     <message numerus="yes">
         <source>%n action(s) running</source>
         <translation>
@@ -14663,6 +14673,37 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>Page of the manual</source>
         <translation>Page du manuel</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::MenuCorner</name>
+    <message>
+        <source>Read-only</source>
+        <translation>Lecture seule</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Opérateur</translation>
+    </message>
+    <message>
+        <source>Administrator</source>
+        <translation>Administrateur</translation>
+    </message>
+    <message>
+        <source>Commands (Ctrl+K)</source>
+        <translation>Commandes (Ctrl+K)</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rôle</translation>
+    </message>
+    <message>
+        <source>Language (Ctrl+Shift+L)</source>
+        <translation>Langue (Ctrl+Maj+L)</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>Langue</translation>
     </message>
 </context>
 <context>
@@ -14825,10 +14866,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::Panel</name>
     <message>
-        <source>Topology</source>
-        <translation>Topologie</translation>
-    </message>
-    <message>
         <source>Replication</source>
         <translation>Réplication</translation>
     </message>
@@ -14849,24 +14886,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Configuration</translation>
     </message>
     <message>
-        <source>Diagnosis</source>
-        <translation>Diagnostic</translation>
-    </message>
-    <message>
         <source>Events</source>
         <translation>Événements</translation>
     </message>
     <message>
-        <source>Journal</source>
-        <translation>Journal</translation>
-    </message>
-    <message>
         <source>Exercises</source>
         <translation>Exercices</translation>
-    </message>
-    <message>
-        <source>&amp;Topology</source>
-        <translation>&amp;Topologie</translation>
     </message>
     <message>
         <source>&amp;Replication</source>
@@ -14893,14 +14918,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Aucune carte IPMI n’a encore été interrogée&#xa0;: leurs adresses viennent de cluster.conf, ou de la liste des machines.</translation>
     </message>
     <message>
-        <source>C&amp;onfiguration</source>
-        <translation>C&amp;onfiguration</translation>
-    </message>
-    <message>
-        <source>&amp;Diagnosis</source>
-        <translation>&amp;Diagnostic</translation>
-    </message>
-    <message>
         <source>Nothing to report.</source>
         <translation>Rien à signaler.</translation>
     </message>
@@ -14913,50 +14930,36 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Rien ne s’est encore passé.</translation>
     </message>
     <message>
-        <source>&amp;Journal</source>
-        <translation>&amp;Journal</translation>
+        <source>Overview</source>
+        <translation>Vue d’ensemble</translation>
     </message>
     <message>
-        <source>&amp;Exercises</source>
-        <translation>&amp;Exercices</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::PanelArea</name>
-    <message>
-        <source>Inspector</source>
-        <translation>Inspecteur</translation>
+        <source>&amp;Overview</source>
+        <translation>&amp;Vue d’ensemble</translation>
     </message>
     <message>
-        <source>Timeline</source>
-        <translation>Chronologie</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::PanelDock</name>
-    <message>
-        <source>Dock the panel</source>
-        <translation>Ancrer le panneau</translation>
+        <source>Health checks</source>
+        <translation>Contrôles</translation>
     </message>
     <message>
-        <source>Float the panel</source>
-        <translation>Détacher le panneau</translation>
+        <source>&amp;Health checks</source>
+        <translation>C&amp;ontrôles</translation>
     </message>
     <message>
-        <source>Put the panel back into the window</source>
-        <translation>Remettre le panneau dans la fenêtre</translation>
+        <source>&amp;Configuration</source>
+        <translation>&amp;Configuration</translation>
     </message>
     <message>
-        <source>Float the panel, for example on a second screen</source>
-        <translation>Détacher le panneau, par exemple sur un second écran</translation>
+        <source>Audit log</source>
+        <translation>Journal d’audit</translation>
     </message>
     <message>
-        <source>Close the panel; the list at the left brings it back</source>
-        <translation>Fermer le panneau&#xa0;; la liste de gauche le fait revenir</translation>
+        <source>&amp;Audit log</source>
+        <translation>&amp;Journal d’audit</translation>
     </message>
     <message>
-        <source>Close the panel</source>
-        <translation>Fermer le panneau</translation>
+        <source>E&amp;xercises</source>
+        <translation>E&amp;xercices</translation>
     </message>
 </context>
 <context>
@@ -15562,20 +15565,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::Sidebar</name>
     <message>
-        <source>CLUSTERS</source>
-        <translation>CLUSTERS</translation>
-    </message>
-    <message>
-        <source>PANELS</source>
-        <translation>PANNEAUX</translation>
-    </message>
-    <message>
         <source>Clusters</source>
         <translation>Clusters</translation>
     </message>
     <message>
-        <source>Panels</source>
-        <translation>Panneaux</translation>
+        <source>Pages</source>
+        <translation>Pages</translation>
     </message>
 </context>
 <context>
@@ -15937,6 +15932,13 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>%1: %2 since %3</source>
         <translation>%1&#xa0;: %2 depuis %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n autre</numerusform>
+            <numerusform>%n autres</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16312,10 +16314,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>A&amp;ide</translation>
     </message>
     <message>
-        <source>&amp;Add my cluster…</source>
-        <translation>&amp;Ajouter mon cluster…</translation>
-    </message>
-    <message>
         <source>Open the &amp;training cluster</source>
         <translation>Ouvrir le cluster d’&amp;entraînement</translation>
     </message>
@@ -16328,24 +16326,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>&amp;Rafraîchir</translation>
     </message>
     <message>
-        <source>&amp;Export the picture…</source>
-        <translation>E&amp;xporter l’image…</translation>
-    </message>
-    <message>
         <source>&amp;Settings…</source>
         <translation>&amp;Préférences…</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
         <translation>&amp;Quitter</translation>
-    </message>
-    <message>
-        <source>&amp;Light or dark</source>
-        <translation>&amp;Clair ou sombre</translation>
-    </message>
-    <message>
-        <source>&amp;English or French</source>
-        <translation>Anglais ou &amp;français</translation>
     </message>
     <message>
         <source>Topology as a &amp;tree</source>
@@ -16360,18 +16346,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>&amp;Réduire</translation>
     </message>
     <message>
-        <source>&amp;Fit the picture</source>
-        <translation>A&amp;juster l’image</translation>
-    </message>
-    <message>
-        <source>Put the &amp;machines back in their places</source>
-        <translation>Remettre les &amp;machines à leur place</translation>
-    </message>
-    <message>
-        <source>Put the &amp;panels back in their places</source>
-        <translation>Remettre les &amp;panneaux à leur place</translation>
-    </message>
-    <message>
         <source>F&amp;ull screen</source>
         <translation>&amp;Plein écran</translation>
     </message>
@@ -16382,10 +16356,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>&amp;Find a command…</source>
         <translation>&amp;Trouver une commande…</translation>
-    </message>
-    <message>
-        <source>&amp;Signs and keys</source>
-        <translation>&amp;Signes et touches</translation>
     </message>
     <message>
         <source>&amp;About Binôme</source>
@@ -16408,14 +16378,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>&amp;Fencer le nœud sélectionné…</translation>
     </message>
     <message>
-        <source>S&amp;witch the selected node on…</source>
-        <translation>&amp;Allumer le nœud sélectionné…</translation>
-    </message>
-    <message>
-        <source>Switch the selected node &amp;off…</source>
-        <translation>Ét&amp;eindre de force le nœud sélectionné…</translation>
-    </message>
-    <message>
         <source>&amp;Manual</source>
         <translation>&amp;Manuel</translation>
     </message>
@@ -16428,40 +16390,88 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Enregistrer le dossier de &amp;diagnostic…</translation>
     </message>
     <message>
-        <source>&amp;Log of the program</source>
-        <translation>&amp;Journal technique</translation>
-    </message>
-    <message>
-        <source>&amp;Lock or unlock the program…</source>
-        <translation>&amp;Verrouiller ou déverrouiller le programme…</translation>
-    </message>
-    <message>
-        <source>Look for a newer &amp;version…</source>
-        <translation>Chercher une &amp;version plus récente…</translation>
-    </message>
-    <message>
-        <source>C&amp;hange this cluster…</source>
-        <translation>&amp;Modifier ce cluster…</translation>
-    </message>
-    <message>
-        <source>&amp;Forget this cluster…</source>
-        <translation>&amp;Oublier ce cluster…</translation>
-    </message>
-    <message>
         <source>Re&amp;connect</source>
         <translation>Se re&amp;connecter</translation>
     </message>
     <message>
-        <source>Copy the facts and the &amp;evidence</source>
-        <translation>Copier l’état et les &amp;constats</translation>
+        <source>&amp;Add cluster…</source>
+        <translation>&amp;Ajouter un cluster…</translation>
     </message>
     <message>
-        <source>&amp;What if…</source>
-        <translation>Et &amp;si…</translation>
+        <source>Play the &amp;Pacemaker demo</source>
+        <translation>Lire la démonstration &amp;Pacemaker</translation>
     </message>
     <message>
-        <source>Play a pair with &amp;Pacemaker</source>
-        <translation>Rejouer une paire &amp;Pacemaker</translation>
+        <source>Ed&amp;it this cluster…</source>
+        <translation>&amp;Modifier ce cluster…</translation>
+    </message>
+    <message>
+        <source>Re&amp;move this cluster…</source>
+        <translation>Ret&amp;irer ce cluster…</translation>
+    </message>
+    <message>
+        <source>&amp;Export the topology…</source>
+        <translation>E&amp;xporter la topologie…</translation>
+    </message>
+    <message>
+        <source>&amp;Lock or unlock Binôme…</source>
+        <translation>&amp;Verrouiller ou déverrouiller Binôme…</translation>
+    </message>
+    <message>
+        <source>Switch &amp;light/dark theme</source>
+        <translation>Thème &amp;clair ou sombre</translation>
+    </message>
+    <message>
+        <source>Switch &amp;English/French</source>
+        <translation>&amp;Français ou anglais</translation>
+    </message>
+    <message>
+        <source>&amp;Simulate a failure…</source>
+        <translation>&amp;Simuler une panne…</translation>
+    </message>
+    <message>
+        <source>&amp;Reset zoom</source>
+        <translation>&amp;Réinitialiser le zoom</translation>
+    </message>
+    <message>
+        <source>Reset &amp;machine positions</source>
+        <translation>Réinitialiser la position des &amp;machines</translation>
+    </message>
+    <message>
+        <source>&amp;Detach this page</source>
+        <translation>&amp;Détacher cette page</translation>
+    </message>
+    <message>
+        <source>&amp;Attach all pages</source>
+        <translation>Ra&amp;ttacher toutes les pages</translation>
+    </message>
+    <message>
+        <source>&amp;Keep the overview on wide screens</source>
+        <translation>&amp;Garder la vue d’ensemble sur grand écran</translation>
+    </message>
+    <message>
+        <source>Copy details and &amp;evidence</source>
+        <translation>Copier les détails et les &amp;constats</translation>
+    </message>
+    <message>
+        <source>Po&amp;wer on the selected node…</source>
+        <translation>&amp;Allumer le nœud sélectionné…</translation>
+    </message>
+    <message>
+        <source>Power &amp;off the selected node…</source>
+        <translation>É&amp;teindre le nœud sélectionné…</translation>
+    </message>
+    <message>
+        <source>&amp;Legend and shortcuts</source>
+        <translation>&amp;Légende et raccourcis</translation>
+    </message>
+    <message>
+        <source>&amp;Program log</source>
+        <translation>&amp;Journal du programme</translation>
+    </message>
+    <message>
+        <source>Check for &amp;updates…</source>
+        <translation>Rechercher des mises à j&amp;our…</translation>
     </message>
 </context>
 <context>
@@ -16529,6 +16539,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>This is a what-if picture: leave it first (Esc).</source>
         <translation>Ceci est l’image d’un «&#xa0;Et si…&#xa0;»&#xa0;: la quitter d’abord (Échap).</translation>
+    </message>
+    <message>
+        <source>The overview stays in the main window.</source>
+        <translation>La vue d’ensemble reste dans la fenêtre principale.</translation>
     </message>
 </context>
 <context>

@@ -28,7 +28,16 @@ ActionNotice::ActionNotice(const Theme &theme, QWidget *parent)
 {
     setLayout(inRow({{m_sign, 0, Qt::AlignTop}, {inColumn({m_headline, m_sentence}, 4), 1}}, 8,
                     {12, 8, 12, 8}));
+    connect(&theme, &Theme::changed, this, [this] {
+        if (!isHidden())
+            show(m_tone, headline(), sentence());
+    });
     hide();
+}
+
+void ActionNotice::addButton(QWidget *button)
+{
+    layout()->addWidget(button);
 }
 
 void ActionNotice::show(Tone tone, const QString &headline, const QString &sentence)

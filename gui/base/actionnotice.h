@@ -17,6 +17,7 @@ class ActionNotice : public QFrame
 public:
     explicit ActionNotice(const Theme &theme, QWidget *parent = nullptr);
     void show(Tone tone, const QString &headline, const QString &sentence);
+    void addButton(QWidget *button); // at the right edge
     void clear(); // and hide
     Tone tone() const { return m_tone; }
     QString headline() const;

@@ -18,8 +18,6 @@ QMenu::item:disabled { color: @muted; }
 QMenu::separator { height: 1px; background: @border; margin: 4px 8px; }
 QMenu::indicator { width: 12px; height: 12px; left: 8px; }
 QToolTip { background: @panel; color: @text; border: 1px solid @border; padding: 4px; }
-QMainWindow#panels { background: @window; }
-QMainWindow::separator { background: @window; width: 12px; height: 12px; }
 QWidget#sidebar { background: @panel; border-right: 1px solid @border; }
 QWidget#statusBar { background: @panel; border-top: 1px solid @border; }
 QWidget#center, QWidget#bannerRow { background: @window; }
@@ -29,10 +27,6 @@ QFrame#panelCard { background: @panel; border: 1px solid @border; border-radius:
 QFrame#whatIf { background: @linkFill; border: 2px dashed @link; border-radius: 8px; }
 QFrame#whatIf QLabel { background: transparent; }
 QGraphicsView#supposed { background: @linkFill; }
-QFrame#panelTop { background: @panel; border: 1px solid @border; border-bottom: none;
-  border-top-left-radius: 8px; border-top-right-radius: 8px; }
-QFrame#panelBody { background: @panel; border: 1px solid @border; border-top: none;
-  border-bottom-left-radius: 8px; border-bottom-right-radius: 8px; }
 QLabel[role="title"] { font-size: 16px; font-weight: 600; color: @text; }
 QLabel[role="muted"] { font-size: 12px; color: @muted; }
 QLabel[role="section"] { font-size: 12px; font-weight: 600; color: @muted; }

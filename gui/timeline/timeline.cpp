@@ -18,8 +18,8 @@ namespace
 constexpr qreal titleWidth = 72;
 constexpr qreal widestStep = 20;
 constexpr qreal narrowestStep = 14;
-constexpr qreal axisHeight = 24;
-constexpr qreal right = 28;
+constexpr qreal axisHeight = 20;
+constexpr qreal right = 8;
 constexpr std::chrono::seconds pace{5}; // of the axis while nothing happens
 
 std::chrono::minutes gridStep(std::chrono::minutes range)
@@ -68,24 +68,26 @@ qreal Timeline::xOf(const QDateTime &time) const
     return axis().left() + std::clamp(part, 0.0, 1.0) * axis().width();
 }
 
-bool Timeline::wasInTrouble(const Lane &lane) const
+int Timeline::importance(const Lane &lane) const
 {
+    Tone worst = Tone::Neutral;
     for (qsizetype i = 0; i < lane.spans.size(); ++i) {
         const bool ended = i + 1 < lane.spans.size() && lane.spans[i + 1].from <= start();
-        const Tone tone = lane.spans[i].tone;
-        if (!ended && (tone == Tone::Bad || tone == Tone::Warning))
-            return true;
+        if (!ended)
+            worst = worse(worst, lane.spans[i].tone);
     }
-    return false;
+    if (worst == Tone::Bad)
+        return lane.subject.kind == SubjectKind::Guest ? 3 : 2;
+    return worst == Tone::Warning ? 1 : 0;
 }
 
 QList<Lane> Timeline::shown() const
 {
     QList<Lane> lanes = m_history ? m_history->lanes() : QList<Lane>();
     const auto room = std::max<qsizetype>(1, qsizetype(axis().height() / narrowestStep));
-    for (const bool trouble : {false, true}) { // the last ones go first
+    for (const int dropped : {0, 1, 2, 3}) {
         for (qsizetype i = lanes.size() - 1; i >= 0 && lanes.size() > room; --i) {
-            if (wasInTrouble(lanes[i]) == trouble)
+            if (importance(lanes[i]) == dropped)
                 lanes.removeAt(i);
         }
     }
@@ -157,7 +159,7 @@ void Timeline::paintEvent(QPaintEvent *)
     if (const qsizetype more = m_history->lanes().size() - lanes.size(); more > 0) {
         painter.setPen(m_theme.colors().muted);
         drawTabular(painter, QRectF(8, axis().bottom() + 4, titleWidth, 16),
-                    Qt::AlignRight | Qt::AlignVCenter, QStringLiteral("+%1").arg(more));
+                    Qt::AlignRight | Qt::AlignVCenter, tr("%n more", nullptr, int(more)));
     }
     paintNow(painter);
 }

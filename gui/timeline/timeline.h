@@ -9,8 +9,8 @@
 
 namespace Gui
 {
-// The lanes of what was seen, on an axis that ends now. Where not all have room those stay that
-// were in trouble.
+// The state history as lanes on an axis that ends now. If not all lanes fit, guests that were down
+// come first, then the other lanes with a problem.
 class Timeline : public QWidget
 {
     Q_OBJECT
@@ -35,7 +35,7 @@ private:
     qreal xOf(const QDateTime &time) const;
     QRectF axis() const;
     QList<Lane> shown() const;
-    bool wasInTrouble(const Lane &lane) const; // within the axis
+    int importance(const Lane &lane) const; // 0 to 3, by the worst state within the axis
     qreal laneStep() const; // less when there are many lanes
     QRectF laneRect(int index) const;
     int laneAt(const QPointF &position) const;

@@ -24,10 +24,11 @@
 #include "gui/window/configurations.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/incidentreport.h"
+#include "gui/window/inspectorcard.h"
 #include "gui/window/panel.h"
-#include "gui/window/paneldock.h"
 
 #include <QClipboard>
+#include <QEvent>
 #include <QGuiApplication>
 #include <QToolButton>
 
@@ -36,6 +37,15 @@ namespace Gui
 namespace
 {
 constexpr int ranges[] = {10, 60, 360, 1440}; // minutes on the time axis
+
+QFrame *pageCard(QLayout *content)
+{
+    auto *card = new QFrame;
+    card->setObjectName(QStringLiteral("panelCard"));
+    content->setContentsMargins(8, 8, 8, 8);
+    card->setLayout(content);
+    return card;
+}
 } // namespace
 
 ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters &clusters,
@@ -43,27 +53,43 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
     : QWidget(&window), m_theme(theme), m_selection(selection), m_clusters(clusters),
       m_center(center), m_replayBar(new ReplayBar(theme, this)),
       m_banner(new HealthBanner(theme, this)), m_leftBehind(new JournalNotice(theme, this)),
-      m_area(new PanelArea(theme, selection, this)), m_picture(m_area->picture()),
-      m_inspector(new Inspector(theme, this)), m_timeline(new Timeline(theme, this)),
+      m_pages(new PageStack(this)), m_picture(*new TopologyPanel(theme, selection, this)),
+      m_inspector(new Inspector(theme, this)),
+      m_inspectorCard(new InspectorCard(*m_inspector, this)),
+      m_pageRow(inRow({{m_pages, 1}, m_inspectorCard}, 10)), m_timeline(new Timeline(theme, this)),
       m_range(linkButton(this)), m_replication(new ReplicationPanel(theme, selection, this)),
       m_journal(new JournalPanel(theme, this)),
       m_configurations(new Configurations(theme, center, window)),
       m_exercises(new ExercisePanel(theme, this)), m_trial(new Trial(this))
 {
-    setLayout(inColumn({m_replayBar, m_banner, m_leftBehind, {m_area, 1}}, 0));
+    setLayout(
+        inColumn({m_replayBar,
+                  {inColumn({m_banner, m_leftBehind, {m_pageRow, 1}}, 10, {12, 12, 12, 12}), 1}},
+                 0));
+    m_inspectorCard->hide();
     m_second.setInterval(1000);
-    fillArea();
+    m_awaitRelease.setInterval(30);
+    m_awaitRelease.setSingleShot(true);
+    addPages();
     connectParts();
 }
 
-void ClusterPage::fillArea()
+QWidget *ClusterPage::overview()
 {
-    PanelDock &inspector = m_area->add(QStringLiteral("inspector"), m_inspector);
-    inspector.addToTitle(m_inspector->badge());
-    connect(m_inspector, &Inspector::titleChanged, &inspector, &PanelDock::setHeading);
-    m_area->add(QStringLiteral("timeline"), m_timeline).addToTitle(m_range);
-    m_area->add(QStringLiteral("replication"), m_replication)
-        .addToTitle(&m_replication->switcher());
+    QFrame *timeline = pageCard(inRow({{m_timeline, 1}, {m_range, 0, Qt::AlignTop}}, 0));
+    timeline->setMaximumHeight(200);
+    auto *page = new QWidget;
+    page->setLayout(inColumn({{&m_picture, 5}, {timeline, 1}}, 10));
+    return page;
+}
+
+void ClusterPage::addPages()
+{
+    m_pages->add(PageStack::overviewId, overview(), &m_picture);
+    m_pages->add(
+        QStringLiteral("replication"),
+        pageCard(inColumn({{&m_replication->switcher(), 0, Qt::AlignLeft}, {m_replication, 1}})),
+        m_replication);
     for (const Panel &panel : Panel::all()) {
         if (panel.table.rows)
             addTable(panel);
@@ -71,9 +97,41 @@ void ClusterPage::fillArea()
     TablePanel &events = *m_tables[QStringLiteral("events")];
     events.setOpensAtTop();
     m_events = static_cast<EventModel *>(&events.rows());
-    m_area->add(QStringLiteral("journal"), m_journal).addToTitle(m_journal->checkButton());
-    m_area->add(QStringLiteral("configuration"), m_configurations);
-    m_area->add(QStringLiteral("training"), m_exercises);
+    m_pages->add(
+        QStringLiteral("journal"),
+        pageCard(inColumn({{m_journal->checkButton(), 0, Qt::AlignRight}, {m_journal, 1}}, 0)),
+        m_journal);
+    m_pages->add(QStringLiteral("configuration"), pageCard(inColumn({m_configurations})),
+                 m_configurations);
+    m_pages->add(QStringLiteral("training"), pageCard(inColumn({m_exercises})), m_exercises);
+}
+
+void ClusterPage::setSheet(QWidget *sheet)
+{
+    m_sheet = sheet;
+    m_pageRow->addWidget(sheet);
+    sheet->installEventFilter(this);
+}
+
+bool ClusterPage::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
+        placeInspector();
+    return QWidget::eventFilter(watched, event);
+}
+
+void ClusterPage::placeInspector()
+{
+    // A press selects. Resizing the page now would move the target of a click or a drag.
+    if (QGuiApplication::mouseButtons().testFlag(Qt::LeftButton))
+        return m_awaitRelease.start();
+    const SubjectKind selected = m_selection.subject().kind;
+    const Panel &page = *std::ranges::find(Panel::all(), m_pages->current(), &Panel::id);
+    const bool simulating = m_pages->current() == PageStack::overviewId
+        && (m_picture.isWhatIf() || (m_clusters.isTraining() && m_trial->isKnown()));
+    const bool wanted = selected == SubjectKind::Verdict || simulating
+        || (selected != SubjectKind::Nothing && page.inspects);
+    m_inspectorCard->setVisible(wanted && (!m_sheet || m_sheet->isHidden()));
 }
 
 void ClusterPage::addTable(const Panel &panel)
@@ -84,12 +142,23 @@ void ClusterPage::addTable(const Panel &panel)
     else
         table->setFillingColumn(panel.table.filling);
     m_tables.insert(panel.id, table);
-    m_area->add(panel.id, table);
+    m_pages->add(panel.id, pageCard(inColumn({table})), table);
 }
 
 void ClusterPage::connectParts()
 {
     connect(&m_second, &QTimer::timeout, this, &ClusterPage::refreshAges);
+    connect(&m_awaitRelease, &QTimer::timeout, this, &ClusterPage::placeInspector);
+    connect(m_pages, &PageStack::currentChanged, this, [this] {
+        if (m_pages->current() == PageStack::overviewId)
+            m_picture.focusPicture();
+        placeInspector();
+    });
+    connect(m_inspectorCard, &InspectorCard::closeRequested, this, [this] {
+        if (m_selection.subject().kind == SubjectKind::Nothing)
+            m_picture.setWhatIf(false);
+        m_selection.select({});
+    });
     connect(m_banner, &HealthBanner::picked, &m_selection, &Selection::select);
     connect(m_banner, &HealthBanner::understood, this, &ClusterPage::readIncident);
     connect(m_banner, &HealthBanner::reportWanted, this, [this] {
@@ -99,7 +168,7 @@ void ClusterPage::connectParts()
                 incidentReport(cluster->name, *last, cluster->log.events()));
     });
     connect(m_leftBehind, &JournalNotice::journalWanted, this, [this](qint64 id) {
-        m_area->showPanel(QStringLiteral("journal"));
+        m_pages->showPage(QStringLiteral("journal"));
         m_journal->showEntry(id);
     });
     connect(m_leftBehind, &JournalNotice::planWanted, this,
@@ -198,6 +267,7 @@ void ClusterPage::showFacts()
         m_inspector->show(m_trial->facts());
     else
         m_inspector->show(inspect(subject, cluster->view, *cluster->source));
+    placeInspector();
 }
 
 void ClusterPage::readIncident()
@@ -229,7 +299,7 @@ void ClusterPage::takeWhatIf(bool on)
 {
     m_selection.select({});
     if (on)
-        m_area->showPicture();
+        m_pages->showPage(PageStack::overviewId);
     if (const OpenCluster *cluster = m_clusters.current())
         m_picture.show(cluster->view, *cluster->source);
 }
@@ -284,10 +354,8 @@ void ClusterPage::followTrial()
 
 void ClusterPage::retranslate()
 {
-    m_area->retranslate();
-    m_area->dock(QStringLiteral("inspector"))->setHeading(m_inspector->facts().title);
     m_range->setText(Core::durationText(m_timeline->range()));
-    m_range->setToolTip(tr("Width of the time axis"));
+    m_range->setToolTip(tr("Change the time range"));
     nameTables();
     m_leftBehind->retranslate();
     m_picture.retranslate();
@@ -300,6 +368,7 @@ void ClusterPage::retranslate()
 void ClusterPage::nameTables()
 {
     for (const Panel &panel : Panel::all()) {
+        m_pages->page(panel.id)->setWindowTitle(Panel::tr(panel.title));
         if (TablePanel *table = m_tables.value(panel.id)) {
             table->setAccessibleName(Panel::tr(panel.title));
             table->setEmptyText(Panel::tr(panel.table.whenEmpty));

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "gui/window/panelarea.h"
+#include "gui/base/subject.h"
+#include "gui/window/pagestack.h"
 
 #include <QTimer>
 
+class QHBoxLayout;
 class QToolButton;
 
 namespace Gui
@@ -16,18 +18,21 @@ class EventModel;
 class ExercisePanel;
 class HealthBanner;
 class Inspector;
+class InspectorCard;
 class JournalNotice;
 class JournalPanel;
 class OpenClusters;
 class ReplayBar;
 class ReplicationPanel;
 class TablePanel;
+class Theme;
 class Timeline;
+class TopologyPanel;
 class Trial;
 struct Panel;
 
-// The page of the current cluster: verdicts above, picture in the middle, panels around. Ages move
-// while somebody looks.
+// The current cluster: the incident banner and the verdicts above its pages, and the inspector or
+// the action sheet beside them.
 class ClusterPage : public QWidget
 {
     Q_OBJECT
@@ -39,7 +44,11 @@ public:
     void showFacts(); // of what is selected, supposed or tried
     void retranslate();
 
-    PanelArea &area() const { return *m_area; }
+    // Places the sheet beside the page. While it is visible, the inspector is not.
+    void setSheet(QWidget *sheet);
+
+    PageStack &pages() const { return *m_pages; }
+    TopologyPanel &topology() const { return m_picture; }
     HealthBanner &banner() const { return *m_banner; }
     JournalNotice &leftBehind() const { return *m_leftBehind; }
     Inspector &inspector() const { return *m_inspector; }
@@ -55,9 +64,12 @@ signals:
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void fillArea();
+    void addPages();
+    QWidget *overview();
+    void placeInspector();
     void addTable(const Panel &panel);
     void connectParts();
     void nameTables();
@@ -77,9 +89,12 @@ private:
     ReplayBar *m_replayBar;
     HealthBanner *m_banner;
     JournalNotice *m_leftBehind;
-    PanelArea *m_area;
+    PageStack *m_pages;
     TopologyPanel &m_picture;
     Inspector *m_inspector;
+    InspectorCard *m_inspectorCard;
+    QHBoxLayout *m_pageRow;
+    QWidget *m_sheet = nullptr;
     Timeline *m_timeline;
     QToolButton *m_range; // of the timeline
     ReplicationPanel *m_replication;
@@ -90,5 +105,6 @@ private:
     ExercisePanel *m_exercises;
     Trial *m_trial;
     QTimer m_second;
+    QTimer m_awaitRelease;
 };
 } // namespace Gui

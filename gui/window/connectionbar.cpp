@@ -3,11 +3,10 @@
 #include "gui/window/connectionbar.h"
 
 #include "core/model/freshfacts.h"
-#include "gui/base/tabular.h"
+#include "gui/base/widgets.h"
 #include "gui/base/words.h"
 
-#include <QCoreApplication>
-#include <QHBoxLayout>
+#include <QLabel>
 
 namespace Gui
 {
@@ -48,57 +47,42 @@ QString clockText(const Core::ClusterSnapshot &snapshot, const ClusterSource &so
 }
 } // namespace
 
-ConnectionBar::ConnectionBar(const Theme &theme, QWidget *parent)
-    : QWidget(parent), m_theme(theme), m_row(new QHBoxLayout(this))
+ConnectionBar::ConnectionBar(QWidget *parent)
+    : QWidget(parent), m_connected(textLabel({}, "muted")),
+      m_row(inRow({{m_connected, 0, Qt::AlignRight}}, 16, {16, 1, 16, 0}))
 {
     setObjectName(QStringLiteral("statusBar"));
     setAttribute(Qt::WA_StyledBackground);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_row->setContentsMargins(0, 2, 0, 1);
-    m_row->addStretch();
+    setLayout(m_row);
+    m_connected->setWordWrap(false);
+    m_connected->setMinimumHeight(33);
 }
 
-void ConnectionBar::addButton(QWidget *button)
+void ConnectionBar::setTasks(QWidget *tasks)
 {
-    m_button = button;
-    m_row->addWidget(button);
+    m_row->insertWidget(0, tasks, 1);
 }
 
 void ConnectionBar::show(const ClusterView &view, const ClusterSource &source)
 {
-    QStringList parts;
-    for (const Core::Machine &machine : view.snapshot->machines)
-        parts << machineText(machine, source);
-    parts << ipmiText(*view.snapshot) << clockText(*view.snapshot, source);
-    const QString text = Words::joined(parts);
-    if (text == m_text)
-        return;
-    m_text = text;
-    setAccessibleName(m_text);
-    setToolTip(m_text);
-    update();
+    QStringList details;
+    int connected = 0;
+    for (const Core::Machine &machine : view.snapshot->machines) {
+        details << machineText(machine, source);
+        connected += Core::answers(machine) ? 1 : 0;
+    }
+    details << ipmiText(*view.snapshot) << clockText(*view.snapshot, source);
+    m_connected->setText(
+        tr("%1 of %n machine(s) connected", nullptr, int(view.snapshot->machines.size()))
+            .arg(connected));
+    m_connected->setToolTip(Words::joined(details));
+    m_connected->setAccessibleDescription(m_connected->toolTip());
 }
 
 void ConnectionBar::clear()
 {
-    m_text.clear();
-    update();
-}
-
-void ConnectionBar::paintEvent(QPaintEvent *)
-{
-    QPainter painter(this);
-    painter.setPen(m_theme.colors().border);
-    painter.drawLine(0, 0, width(), 0);
-    painter.setFont(m_theme.font(TextSize::Small));
-    painter.setPen(m_theme.colors().muted);
-    const QString hint = tr("Ctrl+K commands");
-    const qreal room = tabularWidth(QFontMetricsF(painter.font()), hint);
-    m_row->setContentsMargins(0, 2, int(room) + 32, 1);
-    const qreal button = m_button && m_button->isVisible() ? m_button->width() + 16 : 0;
-    const QRectF row = QRectF(rect()).adjusted(16, 1, -16, 0);
-    drawTabular(painter, row, Qt::AlignRight | Qt::AlignVCenter, hint);
-    drawTabular(painter, row.adjusted(0, 0, -room - 16 - button, 0),
-                Qt::AlignLeft | Qt::AlignVCenter, m_text);
+    m_connected->clear();
+    m_connected->setToolTip({});
 }
 } // namespace Gui

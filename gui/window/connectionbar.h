@@ -2,33 +2,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "gui/base/clustersource.h"
 #include "gui/base/clusterview.h"
-#include "gui/base/theme.h"
 
 #include <QWidget>
 
 class QHBoxLayout;
+class QLabel;
 
 namespace Gui
 {
-// The foot of the window: every connection with its round trip, IPMI paths, clocks.
+// The bottom bar: tasks at the left, the number of connected machines at the right. The tooltip
+// has the round trips, the IPMI paths and the clock offset.
 class ConnectionBar : public QWidget
 {
     Q_OBJECT
 public:
-    explicit ConnectionBar(const Theme &theme, QWidget *parent = nullptr);
+    explicit ConnectionBar(QWidget *parent = nullptr);
     void show(const ClusterView &view, const ClusterSource &source);
     void clear();
-    QSize sizeHint() const override { return {320, 28}; }
-    void addButton(QWidget *button); // at the right, before the hint
-
-protected:
-    void paintEvent(QPaintEvent *) override;
+    void setTasks(QWidget *tasks);
 
 private:
-    const Theme &m_theme;
-    QString m_text;
+    QLabel *m_connected;
     QHBoxLayout *m_row;
-    QWidget *m_button = nullptr;
 };
 } // namespace Gui

@@ -13,6 +13,7 @@
 #include "gui/window/configurations.h"
 #include "gui/window/connectionbar.h"
 #include "gui/window/healthbanner.h"
+#include "gui/window/menucorner.h"
 #include "gui/window/panel.h"
 #include "gui/window/rolemenu.h"
 #include "gui/window/sidebar.h"
@@ -48,9 +49,10 @@ MainWindow::MainWindow(Theme &theme, QWidget *parent)
                               *m_actions, *this)),
       m_commands(new WindowCommands(*this, *m_menus, *m_machines)),
       m_pages(new QStackedWidget(this)), m_welcome(new WelcomePage(this)),
-      m_connections(new ConnectionBar(theme, this)), m_actionButton(linkButton(m_connections)),
-      m_language(linkButton(this)), m_roles(new RoleMenu(*m_center, m_clusters, this)),
-      m_selected(new QMenu(this)), m_whyNotice(new WhyNotice(theme, *this))
+      m_connections(new ConnectionBar(this)), m_actionButton(linkButton(m_connections)),
+      m_roles(new RoleMenu(*m_center, m_clusters, this)),
+      m_corner(new MenuCorner(*m_actions, *m_roles, *menuBar())), m_selected(new QMenu(this)),
+      m_whyNotice(new WhyNotice(theme, *this))
 {
     setObjectName(QStringLiteral("window"));
     resize(firstSize(*screen()));
@@ -69,10 +71,9 @@ void MainWindow::buildFrame()
     auto *center = new QWidget(this);
     center->setObjectName(QStringLiteral("center"));
     center->setLayout(inColumn({{inRow({m_sidebar, {m_pages, 1}}, 0), 1}, m_connections}, 0));
-    m_connections->addButton(m_actionButton);
+    m_connections->setTasks(m_actionButton);
     setCentralWidget(center);
     m_actions->fill(*menuBar());
-    menuBar()->setCornerWidget(m_language);
     m_selected->setToolTipsVisible(true);
     QMenu *actions = m_actions->actionMenu();
     actions->insertMenu(m_actions->action(ActionId::Reconnect), m_selected);
@@ -89,7 +90,10 @@ void MainWindow::connectParts()
             refreshSidebar();
     });
     connect(&m_clusters, &OpenClusters::listChanged, this, &MainWindow::refreshSidebar);
-    connect(&m_page->area(), &PanelArea::panelShown, this, &MainWindow::refreshSidebar);
+    connect(&m_page->pages(), &PageStack::currentChanged, this, [this] {
+        refreshSidebar();
+        m_commands->updateReasons();
+    });
     connect(m_page, &ClusterPage::aged, this, &MainWindow::refreshConnections);
     connect(&m_page->banner(), &HealthBanner::repairWanted, m_menus, &ActionMenus::openSplitBrain);
     connect(&m_page->banner(), &HealthBanner::remedyWanted, m_menus, &ActionMenus::askRemedy);
@@ -100,8 +104,6 @@ void MainWindow::connectParts()
     connect(m_welcome, &WelcomePage::addClusterRequested, m_actions->action(ActionId::AddCluster),
             &QAction::trigger);
     connect(m_welcome, &WelcomePage::trainingRequested, m_actions->action(ActionId::OpenTraining),
-            &QAction::trigger);
-    connect(m_language, &QToolButton::clicked, m_actions->action(ActionId::ToggleLanguage),
             &QAction::trigger);
     connect(m_center, &ActionCenter::changed, this, &MainWindow::nameActions);
     connect(m_actionButton, &QToolButton::clicked, m_actions->action(ActionId::ActionList),
@@ -166,6 +168,8 @@ void MainWindow::setCurrentCluster(const QString &name)
     m_clusters.setCurrent(name);
     const QString &now = currentCluster();
     m_pages->setCurrentIndex(now.isEmpty() ? 0 : 1);
+    if (now.isEmpty()) // a detached page would keep showing the closed cluster
+        m_page->pages().attachAll();
     setWindowTitle(now.isEmpty() ? tr("Binôme") : tr("%1 — Binôme").arg(now));
     if (!same) {
         topology().setWhatIf(false);
@@ -175,7 +179,7 @@ void MainWindow::setCurrentCluster(const QString &name)
     configurations().setCurrent(now);
     refresh();
     if (currentPanel() == trainingId && !m_clusters.isTraining())
-        m_page->area().showPicture();
+        showPanel(PageStack::overviewId);
 }
 
 void MainWindow::setTrainingCluster(const QString &name)
@@ -196,8 +200,7 @@ QStringList MainWindow::panelIds()
 
 void MainWindow::showPanel(const QString &id)
 {
-    if (panelIds().contains(id))
-        m_page->area().showPanel(id);
+    m_page->pages().showPage(id);
 }
 
 void MainWindow::refresh()
@@ -219,6 +222,7 @@ void MainWindow::refreshConnections()
 void MainWindow::refreshSelected()
 {
     m_commands->updateReasons();
+    m_corner->showRole(m_center->role(currentCluster()));
     if (m_clusters.current()) // else nobody sees the inspector
         m_menus->fill(inspector(), m_selection.subject());
     m_page->showFacts();
@@ -228,37 +232,51 @@ void MainWindow::refreshSidebar()
 {
     QList<SidebarEntry> clusters;
     for (const QString &name : m_clusters.names())
-        clusters << SidebarEntry{name, name, m_clusters.tone(name),
-                                 true, {},   m_clusters.trouble(name)};
+        clusters << SidebarEntry{.id = name,
+                                 .text = name,
+                                 .tone = m_clusters.tone(name),
+                                 .toolTip = m_clusters.trouble(name)};
     m_sidebar->setClusters(clusters, currentCluster());
     const OpenCluster *cluster = m_clusters.current();
     QList<SidebarEntry> panels;
     for (const Panel &panel : cluster ? Panel::all() : QList<Panel>()) {
         const PanelBadge badge = panel.badge ? panel.badge(*cluster) : PanelBadge();
         if (!panel.isTraining() || m_clusters.isTraining())
-            panels << SidebarEntry{panel.id, Panel::tr(panel.title), badge.tone, false, badge.text};
+            panels << SidebarEntry{.id = panel.id,
+                                   .text = Panel::tr(panel.title),
+                                   .icon = QString::fromLatin1(panel.icon),
+                                   .tone = badge.tone,
+                                   .badge = badge.text};
     }
     m_sidebar->setPanels(panels, currentPanel());
 }
 
 WindowState MainWindow::state() const
 {
-    WindowState state = m_page->area().state();
-    state.geometry = saveGeometry();
-    state.cluster = currentCluster();
-    state.selected = m_selection.subject();
-    state.moved = m_page->area().picture().scene().moved();
-    return state;
+    const PageStack &pages = m_page->pages();
+    return {.geometry = saveGeometry(),
+            .cluster = currentCluster(),
+            .panel = pages.current(),
+            .selected = m_selection.subject(),
+            .moved = m_page->topology().scene().moved(),
+            .detached = pages.detached(),
+            .overviewBeside = pages.isOverviewBeside()};
 }
 
 void MainWindow::restore(const WindowState &state)
 {
-    WindowState panels = state;
-    if (!panelIds().contains(state.panel) || state.panel == trainingId)
-        panels.panel = currentPanel();
     restoreGeometry(state.geometry);
-    m_page->area().restore(panels);
+    PageStack &pages = m_page->pages();
+    pages.attachAll();
     setCurrentCluster(state.cluster);
+    for (auto page = state.detached.cbegin(); page != state.detached.cend(); ++page) {
+        if (m_clusters.current() && page.key() != trainingId)
+            pages.detach(page.key(), page.value());
+    }
+    if (state.panel != trainingId)
+        pages.showPage(state.panel);
+    pages.setOverviewBeside(state.overviewBeside);
+    m_actions->action(ActionId::OverviewBeside)->setChecked(state.overviewBeside);
     m_selection.select(state.selected);
     topology().scene().setMoved(state.moved);
 }
@@ -269,9 +287,6 @@ void MainWindow::retranslate()
     m_page->retranslate();
     nameActions();
     m_selected->setTitle(tr("&Selected item"));
-    m_language->setText(QLocale().name().left(2).toUpper());
-    m_language->setToolTip(tr("Language (Ctrl+Shift+L)"));
-    m_language->setAccessibleName(tr("Language"));
     refresh();
 }
 
@@ -286,18 +301,14 @@ void MainWindow::nameActions()
     m_connections->update();
 }
 
-void MainWindow::showEvent(QShowEvent *event)
-{
-    QMainWindow::showEvent(event);
-    m_page->area().placeFirst();
-}
-
-// Whatever has the focus leaves that key alone, unless it has a use for it.
 void MainWindow::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_Escape && topology().isWhatIf())
-        return topology().setWhatIf(false);
-    QMainWindow::keyPressEvent(event);
+    if (event->key() != Qt::Key_Escape)
+        QMainWindow::keyPressEvent(event);
+    else if (topology().isWhatIf())
+        topology().setWhatIf(false);
+    else
+        m_selection.select({});
 }
 
 // ---- drafts of cluster.conf

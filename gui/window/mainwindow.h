@@ -8,6 +8,9 @@
 #include "gui/window/clusterpage.h"
 #include "gui/window/openclusters.h"
 #include "gui/window/windowactions.h"
+#include "gui/window/windowstate.h"
+
+#include <QMainWindow>
 
 class QStackedWidget;
 class QToolButton;
@@ -18,14 +21,15 @@ class ActionMenus;
 class ConfPanel;
 class ConnectionBar;
 class MachineAccess;
+class MenuCorner;
 class RoleMenu;
 class Sidebar;
 class WelcomePage;
 class WhyNotice;
 class WindowCommands;
 
-// The console's window: puts its parts together, and says what a person wishes of the program. It
-// shows what the sources tell and asks for nothing itself; wishes leave by its actions and signals.
+// The main window. It shows what the cluster sources report and sends no query itself; requests
+// leave through its actions and signals.
 class MainWindow : public QMainWindow
 {
     Q_OBJECT
@@ -43,7 +47,7 @@ public:
     void setTrainingCluster(const QString &name); // that the exercises are made on; empty: none
 
     void showPanel(const QString &id);
-    const QString &currentPanel() const { return m_page->area().currentPanel(); }
+    const QString &currentPanel() const { return m_page->pages().current(); }
     static QStringList panelIds();
 
     Selection &selection() { return m_selection; }
@@ -53,7 +57,7 @@ public:
     WindowActions &actions() { return *m_actions; }
     ActionCenter &actionCenter() { return *m_center; }
     ClusterPage &page() { return *m_page; }
-    TopologyPanel &topology() { return m_page->area().picture(); }
+    TopologyPanel &topology() { return m_page->topology(); }
     Inspector &inspector() { return m_page->inspector(); }
     ReplicationPanel &replication() { return m_page->replication(); }
     JournalPanel &journal() { return m_page->journal(); }
@@ -74,9 +78,8 @@ signals:
     void currentClusterChanged(const QString &name);
 
 protected:
-    void showEvent(QShowEvent *event) override;
     void closeEvent(QCloseEvent *event) override; // asks first while something would be lost
-    void keyPressEvent(QKeyEvent *event) override; // Esc ends a supposition
+    void keyPressEvent(QKeyEvent *event) override; // Esc ends a simulation or a selection
 
 private:
     void buildFrame();
@@ -104,8 +107,8 @@ private:
     WelcomePage *m_welcome;
     ConnectionBar *m_connections;
     QToolButton *m_actionButton;
-    QToolButton *m_language;
     RoleMenu *m_roles;
+    MenuCorner *m_corner;
     QMenu *m_selected; // what can be done to it
     WhyNotice *m_whyNotice;
     bool m_leaving = false; // drafts and actions may be left

@@ -9,6 +9,8 @@
 #include "gui/tables/nodemodel.h"
 #include "gui/tables/powermodel.h"
 
+#include <cmath>
+
 namespace Gui
 {
 namespace
@@ -23,18 +25,21 @@ PanelBadge counted(qsizetype number)
     return {number > 0 ? QString::number(number) : QString()};
 }
 
+// The progress of a resync, else the number of resources that need attention.
 PanelBadge replicationBadge(const OpenCluster &cluster)
 {
-    PanelBadge badge = counted(cluster.view.replication.size());
+    int degraded = 0;
+    Tone worst = Tone::Neutral;
     for (const Core::ReplicationView &resource : cluster.view.replication) {
         const Tone tone = toneOf(resource.state);
-        badge.tone = tone == Tone::Ok ? badge.tone : worse(badge.tone, tone);
-        if (!resource.sync)
-            continue;
-        badge.text = Words::percent(resource.sync->percent);
-        break;
+        if (resource.sync)
+            return {Words::percent(std::floor(resource.sync->percent)), tone};
+        if (tone == Tone::Warning || tone == Tone::Bad) {
+            ++degraded;
+            worst = worse(worst, tone);
+        }
     }
-    return badge;
+    return {counted(degraded).text, worst};
 }
 
 PanelBadge diagnosisBadge(const OpenCluster &cluster)
@@ -50,45 +55,75 @@ PanelBadge diagnosisBadge(const OpenCluster &cluster)
 const QList<Panel> &Panel::all()
 {
     static const QList<Panel> panels{
-        {QStringLiteral("topology"), QT_TR_NOOP("Topology"), QT_TR_NOOP("&Topology"), "Ctrl+1"},
-        {QStringLiteral("replication"), QT_TR_NOOP("Replication"), QT_TR_NOOP("&Replication"),
-         "Ctrl+2", replicationBadge},
-        {QStringLiteral("guests"),
-         QT_TR_NOOP("Guests"),
-         QT_TR_NOOP("&Guests"),
-         "Ctrl+3",
-         [](const OpenCluster &open) { return counted(open.view.guests.size()); },
-         {made<GuestModel>, QT_TR_NOOP("No guest was seen yet."), GuestModel::state}},
-        {QStringLiteral("nodes"),
-         QT_TR_NOOP("Machines"),
-         QT_TR_NOOP("&Machines"),
-         "Ctrl+4",
-         [](const OpenCluster &open) { return counted(open.view.snapshot->machines.size()); },
-         {made<NodeModel>}},
-        {QStringLiteral("power"),
-         QT_TR_NOOP("Power and fencing"),
-         QT_TR_NOOP("&Power and fencing"),
-         "Ctrl+5",
-         nullptr,
-         {made<PowerModel>,
-          QT_TR_NOOP("No BMC was asked yet: their addresses come from cluster.conf, or from the "
-                     "list of machines.")}},
-        {QStringLiteral("configuration"), QT_TR_NOOP("Configuration"), QT_TR_NOOP("C&onfiguration"),
-         "Ctrl+Shift+E"},
-        {QStringLiteral("diagnosis"),
-         QT_TR_NOOP("Diagnosis"),
-         QT_TR_NOOP("&Diagnosis"),
-         "Ctrl+6",
-         diagnosisBadge,
-         {made<FindingModel>, QT_TR_NOOP("Nothing to report."), FindingModel::sentence, true}},
-        {QStringLiteral("events"),
-         QT_TR_NOOP("Events"),
-         QT_TR_NOOP("&Events"),
-         "Ctrl+7",
-         [](const OpenCluster &open) { return counted(open.log.sinceOpened()); },
-         {made<EventModel>, QT_TR_NOOP("Nothing has happened yet."), EventModel::sentence}},
-        {QStringLiteral("journal"), QT_TR_NOOP("Journal"), QT_TR_NOOP("&Journal"), "Ctrl+9"},
-        {QStringLiteral("training"), QT_TR_NOOP("Exercises"), QT_TR_NOOP("&Exercises"), "Ctrl+8"},
+        {.id = QStringLiteral("topology"),
+         .title = QT_TR_NOOP("Overview"),
+         .inMenu = QT_TR_NOOP("&Overview"),
+         .keys = "Ctrl+1",
+         .icon = "topology",
+         .inspects = true},
+        {.id = QStringLiteral("guests"),
+         .title = QT_TR_NOOP("Guests"),
+         .inMenu = QT_TR_NOOP("&Guests"),
+         .keys = "Ctrl+3",
+         .icon = "vm",
+         .inspects = true,
+         .table = {made<GuestModel>, QT_TR_NOOP("No guest was seen yet."), GuestModel::state}},
+        {.id = QStringLiteral("replication"),
+         .title = QT_TR_NOOP("Replication"),
+         .inMenu = QT_TR_NOOP("&Replication"),
+         .keys = "Ctrl+2",
+         .icon = "replication",
+         .badge = replicationBadge},
+        {.id = QStringLiteral("nodes"),
+         .title = QT_TR_NOOP("Machines"),
+         .inMenu = QT_TR_NOOP("&Machines"),
+         .keys = "Ctrl+4",
+         .icon = "node",
+         .inspects = true,
+         .table = {made<NodeModel>}},
+        {.id = QStringLiteral("power"),
+         .title = QT_TR_NOOP("Power and fencing"),
+         .inMenu = QT_TR_NOOP("&Power and fencing"),
+         .keys = "Ctrl+5",
+         .icon = "power",
+         .inspects = true,
+         .table
+         = {made<PowerModel>,
+            QT_TR_NOOP("No BMC was asked yet: their addresses come from cluster.conf, or from the "
+                       "list of machines.")}},
+        {.id = QStringLiteral("events"),
+         .title = QT_TR_NOOP("Events"),
+         .inMenu = QT_TR_NOOP("&Events"),
+         .keys = "Ctrl+7",
+         .icon = "clock",
+         .inspects = true,
+         .table
+         = {made<EventModel>, QT_TR_NOOP("Nothing has happened yet."), EventModel::sentence}},
+        {.id = QStringLiteral("diagnosis"),
+         .title = QT_TR_NOOP("Health checks"),
+         .inMenu = QT_TR_NOOP("&Health checks"),
+         .keys = "Ctrl+6",
+         .icon = "evidence",
+         .inspects = true,
+         .badge = diagnosisBadge,
+         .table
+         = {made<FindingModel>, QT_TR_NOOP("Nothing to report."), FindingModel::sentence, true}},
+        {.id = QStringLiteral("configuration"),
+         .title = QT_TR_NOOP("Configuration"),
+         .inMenu = QT_TR_NOOP("&Configuration"),
+         .keys = "Ctrl+Shift+E",
+         .icon = "edit"},
+        {.id = QStringLiteral("journal"),
+         .title = QT_TR_NOOP("Audit log"),
+         .inMenu = QT_TR_NOOP("&Audit log"),
+         .keys = "Ctrl+9",
+         .icon = "journal"},
+        {.id = QStringLiteral("training"),
+         .title = QT_TR_NOOP("Exercises"),
+         .inMenu = QT_TR_NOOP("E&xercises"),
+         .keys = "Ctrl+8",
+         .icon = "training",
+         .inspects = true},
     };
     return panels;
 }

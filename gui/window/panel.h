@@ -23,19 +23,21 @@ struct PanelTable {
     bool sentences = false; // stand in that column
 };
 
-// A panel as list, menu, keys, palette, manual and tour know it.
+// A page of the window, as the navigation, menus, palette, manual and tour list it.
 struct Panel {
-    QString id; // of its dock, and of its chapter in the manual
-    const char *title; // source
-    const char *inMenu; // the same with the letter that picks it
+    QString id; // stored in the settings; also names the chapter of the manual
+    const char *title; // untranslated
+    const char *inMenu; // the title with its mnemonic
     const char *keys;
-    PanelBadge (*badge)(const OpenCluster &) = nullptr; // what is worth knowing of it
+    const char *icon; // name in :/icons
+    bool inspects = false; // the inspector appears beside it while something is selected
+    PanelBadge (*badge)(const OpenCluster &) = nullptr;
     PanelTable table = {};
 
-    bool isTraining() const { return id == u"training"; } // there on the training cluster alone
+    bool isTraining() const { return id == u"training"; } // only on the training cluster
 
-    static const QList<Panel> &all(); // in the order of the list; the first one is the picture
-    static QString of(const Subject &subject); // id of the one that has more of it; empty: none
+    static const QList<Panel> &all(); // in the order of the navigation, the overview first
+    static QString of(const Subject &subject); // the page that lists the subject; empty: none
     Q_DECLARE_TR_FUNCTIONS(Gui::Panel)
 };
 } // namespace Gui

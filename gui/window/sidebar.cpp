@@ -3,10 +3,10 @@
 #include "gui/window/sidebar.h"
 
 #include "gui/base/languagechange.h"
+#include "gui/base/pill.h"
 #include "gui/base/tabular.h"
 #include "gui/base/widgets.h"
 
-#include <QLabel>
 #include <QListWidget>
 #include <QStyledItemDelegate>
 
@@ -14,8 +14,9 @@ namespace Gui
 {
 namespace
 {
-enum Role { IdRole = Qt::UserRole, BadgeRole, ToneOfRole, SignedRole };
+enum Role { IdRole = Qt::UserRole, BadgeRole, ToneOfRole, IconRole };
 constexpr int rowHeight = 32;
+constexpr int iconSize = 16;
 
 class EntryDelegate : public QStyledItemDelegate
 {
@@ -44,30 +45,42 @@ public:
             painter->setBrush(selected ? c.linkFill : c.card);
             painter->drawRoundedRect(row, 6, 6);
         }
-        row.adjust(12, 0, -8, 0);
-        if (index.data(SignedRole).toBool()) {
-            const QPixmap sign = toneSign(c, tone, 18, painter->device()->devicePixelRatioF());
-            painter->drawPixmap(QPointF(row.left() - 4, row.center().y() - 9), sign);
-            row.setLeft(row.left() + 24);
+        row.adjust(8, 0, -6, 0);
+        const QString icon = index.data(IconRole).toString();
+        const QRect square(int(row.left()), int(row.center().y()) - iconSize / 2, iconSize,
+                           iconSize);
+        if (icon.isEmpty())
+            paintSign(*painter, c, tone, square);
+        else
+            tinted(icon, selected ? c.text : c.muted).paint(painter, square);
+        row.setLeft(row.left() + iconSize + 8);
+        if (const QString badge = index.data(BadgeRole).toString(); !badge.isEmpty()) {
+            const QSizeF size = pillSize(m_theme, badge);
+            const QPointF corner(row.right() - size.width(), row.center().y() - size.height() / 2);
+            paintPill(*painter, m_theme, {corner, size}, badge, tone);
+            row.setRight(corner.x() - 2);
         }
-        const QString badge = index.data(BadgeRole).toString();
-        painter->setFont(m_theme.font(TextSize::Small, true));
-        painter->setPen(toneColor(c, index.data(SignedRole).toBool() ? Tone::Neutral : tone));
-        const qreal width = tabularWidth(QFontMetricsF(painter->font()), badge);
-        drawTabular(*painter, row, Qt::AlignRight | Qt::AlignVCenter, badge);
-        painter->setFont(m_theme.font(TextSize::Body, selected));
+        painter->setFont(m_theme.font(TextSize::Body, selected || icon.isEmpty()));
         painter->setPen(c.text);
-        drawTabular(*painter, row.adjusted(0, 0, badge.isEmpty() ? 0 : -width - 8, 0),
-                    Qt::AlignLeft | Qt::AlignVCenter, index.data(Qt::DisplayRole).toString());
+        drawTabular(*painter, row, Qt::AlignLeft | Qt::AlignVCenter,
+                    index.data(Qt::DisplayRole).toString());
         painter->restore();
     }
 
 private:
+    const QIcon &tinted(const QString &name, const QColor &color) const
+    {
+        QIcon &icon = m_icons[name + color.name()];
+        if (icon.isNull())
+            icon = tintedIcon(QStringLiteral(":/icons/%1.svg").arg(name), color);
+        return icon;
+    }
+
     const Theme &m_theme;
+    mutable QHash<QString, QIcon> m_icons;
 };
 
-// Entries are changed in place: a list that is emptied and filled loses its focus. What is as it
-// was paints nothing.
+// Changes the entries in place, because a list that is cleared loses its focus.
 void fill(QListWidget &list, const QList<SidebarEntry> &entries, const QString &current)
 {
     const QSignalBlocker quiet(list); // the entry that becomes current here was not chosen
@@ -80,38 +93,29 @@ void fill(QListWidget &list, const QList<SidebarEntry> &entries, const QString &
             list.addItem(new QListWidgetItem);
         QListWidgetItem *item = list.item(row);
         item->setText(entry.text);
-        item->setToolTip(entry.trouble);
+        item->setToolTip(entry.toolTip);
         item->setData(IdRole, entry.id);
         item->setData(BadgeRole, entry.badge);
         item->setData(ToneOfRole, int(entry.tone));
-        item->setData(SignedRole, entry.sign);
+        item->setData(IconRole, entry.icon);
+        const QString state = entry.icon.isEmpty() ? toneWord(entry.tone) : entry.badge;
         item->setData(Qt::AccessibleTextRole,
-                      entry.sign ? QStringLiteral("%1, %2").arg(entry.text, toneWord(entry.tone))
-                                 : QStringLiteral("%1 %2").arg(entry.text, entry.badge).trimmed());
+                      state.isEmpty() ? entry.text
+                                      : QStringLiteral("%1, %2").arg(entry.text, state));
         chosen = entry.id == current ? row : chosen;
     }
     list.setCurrentRow(chosen);
-}
-
-QLabel *sectionLabel(const std::function<QString()> &text)
-{
-    QLabel *label = worded(textLabel({}, "section"), text);
-    label->setContentsMargins(16, 0, 0, 0);
-    return label;
 }
 } // namespace
 
 Sidebar::Sidebar(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_clusters(list(QStringLiteral("clusters"))),
-      m_panelsTitle(sectionLabel([] { return tr("PANELS"); })),
       m_panels(list(QStringLiteral("panelList")))
 {
     setObjectName(QStringLiteral("sidebar"));
     setAttribute(Qt::WA_StyledBackground);
-    setFixedWidth(200);
-    setLayout(inColumn({inColumn({sectionLabel([] { return tr("CLUSTERS"); }), m_clusters}, 4),
-                        {inColumn({m_panelsTitle, {m_panels, 1}}, 4), 1}},
-                       16, {0, 16, 1, 8}));
+    setFixedWidth(188);
+    setLayout(inColumn({m_clusters, {m_panels, 1}}, 12, {0, 10, 1, 8}));
     connect(m_clusters, &QListWidget::currentItemChanged, this, [this](QListWidgetItem *item) {
         if (item)
             emit clusterChosen(item->data(IdRole).toString());
@@ -120,13 +124,13 @@ Sidebar::Sidebar(const Theme &theme, QWidget *parent)
         if (item)
             emit panelChosen(item->data(IdRole).toString());
     });
-    // a click on the panel that is current already brings a closed panel back
+    // A click on the current page gives it the focus.
     connect(m_panels, &QListWidget::itemClicked, this, [this](const QListWidgetItem *item) {
         emit panelChosen(item->data(IdRole).toString());
     });
     whenLanguageChanges(this, [this] {
         m_clusters->setAccessibleName(tr("Clusters"));
-        m_panels->setAccessibleName(tr("Panels"));
+        m_panels->setAccessibleName(tr("Pages"));
     });
 }
 
@@ -150,6 +154,5 @@ void Sidebar::setClusters(const QList<SidebarEntry> &clusters, const QString &cu
 void Sidebar::setPanels(const QList<SidebarEntry> &panels, const QString &current)
 {
     fill(*m_panels, panels, current);
-    m_panelsTitle->setVisible(!panels.isEmpty());
 }
 } // namespace Gui

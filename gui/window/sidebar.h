@@ -6,7 +6,6 @@
 
 #include <QWidget>
 
-class QLabel;
 class QListWidget;
 
 namespace Gui
@@ -14,13 +13,13 @@ namespace Gui
 struct SidebarEntry {
     QString id;
     QString text;
-    Tone tone = Tone::Neutral; // of its sign, else of its badge
-    bool sign = false;
+    QString icon = {}; // name in :/icons; empty: the sign of the tone
+    Tone tone = Tone::Neutral; // of the sign and the badge
     QString badge = {}; // "85 %", "4"; may be empty
-    QString trouble = {}; // in words; empty: none
+    QString toolTip = {};
 };
 
-// Clusters above, panels below, with what is worth knowing of each in a badge.
+// The navigation: the open clusters, then the pages of the current one.
 class Sidebar : public QWidget
 {
     Q_OBJECT
@@ -38,7 +37,6 @@ private:
 
     const Theme &m_theme;
     QListWidget *m_clusters;
-    QLabel *m_panelsTitle;
     QListWidget *m_panels;
 };
 } // namespace Gui

@@ -33,43 +33,45 @@ public:
 
     // In the order of the menus.
     static constexpr Spec specs[] = {
-        {ActionId::AddCluster, 0, QT_TR_NOOP("&Add my cluster…"), "Ctrl+N"},
+        {ActionId::AddCluster, 0, QT_TR_NOOP("&Add cluster…"), "Ctrl+N"},
         {ActionId::OpenTraining, 0, QT_TR_NOOP("Open the &training cluster"), ""},
-        {ActionId::OpenPacemakerPair, 0, QT_TR_NOOP("Play a pair with &Pacemaker"), ""},
+        {ActionId::OpenPacemakerPair, 0, QT_TR_NOOP("Play the &Pacemaker demo"), ""},
         {ActionId::OpenRecording, 0, QT_TR_NOOP("Open a rec&ording…"), "Ctrl+O"},
         {ActionId::CloseCluster, 0, QT_TR_NOOP("&Close this cluster"), "Ctrl+W"},
-        {ActionId::ChangeCluster, 0, QT_TR_NOOP("C&hange this cluster…"), ""},
-        {ActionId::ForgetCluster, 0, QT_TR_NOOP("&Forget this cluster…"), ""},
+        {ActionId::ChangeCluster, 0, QT_TR_NOOP("Ed&it this cluster…"), ""},
+        {ActionId::ForgetCluster, 0, QT_TR_NOOP("Re&move this cluster…"), ""},
         {ActionId::Refresh, 0, QT_TR_NOOP("&Refresh"), "F5", true},
-        {ActionId::ExportPicture, 0, QT_TR_NOOP("&Export the picture…"), "Ctrl+E"},
+        {ActionId::ExportPicture, 0, QT_TR_NOOP("&Export the topology…"), "Ctrl+E"},
         {ActionId::SaveBundle, 0, QT_TR_NOOP("Save the &diagnostic bundle…"), ""},
         {ActionId::Settings, 0, QT_TR_NOOP("&Settings…"), "Ctrl+,", true},
-        {ActionId::Lock, 0, QT_TR_NOOP("&Lock or unlock the program…"), "Ctrl+L"},
+        {ActionId::Lock, 0, QT_TR_NOOP("&Lock or unlock Binôme…"), "Ctrl+L"},
         {ActionId::Quit, 0, QT_TR_NOOP("&Quit"), "Ctrl+Q"},
-        {ActionId::ToggleTheme, 1, QT_TR_NOOP("&Light or dark"), "Ctrl+Shift+T"},
-        {ActionId::ToggleLanguage, 1, QT_TR_NOOP("&English or French"), "Ctrl+Shift+L"},
+        {ActionId::ToggleTheme, 1, QT_TR_NOOP("Switch &light/dark theme"), "Ctrl+Shift+T"},
+        {ActionId::ToggleLanguage, 1, QT_TR_NOOP("Switch &English/French"), "Ctrl+Shift+L"},
         {ActionId::ToggleTree, 1, QT_TR_NOOP("Topology as a &tree"), "Ctrl+T", true},
-        {ActionId::WhatIf, 1, QT_TR_NOOP("&What if…"), "Ctrl+I"},
+        {ActionId::WhatIf, 1, QT_TR_NOOP("&Simulate a failure…"), "Ctrl+I"},
         {ActionId::ZoomIn, 1, QT_TR_NOOP("Zoom &in"), "Ctrl++"},
         {ActionId::ZoomOut, 1, QT_TR_NOOP("Zoom &out"), "Ctrl+-"},
-        {ActionId::Fit, 1, QT_TR_NOOP("&Fit the picture"), "Ctrl+0"},
-        {ActionId::ResetPlaces, 1, QT_TR_NOOP("Put the &machines back in their places"), "", true},
-        {ActionId::ResetPanels, 1, QT_TR_NOOP("Put the &panels back in their places"), ""},
+        {ActionId::Fit, 1, QT_TR_NOOP("&Reset zoom"), "Ctrl+0"},
+        {ActionId::ResetPlaces, 1, QT_TR_NOOP("Reset &machine positions"), "", true},
+        {ActionId::DetachPage, 1, QT_TR_NOOP("&Detach this page"), "", true},
+        {ActionId::ResetPanels, 1, QT_TR_NOOP("&Attach all pages"), ""},
+        {ActionId::OverviewBeside, 1, QT_TR_NOOP("&Keep the overview on wide screens"), ""},
         {ActionId::FullScreen, 1, QT_TR_NOOP("F&ull screen"), "F11"},
         {ActionId::Reconnect, 2, QT_TR_NOOP("Re&connect"), "Ctrl+R"},
-        {ActionId::CopyFacts, 2, QT_TR_NOOP("Copy the facts and the &evidence"), "Ctrl+Shift+C"},
+        {ActionId::CopyFacts, 2, QT_TR_NOOP("Copy details and &evidence"), "Ctrl+Shift+C"},
         {ActionId::Migrate, 2, QT_TR_NOOP("&Migrate the selected guest…"), "Ctrl+M", true},
         {ActionId::Fence, 2, QT_TR_NOOP("&Fence the selected node…"), "Ctrl+Shift+F"},
-        {ActionId::PowerOn, 2, QT_TR_NOOP("S&witch the selected node on…"), "Ctrl+Shift+U"},
-        {ActionId::PowerOff, 2, QT_TR_NOOP("Switch the selected node &off…"), "Ctrl+Shift+D"},
+        {ActionId::PowerOn, 2, QT_TR_NOOP("Po&wer on the selected node…"), "Ctrl+Shift+U"},
+        {ActionId::PowerOff, 2, QT_TR_NOOP("Power &off the selected node…"), "Ctrl+Shift+D"},
         {ActionId::SplitBrain, 2, QT_TR_NOOP("Repair a split &brain…"), "Ctrl+B", true},
         {ActionId::ActionList, 2, QT_TR_NOOP("Actions of this &session…"), "Ctrl+J", true},
         {ActionId::NextCluster, 3, QT_TR_NOOP("&Next cluster"), "Ctrl+Tab", true},
         {ActionId::Palette, 4, QT_TR_NOOP("&Find a command…"), "Ctrl+K"},
         {ActionId::Manual, 4, QT_TR_NOOP("&Manual"), "F1"},
-        {ActionId::Help, 4, QT_TR_NOOP("&Signs and keys"), "Shift+F1"},
-        {ActionId::ProgramLog, 4, QT_TR_NOOP("&Log of the program"), ""},
-        {ActionId::NewerVersion, 4, QT_TR_NOOP("Look for a newer &version…"), ""},
+        {ActionId::Help, 4, QT_TR_NOOP("&Legend and shortcuts"), "Shift+F1"},
+        {ActionId::ProgramLog, 4, QT_TR_NOOP("&Program log"), ""},
+        {ActionId::NewerVersion, 4, QT_TR_NOOP("Check for &updates…"), ""},
         {ActionId::About, 4, QT_TR_NOOP("&About Binôme"), "", true},
     };
 };
@@ -111,6 +113,7 @@ WindowActions::WindowActions(QWidget *window) : QObject(window)
     }
     action(ActionId::ToggleTree)->setCheckable(true);
     action(ActionId::WhatIf)->setCheckable(true);
+    action(ActionId::OverviewBeside)->setCheckable(true);
     action(ActionId::FullScreen)->setCheckable(true);
     retranslate();
 }

@@ -36,6 +36,8 @@ enum class ActionId : quint8 {
     ZoomOut,
     Fit,
     ResetPlaces,
+    DetachPage,
+    OverviewBeside,
     ResetPanels,
     FullScreen,
     Reconnect,

@@ -115,7 +115,10 @@ void WindowCommands::connectPicture()
     for (const Panel &panel : Panel::all())
         m_actions.on(actionOfPanel(panel.id), m_window,
                      [this, id = panel.id] { m_window.showPanel(id); });
-    m_actions.on(ActionId::ResetPanels, m_window.page().area(), &PanelArea::place);
+    PageStack &pages = m_window.page().pages();
+    m_actions.on(ActionId::DetachPage, pages, [&pages] { pages.detach(pages.current()); });
+    m_actions.on(ActionId::ResetPanels, pages, &PageStack::attachAll);
+    m_actions.on(ActionId::OverviewBeside, pages, &PageStack::setOverviewBeside);
     m_actions.on(ActionId::FullScreen, m_window,
                  [this](bool full) { full ? m_window.showFullScreen() : m_window.showNormal(); });
 }
@@ -191,6 +194,10 @@ void WindowCommands::updateReasons() const
                             panel.isTraining() ? whyNoExercise() : noCluster);
     for (const ActionId id : {ActionId::CloseCluster, ActionId::ResetPanels, ActionId::WhatIf})
         m_actions.setReason(id, noCluster);
+    const bool onOverview = m_window.currentPanel() == PageStack::overviewId;
+    m_actions.setReason(ActionId::DetachPage,
+                        cluster && onOverview ? tr("The overview stays in the main window.")
+                                              : noCluster);
     updatePictureReasons();
     m_actions.setReason(ActionId::Refresh,
                         cluster && cluster->source->replay() ? OpenClusters::whyRecorded()

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/windowstate.h"
 
+#include "gui/window/docklayout.h"
+
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -9,13 +12,35 @@ namespace Gui
 {
 namespace
 {
-const QString panelsKey = QStringLiteral("panels");
+const QString dockLayoutKey = QStringLiteral("panels"); // read, never written
 const QString panelKey = QStringLiteral("panel");
 const QString kindKey = QStringLiteral("selectedKind");
 const QString idKey = QStringLiteral("selectedId");
 const QString movedKey = QStringLiteral("moved");
-const QString belowKey = QStringLiteral("below");
-const QString inspectorKey = QStringLiteral("inspector");
+const QString detachedKey = QStringLiteral("detached");
+const QString besideKey = QStringLiteral("overviewBeside");
+
+QJsonObject detachedToJson(const QMap<QString, QRect> &detached)
+{
+    QJsonObject object;
+    for (auto it = detached.cbegin(); it != detached.cend(); ++it)
+        object.insert(it.key(), QJsonArray{it->x(), it->y(), it->width(), it->height()});
+    return object;
+}
+
+QMap<QString, QRect> detachedFromJson(const QJsonObject &state)
+{
+    QMap<QString, QRect> detached
+        = floatingPanels(QByteArray::fromBase64(state.value(dockLayoutKey).toString().toLatin1()));
+    const QJsonObject object = state.value(detachedKey).toObject();
+    for (auto it = object.constBegin(); it != object.constEnd(); ++it) {
+        const QJsonArray rect = it->toArray();
+        detached.insert(
+            it.key(),
+            {rect.at(0).toInt(), rect.at(1).toInt(), rect.at(2).toInt(), rect.at(3).toInt()});
+    }
+    return detached;
+}
 } // namespace
 
 QByteArray packed(const WindowState &state)
@@ -25,13 +50,12 @@ QByteArray packed(const WindowState &state)
         moved.insert(it.key().text(),
                      QJsonObject{{QStringLiteral("x"), it->x()}, {QStringLiteral("y"), it->y()}});
     }
-    const QJsonObject object{{panelsKey, QString::fromLatin1(state.panels.toBase64())},
-                             {panelKey, state.panel},
+    const QJsonObject object{{panelKey, state.panel},
                              {kindKey, int(state.selected.kind)},
                              {idKey, state.selected.id},
                              {movedKey, moved},
-                             {belowKey, state.below},
-                             {inspectorKey, state.inspector}};
+                             {detachedKey, detachedToJson(state.detached)},
+                             {besideKey, state.overviewBeside}};
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
@@ -39,13 +63,12 @@ WindowState unpacked(const QByteArray &text)
 {
     const QJsonObject object = QJsonDocument::fromJson(text).object();
     WindowState state;
-    state.panels = QByteArray::fromBase64(object.value(panelsKey).toString().toLatin1());
     state.panel = object.value(panelKey).toString();
     const int kind = object.value(kindKey).toInt();
     if (kind > int(SubjectKind::Nothing) && kind <= int(SubjectKind::Verdict))
         state.selected = {SubjectKind(kind), object.value(idKey).toString()};
-    state.below = object.value(belowKey).toInt();
-    state.inspector = object.value(inspectorKey).toInt();
+    state.detached = detachedFromJson(object);
+    state.overviewBeside = object.value(besideKey).toBool();
     const QJsonObject moved = object.value(movedKey).toObject();
     for (auto it = moved.constBegin(); it != moved.constEnd(); ++it) {
         const QJsonObject by = it->toObject();

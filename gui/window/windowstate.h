@@ -6,23 +6,23 @@
 
 #include <QMap>
 #include <QPointF>
+#include <QRect>
 
 namespace Gui
 {
-// What of the window survives a restart.
+// The part of the window that survives a restart.
 struct WindowState {
     QByteArray geometry;
-    QByteArray panels;
     QString cluster;
     QString panel;
     Subject selected;
     QMap<Core::NodeName, QPointF> moved;
-    int below = 0; // height of the panel below the picture; 0: not told
-    int inspector = 0; // its width, while it gives its place to a text
+    QMap<QString, QRect> detached; // pages in windows of their own, by id
+    bool overviewBeside = false;
 };
 
-// Everything but geometry and cluster as one text for the settings; what cannot be understood
-// again reads as nothing.
+// Everything but the geometry and the cluster, as one text for the settings. A damaged value
+// reads as its default.
 QByteArray packed(const WindowState &state);
 WindowState unpacked(const QByteArray &text);
 } // namespace Gui

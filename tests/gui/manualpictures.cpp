@@ -11,7 +11,6 @@
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
 
-#include <QDockWidget>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -106,7 +105,7 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
         window.showPanel(panel);
         if (panel == QStringLiteral("configuration"))
             static_cast<void>(QTest::qWaitFor([&] { return window.configuration()->isJudged(); }));
-        save(*window.findChild<QDockWidget *>(panel), folder, Gui::Manual::chapterOf(panel));
+        save(*window.page().pages().page(panel), folder, Gui::Manual::chapterOf(panel));
     }
 }
 } // namespace

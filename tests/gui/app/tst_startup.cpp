@@ -75,12 +75,12 @@ private slots:
     void theWindowsStateSurvivesItsText()
     {
         WindowState state;
-        state.panels = QByteArray("\x00\xff binary", 9);
+        state.detached.insert(QStringLiteral("events"), QRect(10, 20, 600, 400));
         state.panel = QStringLiteral("guests");
         state.selected = {SubjectKind::Guest, QStringLiteral("100")};
         state.moved.insert(Core::NodeName(QStringLiteral("node1")), QPointF(12, -8));
         const WindowState again = unpacked(packed(state));
-        QCOMPARE(again.panels, state.panels);
+        QCOMPARE(again.detached, state.detached);
         QCOMPARE(again.panel, state.panel);
         QCOMPARE(again.selected, state.selected);
         QCOMPARE(again.moved, state.moved);
@@ -90,7 +90,7 @@ private slots:
     {
         const WindowState state = unpacked(QByteArray("{\"selectedKind\": 99, \"panels\": 7"));
         QCOMPARE(state.selected, Subject());
-        QVERIFY(state.panels.isEmpty());
+        QVERIFY(state.detached.isEmpty());
         QVERIFY(state.moved.isEmpty());
     }
 
@@ -102,11 +102,10 @@ private slots:
             languages.choose(Core::Language::French);
             QCOMPARE(languages.code(), QStringLiteral("fr"));
             QCOMPARE(QLocale().language(), QLocale::French);
-            QCOMPARE(QCoreApplication::translate("Gui::PanelArea", "Timeline"),
-                     QStringLiteral("Chronologie"));
+            QCOMPARE(QCoreApplication::translate("Gui::Panel", "Events"),
+                     QStringLiteral("Événements"));
             languages.choose(Core::Language::English);
-            QCOMPARE(QCoreApplication::translate("Gui::PanelArea", "Timeline"),
-                     QStringLiteral("Timeline"));
+            QCOMPARE(QCoreApplication::translate("Gui::Panel", "Events"), QStringLiteral("Events"));
         }
         QLocale::setDefault(before);
     }

@@ -3,8 +3,8 @@
 #include "core/action/splitbrain/repairplan.h"
 #include "gui/actions/actiondialog.h"
 #include "gui/replication/splitbraindialog.h"
-#include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/verdictcell.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
@@ -24,7 +24,7 @@ namespace
 VerdictCell *dataCell(const MainWindow &window)
 {
     for (VerdictCell *cell : window.findChildren<VerdictCell *>()) {
-        if (cell->text() == u"DATA"_s)
+        if (cell->text() == u"Data"_s)
             return cell;
     }
     return nullptr;

@@ -4,6 +4,7 @@
 #include "gui/inspector/cardfacts.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/incidentreport.h"
+#include "gui/window/verdictcell.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
@@ -94,8 +95,9 @@ private slots:
         QCOMPARE(banner.incident().headline(), u"node2 cannot fence node1"_s);
         QCOMPARE(banner.incident().tone(), Tone::Bad);
         const QSignalSpy asked(&banner, &HealthBanner::remedyWanted);
-        auto *button = banner.findChild<QPushButton *>();
-        QCOMPARE(button->text(), u"Acknowledge…"_s);
+        QPushButton *button = banner.findChildren<QPushButton *>().last();
+        QCOMPARE(button->text(), u"Confirm node1 is off…"_s);
+        QCOMPARE(button->property("role").toString(), u"danger"_s);
         button->click();
         QCOMPARE(asked.size(), 1);
         banner.showIncident(std::nullopt, {});
@@ -158,9 +160,9 @@ private slots:
         QVERIFY(banner.incident().isVisible());
         QVERIFY(banner.incident().sentence().contains(u"No guest was down"_s));
         const QSignalSpy wanted(&banner, &HealthBanner::reportWanted);
-        banner.findChildren<QPushButton *>()[1]->click();
+        banner.findChildren<QPushButton *>().first()->click();
         QCOMPARE(wanted.size(), 1);
-        banner.findChild<QPushButton *>()->click();
+        banner.findChildren<QPushButton *>().last()->click();
         QCOMPARE(understood.size(), 1);
         banner.showIncident(std::nullopt, nullptr);
         QVERIFY(!banner.incident().isVisible());

@@ -10,7 +10,6 @@
 #include "tests/testmain.h"
 
 #include <QApplication>
-#include <QDockWidget>
 #include <QListWidget>
 #include <QRegularExpression>
 #include <QSignalSpy>
@@ -34,10 +33,6 @@ struct Desk {
         window.show();
     }
     NodeItem *node(int id) { return window.topology().scene().nodeItem(SampleCluster::node(id)); }
-    QDockWidget *dock(const char *id)
-    {
-        return window.findChild<QDockWidget *>(QString::fromLatin1(id));
-    }
     Theme theme;
     SampleCluster::Source source;
     MainWindow window;
@@ -188,55 +183,6 @@ private slots:
         QCOMPARE(facts.facts.first().tone, Tone::Unknown);
     }
 
-    void onePanelStandsBelowThePicture()
-    {
-        Desk desk(SampleCluster::healthy());
-        QVERIFY(desk.dock("timeline")->isVisible());
-        for (const QString &id : MainWindow::panelIds().mid(1)) {
-            desk.window.showPanel(id);
-            QVERIFY(desk.window.findChild<QDockWidget *>(id)->isVisible());
-            QVERIFY(!desk.dock("timeline")->isVisible());
-        }
-        desk.window.showPanel(QStringLiteral("topology"));
-        QVERIFY(desk.dock("timeline")->isVisible());
-        QVERIFY(desk.dock("inspector")->isVisible());
-    }
-
-    void aTallPanelGivesItsRoomBack()
-    {
-        Desk desk(SampleCluster::healthy());
-        QCoreApplication::processEvents(); // the panels have their places
-        const int before = desk.dock("timeline")->height();
-        for (const QString &id : {QStringLiteral("configuration"), QStringLiteral("replication")}) {
-            desk.window.showPanel(id);
-            QTRY_VERIFY(desk.window.findChild<QDockWidget *>(id)->height() >= before);
-            desk.window.showPanel(QStringLiteral("topology"));
-            QTRY_COMPARE(desk.dock("timeline")->height(), before);
-        }
-    }
-
-    void thePanelsComeBackAsLeft()
-    {
-        WindowState state;
-        {
-            Desk desk(SampleCluster::healthy());
-            desk.window.showPanel(QStringLiteral("guests"));
-            desk.dock("inspector")->hide();
-            desk.window.selection().select(guestSubject(101));
-            state = desk.window.state();
-        }
-        Theme theme;
-        SampleCluster::Source source(SampleCluster::healthy());
-        MainWindow window(theme);
-        window.addCluster(cluster, source);
-        window.restore(state);
-        window.show();
-        QVERIFY(window.findChild<QDockWidget *>(QStringLiteral("guests"))->isVisible());
-        QVERIFY(!window.findChild<QDockWidget *>(QStringLiteral("inspector"))->isVisible());
-        QCOMPARE(window.selection().subject(), guestSubject(101));
-        QCOMPARE(window.currentPanel(), QStringLiteral("guests"));
-    }
-
     void whatCannotRunSaysWhy()
     {
         Desk desk(SampleCluster::healthy());
@@ -270,7 +216,8 @@ private slots:
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LanguageChange);
         QEvent change(QEvent::LanguageChange);
         QApplication::sendEvent(&desk.window, &change);
-        QCOMPARE(desk.dock("timeline")->windowTitle(), QStringLiteral("Chronologie"));
+        QCOMPARE(desk.window.page().pages().page(QStringLiteral("events"))->windowTitle(),
+                 QStringLiteral("Événements"));
         QVERIFY(desk.node(2)->facts().lines.first().startsWith(QStringLiteral("sans réponse")));
         QApplication::removeTranslator(&french);
     }

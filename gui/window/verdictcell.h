@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/verdict.h"
+#include "gui/base/theme.h"
+
+#include <QAbstractButton>
+
+namespace Gui
+{
+// One verdict on one line: sign, name, headline. A headline that does not fit wraps; it is never
+// elided. The reason is in the tooltip, and a click opens it with its evidence.
+class VerdictCell : public QAbstractButton
+{
+    Q_OBJECT
+public:
+    explicit VerdictCell(const Theme &theme, QWidget *parent = nullptr);
+    void setTitle(const QString &title); // "Service"
+    void show(const Core::Verdict &verdict);
+    // Names the dialog that a click also opens, such as "Repair…"; empty: none.
+    void setOffer(const QString &offer);
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+    int heightForWidth(int width) const override;
+
+protected:
+    void paintEvent(QPaintEvent *) override;
+
+private:
+    int headlineLeft() const;
+    int headlineWidth(int cellWidth) const;
+    void describe();
+
+    const Theme &m_theme;
+    QString m_headline;
+    QString m_reason;
+    QString m_offer;
+    Tone m_tone = Tone::Unknown;
+};
+} // namespace Gui

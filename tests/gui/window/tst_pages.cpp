@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/inspector/inspector.h"
+#include "gui/topology/topologypanel.h"
+#include "gui/window/mainwindow.h"
+#include "tests/gui/samplecluster.h"
+#include "tests/testmain.h"
+
+#include <QDockWidget>
+#include <QScreen>
+#include <QTest>
+
+using namespace Gui;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+struct Laptop {
+    Laptop() : source(SampleCluster::healthy()), window(theme)
+    {
+        theme.setReduceMotion(true);
+        window.addCluster(u"pve-ha"_s, source);
+        window.resize(1280, 800);
+        window.show();
+        static_cast<void>(QTest::qWaitForWindowExposed(&window));
+    }
+    QWidget &page(const QString &id) { return *window.page().pages().page(id); }
+    void trigger(ActionId id) { window.actions().action(id)->trigger(); }
+
+    Theme theme;
+    SampleCluster::Source source;
+    MainWindow window;
+};
+
+// The settings of a release with docked panels, with "events" floating.
+QByteArray versionOneState(const QRect &floating)
+{
+    QMainWindow docked;
+    for (const QString &id : {u"inspector"_s, u"timeline"_s, u"guests"_s, u"events"_s}) {
+        auto *dock = new QDockWidget(&docked);
+        dock->setObjectName(id);
+        docked.addDockWidget(Qt::BottomDockWidgetArea, dock);
+    }
+    docked.show();
+    auto *events = docked.findChild<QDockWidget *>(u"events"_s);
+    events->setFloating(true);
+    events->setGeometry(floating);
+    return R"({"below":212,"inspector":0,"moved":{"node1":{"x":12,"y":-8}},"panel":"guests",)"
+           R"("selectedId":"101","selectedKind":2,"panels":")"
+        + docked.saveState().toBase64() + "\"}";
+}
+} // namespace
+
+class TstPages : public QObject
+{
+    Q_OBJECT
+private slots:
+    void theFirstWindowFitsTheScreen()
+    {
+        Theme theme;
+        MainWindow window(theme);
+        window.show();
+        const QSize screen = window.screen()->availableSize();
+        QVERIFY(window.width() <= std::max(screen.width(), window.minimumWidth()));
+        QVERIFY(window.height() < screen.height());
+    }
+
+    void aPageFillsTheAreaAndTakesTheFocus_data()
+    {
+        QTest::addColumn<QString>("id");
+        for (const QString &id : MainWindow::panelIds()) {
+            if (id != u"training"_s)
+                QTest::newRow(qPrintable(id)) << id;
+        }
+    }
+
+    void aPageFillsTheAreaAndTakesTheFocus()
+    {
+        QFETCH(const QString, id);
+        Laptop laptop;
+        laptop.window.setFocus();
+        laptop.trigger(actionOfPanel(id));
+        QTRY_COMPARE(laptop.page(id).size(), laptop.window.page().pages().size());
+        QVERIFY(laptop.page(id).isAncestorOf(laptop.window.focusWidget()));
+        for (const QString &other : MainWindow::panelIds())
+            QCOMPARE(laptop.page(other).isVisible(), other == id);
+    }
+
+    void theInspectorAppearsOnlyWithASelection()
+    {
+        Laptop laptop;
+        QVERIFY(!laptop.window.inspector().isVisible());
+        laptop.window.selection().select(guestSubject(101));
+        QVERIFY(laptop.window.inspector().isVisible());
+        laptop.window.showPanel(u"configuration"_s);
+        QVERIFY(!laptop.window.inspector().isVisible());
+        laptop.window.selection().select({SubjectKind::Verdict, u"data"_s});
+        QVERIFY(laptop.window.inspector().isVisible());
+        QTest::keyClick(&laptop.window, Qt::Key_Escape);
+        QVERIFY(!laptop.window.inspector().isVisible());
+    }
+
+    void aDetachedPageReturnsWhenItsWindowIsClosed()
+    {
+        Laptop laptop;
+        QVERIFY(!laptop.window.actions().action(ActionId::DetachPage)->isEnabled());
+        for (int round = 0; round < 2; ++round) {
+            laptop.window.showPanel(u"guests"_s);
+            QVERIFY(laptop.page(u"guests"_s).isVisible());
+            laptop.trigger(ActionId::DetachPage);
+            QVERIFY(laptop.page(u"guests"_s).isWindow() && laptop.page(u"guests"_s).isVisible());
+            QVERIFY(laptop.window.topology().isVisible());
+            laptop.page(u"guests"_s).close();
+            QTRY_VERIFY(!laptop.page(u"guests"_s).isWindow());
+        }
+    }
+
+    void noPageStaysDetachedWithoutACluster()
+    {
+        Laptop laptop;
+        laptop.window.page().pages().detach(u"guests"_s);
+        laptop.window.removeCluster(u"pve-ha"_s);
+        QVERIFY(!laptop.page(u"guests"_s).isVisible());
+    }
+
+    void onlyAWideWindowKeepsTheOverviewBesideAPage()
+    {
+        Laptop laptop;
+        laptop.trigger(ActionId::OverviewBeside);
+        laptop.window.showPanel(u"guests"_s);
+        QVERIFY(!laptop.window.topology().isVisible());
+        laptop.window.resize(1920, 1080);
+        QTRY_VERIFY(laptop.window.topology().isVisible());
+        QVERIFY(laptop.page(u"guests"_s).isVisible());
+    }
+
+    void thePagesComeBackAfterARestart()
+    {
+        Laptop before;
+        before.window.page().pages().detach(u"events"_s);
+        before.window.showPanel(u"guests"_s);
+        before.window.selection().select(guestSubject(101));
+        WindowState state = unpacked(packed(before.window.state()));
+        state.cluster = u"pve-ha"_s;
+
+        Laptop after;
+        after.window.restore(state);
+        QCOMPARE(after.window.currentPanel(), u"guests"_s);
+        QVERIFY(after.page(u"events"_s).isWindow());
+        QCOMPARE(after.window.selection().subject(), guestSubject(101));
+    }
+
+    void aLayoutOfFormatVersionOneOpens()
+    {
+        const QRect floating(40, 60, 500, 300);
+        WindowState state = unpacked(versionOneState(floating));
+        QCOMPARE(state.detached.keys(), QStringList{u"events"_s});
+        QCOMPARE(state.detached.first().size(), floating.size());
+        QCOMPARE(state.moved.value(SampleCluster::node(1)), QPointF(12, -8));
+        state.cluster = u"pve-ha"_s;
+
+        Laptop laptop;
+        laptop.window.restore(state);
+        QCOMPARE(laptop.window.currentPanel(), u"guests"_s);
+        QVERIFY(laptop.page(u"events"_s).isWindow());
+        QCOMPARE(laptop.window.selection().subject(), guestSubject(101));
+    }
+};
+
+BINOME_TEST(TstPages)
+#include "tst_pages.moc"
