@@ -410,6 +410,16 @@
     </message>
 </context>
 <context>
+    <name>Gui::GapFixes</name>
+    <message numerus="yes">
+        <source>Put %n more guest(s) under HA</source>
+        <translation>
+            <numerusform>Put %n more guest under HA</numerusform>
+            <numerusform>Put %n more guests under HA</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::Inspector</name>
     <message numerus="yes">
         <source>%n vote(s)</source>
@@ -501,6 +511,23 @@
     </message>
 </context>
 <context>
+    <name>Gui::MatrixModel</name>
+    <message numerus="yes">
+        <source>%n resource(s): %1</source>
+        <translation>
+            <numerusform>%n resource: %1</numerusform>
+            <numerusform>%n resources: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s): %1</source>
+        <translation>
+            <numerusform>%n guest: %1</numerusform>
+            <numerusform>%n guests: %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::ProgramLogView</name>
     <message numerus="yes">
         <source>%1 of %n line(s) noted since the program started; at most 2,000 are kept. What looks like a password is left out.</source>
@@ -517,6 +544,30 @@
         <translation>
             <numerusform>If you stop waiting, %n remaining step will not run.</numerusform>
             <numerusform>If you stop waiting, the remaining %n steps will not run.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ScenarioSteps</name>
+    <message numerus="yes">
+        <source>%n resource(s)</source>
+        <translation>
+            <numerusform>%n resource</numerusform>
+            <numerusform>%n resources</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s)</source>
+        <translation>
+            <numerusform>%n guest</numerusform>
+            <numerusform>%n guests</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more line(s). Use the filter to see them.</source>
+        <translation>
+            <numerusform>%n more line. Use the filter to see it.</numerusform>
+            <numerusform>%n more lines. Use the filter to see them.</numerusform>
         </translation>
     </message>
 </context>

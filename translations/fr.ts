@@ -11898,10 +11898,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ClusterPage</name>
     <message>
-        <source>Last test, %1: %2</source>
-        <translation>Dernier test, %1&#xa0;: %2</translation>
-    </message>
-    <message>
         <source>Change the time range</source>
         <translation>Changer la période affichée</translation>
     </message>
@@ -13455,6 +13451,117 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
 </context>
 <context>
+    <name>Gui::FailoverControl</name>
+    <message>
+        <source>Last drill, %1: %2</source>
+        <translation>Dernier test, %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Drills are not available in a recording.</source>
+        <translation>Les tests de bascule ne sont pas disponibles dans un enregistrement.</translation>
+    </message>
+    <message>
+        <source>No drill is available for this failure on this cluster.</source>
+        <translation>Aucun test n’est disponible pour cette panne sur ce cluster.</translation>
+    </message>
+    <message>
+        <source>No drill of this failure yet.</source>
+        <translation>Cette panne n’a pas encore été testée.</translation>
+    </message>
+    <message>
+        <source>A drill is running. Result expected at %1.</source>
+        <translation>Un test est en cours. Résultat attendu à %1.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::FailoverPage</name>
+    <message>
+        <source>Checking…
+Predictions appear after the first poll of the nodes.</source>
+        <translation>Vérification…
+Les prévisions s’affichent après la première interrogation des nœuds.</translation>
+    </message>
+    <message>
+        <source>No double failures to predict
+No active quorum server, replication link or BMC was found that could fail before a node does.</source>
+        <translation>Aucune double panne à prévoir
+Aucun serveur de quorum, lien de réplication ou BMC actif ne peut tomber avant un nœud.</translation>
+    </message>
+    <message>
+        <source>No prediction
+No node is a member of the cluster. Check the nodes and the connections to them.</source>
+        <translation>Aucune prévision
+Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.</translation>
+    </message>
+    <message>
+        <source>What happens if…</source>
+        <translation>Que se passe-t-il si…</translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Filtrer par nom</translation>
+    </message>
+    <message>
+        <source>Single failures</source>
+        <translation>Pannes simples</translation>
+    </message>
+    <message>
+        <source>Double failures</source>
+        <translation>Doubles pannes</translation>
+    </message>
+    <message>
+        <source>Power and switches…</source>
+        <translation>Alimentations et commutateurs…</translation>
+    </message>
+    <message>
+        <source>Record shared power supplies and switches to predict their failure</source>
+        <translation>Déclarer les alimentations et commutateurs partagés pour prévoir leur panne</translation>
+    </message>
+    <message>
+        <source>Predicted outcome of each failure</source>
+        <translation>Conséquences prévues de chaque panne</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::FailureDetails</name>
+    <message>
+        <source>Nothing to fix for this failure.</source>
+        <translation>Rien à corriger pour cette panne.</translation>
+    </message>
+    <message>
+        <source>Run as a drill</source>
+        <translation>Tester en réel</translation>
+    </message>
+    <message>
+        <source>Run as a drill…</source>
+        <translation>Tester en réel…</translation>
+    </message>
+    <message>
+        <source>Causes this failure on the training cluster now</source>
+        <translation>Provoque immédiatement cette panne sur le cluster d’entraînement</translation>
+    </message>
+    <message>
+        <source>Opens a plan that causes this failure on the real cluster</source>
+        <translation>Ouvre un plan qui provoque cette panne sur le cluster réel</translation>
+    </message>
+    <message>
+        <source>Show on topology</source>
+        <translation>Voir sur la topologie</translation>
+    </message>
+    <message>
+        <source>Simulates this failure without changing the cluster</source>
+        <translation>Simule cette panne sans modifier le cluster</translation>
+    </message>
+    <message>
+        <source>How to cover it</source>
+        <translation>Comment s’en protéger</translation>
+    </message>
+    <message>
+        <source>Sequence of events</source>
+        <translation>Déroulement</translation>
+    </message>
+</context>
+<context>
     <name>Gui::FindingModel</name>
     <message>
         <source>Severity</source>
@@ -13484,16 +13591,253 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ForetoldFacts</name>
     <message>
-        <source>Survived alone, but not one after the other:</source>
-        <translation>Chacune est tenue seule, mais pas l’une après l’autre&#xa0;:</translation>
-    </message>
-    <message>
-        <source>Design risks (accept them in “What if…”):</source>
-        <translation>Risques de conception (à accepter dans «&#xa0;Et si…&#xa0;»)&#xa0;:</translation>
-    </message>
-    <message>
         <source>Accepted: %1</source>
         <translation>Accepté&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Design risks (see the Failover page):</source>
+        <translation>Risques de conception (voir la page Bascule)&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Double failures that are not covered:</source>
+        <translation>Doubles pannes non couvertes&#xa0;:</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::GapFixes</name>
+    <message>
+        <source>Bring %1 back into the cluster</source>
+        <translation>Réintégrer %1 dans le cluster</translation>
+    </message>
+    <message>
+        <source>Show nodes</source>
+        <translation>Voir les nœuds</translation>
+    </message>
+    <message>
+        <source>Connect the devices on %1 to a second supply or switch, and record it</source>
+        <translation>Raccorder les équipements de %1 à une seconde alimentation ou un second commutateur, puis le déclarer</translation>
+    </message>
+    <message>
+        <source>Resolve the warnings in the sequence of events</source>
+        <translation>Traiter les avertissements du déroulement</translation>
+    </message>
+    <message>
+        <source>Find out why data for this prediction is missing or out of date</source>
+        <translation>Chercher pourquoi des données manquent ou sont périmées</translation>
+    </message>
+    <message>
+        <source>Health checks</source>
+        <translation>Contrôles</translation>
+    </message>
+    <message>
+        <source>Show resources</source>
+        <translation>Voir les ressources</translation>
+    </message>
+    <message>
+        <source>Show guests</source>
+        <translation>Voir les VM</translation>
+    </message>
+    <message>
+        <source>Record…</source>
+        <translation>Déclarer…</translation>
+    </message>
+    <message>
+        <source>Set up…</source>
+        <translation>Configurer…</translation>
+    </message>
+    <message>
+        <source>Add a quorum disk</source>
+        <translation>Ajouter un disque de quorum</translation>
+    </message>
+    <message>
+        <source>Add a quorum server (QDevice)</source>
+        <translation>Ajouter un serveur de quorum (QDevice)</translation>
+    </message>
+    <message>
+        <source>Repair a failed quorum server promptly: one node alone has no quorum</source>
+        <translation>Réparer sans attendre un serveur de quorum en panne&#xa0;: un nœud seul n’a pas le quorum</translation>
+    </message>
+    <message>
+        <source>Restore the missing quorum vote</source>
+        <translation>Rétablir le vote manquant</translation>
+    </message>
+    <message>
+        <source>Add a switched PDU as a second fencing level</source>
+        <translation>Ajouter un PDU commandé comme second niveau de fencing</translation>
+    </message>
+    <message>
+        <source>If %1 has two supplies on separate feeds, record them</source>
+        <translation>Si %1 a deux alimentations sur des arrivées distinctes, les déclarer</translation>
+    </message>
+    <message>
+        <source>Configure fencing for %1</source>
+        <translation>Configurer le fencing de %1</translation>
+    </message>
+    <message>
+        <source>Repair the fencing of %1</source>
+        <translation>Réparer le fencing de %1</translation>
+    </message>
+    <message>
+        <source>Delay the fencing of one node (pcmk_delay_base)</source>
+        <translation>Retarder le fencing d’un des nœuds (pcmk_delay_base)</translation>
+    </message>
+    <message>
+        <source>Set master_wins on the quorum disk, without heuristics, so that only one node keeps quorum</source>
+        <translation>Activer master_wins sur le disque de quorum, sans heuristique, pour qu’un seul nœud garde le quorum</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Modifier…</translation>
+    </message>
+    <message>
+        <source>Bond two network interfaces on separate switches</source>
+        <translation>Agréger deux interfaces réseau sur des commutateurs distincts</translation>
+    </message>
+    <message>
+        <source>Add a ping resource and a location constraint that follows it</source>
+        <translation>Ajouter une ressource ping et une contrainte de placement associée</translation>
+    </message>
+    <message>
+        <source>Run all guests that share a DRBD resource on the same node</source>
+        <translation>Regrouper sur un même nœud les VM qui partagent une ressource DRBD</translation>
+    </message>
+    <message>
+        <source>Start %1 on %2</source>
+        <translation>Démarrer %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>Démarrer…</translation>
+    </message>
+    <message>
+        <source>Make %1 active again on %2</source>
+        <translation>Réactiver %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Return %1 to HA control</source>
+        <translation>Rendre %1 au contrôle de la HA</translation>
+    </message>
+    <message>
+        <source>Unfreeze…</source>
+        <translation>Dégeler…</translation>
+    </message>
+    <message>
+        <source>Remove the rule or state that prevents a start on %1</source>
+        <translation>Lever la règle ou l’état qui empêche le démarrage sur %1</translation>
+    </message>
+    <message>
+        <source>Bond two replication links, and repair a failed one promptly</source>
+        <translation>Doubler le lien de réplication et le réparer sans attendre en cas de panne</translation>
+    </message>
+    <message>
+        <source>Give %1 an up-to-date copy of every disk</source>
+        <translation>Fournir à %1 une copie à jour de chaque disque</translation>
+    </message>
+    <message>
+        <source>Show replication</source>
+        <translation>Voir la réplication</translation>
+    </message>
+    <message>
+        <source>Put every disk on shared storage, or replicate it to %1</source>
+        <translation>Placer chaque disque sur un stockage partagé, ou le répliquer vers %1</translation>
+    </message>
+    <message>
+        <source>Create the missing network or bridge on %1</source>
+        <translation>Créer le réseau ou le bridge manquant sur %1</translation>
+    </message>
+    <message>
+        <source>Free or add memory on %1</source>
+        <translation>Libérer ou ajouter de la mémoire sur %1</translation>
+    </message>
+    <message>
+        <source>Put %1 under HA</source>
+        <translation>Mettre %1 sous HA</translation>
+    </message>
+    <message numerus="yes">
+        <source>Put %n more guest(s) under HA</source>
+        <translation>
+            <numerusform>Mettre %n autre VM sous HA</numerusform>
+            <numerusform>Mettre %n autres VM sous HA</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This design risk is accepted</source>
+        <translation>Ce risque de conception est accepté</translation>
+    </message>
+    <message>
+        <source>Reopen</source>
+        <translation>Rouvrir</translation>
+    </message>
+    <message>
+        <source>Accept this design risk</source>
+        <translation>Accepter ce risque de conception</translation>
+    </message>
+    <message>
+        <source>Accept</source>
+        <translation>Accepter</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::GuestImpact</name>
+    <message>
+        <source>Unaffected</source>
+        <translation>Sans impact</translation>
+    </message>
+    <message>
+        <source>Restarts, %1</source>
+        <translation>Relancée, %1</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>Relancée</translation>
+    </message>
+    <message>
+        <source>Restart at risk</source>
+        <translation>Relance menacée</translation>
+    </message>
+    <message>
+        <source>Restart unchecked</source>
+        <translation>Relance non vérifiée</translation>
+    </message>
+    <message>
+        <source>Restarts on old data</source>
+        <translation>Données périmées</translation>
+    </message>
+    <message>
+        <source>Stays down</source>
+        <translation>Reste à l’arrêt</translation>
+    </message>
+    <message>
+        <source>Down (not under HA)</source>
+        <translation>Arrêtée (hors HA)</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Injoignable</translation>
+    </message>
+    <message>
+        <source>Split-brain risk</source>
+        <translation>Risque de split-brain</translation>
+    </message>
+    <message>
+        <source>Fence race</source>
+        <translation>Duel de fencing</translation>
+    </message>
+    <message>
+        <source>Fence loop</source>
+        <translation>Boucle de fencing</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Inconnu</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1&#xa0;s</translation>
+    </message>
+    <message>
+        <source>%1–%2 s</source>
+        <translation>%1–%2&#xa0;s</translation>
     </message>
 </context>
 <context>
@@ -14676,6 +15020,47 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
 </context>
 <context>
+    <name>Gui::MatrixModel</name>
+    <message>
+        <source>Checking…</source>
+        <translation>Vérification…</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>Accepté</translation>
+    </message>
+    <message>
+        <source>Design risk</source>
+        <translation>Risque</translation>
+    </message>
+    <message>
+        <source>No match for the filter</source>
+        <translation>Aucun résultat pour ce filtre</translation>
+    </message>
+    <message>
+        <source>No running resource found</source>
+        <translation>Aucune ressource démarrée trouvée</translation>
+    </message>
+    <message>
+        <source>No running guest found</source>
+        <translation>Aucune VM démarrée trouvée</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n resource(s): %1</source>
+        <translation>
+            <numerusform>%n ressource&#xa0;: %1</numerusform>
+            <numerusform>%n ressources&#xa0;: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s): %1</source>
+        <translation>
+            <numerusform>%n VM&#xa0;: %1</numerusform>
+            <numerusform>%n VM&#xa0;: %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::MenuCorner</name>
     <message>
         <source>Read-only</source>
@@ -14961,6 +15346,14 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <source>E&amp;xercises</source>
         <translation>E&amp;xercices</translation>
     </message>
+    <message>
+        <source>Failover</source>
+        <translation>Bascule</translation>
+    </message>
+    <message>
+        <source>Fai&amp;lover</source>
+        <translation>&amp;Bascule</translation>
+    </message>
 </context>
 <context>
     <name>Gui::PartsEditor</name>
@@ -15009,8 +15402,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Annuler</translation>
     </message>
     <message>
-        <source>Add the power strips that the fencing uses: %1</source>
-        <translation>Ajouter les multiprises commandées du fencing&#xa0;: %1</translation>
+        <source>Add the PDUs used for fencing: %1</source>
+        <translation>Ajouter les PDU utilisés pour le fencing&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -15429,6 +15822,133 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
 </context>
 <context>
+    <name>Gui::Scenario</name>
+    <message>
+        <source>%1 crashes or loses power</source>
+        <translation>%1 plante ou s’éteint</translation>
+    </message>
+    <message>
+        <source>%1 loses its network</source>
+        <translation>%1 perd son réseau</translation>
+    </message>
+    <message>
+        <source>Quorum server fails</source>
+        <translation>Le serveur de quorum tombe</translation>
+    </message>
+    <message>
+        <source>Replication link is cut</source>
+        <translation>Le lien de réplication est coupé</translation>
+    </message>
+    <message>
+        <source>Cluster link is cut</source>
+        <translation>Le lien du cluster est coupé</translation>
+    </message>
+    <message>
+        <source>BMC of %1 fails</source>
+        <translation>Le BMC de %1 tombe</translation>
+    </message>
+    <message>
+        <source>quorum server</source>
+        <translation>serveur de quorum</translation>
+    </message>
+    <message>
+        <source>replication link</source>
+        <translation>lien de réplication</translation>
+    </message>
+    <message>
+        <source>BMC of %1</source>
+        <translation>BMC de %1</translation>
+    </message>
+    <message>
+        <source>%1 fails</source>
+        <translation>%1 tombe en panne</translation>
+    </message>
+    <message>
+        <source>%1 loses power, with its BMC</source>
+        <translation>%1 et son BMC sont hors tension</translation>
+    </message>
+    <message>
+        <source>Loss of %1, then %2</source>
+        <translation>Panne&#xa0;: %1, puis %2</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ScenarioSteps</name>
+    <message numerus="yes">
+        <source>%n resource(s)</source>
+        <translation>
+            <numerusform>%n ressource</numerusform>
+            <numerusform>%n ressources</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s)</source>
+        <translation>
+            <numerusform>%n VM</numerusform>
+            <numerusform>%n VM</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Quorum</source>
+        <translation>Quorum</translation>
+    </message>
+    <message>
+        <source>HA manager</source>
+        <translation>Gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Fencing</source>
+        <translation>Fencing</translation>
+    </message>
+    <message>
+        <source>Placement</source>
+        <translation>Placement</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Stockage</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Réseau</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Mémoire</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more line(s). Use the filter to see them.</source>
+        <translation>
+            <numerusform>%n autre ligne. Utilisez le filtre pour l’afficher.</numerusform>
+            <numerusform>%n autres lignes. Utilisez le filtre pour les afficher.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Source</translation>
+    </message>
+    <message>
+        <source>Unchecked: the last poll is too old</source>
+        <translation>Non vérifié&#xa0;: la dernière interrogation est trop ancienne</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Unchecked: %1</source>
+        <translation>Non vérifié&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Not met: %1</source>
+        <translation>Non satisfait&#xa0;: %1</translation>
+    </message>
+</context>
+<context>
     <name>Gui::SecretPrompt</name>
     <message>
         <source>Log in to %1</source>
@@ -15481,6 +16001,21 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>With it this computer can see whether %1 is off, and switch it on. Login: %2</source>
         <translation>Avec lui, cet ordinateur voit si %1 est éteint et peut l’allumer. Compte&#xa0;: %2</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::SequenceView</name>
+    <message>
+        <source>Requirements for a restart</source>
+        <translation>Prérequis de la relance</translation>
+    </message>
+    <message>
+        <source>Hide evidence</source>
+        <translation>Masquer la source</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Source</translation>
     </message>
 </context>
 <context>
@@ -15856,28 +16391,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Carte IPMI</translation>
     </message>
     <message>
-        <source>hangs</source>
-        <translation>figé</translation>
-    </message>
-    <message>
         <source>down</source>
         <translation>à l’arrêt</translation>
-    </message>
-    <message>
-        <source>without power</source>
-        <translation>sans alimentation</translation>
-    </message>
-    <message>
-        <source>without its network</source>
-        <translation>privé de son réseau</translation>
-    </message>
-    <message>
-        <source>out of reach</source>
-        <translation>injoignable</translation>
-    </message>
-    <message>
-        <source>BMC dead</source>
-        <translation>Carte IPMI en panne</translation>
     </message>
     <message>
         <source>no quorum</source>
@@ -15890,14 +16405,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>not fenced</source>
         <translation>non fencé</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <translation>perdu</translation>
-    </message>
-    <message>
-        <source>cut</source>
-        <translation>coupé</translation>
     </message>
     <message>
         <source>restarted</source>
@@ -15916,7 +16423,35 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>reste à l’arrêt</translation>
     </message>
     <message>
-        <source>not known</source>
+        <source>crashed</source>
+        <translation>planté</translation>
+    </message>
+    <message>
+        <source>no power</source>
+        <translation>hors tension</translation>
+    </message>
+    <message>
+        <source>no network</source>
+        <translation>sans réseau</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>injoignable</translation>
+    </message>
+    <message>
+        <source>BMC failed</source>
+        <translation>BMC en panne</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>en panne</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>coupé</translation>
+    </message>
+    <message>
+        <source>unknown</source>
         <translation>inconnu</translation>
     </message>
 </context>
@@ -16023,64 +16558,64 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::Trial</name>
     <message>
-        <source>foretold: goes on</source>
-        <translation>prévu&#xa0;: continue</translation>
+        <source>Predicted: no outage</source>
+        <translation>Prévu&#xa0;: aucune interruption</translation>
     </message>
     <message>
-        <source>foretold: down for %1 to %2</source>
-        <translation>prévu&#xa0;: un arrêt de %1 à %2</translation>
+        <source>Predicted: down for %1 to %2</source>
+        <translation>Prévu&#xa0;: arrêt de %1 à %2</translation>
     </message>
     <message>
-        <source>foretold: restarts</source>
-        <translation>prévu&#xa0;: redémarre</translation>
+        <source>Predicted: restarts</source>
+        <translation>Prévu&#xa0;: relance</translation>
     </message>
     <message>
-        <source>foretold: down until its node is back</source>
-        <translation>prévu&#xa0;: arrêtée jusqu’au retour de son nœud</translation>
+        <source>Predicted: down until its node is back</source>
+        <translation>Prévu&#xa0;: arrêt jusqu’au retour de son nœud</translation>
     </message>
     <message>
-        <source>foretold: stays down</source>
-        <translation>prévu&#xa0;: reste arrêtée</translation>
+        <source>Predicted: stays down</source>
+        <translation>Prévu&#xa0;: reste à l’arrêt</translation>
     </message>
     <message>
-        <source>foretold: not known</source>
-        <translation>prévu&#xa0;: inconnu</translation>
+        <source>No prediction</source>
+        <translation>Aucune prévision</translation>
     </message>
     <message>
-        <source>was never down</source>
-        <translation>jamais arrêtée</translation>
+        <source>Measured: no outage</source>
+        <translation>Mesuré&#xa0;: aucune interruption</translation>
     </message>
     <message>
-        <source>down for %1 until now</source>
-        <translation>arrêtée depuis %1</translation>
+        <source>Measured: down for %1</source>
+        <translation>Mesuré&#xa0;: arrêt de %1</translation>
     </message>
     <message>
-        <source>Tried</source>
-        <translation>Essai</translation>
+        <source>Still down after %1</source>
+        <translation>Toujours à l’arrêt après %1</translation>
     </message>
     <message>
-        <source>under way</source>
-        <translation>en cours</translation>
+        <source>Drill</source>
+        <translation>Test de bascule</translation>
     </message>
     <message>
-        <source>not as foretold</source>
-        <translation>autrement que prévu</translation>
+        <source>Running</source>
+        <translation>En cours</translation>
     </message>
     <message>
-        <source>as foretold</source>
-        <translation>comme prévu</translation>
+        <source>Not as predicted</source>
+        <translation>Différent de la prévision</translation>
     </message>
     <message>
-        <source>%1. What was broken is being mended.</source>
-        <translation>%1. Ce qui a été cassé est en cours de réparation.</translation>
+        <source>As predicted</source>
+        <translation>Conforme à la prévision</translation>
     </message>
     <message>
-        <source>%1. All is decided at %2.</source>
-        <translation>%1. Tout sera joué à %2.</translation>
+        <source>%1. The drill has ended.</source>
+        <translation>%1. Le test est terminé.</translation>
     </message>
     <message>
-        <source>ran again after %1</source>
-        <translation>relancée après %1</translation>
+        <source>%1. Result expected at %2.</source>
+        <translation>%1. Résultat attendu à %2.</translation>
     </message>
 </context>
 <context>
@@ -16183,112 +16718,96 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::WhatIf</name>
     <message>
-        <source>Click what fails: a node, its BMC, its end of the cluster network, the replication, the quorum server.</source>
-        <translation>Cliquez sur ce qui tombe en panne&#xa0;: un nœud, sa carte IPMI, son côté du réseau du cluster, la réplication, le serveur de quorum.</translation>
-    </message>
-    <message>
-        <source>Now: %1</source>
-        <translation>Maintenant&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>After %1: %2</source>
         <translation>Après %1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>What if…</source>
-        <translation>Et si…</translation>
-    </message>
-    <message>
-        <source>Supposed, not the state of the cluster</source>
-        <translation>Supposition, et non l’état du cluster</translation>
-    </message>
-    <message>
-        <source>What fails ▾</source>
-        <translation>Pannes ▾</translation>
-    </message>
-    <message>
-        <source>All that can fail, one or several at once</source>
-        <translation>Tout ce qui peut tomber en panne, une ou plusieurs choses à la fois</translation>
-    </message>
-    <message>
-        <source>What fails</source>
-        <translation>Pannes</translation>
-    </message>
-    <message>
-        <source>End</source>
-        <translation>Quitter</translation>
-    </message>
-    <message>
-        <source>Back to the state of the cluster (Esc)</source>
-        <translation>Revenir à l’état du cluster (Échap)</translation>
-    </message>
-    <message>
-        <source>One step back</source>
-        <translation>Étape précédente</translation>
-    </message>
-    <message>
-        <source>One step on</source>
-        <translation>Étape suivante</translation>
     </message>
     <message>
         <source>Time since the failure</source>
         <translation>Temps écoulé depuis la panne</translation>
     </message>
     <message>
-        <source>What would be; the inspector tells it in words</source>
-        <translation>Ce qui se passerait&#xa0;; l’inspecteur le dit en toutes lettres</translation>
-    </message>
-    <message>
-        <source>Try it</source>
-        <translation>Essayer</translation>
-    </message>
-    <message>
-        <source>Break just that on the training cluster, and compare</source>
-        <translation>Casser exactement cela sur le cluster d’entraînement, et comparer</translation>
-    </message>
-    <message>
-        <source>Test it…</source>
-        <translation>Tester…</translation>
-    </message>
-    <message>
-        <source>Drag here what hangs on it</source>
-        <translation>Faites glisser ici ce qui en dépend</translation>
-    </message>
-    <message>
-        <source>not known while a machine does not answer</source>
-        <translation>inconnu tant qu’une machine ne répond pas</translation>
-    </message>
-    <message>
         <source>Power supplies and switches</source>
         <translation>Alimentations et commutateurs</translation>
     </message>
     <message>
-        <source>One node alone: cut its power or its network on purpose, after a plan that checks whether the cluster survives it</source>
-        <translation>Un seul nœud&#xa0;: couper exprès son alimentation ou son réseau, après un plan qui vérifie que le cluster y survit</translation>
+        <source>Simulation</source>
+        <translation>Simulation</translation>
     </message>
     <message>
-        <source>Power supply or switch…</source>
-        <translation>Alimentation ou commutateur…</translation>
+        <source>Drop its devices here</source>
+        <translation>Déposez ici ses équipements</translation>
     </message>
     <message>
-        <source>nothing else fails with it</source>
-        <translation>rien d’autre ne tombe en panne avec</translation>
+        <source>Unknown: a machine is unreachable</source>
+        <translation>Inconnu&#xa0;: une machine est injoignable</translation>
     </message>
     <message>
-        <source>What comes of it is listed here, with its times.</source>
-        <translation>Ce qui en découle s’affiche ici, avec les délais.</translation>
+        <source>No device depends on it alone</source>
+        <translation>Aucun équipement n’en dépend seul</translation>
     </message>
     <message>
-        <source>Design risks</source>
-        <translation>Risques de conception</translation>
+        <source>Add a power supply or switch…</source>
+        <translation>Ajouter une alimentation ou un commutateur…</translation>
     </message>
     <message>
-        <source>Simulate</source>
-        <translation>Simuler</translation>
+        <source>Click a node, a BMC, a link or the quorum server to simulate its failure.</source>
+        <translation>Cliquez sur un nœud, un BMC, un lien ou le serveur de quorum pour simuler sa panne.</translation>
     </message>
     <message>
-        <source>Accept this risk</source>
-        <translation>Accepter ce risque</translation>
+        <source>Failure: %1</source>
+        <translation>Panne&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Select a failure to see the predicted events.</source>
+        <translation>Choisissez une panne pour voir le déroulement prévu.</translation>
+    </message>
+    <message>
+        <source>Failures ▾</source>
+        <translation>Pannes ▾</translation>
+    </message>
+    <message>
+        <source>Select one or more failures</source>
+        <translation>Choisir une ou plusieurs pannes</translation>
+    </message>
+    <message>
+        <source>Failures</source>
+        <translation>Pannes</translation>
+    </message>
+    <message>
+        <source>Run as a drill</source>
+        <translation>Tester en réel</translation>
+    </message>
+    <message>
+        <source>Causes this failure on the training cluster now</source>
+        <translation>Provoque immédiatement cette panne sur le cluster d’entraînement</translation>
+    </message>
+    <message>
+        <source>Run as a drill…</source>
+        <translation>Tester en réel…</translation>
+    </message>
+    <message>
+        <source>Opens a plan that really cuts the power or the network of one node</source>
+        <translation>Ouvre un plan qui coupe réellement l’alimentation ou le réseau d’un nœud</translation>
+    </message>
+    <message>
+        <source>Exit simulation</source>
+        <translation>Quitter la simulation</translation>
+    </message>
+    <message>
+        <source>Return to the live topology (Esc)</source>
+        <translation>Revenir à la topologie réelle (Échap)</translation>
+    </message>
+    <message>
+        <source>Previous step</source>
+        <translation>Étape précédente</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Étape suivante</translation>
+    </message>
+    <message>
+        <source>Simulated topology; the inspector lists the events</source>
+        <translation>Topologie simulée&#xa0;; l’inspecteur détaille le déroulement</translation>
     </message>
 </context>
 <context>

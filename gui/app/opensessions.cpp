@@ -7,6 +7,7 @@
 #include "gui/actions/journalnotice.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/app/answers.h"
+#include "gui/failover/failoverpage.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/training.h"
 #include "gui/window/mainwindow.h"
@@ -25,7 +26,7 @@ OpenSessions::OpenSessions(const Options &options, Core::Settings &settings, Mai
     connect(&m_window, &MainWindow::closeClusterRequested, this, &OpenSessions::close);
     connect(&m_window, &MainWindow::roleChosen, this, &OpenSessions::chooseRole);
     connect(&m_window.topology().whatIf(), &WhatIf::partsDrawn, this, &OpenSessions::takeParts);
-    connect(&m_window.topology().whatIf(), &WhatIf::acceptedRisksChanged, this,
+    connect(&m_window.failover(), &FailoverPage::acceptedRisksChanged, this,
             &OpenSessions::takeAcceptedRisks);
     connect(&m_lock, &ProgramLock::lockedChanged, this, &OpenSessions::enforceLock);
     m_window.actions().on(ActionId::Refresh, *this, [this] {

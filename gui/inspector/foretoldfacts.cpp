@@ -16,7 +16,7 @@ struct ForetoldText {
     Q_DECLARE_TR_FUNCTIONS(Gui::ForetoldFacts)
 };
 
-// What would only be said twice is left out.
+// Empty if the timeline already contains the same sentence.
 QString outcomeWords(const Core::Foretold &foretold)
 {
     const Core::Message outcome = Core::outcomeOf(foretold);
@@ -55,7 +55,7 @@ QList<Fact> foretoldFacts(const ClusterView &view)
                   << timelineFacts(foretold);
     }
     if (!view.health.designRisks.isEmpty())
-        facts << Fact{{}, ForetoldText::tr("Design risks (accept them in “What if…”):")};
+        facts << Fact{{}, ForetoldText::tr("Design risks (see the Failover page):")};
     for (const Core::Foretold &risk : view.health.designRisks) {
         if (risk.accepted)
             facts << Fact{
@@ -64,7 +64,7 @@ QList<Fact> foretoldFacts(const ClusterView &view)
             facts << Fact{{}, outcomeLine(risk), Tone::Warning};
     }
     if (!pairs.isEmpty())
-        facts << Fact{{}, ForetoldText::tr("Survived alone, but not one after the other:")};
+        facts << Fact{{}, ForetoldText::tr("Double failures that are not covered:")};
     for (const Core::Foretold &pair : pairs)
         facts << Fact{{},
                       Words::joined({Core::rendered(Core::orderOf(pair.failures)),

@@ -81,9 +81,8 @@ void PartsEditor::fill(QMenu &menu)
         return m_drawn.parts().contains(Part{PartKind::Supply, name});
     });
     if (!known)
-        menu.addAction(
-            menuText(tr("Add the power strips that the fencing uses: %1").arg(strips.join(u", "))),
-            this, &PartsEditor::takeStrips);
+        menu.addAction(menuText(tr("Add the PDUs used for fencing: %1").arg(strips.join(u", "))),
+                       this, &PartsEditor::takeStrips);
     menu.addSeparator();
     for (const Part &part : m_drawn.parts())
         fill(*menu.addMenu(menuText(part.name)), part);
@@ -146,7 +145,7 @@ void PartsEditor::takeStrips()
     take(next, last);
 }
 
-// What cannot be a name is said while it is typed, and cannot be taken.
+// An invalid name is reported as it is typed, and disables OK.
 void PartsEditor::askName(const Part &part)
 {
     auto *dialog = new QInputDialog(&m_window);
@@ -176,12 +175,12 @@ void PartsEditor::drop(const Core::Hanger &dragged, const std::optional<Part> &f
 {
     if (from == to)
         return;
-    // Where nobody is fenced by his BMC it has no place of its own.
+    // A BMC is a separate device only on clusters that fence through it.
     const Core::Hanger hanger{dragged.machine, dragged.bmc && m_hangers.contains(dragged)};
     Core::DrawnParts next = m_drawn;
     if (to)
         next.hang(hanger, *to);
-    if (from && (!to || to->kind == from->kind)) // a switch takes nobody off his supply
+    if (from && (!to || to->kind == from->kind)) // a drop on a switch keeps the supply
         next.takeOff(hanger, *from);
     take(next, to ? *to : *from);
 }

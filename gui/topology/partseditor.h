@@ -15,8 +15,8 @@ namespace Gui
 QString hangerName(const Core::Hanger &hanger); // "node1", "BMC of node1"
 QString menuText(QString words); // with the name of a part: its & stays one
 
-// What a person does to the power supplies and switches that machines share: by menus, and by what
-// was dragged. Each change can be undone while he looks at it.
+// Edits the power supplies and switches that machines share, through menus and drag and drop.
+// Changes can be undone while the simulation is open.
 class PartsEditor : public QObject
 {
     Q_OBJECT
@@ -36,7 +36,7 @@ public:
     void retranslate();
 
 signals:
-    // By a person; `touched` is what he will want to see the loss of.
+    // After an edit by the user. `touched` is the part whose loss should be simulated.
     void changed(const Core::Part &touched);
 
 private:

@@ -61,13 +61,12 @@ public:
     {
         switch (failure.kind) {
         case FailureKind::Hang:
-            return loseNode(failure.node, SupposedText::tr("hangs"), SupposedText::tr("down"));
+            return loseNode(failure.node, SupposedText::tr("crashed"), SupposedText::tr("down"));
         case FailureKind::PowerLoss:
-            return loseNode(failure.node, SupposedText::tr("without power"),
-                            SupposedText::tr("down"));
+            return loseNode(failure.node, SupposedText::tr("no power"), SupposedText::tr("down"));
         case FailureKind::Network:
-            return loseNode(failure.node, SupposedText::tr("without its network"),
-                            SupposedText::tr("out of reach"));
+            return loseNode(failure.node, SupposedText::tr("no network"),
+                            SupposedText::tr("unreachable"));
         case FailureKind::QuorumDisk:
             return loseDisk();
         case FailureKind::ReplicationLink:
@@ -80,7 +79,7 @@ public:
             break;
         }
         if (CardFacts *card = cardOf(failure.node)) {
-            card->bmc = SupposedText::tr("BMC dead");
+            card->bmc = SupposedText::tr("BMC failed");
             card->bmcTone = Tone::Bad;
         }
         cut([&](const LinkFacts &link) {
@@ -141,7 +140,7 @@ private:
         cut([](const LinkFacts &link) { return Core::leadsToQuorumServer(link.kind); });
         for (const CardFacts &card : std::as_const(m_picture.cards)) {
             if (card.kind == Core::MachineKind::QuorumServer)
-                return setWord(card.name, SupposedText::tr("lost"));
+                return setWord(card.name, SupposedText::tr("failed"));
         }
     }
 
@@ -152,7 +151,7 @@ private:
                 continue;
             m_cut << link.key;
             link.tone = link.toneA = link.toneB = Tone::Bad;
-            link.label = Words::joined({link.label, SupposedText::tr("cut")});
+            link.label = Words::joined({link.label, SupposedText::tr("disconnected")});
             link.wordA.clear();
             link.wordB.clear();
             link.percent = -1;
@@ -194,7 +193,7 @@ private:
         case Fate::StaysDown:
             return set(chip, Tone::Bad, SupposedText::tr("stays down"));
         case Fate::Unknown:
-            return set(chip, Tone::Unknown, SupposedText::tr("not known"));
+            return set(chip, Tone::Unknown, SupposedText::tr("unknown"));
         }
     }
 

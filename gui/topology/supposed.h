@@ -7,15 +7,15 @@
 
 namespace Gui
 {
-// The picture of the cluster as it would be: no age and no time of today stands in it.
+// The topology after a simulated failure, without ages and other live values.
 struct Supposed {
     QList<CardFacts> cards;
     QList<LinkFacts> links;
 };
-// After the first `lines` of what is foretold; 0: at the moment of the failure.
+// After the first `lines` of the prediction; 0: at the moment of the failure.
 Supposed supposed(const Core::Foretold &foretold, qsizetype lines, const ClusterView &view,
                   const ClusterSource &source);
 
-// What fails when a person points at a link, at its half of `end`; none: nothing that is foretold.
+// The failure simulated by a click on the half of a link near `end`. None: it is not modelled.
 std::optional<Core::Failure> failureOf(const LinkFacts &link, const Core::NodeName &end);
 } // namespace Gui

@@ -7,14 +7,14 @@
 
 namespace Gui
 {
-// A picture of which the things can be pointed at: no card moves and no guest is carried to another
-// node. Machines and their BMCs are dragged onto the supplies and switches below, where there are.
+// The simulated topology. A click fails a component; cards and guests cannot be moved. Machines
+// and BMCs can be dragged onto the power supplies and switches below them.
 class SupposedView : public TopologyView
 {
     Q_OBJECT
 public:
     explicit SupposedView(TopologyScene &scene, QWidget *parent = nullptr);
-    // What would fail by a click there; none: nothing.
+    // The failure that a click at this position simulates, if any.
     std::optional<Core::Failure> failureAt(const QPoint &position) const;
 
 signals:
@@ -52,6 +52,6 @@ private:
     std::optional<Grab> m_grabbed; // under the button
     bool m_carrying = false;
     QPoint m_pressedAt;
-    std::optional<Core::Part> m_target; // that it would hang on
+    std::optional<Core::Part> m_target; // the part under the dragged device
 };
 } // namespace Gui

@@ -3,7 +3,6 @@
 #include "gui/topology/whatif.h"
 
 #include "core/action/node/lastdrill.h"
-#include "core/model/designrisks.h"
 #include "core/model/failuremodel.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
@@ -21,7 +20,7 @@ namespace Gui
 {
 namespace
 {
-constexpr int stepLasts = 1800; // ms; a line is read meanwhile
+constexpr int stepLasts = 1800; // ms; long enough to read a line
 } // namespace
 
 WhatIf::WhatIf(const Theme &theme, QWidget *parent)
@@ -37,10 +36,11 @@ WhatIf::WhatIf(const Theme &theme, QWidget *parent)
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillFailures(*menu); });
     m_try->setObjectName(QStringLiteral("try"));
     m_try->hide();
-    connect(m_try, &QPushButton::clicked, this, &WhatIf::tryWanted);
     m_test->setObjectName(QStringLiteral("test"));
     m_test->hide();
-    connect(m_test, &QPushButton::clicked, this, &WhatIf::testWanted);
+    for (QPushButton *button : {m_try, m_test})
+        connect(button, &QPushButton::clicked, this,
+                [this] { emit drillRequested(QList(m_simulated)); });
     connect(m_end, &QPushButton::clicked, this, &WhatIf::endWanted);
     connect(m_view, &SupposedView::pointedAt, this, &WhatIf::toggle);
     connectParts();
@@ -60,21 +60,34 @@ void WhatIf::connectParts()
 {
     connect(m_parts, &PartsEditor::changed, this, &WhatIf::takeParts);
     connect(m_view, &SupposedView::dropped, m_parts, &PartsEditor::drop);
-    const auto menuAt = [this](const auto &fill) {
-        auto *menu = new QMenu(this);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        fill(*menu);
+    connect(m_view, &SupposedView::partMenuWanted, this, [this](const Core::Part &part) {
+        QMenu *menu = temporaryMenu();
+        m_parts->fill(*menu, part);
         menu->popup(QCursor::pos());
-    };
-    connect(m_view, &SupposedView::partMenuWanted, this, [this, menuAt](const Core::Part &part) {
-        menuAt([&](QMenu &menu) { m_parts->fill(menu, part); });
     });
-    connect(m_view, &SupposedView::partPointedAt, this, [this, menuAt](const Core::Part &part) {
-        if (part.name.isEmpty())
-            return menuAt([this](QMenu &menu) { m_parts->fill(menu); });
+    connect(m_view, &SupposedView::partPointedAt, this, [this](const Core::Part &part) {
+        if (part.name.isEmpty()) {
+            QMenu *menu = temporaryMenu();
+            m_parts->fill(*menu);
+            return menu->popup(QCursor::pos());
+        }
         const QList<Core::Failure> loss = lossOf(part);
-        suppose(loss == m_supposed ? QList<Core::Failure>() : loss);
+        simulate(loss == m_simulated ? QList<Core::Failure>() : loss);
     });
+}
+
+QMenu *WhatIf::temporaryMenu()
+{
+    auto *menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    return menu;
+}
+
+void WhatIf::openPartsMenu()
+{
+    QMenu *menu = temporaryMenu();
+    m_parts->fill(*menu);
+    menu->popup(mapToGlobal(rect().center()));
 }
 
 QToolButton *WhatIf::stepButton(int by)
@@ -93,8 +106,7 @@ void WhatIf::buildRows()
     m_time->setTickInterval(1);
     m_time->setPageStep(1);
     m_time->setMaximumWidth(200);
-    QLabel *title = worded(textLabel({}, "title"),
-                           [] { return tr("Supposed, not the state of the cluster"); });
+    QLabel *title = worded(textLabel({}, "title"), [] { return tr("Simulation"); });
     QLayout *head = inRow({{title, 1}, m_failures, m_try, m_test, m_end}, 8, {16, 8, 8, 4});
     QLayout *foot = inRow({m_back, {m_time, 1}, m_forth, {m_line, 3}}, -1, {8, 4, 16, 6});
     setLayout(inColumn({head, {m_view, 1}, foot}, 0));
@@ -102,7 +114,7 @@ void WhatIf::buildRows()
 
 void WhatIf::begin(const QMap<Core::NodeName, QPointF> &moved)
 {
-    m_supposed.clear();
+    m_simulated.clear();
     m_seen = {};
     m_parts->begin();
     m_scene->setMoved(moved);
@@ -133,28 +145,28 @@ void WhatIf::show(const ClusterView &view, const ClusterSource &source)
 
 void WhatIf::foretell()
 {
-    m_foretold = m_supposed.isEmpty() || !m_seen.snapshot
+    m_foretold = m_simulated.isEmpty() || !m_seen.snapshot
         ? Core::Foretold()
-        : Core::FailureModel(*m_seen.snapshot, m_seen.replication).foretell(m_supposed);
+        : Core::FailureModel(*m_seen.snapshot, m_seen.replication).foretell(m_simulated);
 }
 
 void WhatIf::toggle(const Core::Failure &failure)
 {
-    QList<Core::Failure> next = m_supposed;
+    QList<Core::Failure> next = m_simulated;
     if (!next.removeAll(failure))
         next << failure;
-    suppose(next);
+    simulate(next);
 }
 
-void WhatIf::suppose(const QList<Core::Failure> &failures)
+void WhatIf::simulate(const QList<Core::Failure> &failures)
 {
-    m_supposed = failures;
+    m_simulated = failures;
     foretell();
     play();
     emit touched();
 }
 
-// ---- what machines share
+// ---- power supplies and switches
 
 QList<Core::Failure> WhatIf::lossOf(const Core::Part &part) const
 {
@@ -168,7 +180,7 @@ QList<Core::Failure> WhatIf::lossOf(const Core::Part &part) const
     return {};
 }
 
-// The picture does not wait for the file: the next snapshot says the same, unless it was refused.
+// Shows the edit before it is stored. The next snapshot confirms it, unless it was refused.
 void WhatIf::takeParts(const Core::Part &touched)
 {
     if (!m_seen.snapshot)
@@ -179,7 +191,7 @@ void WhatIf::takeParts(const Core::Part &touched)
         machine.on = told.value(machine.name, machine.on);
     m_seen.snapshot = std::make_shared<const Core::ClusterSnapshot>(std::move(next));
     lookAtParts();
-    suppose(lossOf(touched));
+    simulate(lossOf(touched));
     emit partsDrawn(told);
 }
 
@@ -191,15 +203,15 @@ PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Foretold &loss) co
     for (const Core::Hanger &hanger : drawn.hangersOf(part))
         facts.hangers << HangerFacts{hanger, m_parts->nameOn(part, hanger)};
     if (facts.hangers.isEmpty()) {
-        facts.note = tr("Drag here what hangs on it");
+        facts.note = tr("Drop its devices here");
     } else if (!loss.failures.isEmpty()) {
         facts.note = Core::rendered(Core::outcomeOf(loss));
         facts.tone = toneOf(loss.state);
     } else if (drawn.isOnlyOneOf(part)) {
-        facts.note = tr("not known while a machine does not answer");
+        facts.note = tr("Unknown: a machine is unreachable");
         facts.tone = Tone::Unknown;
     } else {
-        facts.note = tr("nothing else fails with it");
+        facts.note = tr("No device depends on it alone");
         facts.tone = Tone::Ok;
     }
     return facts;
@@ -218,12 +230,12 @@ void WhatIf::lookAtParts()
                 : Core::FailureModel(*m_seen.snapshot, m_seen.replication).foretell(loss));
     }
     PartFacts adds;
-    adds.note = tr("Power supply or switch…");
-    const bool live = m_source && !m_source->replay(); // a recording is kept as it was
+    adds.note = tr("Add a power supply or switch…");
+    const bool live = m_source && !m_source->replay(); // a recording cannot be edited
     m_scene->showParts(live ? all << adds : all);
 }
 
-// From the moment of the failure on; at once to the end for a person who wants no movement.
+// Plays from the moment of the failure, or jumps to the end if animations are turned off.
 void WhatIf::play()
 {
     const bool still = m_theme.reduceMotion();
@@ -248,8 +260,8 @@ void WhatIf::refresh()
     m_time->setRange(0, last);
     m_time->setValue(m_step);
     m_time->setEnabled(last > 0);
-    m_try->setEnabled(!m_supposed.isEmpty());
-    m_test->setEnabled(drill().has_value());
+    m_try->setEnabled(!m_simulated.isEmpty());
+    m_test->setEnabled(Core::drillOf(m_simulated).has_value());
     m_back->setEnabled(m_step > 0);
     m_forth->setEnabled(m_step < last);
     m_line->setText(sentence());
@@ -261,11 +273,10 @@ void WhatIf::refresh()
 
 QString WhatIf::sentence() const
 {
-    if (m_supposed.isEmpty())
-        return tr("Click what fails: a node, its BMC, its end of the cluster network, the "
-                  "replication, the quorum server.");
+    if (m_simulated.isEmpty())
+        return tr("Click a node, a BMC, a link or the quorum server to simulate its failure.");
     if (m_step == 0)
-        return tr("Now: %1").arg(Core::rendered(Core::sentenceOf(m_supposed)));
+        return tr("Failure: %1").arg(Core::rendered(Core::sentenceOf(m_simulated)));
     const Core::Consequence &line = m_foretold.timeline[m_step - 1];
     const QString time = Core::rendered(Core::timeOf(line));
     const QString words = Core::rendered(Core::sentenceOf(line));
@@ -275,9 +286,9 @@ QString WhatIf::sentence() const
 InspectorFacts WhatIf::facts() const
 {
     InspectorFacts facts;
-    facts.title = tr("What if…");
-    if (m_supposed.isEmpty()) {
-        facts.note = tr("What comes of it is listed here, with its times.");
+    facts.title = tr("Simulation");
+    if (m_simulated.isEmpty()) {
+        facts.note = tr("Select a failure to see the predicted events.");
         return facts;
     }
     facts.tone = toneOf(m_foretold.state);
@@ -296,14 +307,14 @@ void WhatIf::fillFailures(QMenu &menu)
     QList<Core::Failure> all = m_seen.snapshot
         ? Core::FailureModel(*m_seen.snapshot, m_seen.replication).single()
         : QList<Core::Failure>();
-    for (const Core::Failure &failure : std::as_const(m_supposed)) {
-        if (!all.contains(failure)) // it has failed really meanwhile
+    for (const Core::Failure &failure : std::as_const(m_simulated)) {
+        if (!all.contains(failure)) // it has really failed meanwhile
             all << failure;
     }
     for (const Core::Failure &failure : std::as_const(all)) {
         QAction *action = menu.addAction(Core::rendered(Core::sentenceOf({failure})));
         action->setCheckable(true);
-        action->setChecked(m_supposed.contains(failure));
+        action->setChecked(m_simulated.contains(failure));
         connect(action, &QAction::triggered, this, [this, failure] { toggle(failure); });
     }
     if (!m_seen.snapshot)
@@ -312,33 +323,10 @@ void WhatIf::fillFailures(QMenu &menu)
          Core::sharedParts(*m_seen.snapshot, Core::kindOf(*m_seen.snapshot))) {
         const Core::Foretold loss{one.failures, {}, {}, {}, one.part.name};
         menu.addAction(menuText(Core::rendered(Core::sentenceOf(loss))), this,
-                       [this, failures = one.failures] { suppose(failures); });
+                       [this, failures = one.failures] { simulate(failures); });
     }
     if (m_source && !m_source->replay())
         m_parts->fill(*menu.addMenu(tr("Power supplies and switches")));
-    if (!m_seen.health.designRisks.isEmpty())
-        fillRisks(*menu.addMenu(tr("Design risks")));
-}
-
-void WhatIf::fillRisks(QMenu &menu)
-{
-    for (const Core::Foretold &risk : std::as_const(m_seen.health.designRisks)) {
-        QMenu *actions = menu.addMenu(menuText(Core::rendered(Core::sentenceOf(risk))));
-        actions->addAction(tr("Simulate"), this,
-                           [this, failures = risk.failures] { suppose(failures); });
-        QAction *accept = actions->addAction(tr("Accept this risk"));
-        accept->setCheckable(true);
-        accept->setChecked(risk.accepted);
-        accept->setEnabled(m_source && !m_source->replay());
-        connect(accept, &QAction::triggered, this,
-                [this, id = Core::riskId(risk.failures)](bool accepted) {
-                    QStringList ids = m_seen.snapshot->acceptedRisks;
-                    ids.removeAll(id);
-                    if (accepted)
-                        ids << id;
-                    emit acceptedRisksChanged(ids);
-                });
-    }
 }
 
 void WhatIf::setTryable(bool tryable)
@@ -351,27 +339,21 @@ void WhatIf::setTestable(bool testable)
     m_test->setVisible(testable);
 }
 
-std::optional<Core::Verb> WhatIf::drill() const
-{
-    return Core::drillOf(m_supposed);
-}
-
 void WhatIf::retranslate()
 {
-    m_failures->setText(tr("What fails ▾"));
-    m_failures->setToolTip(tr("All that can fail, one or several at once"));
-    m_failures->setAccessibleName(tr("What fails"));
-    m_try->setText(tr("Try it"));
-    m_try->setToolTip(tr("Break just that on the training cluster, and compare"));
-    m_test->setText(tr("Test it…"));
-    m_test->setToolTip(tr("One node alone: cut its power or its network on purpose, after a plan "
-                          "that checks whether the cluster survives it"));
-    m_end->setText(tr("End"));
-    m_end->setToolTip(tr("Back to the state of the cluster (Esc)"));
-    m_back->setAccessibleName(tr("One step back"));
-    m_forth->setAccessibleName(tr("One step on"));
+    m_failures->setText(tr("Failures ▾"));
+    m_failures->setToolTip(tr("Select one or more failures"));
+    m_failures->setAccessibleName(tr("Failures"));
+    m_try->setText(tr("Run as a drill"));
+    m_try->setToolTip(tr("Causes this failure on the training cluster now"));
+    m_test->setText(tr("Run as a drill…"));
+    m_test->setToolTip(tr("Opens a plan that really cuts the power or the network of one node"));
+    m_end->setText(tr("Exit simulation"));
+    m_end->setToolTip(tr("Return to the live topology (Esc)"));
+    m_back->setAccessibleName(tr("Previous step"));
+    m_forth->setAccessibleName(tr("Next step"));
     m_time->setAccessibleName(tr("Time since the failure"));
-    m_view->setAccessibleName(tr("What would be; the inspector tells it in words"));
+    m_view->setAccessibleName(tr("Simulated topology; the inspector lists the events"));
     m_parts->retranslate();
     if (m_seen.snapshot)
         lookAtParts();

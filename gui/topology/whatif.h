@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/plan/plan.h"
 #include "gui/inspector/inspectorfacts.h"
 #include "gui/topology/partseditor.h"
 #include "gui/topology/supposedview.h"
@@ -19,8 +18,8 @@ class QToolButton;
 
 namespace Gui
 {
-// "What if…": a person names what fails, and the picture shows step by step what the failure model
-// says would come of it. All of it looks supposed, and nothing can be done to it.
+// The simulation: the user picks failures, and the topology shows the predicted events step by
+// step. It never changes the cluster.
 class WhatIf : public QFrame
 {
     Q_OBJECT
@@ -29,40 +28,38 @@ public:
 
     void begin(const QMap<Core::NodeName, QPointF> &moved); // nothing fails yet
     void end();
-    void show(const ClusterView &view, const ClusterSource &source); // foretold anew when it has to
-    void toggle(const Core::Failure &failure); // it fails as well, or no longer
-    void setStep(int step); // how many lines of the timeline have come true
+    void show(const ClusterView &view, const ClusterSource &source); // predicts again if needed
+    void toggle(const Core::Failure &failure); // adds the failure, or removes it
+    void simulate(const QList<Core::Failure> &failures); // replaces all failures
+    void openPartsMenu(); // of power supplies and switches
+    void setStep(int step); // the number of predicted events that have happened
     int step() const { return m_step; }
     const Core::Foretold &foretold() const { return m_foretold; }
     InspectorFacts facts() const; // the whole timeline
     TopologyScene &scene() { return *m_scene; }
     SupposedView &view() { return *m_view; }
     PartsEditor &parts() { return *m_parts; }
-    void setTryable(bool tryable); // where a person may make it happen
-    void setTestable(bool testable); // where a failover can be tested for real, by a plan
-    std::optional<Core::Verb> drill() const; // that tests just what is supposed; none: none does
+    void setTryable(bool tryable); // offers a drill on the training cluster
+    void setTestable(bool testable); // offers a drill plan on a real cluster
     void retranslate();
 
 signals:
-    void tryWanted(); // what is supposed, for real
-    void testWanted(); // drill()
-    void touched(); // by a person: what fails, or the time
-    // What machines hang on, by a person: to be kept, and to come back in the snapshot.
+    void drillRequested(const QList<Core::Failure> &failures);
+    void touched(); // the user changed the failures or the step
+    // The supplies and switches of each machine, to be stored. The next snapshot contains them.
     void partsDrawn(const QMap<Core::NodeName, Core::HangsOn> &told);
-    void acceptedRisksChanged(const QStringList &ids); // to be stored, likewise
     void endWanted();
 
 private:
     void buildRows();
     QToolButton *stepButton(int by);
     void fillFailures(QMenu &menu);
-    void fillRisks(QMenu &menu);
+    QMenu *temporaryMenu();
     void connectParts();
-    void takeParts(const Core::Part &touched); // what was drawn is so, and this one fails
-    void lookAtParts(); // what comes of the loss of each
+    void takeParts(const Core::Part &touched); // applies the edit and simulates its loss
+    void lookAtParts(); // predicts the loss of each part
     PartFacts factsOf(const Core::Part &part, const Core::Foretold &loss) const;
     QList<Core::Failure> lossOf(const Core::Part &part) const;
-    void suppose(const QList<Core::Failure> &failures); // these, and no other
     void foretell();
     void play();
     void refresh();
@@ -80,10 +77,10 @@ private:
     QToolButton *m_forth;
     QSlider *m_time;
     QLabel *m_line;
-    QTimer m_film; // a step each
+    QTimer m_film; // advances one step per timeout
     ClusterView m_seen;
     QPointer<const ClusterSource> m_source;
-    QList<Core::Failure> m_supposed;
+    QList<Core::Failure> m_simulated;
     Core::Foretold m_foretold;
     int m_step = 0;
 };

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 struct Events {
     QStringList breaks;
-    QStringList mends; // empty: it comes back by itself
+    QStringList repairs; // empty: it comes back by itself
 };
 
 // Of `binome-lab do`.
@@ -54,32 +54,32 @@ QString foretoldWords(const Core::DrillGuest &guest)
     using Core::Fate;
     switch (guest.foretold.fate) {
     case Fate::GoesOn:
-        return Trial::tr("foretold: goes on");
+        return Trial::tr("Predicted: no outage");
     case Fate::Restarts:
     case Fate::RestartsOnOldData:
-        return guest.expected ? Trial::tr("foretold: down for %1 to %2")
+        return guest.expected ? Trial::tr("Predicted: down for %1 to %2")
                                     .arg(Core::durationText(guest.expected->least),
                                          Core::durationText(guest.expected->most))
-                              : Trial::tr("foretold: restarts");
+                              : Trial::tr("Predicted: restarts");
     case Fate::Unprotected:
-        return Trial::tr("foretold: down until its node is back");
+        return Trial::tr("Predicted: down until its node is back");
     case Fate::StaysDown:
-        return Trial::tr("foretold: stays down");
+        return Trial::tr("Predicted: stays down");
     case Fate::Unknown:
         break;
     }
-    return Trial::tr("foretold: not known");
+    return Trial::tr("No prediction");
 }
 
-// Nothing while it may be down and nobody knows.
+// Empty while an outage may still come.
 QString seenWords(const Core::DrillGuest &guest, const Core::Drill &drill)
 {
     if (!guest.down)
-        return drill.isOver() ? Trial::tr("was never down") : QString();
+        return drill.isOver() ? Trial::tr("Measured: no outage") : QString();
     const bool ended = guest.down->until.isValid();
     const std::chrono::milliseconds lasted(
         guest.down->from.msecsTo(ended ? guest.down->until : drill.lastSeen()));
-    return (ended ? Trial::tr("ran again after %1") : Trial::tr("down for %1 until now"))
+    return (ended ? Trial::tr("Measured: down for %1") : Trial::tr("Still down after %1"))
         .arg(Core::durationText(lasted));
 }
 } // namespace
@@ -97,7 +97,7 @@ void Trial::follow(const Core::ClusterSnapshot &snapshot, const QDateTime &at)
         return;
     m_drill->record(snapshot, at);
     if (m_drill->isOver())
-        emit stepsWanted(stepsOf(m_drill->foretold(), &Events::mends));
+        emit stepsWanted(stepsOf(m_drill->foretold(), &Events::repairs));
 }
 
 InspectorFacts Trial::facts() const
@@ -107,14 +107,14 @@ InspectorFacts Trial::facts() const
         return facts;
     const bool over = m_drill->isOver();
     const Core::VerdictState state = m_drill->state();
-    facts.title = tr("Tried");
+    facts.title = tr("Drill");
     facts.tone = toneOf(state);
-    facts.badge = !over                        ? tr("under way")
-        : state == Core::VerdictState::Warning ? tr("not as foretold")
-                                               : tr("as foretold");
+    facts.badge = !over                        ? tr("Running")
+        : state == Core::VerdictState::Warning ? tr("Not as predicted")
+                                               : tr("As predicted");
     const QString what = Core::rendered(Core::sentenceOf(m_drill->foretold().failures));
-    facts.note = over ? tr("%1. What was broken is being mended.").arg(what)
-                      : tr("%1. All is decided at %2.").arg(what, Words::clock(m_drill->ends()));
+    facts.note = over ? tr("%1. The drill has ended.").arg(what)
+                      : tr("%1. Result expected at %2.").arg(what, Words::clock(m_drill->ends()));
     for (const Core::DrillGuest &guest : m_drill->guests())
         facts.facts << Fact{guest.foretold.name,
                             Words::joined({foretoldWords(guest), seenWords(guest, *m_drill)}),

@@ -12,8 +12,8 @@
 
 namespace Gui
 {
-// Makes on the training cluster what was supposed on the picture, holds what comes of it against
-// what was foretold, and mends it at the end. Main thread.
+// A drill on the training cluster: causes the failure, compares the outcome with the prediction,
+// and restores the cluster at the end. Main thread.
 class Trial : public QObject
 {
     Q_OBJECT
@@ -22,8 +22,9 @@ public:
     void begin(const Core::Foretold &foretold, const Core::ClusterSnapshot &now,
                const QDateTime &at);
     void follow(const Core::ClusterSnapshot &snapshot, const QDateTime &at);
-    bool isKnown() const { return m_drill.has_value(); } // one was begun
+    bool isKnown() const { return m_drill.has_value(); } // one has been started
     bool isUnderWay() const { return m_drill && !m_drill->isOver(); }
+    const Core::Drill *drill() const { return m_drill ? &*m_drill : nullptr; } // the last one
     InspectorFacts facts() const;
 
 signals:

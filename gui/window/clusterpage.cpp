@@ -2,16 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/clusterpage.h"
 
-#include "core/action/node/lastdrill.h"
-#include "core/stack/stacks.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalnotice.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/base/tablepanel.h"
 #include "gui/base/widgets.h"
-#include "gui/base/words.h"
 #include "gui/configuration/confpanel.h"
+#include "gui/failover/failovercontrol.h"
+#include "gui/failover/failoverpage.h"
 #include "gui/inspector/inspector.h"
 #include "gui/replication/curvepanel.h"
 #include "gui/replication/replicationpanel.h"
@@ -60,7 +59,9 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_range(linkButton(this)), m_replication(new ReplicationPanel(theme, selection, this)),
       m_journal(new JournalPanel(theme, this)),
       m_configurations(new Configurations(theme, center, window)),
-      m_exercises(new ExercisePanel(theme, this)), m_trial(new Trial(this))
+      m_exercises(new ExercisePanel(theme, this)), m_failover(new FailoverPage(theme, this)),
+      m_failoverControl(
+          new FailoverControl(*m_failover, m_picture, center, m_journal->model(), this))
 {
     setLayout(
         inColumn({m_replayBar,
@@ -72,6 +73,7 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
     m_awaitRelease.setSingleShot(true);
     addPages();
     connectParts();
+    connectFailover();
 }
 
 QWidget *ClusterPage::overview()
@@ -86,6 +88,7 @@ QWidget *ClusterPage::overview()
 void ClusterPage::addPages()
 {
     m_pages->add(PageStack::overviewId, overview(), &m_picture);
+    m_pages->add(QStringLiteral("failover"), m_failover, m_failover);
     m_pages->add(
         QStringLiteral("replication"),
         pageCard(inColumn({{&m_replication->switcher(), 0, Qt::AlignLeft}, {m_replication, 1}})),
@@ -127,8 +130,8 @@ void ClusterPage::placeInspector()
         return m_awaitRelease.start();
     const SubjectKind selected = m_selection.subject().kind;
     const Panel &page = *std::ranges::find(Panel::all(), m_pages->current(), &Panel::id);
-    const bool simulating = m_pages->current() == PageStack::overviewId
-        && (m_picture.isWhatIf() || (m_clusters.isTraining() && m_trial->isKnown()));
+    const bool simulating
+        = m_pages->current() == PageStack::overviewId && m_failoverControl->hasFacts();
     const bool wanted = selected == SubjectKind::Verdict || simulating
         || (selected != SubjectKind::Nothing && page.inspects);
     m_inspectorCard->setVisible(wanted && (!m_sheet || m_sheet->isHidden()));
@@ -156,8 +159,9 @@ void ClusterPage::connectParts()
     });
     connect(m_inspectorCard, &InspectorCard::closeRequested, this, [this] {
         if (m_selection.subject().kind == SubjectKind::Nothing)
-            m_picture.setWhatIf(false);
+            m_failoverControl->dismissFacts();
         m_selection.select({});
+        placeInspector();
     });
     connect(m_banner, &HealthBanner::picked, &m_selection, &Selection::select);
     connect(m_banner, &HealthBanner::understood, this, &ClusterPage::readIncident);
@@ -184,8 +188,6 @@ void ClusterPage::connectParts()
         m_range->setText(Core::durationText(m_timeline->range()));
     });
     connect(&m_picture, &TopologyPanel::whatIfChanged, this, &ClusterPage::takeWhatIf);
-    connect(&m_picture.whatIf(), &WhatIf::tryWanted, this, &ClusterPage::trySupposed);
-    connect(&m_picture.whatIf(), &WhatIf::testWanted, this, &ClusterPage::testSupposed);
     connect(&m_picture.whatIf(), &WhatIf::touched, this, [this] {
         m_selection.select({}); // the inspector tells of what was touched last
         showFacts();
@@ -212,7 +214,7 @@ void ClusterPage::refresh()
     m_timeline->show(&cluster->lanes, cluster->source->now());
     if (m_clusters.isTraining())
         m_exercises->show(cluster->view);
-    followTrial();
+    refreshFailover();
     if (ConfPanel *panel = m_configurations->panel(cluster->name))
         panel->show(cluster->view);
 }
@@ -249,7 +251,7 @@ void ClusterPage::refreshAges()
     }
     if (m_timeline->isVisible())
         m_timeline->show(&cluster->lanes, cluster->source->now());
-    followTrial();
+    refreshFailover();
     showFacts();
     emit aged();
 }
@@ -261,10 +263,8 @@ void ClusterPage::showFacts()
         return;
     const Subject &subject = m_selection.subject();
     const bool nothing = subject.kind == SubjectKind::Nothing;
-    if (nothing && m_picture.isWhatIf())
-        showSupposed();
-    else if (nothing && m_clusters.isTraining() && m_trial->isKnown())
-        m_inspector->show(m_trial->facts());
+    if (nothing && m_failoverControl->hasFacts())
+        m_inspector->show(m_failoverControl->facts());
     else
         m_inspector->show(inspect(subject, cluster->view, *cluster->source));
     placeInspector();
@@ -292,9 +292,9 @@ void ClusterPage::hideEvent(QHideEvent *event)
     m_second.stop();
 }
 
-// ---- what is supposed, and made on the training cluster
+// ---- simulations and drills
 
-// Nothing real is selected meanwhile, so that no action is offered on what is supposed.
+// Nothing real is selected meanwhile, so that no action is offered on simulated state.
 void ClusterPage::takeWhatIf(bool on)
 {
     m_selection.select({});
@@ -304,50 +304,36 @@ void ClusterPage::takeWhatIf(bool on)
         m_picture.show(cluster->view, *cluster->source);
 }
 
-void ClusterPage::trySupposed()
+void ClusterPage::connectFailover()
 {
-    const OpenCluster *cluster = m_clusters.current();
-    if (!cluster || !m_clusters.isTraining())
-        return;
-    m_trial->begin(m_picture.whatIf().foretold(), *cluster->view.snapshot, cluster->source->now());
-    followTrial();
-    m_picture.setWhatIf(false);
+    connect(m_failoverControl, &FailoverControl::topologyRequested, this, [this] {
+        m_selection.select({});
+        m_pages->showPage(PageStack::overviewId);
+        showFacts();
+    });
+    connect(m_failover, &FailoverPage::pageRequested, m_pages, &PageStack::showPage);
+    connect(m_failover, &FailoverPage::recipeRequested, this, [this](ConfRecipeId id, int guest) {
+        m_pages->showPage(QStringLiteral("configuration"));
+        if (ConfPanel *panel = m_configurations->panel(m_clusters.currentName())) {
+            panel->showPage(0);
+            panel->wantRecipe(id, guest);
+        }
+    });
 }
 
-void ClusterPage::testSupposed()
+void ClusterPage::refreshFailover()
 {
-    const OpenCluster *cluster = m_clusters.current();
-    const std::optional<Core::Verb> drill = m_picture.whatIf().drill();
-    if (cluster && drill)
-        m_center.ask(cluster->name, offerOf(*drill, cluster->view).planner);
+    // A trial goes on while another cluster is shown.
+    const OpenCluster *training = m_clusters.training();
+    if (training && training->view.snapshot)
+        trial().follow(*training->view.snapshot, training->source->now());
+    const OpenCluster &cluster = *m_clusters.current();
+    m_failoverControl->show(cluster.name, cluster.view, *cluster.source, m_clusters.isTraining());
 }
 
-void ClusterPage::showSupposed()
+Trial &ClusterPage::trial() const
 {
-    InspectorFacts facts = m_picture.whatIf().facts();
-    const std::optional<Core::Verb> drill = m_picture.whatIf().drill();
-    const auto last = drill
-        ? Core::lastDrill(m_journal->model().entries(), m_clusters.current()->name, *drill)
-        : std::nullopt;
-    if (last)
-        facts.facts << Fact{
-            {},
-            tr("Last test, %1: %2").arg(Words::moment(last->at), Core::rendered(last->result)),
-            last->asForetold ? Tone::Ok : Tone::Warning};
-    m_inspector->show(facts);
-}
-
-void ClusterPage::followTrial()
-{
-    const OpenCluster *cluster = m_clusters.training();
-    if (cluster && cluster->view.snapshot)
-        m_trial->follow(*cluster->view.snapshot, cluster->source->now());
-    // One at a time: what the first one broke is mended at its end.
-    m_picture.whatIf().setTryable(m_clusters.isTraining() && !m_trial->isUnderWay());
-    const OpenCluster *shown = m_clusters.current();
-    m_picture.whatIf().setTestable(
-        !m_clusters.isTraining() && shown
-        && Core::hasVerb(Core::VerbKind::DrillPowerLoss, *shown->view.snapshot));
+    return m_failoverControl->trial();
 }
 
 // ---- words and colours

@@ -16,6 +16,8 @@ class ActionCenter;
 class Configurations;
 class EventModel;
 class ExercisePanel;
+class FailoverControl;
+class FailoverPage;
 class HealthBanner;
 class Inspector;
 class InspectorCard;
@@ -41,7 +43,7 @@ public:
                 ActionCenter &center, QWidget &window);
 
     void refresh(); // to the newest view
-    void showFacts(); // of what is selected, supposed or tried
+    void showFacts(); // of what is selected, simulated or drilled
     void retranslate();
 
     // Places the sheet beside the page. While it is visible, the inspector is not.
@@ -56,7 +58,8 @@ public:
     JournalPanel &journal() const { return *m_journal; }
     Configurations &configurations() const { return *m_configurations; }
     ExercisePanel &exercises() const { return *m_exercises; }
-    Trial &trial() const { return *m_trial; }
+    FailoverPage &failover() const { return *m_failover; }
+    Trial &trial() const;
 
 signals:
     void aged(); // once a second
@@ -77,10 +80,8 @@ private:
     void refreshAges();
     void readIncident(); // the last one, that is over
     void takeWhatIf(bool on);
-    void trySupposed(); // on the training cluster
-    void testSupposed(); // on this one, by a plan
-    void showSupposed(); // with what the last test of it showed
-    void followTrial();
+    void connectFailover();
+    void refreshFailover();
 
     const Theme &m_theme;
     Selection &m_selection;
@@ -103,7 +104,8 @@ private:
     JournalPanel *m_journal;
     Configurations *m_configurations;
     ExercisePanel *m_exercises;
-    Trial *m_trial;
+    FailoverPage *m_failover;
+    FailoverControl *m_failoverControl;
     QTimer m_second;
     QTimer m_awaitRelease;
 };

@@ -62,6 +62,7 @@ public:
     ReplicationPanel &replication() { return m_page->replication(); }
     JournalPanel &journal() { return m_page->journal(); }
     ExercisePanel &exercises() { return m_page->exercises(); }
+    FailoverPage &failover() { return m_page->failover(); }
     Trial &trial() { return m_page->trial(); }
     Configurations &configurations() { return m_page->configurations(); }
     ConfPanel *configuration() const; // of the current cluster; null: none

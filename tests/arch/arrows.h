@@ -83,9 +83,11 @@ inline const QList<Arrow> arrows{
     {u"gui/configuration"_s, {u"gui/actions"_s}},
     {u"gui/replication"_s, {u"gui/actions"_s}},
     {u"gui/tables"_s, {u"gui/actions"_s}},
+    // Its fixes open recipes and plans; its failures open the simulation and drills.
+    {u"gui/failover"_s, {u"gui/configuration"_s, u"gui/topology"_s, u"gui/training"_s}},
     {u"gui/window"_s,
-     {u"gui/configuration"_s, u"gui/help"_s, u"gui/replication"_s, u"gui/tables"_s,
-      u"gui/timeline"_s, u"gui/topology"_s, u"gui/training"_s}},
+     {u"gui/configuration"_s, u"gui/failover"_s, u"gui/help"_s, u"gui/replication"_s,
+      u"gui/tables"_s, u"gui/timeline"_s, u"gui/topology"_s, u"gui/training"_s}},
     {u"gui/tour"_s, {u"gui/settings"_s, u"gui/window"_s}},
     // Only what starts the program sees the session.
     {u"gui/app"_s, {u"gui/tour"_s, u"core/session"_s}},

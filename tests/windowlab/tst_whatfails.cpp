@@ -16,7 +16,7 @@ using namespace Testing;
 using namespace Qt::StringLiterals;
 
 // What the window says would come of a failure, and what then comes of it on the laboratory, at the
-// pace of life: chance chooses in the list "What fails" of "What if…", and "Try it" breaks it.
+// pace of life: chance chooses in the simulation's list of failures, and a drill causes it.
 //
 // BINOME_FAILURES=N tries N of them, BINOME_FAILURES_SEED=N others; BINOME_PICTURES=FOLDER keeps
 // the window before and after each, in both languages.
@@ -135,7 +135,7 @@ void TstWhatFails::comesAsTheWindowSaid()
     qInfo("%s", qPrintable(told(result)));
     keepPictures(window, u"%1-after"_s.arg(seed));
     QCOMPARE(refused, QStringList());
-    QVERIFY2(result.badge == u"as foretold"_s, qPrintable(told(result)));
+    QVERIFY2(result.badge == u"As predicted"_s, qPrintable(told(result)));
 }
 
 BINOME_TEST(TstWhatFails)

@@ -26,7 +26,7 @@ class TstTrial : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatWasSupposedIsMadeAndMended()
+    void causesTheFailureAndRestoresTheCluster()
     {
         using Core::FailureKind;
         Core::Foretold told;
@@ -40,12 +40,13 @@ private slots:
         QCOMPARE(eventsOf(wanted, 0), (QStringList{u"power-cut quorum"_s, u"cut lan:node1"_s}));
         trial.follow(healthy(), at.addSecs(5));
         QVERIFY(trial.isUnderWay());
-        QCOMPARE(trial.facts().badge, u"under way"_s);
+        QCOMPARE(trial.facts().badge, u"Running"_s);
         QCOMPARE(wanted.size(), 1);
         trial.follow(healthy(), at.addSecs(3600));
         QCOMPARE(eventsOf(wanted, 1), (QStringList{u"boot quorum"_s, u"heal lan:node1"_s}));
-        QCOMPARE(trial.facts().badge, u"as foretold"_s);
-        QCOMPARE(trial.facts().facts.first().value, u"foretold: goes on · was never down"_s);
+        QCOMPARE(trial.facts().badge, u"As predicted"_s);
+        QCOMPARE(trial.facts().facts.first().value,
+                 u"Predicted: no outage · Measured: no outage"_s);
         trial.follow(healthy(), at.addSecs(7200));
         QCOMPARE(wanted.size(), 2);
     }

@@ -5,6 +5,8 @@
 #include "gui/actions/journalpanel.h"
 #include "gui/app/trayicon.h"
 #include "gui/base/words.h"
+#include "gui/failover/failoverpage.h"
+#include "gui/failover/matrixview.h"
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/trial.h"
@@ -64,6 +66,16 @@ struct Desk {
         SupposedView &view = whatIf().view();
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.mapFromScene(scenePosition));
     }
+    // With the first failure selected: node1 crashes.
+    FailoverPage &openFailoverPage()
+    {
+        window.topology().setWhatIf(false);
+        window.showPanel(u"failover"_s);
+        FailoverPage &page = window.failover();
+        if (QTest::qWaitFor([&page] { return !page.isPredicting(); }))
+            page.matrix().selectRow(0);
+        return page;
+    }
     QPointF middleOf(const QGraphicsItem *item) { return item->sceneBoundingRect().center(); }
 
     Theme theme;
@@ -109,7 +121,7 @@ private slots:
         auto *time = desk.whatIf().findChild<QSlider *>();
         QCOMPARE(time->value(), int(desk.whatIf().foretold().timeline.size()));
         time->setValue(0);
-        QCOMPARE(desk.card(node1).word, u"hangs"_s);
+        QCOMPARE(desk.card(node1).word, u"crashed"_s);
         QCOMPARE(desk.guestsOn(node1), u"100 · down, 101 · down"_s);
         QTest::keyClick(time, Qt::Key_Right); // node2 keeps quorum
         QTest::keyClick(time, Qt::Key_Right);
@@ -159,6 +171,11 @@ private slots:
         line.message = Core::message("not as foretold, %1", {u"100"_s});
         entry.lines = {line};
         desk.window.journal().model().setEntries({entry});
+        QVERIFY(desk.openFailoverPage()
+                    .findChild<QLabel *>(u"lastDrill"_s)
+                    ->text()
+                    .endsWith(u", 100"_s));
+        desk.window.topology().setWhatIf(true);
         desk.whatIf().toggle(node1Hangs);
         const Fact last = desk.window.inspector().facts().facts.constLast();
         QVERIFY2(last.value.endsWith(u": not as foretold, 100"_s), qPrintable(last.value));
@@ -167,6 +184,9 @@ private slots:
         const auto *dialog = desk.window.findChild<ActionDialog *>();
         QVERIFY(dialog);
         QCOMPARE(dialog->plan().verb, std::optional(verb));
+        QVERIFY(!desk.window.topology().isWhatIf()); // a real drill is not a simulation
+        desk.window.topology().setWhatIf(true);
+        desk.whatIf().toggle(node1Hangs);
         desk.whatIf().toggle({FailureKind::QuorumDisk, {}}); // no longer the node alone
         QVERIFY(!button->isEnabled());
         desk.window.setTrainingCluster(u"pve-ha"_s);
@@ -180,17 +200,60 @@ private slots:
         QVERIFY(!button->isVisible()); // on a real one
         desk.window.setTrainingCluster(u"pve-ha"_s);
         QVERIFY(button->isVisible());
-        QVERIFY(!button->isEnabled()); // nothing is supposed yet
+        QVERIFY(!button->isEnabled()); // no failure is selected yet
         desk.whatIf().toggle(node1Hangs);
         QSignalSpy wanted(&desk.window.trial(), &Trial::stepsWanted);
         QTest::mouseClick(button, Qt::LeftButton);
         QCOMPARE(wanted.size(), 1);
         QVERIFY(!desk.window.topology().isWhatIf()); // the picture is of the cluster again
-        QCOMPARE(desk.window.inspector().facts().title, u"Tried"_s);
+        QCOMPARE(desk.window.inspector().facts().title, u"Drill"_s);
         desk.window.topology().setWhatIf(true);
         QVERIFY(!button->isVisible()); // until what is broken was mended
         desk.window.topology().setWhatIf(false);
         QCOMPARE(desk.window.inspector().facts().facts.size(), 3);
+    }
+
+    void theFailoverPageShowsAFailureOnTheTopology()
+    {
+        Desk desk;
+        desk.openFailoverPage().findChild<QPushButton *>(u"simulate"_s)->click();
+        QVERIFY(desk.whatIf().isVisible());
+        QCOMPARE(desk.whatIf().foretold().failures, QList{node1Hangs});
+        QCOMPARE(desk.guestsOn(node1), QString());
+    }
+
+    void theFailoverPageOpensTheEditorOfSuppliesAndSwitches()
+    {
+        Desk desk;
+        desk.openFailoverPage().findChild<QPushButton *>(u"parts"_s)->click();
+        QVERIFY(desk.whatIf().isVisible());
+        const auto *menu = desk.whatIf().findChild<QMenu *>({}, Qt::FindDirectChildrenOnly);
+        QVERIFY(menu && menu->isVisible());
+        QCOMPARE(menu->actions().first()->text(), u"Add a power supply"_s);
+    }
+
+    void theFailoverPageOffersADrillOnlyWhereOneExists()
+    {
+        Desk desk;
+        FailoverPage &page = desk.openFailoverPage();
+        auto *drill = page.findChild<QPushButton *>(u"drill"_s);
+        QVERIFY(drill->isVisible());
+        page.matrix().selectRow(page.matrix().model()->rowCount() - 1); // a BMC fails
+        QVERIFY(!drill->isVisible());
+        desk.window.setTrainingCluster(u"pve-ha"_s);
+        QVERIFY(drill->isVisible());
+        const QSignalSpy wanted(&desk.window.trial(), &Trial::stepsWanted);
+        drill->click();
+        QCOMPARE(wanted.size(), 1);
+        QVERIFY(desk.window.topology().view().isVisible());
+        QVERIFY(desk.window.inspector().isVisible());
+        desk.openFailoverPage();
+        QVERIFY(!drill->isVisible()); // one at a time
+        desk.source.pass(std::chrono::hours(1));
+        desk.source.publish(withoutThirdVote());
+        QTRY_VERIFY(drill->isVisible());
+        page.matrix().selectRow(page.matrix().model()->rowCount() - 1);
+        QVERIFY(page.findChild<QLabel *>(u"lastDrill"_s)->text().startsWith(u"Last drill"_s));
     }
 
     void aFreshFactIsTakenIntoAccount()
@@ -202,7 +265,7 @@ private slots:
         QCOMPARE(desk.guestsOn(node2), u"102 · stays down"_s);
     }
 
-    void itLooksSupposedAndOffersNoAction()
+    void itIsLabelledAsASimulationAndOffersNoAction()
     {
         Desk desk;
         desk.window.selection().select(machineSubject(SampleCluster::node(1)));
@@ -214,7 +277,7 @@ private slots:
         QStringList words;
         for (const QLabel *label : desk.whatIf().findChildren<QLabel *>())
             words << label->text();
-        QVERIFY(words.contains(u"Supposed, not the state of the cluster"_s));
+        QVERIFY(words.contains(u"Simulation"_s));
         QVERIFY(desk.whatIf().isVisible());
         QVERIFY(!desk.window.topology().view().isVisible());
     }
@@ -226,7 +289,7 @@ private slots:
         QVERIFY(fails);
         emit fails->findChild<QMenu *>()->aboutToShow();
         const QList<QAction *> all = fails->findChild<QMenu *>()->actions();
-        QCOMPARE(all.size(), 12); // with the submenus of supplies and risks
+        QCOMPARE(all.size(), 11); // with the submenu of supplies
         QCOMPARE(all.first()->text(), u"node1 hangs"_s);
         all.first()->trigger();
         QCOMPARE(desk.whatIf().foretold().failures, QList{node1Hangs});

@@ -1,15 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/topology/topologypanel.h"
-#include "gui/topology/whatif.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/openclusters.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 #include "tests/unit/provensample.h"
 
-#include <QMenu>
-#include <QSignalSpy>
 #include <QTest>
 
 #include <algorithm>
@@ -66,25 +62,6 @@ private slots:
         OpenClusters clusters;
         clusters.add(u"pair"_s, source);
         QCOMPARE(clusters.tone(u"pair"_s), Tone::Bad);
-    }
-
-    void aDesignRiskIsAcceptedFromTheMenu()
-    {
-        Theme theme;
-        SampleCluster::Source source(Sample::proven());
-        MainWindow window(theme);
-        window.addCluster(u"pair"_s, source);
-        window.actions().action(ActionId::WhatIf)->trigger();
-        WhatIf &whatIf = window.topology().whatIf();
-        const QSignalSpy stored(&whatIf, &WhatIf::acceptedRisksChanged);
-        for (QMenu *menu : whatIf.findChildren<QMenu *>())
-            emit menu->aboutToShow();
-        const QList<QAction *> actions = whatIf.findChildren<QAction *>();
-        const auto accept = std::ranges::find(actions, u"Accept this risk"_s, &QAction::text);
-        QVERIFY(accept != actions.cend());
-        (*accept)->trigger();
-        QCOMPARE(stored.size(), 1);
-        QCOMPARE(stored.first().first().toStringList(), QStringList{u"node-power+bmc:node1"_s});
     }
 };
 

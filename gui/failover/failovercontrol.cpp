@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/failover/failovercontrol.h"
+
+#include "core/action/node/lastdrill.h"
+#include "core/model/failuremodel.h"
+#include "core/stack/stacks.h"
+#include "gui/actions/actioncenter.h"
+#include "gui/actions/actionoffers.h"
+#include "gui/actions/journalmodel.h"
+#include "gui/base/words.h"
+#include "gui/failover/failoverpage.h"
+#include "gui/topology/topologypanel.h"
+#include "gui/training/trial.h"
+
+namespace Gui
+{
+FailoverControl::FailoverControl(FailoverPage &page, TopologyPanel &topology, ActionCenter &center,
+                                 const JournalModel &auditLog, QObject *parent)
+    : QObject(parent), m_page(page), m_topology(topology), m_center(center), m_auditLog(auditLog),
+      m_trial(new Trial(this))
+{
+    page.setDrillLookup(
+        [this](const QList<Core::Failure> &failures) { return drillStatus(failures); });
+    connect(&page, &FailoverPage::simulationRequested, this, &FailoverControl::simulate);
+    connect(&page, &FailoverPage::drillRequested, this, &FailoverControl::startDrill);
+    connect(&page, &FailoverPage::planRequested, this, &FailoverControl::openPlan);
+    connect(&page, &FailoverPage::partsRequested, this, [this] {
+        simulate({});
+        m_topology.whatIf().openPartsMenu();
+    });
+    connect(&topology.whatIf(), &WhatIf::drillRequested, this, &FailoverControl::startDrill);
+}
+
+void FailoverControl::show(const QString &name, const ClusterView &view,
+                           const ClusterSource &source, bool training)
+{
+    m_name = name;
+    m_view = view;
+    m_source = &source;
+    m_training = training;
+    updateOffers();
+}
+
+void FailoverControl::updateOffers()
+{
+    m_page.show(m_view, *m_source);
+    // One trial at a time: each one restores the cluster at its end.
+    m_topology.whatIf().setTryable(m_training && !m_trial->isUnderWay());
+    m_topology.whatIf().setTestable(
+        !m_training && Core::hasVerb(Core::VerbKind::DrillPowerLoss, *m_view.snapshot));
+}
+
+void FailoverControl::simulate(const QList<Core::Failure> &failures)
+{
+    emit topologyRequested();
+    m_topology.setWhatIf(true);
+    m_topology.whatIf().simulate(failures);
+}
+
+void FailoverControl::startDrill(const QList<Core::Failure> &failures)
+{
+    if (!m_source || (m_training && m_trial->isUnderWay()))
+        return;
+    const std::optional<Core::Verb> verb = Core::drillOf(failures);
+    if (m_training) {
+        const Core::FailureModel model(*m_view.snapshot, m_view.replication);
+        m_trial->begin(model.foretell(failures), *m_view.snapshot, m_source->now());
+        m_trialShown = true;
+        updateOffers();
+    }
+    // A drill is real, so it must not appear under the simulation's heading.
+    m_topology.setWhatIf(false);
+    if (m_training)
+        emit topologyRequested();
+    else if (verb)
+        openPlan(*verb);
+}
+
+void FailoverControl::openPlan(const Core::Verb &verb)
+{
+    m_center.ask(m_name, offerOf(verb, m_view).planner);
+}
+
+std::optional<Fact> FailoverControl::lastDrill(const QList<Core::Failure> &failures) const
+{
+    const std::optional<Core::Verb> verb = Core::drillOf(failures);
+    const auto last = verb ? Core::lastDrill(m_auditLog.entries(), m_name, *verb) : std::nullopt;
+    if (!last)
+        return std::nullopt;
+    return Fact{
+        .value
+        = tr("Last drill, %1: %2").arg(Words::moment(last->at), Core::rendered(last->result)),
+        .tone = last->asForetold ? Tone::Ok : Tone::Warning};
+}
+
+DrillStatus FailoverControl::drillStatus(const QList<Core::Failure> &failures) const
+{
+    if (!m_source || m_source->replay())
+        return {.text = tr("Drills are not available in a recording.")};
+    if (m_training)
+        return trialStatus(failures);
+    const std::optional<Core::Verb> verb = Core::drillOf(failures);
+    if (!verb || !Core::hasVerb(verb->kind, *m_view.snapshot))
+        return {.text = tr("No drill is available for this failure on this cluster.")};
+    const std::optional<Fact> last = lastDrill(failures);
+    return {DrillStatus::Offer::Plan, last ? last->value : tr("No drill of this failure yet.")};
+}
+
+DrillStatus FailoverControl::trialStatus(const QList<Core::Failure> &failures) const
+{
+    const Core::Drill *drill = m_trial->drill();
+    if (drill && !drill->isOver())
+        return {
+            .text
+            = tr("A drill is running. Result expected at %1.").arg(Words::clock(drill->ends()))};
+    if (!drill || drill->foretold().failures != failures)
+        return {DrillStatus::Offer::Trial};
+    return {DrillStatus::Offer::Trial,
+            tr("Last drill, %1: %2")
+                .arg(Words::moment(drill->began()), Core::rendered(Core::resultOf(*drill)))};
+}
+
+bool FailoverControl::hasFacts() const
+{
+    return m_topology.isWhatIf() || (m_training && m_trialShown);
+}
+
+InspectorFacts FailoverControl::facts() const
+{
+    if (!m_topology.isWhatIf())
+        return m_trial->facts();
+    InspectorFacts facts = m_topology.whatIf().facts();
+    if (const std::optional<Fact> last = lastDrill(m_topology.whatIf().foretold().failures))
+        facts.facts << *last;
+    return facts;
+}
+
+void FailoverControl::dismissFacts()
+{
+    if (m_topology.isWhatIf())
+        m_topology.setWhatIf(false);
+    else
+        m_trialShown = false;
+}
+} // namespace Gui

@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/base/clusterview.h"
+#include "gui/failover/failuredetails.h"
+#include "gui/inspector/inspectorfacts.h"
+
+#include <QObject>
+#include <QPointer>
+
+namespace Gui
+{
+class ActionCenter;
+class FailoverPage;
+class JournalModel;
+class TopologyPanel;
+class Trial;
+
+// Opens simulations and starts drills, for the Failover page and for the topology. A drill is a
+// plan on a real cluster and a Trial on the training cluster. Main thread.
+class FailoverControl : public QObject
+{
+    Q_OBJECT
+public:
+    FailoverControl(FailoverPage &page, TopologyPanel &topology, ActionCenter &center,
+                    const JournalModel &auditLog, QObject *parent);
+
+    // The current cluster. Call it for each snapshot and every second.
+    void show(const QString &name, const ClusterView &view, const ClusterSource &source,
+              bool training);
+    // For the inspector: the open simulation, or else the last trial. Requires hasFacts().
+    InspectorFacts facts() const;
+    bool hasFacts() const;
+    void dismissFacts(); // ends the simulation, or hides the last trial
+    Trial &trial() const { return *m_trial; }
+
+signals:
+    void topologyRequested();
+
+private:
+    void simulate(const QList<Core::Failure> &failures);
+    void startDrill(const QList<Core::Failure> &failures);
+    void openPlan(const Core::Verb &verb);
+    void updateOffers();
+    DrillStatus drillStatus(const QList<Core::Failure> &failures) const;
+    DrillStatus trialStatus(const QList<Core::Failure> &failures) const;
+    std::optional<Fact> lastDrill(const QList<Core::Failure> &failures) const;
+
+    FailoverPage &m_page;
+    TopologyPanel &m_topology;
+    ActionCenter &m_center;
+    const JournalModel &m_auditLog;
+    Trial *m_trial;
+    QString m_name;
+    ClusterView m_view;
+    QPointer<const ClusterSource> m_source;
+    bool m_training = false;
+    bool m_trialShown = false;
+};
+} // namespace Gui

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/failover/gapfixes.h"
+
+#include <QFrame>
+
+class QGridLayout;
+class QLabel;
+class QPushButton;
+
+namespace Gui
+{
+class SequenceView;
+class Theme;
+
+struct DrillStatus {
+    enum class Offer : quint8 { None, Plan, Trial }; // a trial runs on the training cluster
+    Offer offer = Offer::None;
+    QString text = {}; // the last result, or why no drill is offered
+};
+
+// The lower card of the Failover page: what the selected failure causes and how to cover it.
+class FailureDetails : public QFrame
+{
+    Q_OBJECT
+public:
+    explicit FailureDetails(const Theme &theme, QWidget *parent = nullptr);
+    void show(const Scenario &scenario, const QString &filter, const ClusterView &view,
+              const ClusterSource &source);
+    void showDrill(const DrillStatus &drill);
+    void retranslate(); // fixed texts; the others follow with the next show()
+
+signals:
+    void fixRequested(const Gui::GapFix &fix);
+    void simulationRequested();
+    void drillRequested();
+    void refreshRequested();
+
+private:
+    void showFixes(const QList<GapFix> &fixes);
+    void addFixRow();
+
+    struct FixRow {
+        QLabel *text = nullptr;
+        QPushButton *button = nullptr;
+    };
+    QLabel *m_title;
+    SequenceView *m_sequence;
+    QPushButton *m_simulate;
+    QPushButton *m_drill;
+    QLabel *m_fixTitle;
+    QGridLayout *m_fixGrid;
+    QLabel *m_lastDrill;
+    QList<FixRow> m_fixRows; // reused, so that a button keeps the focus
+    QList<GapFix> m_fixes;
+};
+} // namespace Gui

@@ -1,0 +1,290 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/failover/gapfixes.h"
+
+#include "core/model/firstof.h"
+#include "core/model/freshfacts.h"
+#include "core/model/membership.h"
+#include "core/stack/stacks.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace Gui
+{
+namespace
+{
+constexpr qsizetype guestsFixedByName = 3;
+
+class FixList
+{
+    Q_DECLARE_TR_FUNCTIONS(Gui::GapFixes)
+    using Action = GapFix::Action;
+    using Kind = Core::RequirementKind;
+
+public:
+    FixList(const Scenario &scenario, const QString &filter, const ClusterView &view,
+            const ClusterSource &source)
+        : m_scenario(scenario), m_prediction(scenario.prediction), m_filter(filter), m_view(view),
+          m_snapshot(*view.snapshot), m_source(source)
+    {
+        for (const Core::Failure &failure : m_prediction.failures) {
+            if (m_lost.isEmpty() && failure.kind != Core::FailureKind::Bmc)
+                m_lost = failure.node;
+        }
+        if (!m_lost.isEmpty())
+            m_survivor = Core::peerOf(m_snapshot, m_lost);
+    }
+
+    QList<GapFix> build()
+    {
+        if (!m_survivor.isEmpty()
+            && Core::isLost(Core::machineOf(m_snapshot, m_survivor), m_snapshot)) {
+            addPage(tr("Bring %1 back into the cluster").arg(m_survivor.text()), tr("Show nodes"),
+                    QStringLiteral("nodes"));
+            return m_fixes;
+        }
+        const bool gap = m_prediction.state == Core::VerdictState::Warning
+            || m_prediction.state == Core::VerdictState::Bad;
+        if (gap && !m_prediction.shared.isEmpty())
+            addParts(tr("Connect the devices on %1 to a second supply or switch, and record it")
+                         .arg(m_prediction.shared));
+        fixQuorum();
+        fixFencing();
+        fixLinks();
+        fixHaManager();
+        fixPlacement();
+        fixCapacity();
+        if (gap && m_fixes.isEmpty())
+            addChecks(tr("Resolve the warnings in the sequence of events"));
+        if (m_scenario.tone() == Tone::Unknown || has(GuestImpact::Unknown)
+            || has(GuestImpact::RestartUnchecked))
+            addChecks(tr("Find out why data for this prediction is missing or out of date"));
+        fixUnprotectedGuests();
+        addRiskDecision();
+        return m_fixes;
+    }
+
+private:
+    bool isLive() const { return m_source.replay() == nullptr; }
+    bool usesClusterConf() const
+    {
+        return Core::kindOf(m_snapshot).words().configuration == u"cluster.conf";
+    }
+    bool has(GuestImpact impact) const { return m_scenario.impacts.contains(impact); }
+    bool has(Core::Turn turn) const
+    {
+        return Core::firstWith(m_prediction.timeline, &Core::Consequence::turn, turn) != nullptr;
+    }
+    bool hasQuorumServer() const
+    {
+        return (m_snapshot.configuration && m_snapshot.configuration->quorumDisk)
+            || std::ranges::any_of(m_snapshot.machines, [](const Core::Machine &machine) {
+                   return machine.kind == Core::MachineKind::QuorumServer;
+               });
+    }
+
+    // The guests under HA for which this requirement is not met.
+    QList<Core::GuestFate> failing(Kind kind) const
+    {
+        QList<Core::GuestFate> guests;
+        for (qsizetype i = 0; i < m_prediction.guests.size(); ++i) {
+            const Core::GuestFate &guest = m_prediction.guests[i];
+            const auto *requirement
+                = Core::firstWith(guest.requirements, &Core::Requirement::kind, kind);
+            if (requirement && requirement->state == Core::RequirementState::NotMet
+                && m_scenario.impacts[i] != GuestImpact::NotUnderHa)
+                guests << guest;
+        }
+        return guests;
+    }
+
+    void add(const GapFix &fix, bool available = true)
+    {
+        m_fixes << (available ? fix : GapFix{.text = fix.text});
+    }
+    void addPage(const QString &text, const QString &button, const QString &page)
+    {
+        add({.text = text, .button = button, .action = Action::ShowPage, .page = page});
+    }
+    void addChecks(const QString &text)
+    {
+        addPage(text, tr("Health checks"), QStringLiteral("diagnosis"));
+    }
+    void addGuests(const QString &text)
+    {
+        addPage(text, hasResources(m_view) ? tr("Show resources") : tr("Show guests"),
+                QStringLiteral("guests"));
+    }
+    void addParts(const QString &text)
+    {
+        add({.text = text, .button = tr("Record…"), .action = Action::EditParts}, isLive());
+    }
+    void addRecipe(const QString &text, ConfRecipeId recipe, int guest = 0)
+    {
+        add({.text = text,
+             .button = tr("Set up…"),
+             .action = Action::Recipe,
+             .recipe = recipe,
+             .guest = guest},
+            m_source.confReader() != nullptr && isForCorosync(recipe) != usesClusterConf());
+    }
+    void addPlan(const QString &text, const QString &button, const Core::Verb &verb)
+    {
+        add({.text = text, .button = button, .action = Action::Plan, .verb = verb},
+            isLive() && Core::hasVerb(verb.kind, m_snapshot));
+    }
+    void addQuorumServer()
+    {
+        if (usesClusterConf())
+            addRecipe(tr("Add a quorum disk"), ConfRecipeId::QuorumDisk);
+        else
+            addRecipe(tr("Add a quorum server (QDevice)"), ConfRecipeId::QuorumServer);
+    }
+
+    void fixQuorum()
+    {
+        if (!has(Core::Turn::LosesQuorum) || !m_prediction.shared.isEmpty())
+            return;
+        if (!hasQuorumServer())
+            addQuorumServer();
+        else if (includes(m_prediction, Core::FailureKind::QuorumDisk) && !m_lost.isEmpty())
+            add({tr("Repair a failed quorum server promptly: one node alone has no quorum")});
+        else
+            addChecks(tr("Restore the missing quorum vote"));
+    }
+
+    void fixFencing()
+    {
+        if (!has(Core::Turn::NotFenced))
+            return;
+        const QString node = m_lost.text();
+        if (m_prediction.failures.contains(Core::Failure{Core::FailureKind::Bmc, m_lost})) {
+            addRecipe(tr("Add a switched PDU as a second fencing level"),
+                      ConfRecipeId::SecondMethod);
+            if (m_prediction.designRisk)
+                addParts(tr("If %1 has two supplies on separate feeds, record them").arg(node));
+            return;
+        }
+        const Core::ClusterConfig configuration
+            = m_snapshot.configuration.value_or(Core::ClusterConfig());
+        if (usesClusterConf() && configuration.fenceDevices.isEmpty())
+            addRecipe(tr("Configure fencing for %1").arg(node), ConfRecipeId::FenceByBmc);
+        else
+            addChecks(tr("Repair the fencing of %1").arg(node));
+    }
+
+    void fixLinks()
+    {
+        const bool race = has(GuestImpact::FenceRace);
+        if (race && !hasQuorumServer())
+            addQuorumServer();
+        if (race && hasResources(m_view))
+            add({tr("Delay the fencing of one node (pcmk_delay_base)")});
+        const bool loop = includes(m_prediction, Core::FailureKind::ClusterLink);
+        if (loop || (race && usesClusterConf() && hasQuorumServer()))
+            addPage(tr("Set master_wins on the quorum disk, without heuristics, so that only one "
+                       "node keeps quorum"),
+                    tr("Edit…"), QStringLiteral("configuration"));
+        if (loop || has(GuestImpact::Unreachable))
+            add({tr("Bond two network interfaces on separate switches")});
+        if (has(GuestImpact::Unreachable) && hasResources(m_view))
+            add({tr("Add a ping resource and a location constraint that follows it")});
+        if (has(GuestImpact::SplitBrainRisk))
+            addGuests(tr("Run all guests that share a DRBD resource on the same node"));
+    }
+
+    void fixHaManager()
+    {
+        if (failing(Kind::HaManager).isEmpty())
+            return;
+        const QString manager = Core::kindOf(m_snapshot).words().haManager;
+        if (Core::isWithoutHaManager(Core::machineOf(m_snapshot, m_survivor), m_snapshot))
+            addPlan(tr("Start %1 on %2").arg(manager, m_survivor.text()), tr("Start…"),
+                    {.kind = Core::VerbKind::StartHa, .node = m_survivor});
+        else
+            addChecks(tr("Make %1 active again on %2").arg(manager, m_survivor.text()));
+    }
+
+    void fixPlacement()
+    {
+        qsizetype frozen = 0;
+        bool restricted = false;
+        for (const Core::GuestFate &fate : failing(Kind::Placement)) {
+            const Core::GuestView *guest = guestOf(m_view, fate.id);
+            if (!guest || !guest->service || !guest->service->frozen)
+                restricted = true;
+            else if (matchesFilter(fate, m_filter) && ++frozen <= guestsFixedByName)
+                addPlan(tr("Return %1 to HA control").arg(fate.name), tr("Unfreeze…"),
+                        {.kind = Core::VerbKind::ThawService, .vmid = fate.id});
+        }
+        if (restricted)
+            addGuests(
+                tr("Remove the rule or state that prevents a start on %1").arg(m_survivor.text()));
+    }
+
+    void fixCapacity()
+    {
+        const QString node = m_survivor.text();
+        if (!failing(Kind::Storage).isEmpty()) {
+            const bool replicated = !m_view.replication.isEmpty();
+            if (includes(m_prediction, Core::FailureKind::ReplicationLink))
+                add({tr("Bond two replication links, and repair a failed one promptly")});
+            else if (replicated)
+                addPage(tr("Give %1 an up-to-date copy of every disk").arg(node),
+                        tr("Show replication"), QStringLiteral("replication"));
+            else
+                add({tr("Put every disk on shared storage, or replicate it to %1").arg(node)});
+        }
+        if (!failing(Kind::Network).isEmpty())
+            add({tr("Create the missing network or bridge on %1").arg(node)});
+        if (!failing(Kind::Memory).isEmpty())
+            add({tr("Free or add memory on %1").arg(node)});
+    }
+
+    void fixUnprotectedGuests()
+    {
+        qsizetype count = 0;
+        for (qsizetype i = 0; i < m_prediction.guests.size(); ++i) {
+            const Core::GuestFate &guest = m_prediction.guests[i];
+            if (m_scenario.impacts[i] != GuestImpact::NotUnderHa || !matchesFilter(guest, m_filter)
+                || ++count > guestsFixedByName)
+                continue;
+            const QString text = tr("Put %1 under HA").arg(guest.name);
+            if (usesClusterConf())
+                addRecipe(text, ConfRecipeId::GuestUnderHa, guest.id);
+            else
+                addPlan(text, tr("Set up…"),
+                        {.kind = Core::VerbKind::ManageGuest, .vmid = guest.id});
+        }
+        if (count > guestsFixedByName)
+            addGuests(tr("Put %n more guest(s) under HA", nullptr, int(count - guestsFixedByName)));
+    }
+
+    void addRiskDecision()
+    {
+        if (m_prediction.accepted)
+            add({tr("This design risk is accepted"), tr("Reopen"), Action::ReopenRisk}, isLive());
+        else if (m_prediction.designRisk && isLive())
+            add({tr("Accept this design risk"), tr("Accept"), Action::AcceptRisk});
+    }
+
+    const Scenario &m_scenario;
+    const Core::Foretold &m_prediction;
+    const QString &m_filter;
+    const ClusterView &m_view;
+    const Core::ClusterSnapshot &m_snapshot;
+    const ClusterSource &m_source;
+    Core::NodeName m_lost; // empty: no node fails
+    Core::NodeName m_survivor;
+    QList<GapFix> m_fixes;
+};
+} // namespace
+
+QList<GapFix> gapFixes(const Scenario &scenario, const QString &filter, const ClusterView &view,
+                       const ClusterSource &source)
+{
+    return FixList(scenario, filter, view, source).build();
+}
+} // namespace Gui
