@@ -16109,6 +16109,77 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
 </context>
 <context>
+    <name>Gui::SimulatedTopology</name>
+    <message>
+        <source>BMC</source>
+        <translation>Carte IPMI</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>à l’arrêt</translation>
+    </message>
+    <message>
+        <source>no quorum</source>
+        <translation>sans quorum</translation>
+    </message>
+    <message>
+        <source>fenced</source>
+        <translation>fencé</translation>
+    </message>
+    <message>
+        <source>not fenced</source>
+        <translation>non fencé</translation>
+    </message>
+    <message>
+        <source>restarted</source>
+        <translation>redémarrée</translation>
+    </message>
+    <message>
+        <source>down, not under HA</source>
+        <translation>à l’arrêt, hors HA</translation>
+    </message>
+    <message>
+        <source>old data</source>
+        <translation>anciennes données</translation>
+    </message>
+    <message>
+        <source>stays down</source>
+        <translation>reste à l’arrêt</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>planté</translation>
+    </message>
+    <message>
+        <source>no power</source>
+        <translation>hors tension</translation>
+    </message>
+    <message>
+        <source>no network</source>
+        <translation>sans réseau</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>injoignable</translation>
+    </message>
+    <message>
+        <source>BMC failed</source>
+        <translation>BMC en panne</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>en panne</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>coupé</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
+    </message>
+</context>
+<context>
     <name>Gui::SplitBrainCard</name>
     <message>
         <source>State</source>
@@ -16378,77 +16449,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>bad</source>
         <translation>mauvais</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>inconnu</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::Supposed</name>
-    <message>
-        <source>BMC</source>
-        <translation>Carte IPMI</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>à l’arrêt</translation>
-    </message>
-    <message>
-        <source>no quorum</source>
-        <translation>sans quorum</translation>
-    </message>
-    <message>
-        <source>fenced</source>
-        <translation>fencé</translation>
-    </message>
-    <message>
-        <source>not fenced</source>
-        <translation>non fencé</translation>
-    </message>
-    <message>
-        <source>restarted</source>
-        <translation>redémarrée</translation>
-    </message>
-    <message>
-        <source>down, not under HA</source>
-        <translation>à l’arrêt, hors HA</translation>
-    </message>
-    <message>
-        <source>old data</source>
-        <translation>anciennes données</translation>
-    </message>
-    <message>
-        <source>stays down</source>
-        <translation>reste à l’arrêt</translation>
-    </message>
-    <message>
-        <source>crashed</source>
-        <translation>planté</translation>
-    </message>
-    <message>
-        <source>no power</source>
-        <translation>hors tension</translation>
-    </message>
-    <message>
-        <source>no network</source>
-        <translation>sans réseau</translation>
-    </message>
-    <message>
-        <source>unreachable</source>
-        <translation>injoignable</translation>
-    </message>
-    <message>
-        <source>BMC failed</source>
-        <translation>BMC en panne</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>en panne</translation>
-    </message>
-    <message>
-        <source>disconnected</source>
-        <translation>coupé</translation>
     </message>
     <message>
         <source>unknown</source>

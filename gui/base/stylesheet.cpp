@@ -26,7 +26,7 @@ QFrame#replayBar QLabel { background: transparent; }
 QFrame#panelCard { background: @panel; border: 1px solid @border; border-radius: 8px; }
 QFrame#whatIf { background: @linkFill; border: 2px dashed @link; border-radius: 8px; }
 QFrame#whatIf QLabel { background: transparent; }
-QGraphicsView#supposed { background: @linkFill; }
+QGraphicsView#simulation { background: @linkFill; }
 QLabel[role="title"] { font-size: 16px; font-weight: 600; color: @text; }
 QLabel[role="muted"] { font-size: 12px; color: @muted; }
 QLabel[role="section"] { font-size: 12px; font-weight: 600; color: @muted; }

@@ -8,7 +8,7 @@
 #include "gui/base/widgets.h"
 #include "gui/base/words.h"
 #include "gui/inspector/foretoldfacts.h"
-#include "gui/topology/supposed.h"
+#include "gui/topology/simulatedtopology.h"
 
 #include <QLabel>
 #include <QMenu>
@@ -25,7 +25,7 @@ constexpr int stepLasts = 1800; // ms; long enough to read a line
 
 WhatIf::WhatIf(const Theme &theme, QWidget *parent)
     : QFrame(parent), m_theme(theme), m_scene(new TopologyScene(theme, this)),
-      m_view(new SupposedView(*m_scene, this)), m_parts(new PartsEditor(*this)),
+      m_view(new SimulationView(*m_scene, this)), m_parts(new PartsEditor(*this)),
       m_failures(linkButton(this)), m_try(new QPushButton(this)), m_test(new QPushButton(this)),
       m_end(new QPushButton(this)), m_back(stepButton(-1)), m_forth(stepButton(1)),
       m_time(new QSlider(Qt::Horizontal, this)), m_line(textLabel())
@@ -42,7 +42,7 @@ WhatIf::WhatIf(const Theme &theme, QWidget *parent)
         connect(button, &QPushButton::clicked, this,
                 [this] { emit drillRequested(QList(m_simulated)); });
     connect(m_end, &QPushButton::clicked, this, &WhatIf::endWanted);
-    connect(m_view, &SupposedView::pointedAt, this, &WhatIf::toggle);
+    connect(m_view, &SimulationView::pointedAt, this, &WhatIf::toggle);
     connectParts();
     connect(m_time, &QSlider::valueChanged, this, [this](int step) {
         m_film.stop();
@@ -59,13 +59,13 @@ WhatIf::WhatIf(const Theme &theme, QWidget *parent)
 void WhatIf::connectParts()
 {
     connect(m_parts, &PartsEditor::changed, this, &WhatIf::takeParts);
-    connect(m_view, &SupposedView::dropped, m_parts, &PartsEditor::drop);
-    connect(m_view, &SupposedView::partMenuWanted, this, [this](const Core::Part &part) {
+    connect(m_view, &SimulationView::dropped, m_parts, &PartsEditor::drop);
+    connect(m_view, &SimulationView::partMenuWanted, this, [this](const Core::Part &part) {
         QMenu *menu = temporaryMenu();
         m_parts->fill(*menu, part);
         menu->popup(QCursor::pos());
     });
-    connect(m_view, &SupposedView::partPointedAt, this, [this](const Core::Part &part) {
+    connect(m_view, &SimulationView::partPointedAt, this, [this](const Core::Part &part) {
         if (part.name.isEmpty()) {
             QMenu *menu = temporaryMenu();
             m_parts->fill(*menu);
@@ -267,7 +267,7 @@ void WhatIf::refresh()
     m_line->setText(sentence());
     if (!m_source || !m_seen.snapshot)
         return;
-    const Supposed picture = supposed(m_foretold, m_step, m_seen, *m_source);
+    const SimulatedTopology picture = simulatedTopology(m_foretold, m_step, m_seen, *m_source);
     m_scene->show(picture.cards, picture.links);
 }
 

@@ -4,7 +4,7 @@
 
 #include "gui/inspector/inspectorfacts.h"
 #include "gui/topology/partseditor.h"
-#include "gui/topology/supposedview.h"
+#include "gui/topology/simulationview.h"
 
 #include <QFrame>
 #include <QPointer>
@@ -37,7 +37,7 @@ public:
     const Core::Foretold &foretold() const { return m_foretold; }
     InspectorFacts facts() const; // the whole timeline
     TopologyScene &scene() { return *m_scene; }
-    SupposedView &view() { return *m_view; }
+    SimulationView &view() { return *m_view; }
     PartsEditor &parts() { return *m_parts; }
     void setTryable(bool tryable); // offers a drill on the training cluster
     void setTestable(bool testable); // offers a drill plan on a real cluster
@@ -67,7 +67,7 @@ private:
 
     const Theme &m_theme;
     TopologyScene *m_scene;
-    SupposedView *m_view;
+    SimulationView *m_view;
     PartsEditor *m_parts;
     QToolButton *m_failures;
     QPushButton *m_try;

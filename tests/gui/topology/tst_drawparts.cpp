@@ -71,7 +71,7 @@ struct Desk {
     }
     void drag(const QPointF &from, const QPointF &to)
     {
-        SupposedView &view = whatIf().view();
+        SimulationView &view = whatIf().view();
         QWidget *ground = view.viewport();
         QTest::mousePress(ground, Qt::LeftButton, {}, view.mapFromScene(from));
         for (const QPointF &on : {(from + to) / 2, to}) {
@@ -211,7 +211,7 @@ private slots:
         desk.choose(supplyA, u"quorum"_s)->trigger();
         const QList<Failure> loss{{FailureKind::QuorumDisk, {}}};
         QCOMPARE(desk.whatIf().foretold().failures, loss);
-        SupposedView &view = desk.whatIf().view();
+        SimulationView &view = desk.whatIf().view();
         const QPoint at = view.mapFromScene(desk.titleOf(supplyA));
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, at);
         QVERIFY(desk.whatIf().foretold().failures.isEmpty());

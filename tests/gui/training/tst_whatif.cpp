@@ -63,7 +63,7 @@ struct Desk {
     }
     void click(const QPointF &scenePosition)
     {
-        SupposedView &view = whatIf().view();
+        SimulationView &view = whatIf().view();
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.mapFromScene(scenePosition));
     }
     // With the first failure selected: node1 crashes.

@@ -9,11 +9,11 @@ namespace Gui
 {
 // The simulated topology. A click fails a component; cards and guests cannot be moved. Machines
 // and BMCs can be dragged onto the power supplies and switches below them.
-class SupposedView : public TopologyView
+class SimulationView : public TopologyView
 {
     Q_OBJECT
 public:
-    explicit SupposedView(TopologyScene &scene, QWidget *parent = nullptr);
+    explicit SimulationView(TopologyScene &scene, QWidget *parent = nullptr);
     // The failure that a click at this position simulates, if any.
     std::optional<Core::Failure> failureAt(const QPoint &position) const;
 

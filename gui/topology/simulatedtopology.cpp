@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/topology/supposed.h"
+#include "gui/topology/simulatedtopology.h"
 
 #include "gui/base/words.h"
 
@@ -15,8 +15,8 @@ namespace
 using Core::FailureKind;
 using Core::Fate;
 
-struct SupposedText {
-    Q_DECLARE_TR_FUNCTIONS(Gui::Supposed)
+struct SimulationText {
+    Q_DECLARE_TR_FUNCTIONS(Gui::SimulatedTopology)
 };
 
 CardFacts withoutToday(CardFacts card)
@@ -25,7 +25,7 @@ CardFacts withoutToday(CardFacts card)
     card.lines.clear();
     card.views.clear();
     card.reason.clear();
-    card.bmc = node ? SupposedText::tr("BMC") : QString();
+    card.bmc = node ? SimulationText::tr("BMC") : QString();
     card.bmcTone = card.bmcTone == Tone::Unknown ? Tone::Neutral : card.bmcTone;
     for (ChipFacts &chip : card.chips) {
         if (chip.tone != Tone::Ok)
@@ -55,18 +55,20 @@ void set(ChipFacts &chip, Tone tone, const QString &note)
 class Painter
 {
 public:
-    explicit Painter(Supposed &picture) : m_picture(picture) { }
+    explicit Painter(SimulatedTopology &picture) : m_picture(picture) { }
 
     void fail(const Core::Failure &failure)
     {
         switch (failure.kind) {
         case FailureKind::Hang:
-            return loseNode(failure.node, SupposedText::tr("crashed"), SupposedText::tr("down"));
+            return loseNode(failure.node, SimulationText::tr("crashed"),
+                            SimulationText::tr("down"));
         case FailureKind::PowerLoss:
-            return loseNode(failure.node, SupposedText::tr("no power"), SupposedText::tr("down"));
+            return loseNode(failure.node, SimulationText::tr("no power"),
+                            SimulationText::tr("down"));
         case FailureKind::Network:
-            return loseNode(failure.node, SupposedText::tr("no network"),
-                            SupposedText::tr("unreachable"));
+            return loseNode(failure.node, SimulationText::tr("no network"),
+                            SimulationText::tr("unreachable"));
         case FailureKind::QuorumDisk:
             return loseDisk();
         case FailureKind::ReplicationLink:
@@ -79,7 +81,7 @@ public:
             break;
         }
         if (CardFacts *card = cardOf(failure.node)) {
-            card->bmc = SupposedText::tr("BMC failed");
+            card->bmc = SimulationText::tr("BMC failed");
             card->bmcTone = Tone::Bad;
         }
         cut([&](const LinkFacts &link) {
@@ -93,11 +95,11 @@ public:
         case Core::Turn::None:
             return;
         case Core::Turn::LosesQuorum:
-            return setWord(line.node, SupposedText::tr("no quorum"));
+            return setWord(line.node, SimulationText::tr("no quorum"));
         case Core::Turn::Fenced:
-            return setWord(line.node, SupposedText::tr("fenced"));
+            return setWord(line.node, SimulationText::tr("fenced"));
         case Core::Turn::NotFenced:
-            return setWord(line.node, SupposedText::tr("not fenced"));
+            return setWord(line.node, SimulationText::tr("not fenced"));
         case Core::Turn::Guests:
             break;
         }
@@ -140,7 +142,7 @@ private:
         cut([](const LinkFacts &link) { return Core::leadsToQuorumServer(link.kind); });
         for (const CardFacts &card : std::as_const(m_picture.cards)) {
             if (card.kind == Core::MachineKind::QuorumServer)
-                return setWord(card.name, SupposedText::tr("failed"));
+                return setWord(card.name, SimulationText::tr("failed"));
         }
     }
 
@@ -151,7 +153,7 @@ private:
                 continue;
             m_cut << link.key;
             link.tone = link.toneA = link.toneB = Tone::Bad;
-            link.label = Words::joined({link.label, SupposedText::tr("disconnected")});
+            link.label = Words::joined({link.label, SimulationText::tr("disconnected")});
             link.wordA.clear();
             link.wordB.clear();
             link.percent = -1;
@@ -185,27 +187,27 @@ private:
         case Fate::GoesOn:
             return;
         case Fate::Restarts:
-            return set(chip, Tone::Ok, SupposedText::tr("restarted"));
+            return set(chip, Tone::Ok, SimulationText::tr("restarted"));
         case Fate::Unprotected:
-            return set(chip, Tone::Warning, SupposedText::tr("down, not under HA"));
+            return set(chip, Tone::Warning, SimulationText::tr("down, not under HA"));
         case Fate::RestartsOnOldData:
-            return set(chip, Tone::Bad, SupposedText::tr("old data"));
+            return set(chip, Tone::Bad, SimulationText::tr("old data"));
         case Fate::StaysDown:
-            return set(chip, Tone::Bad, SupposedText::tr("stays down"));
+            return set(chip, Tone::Bad, SimulationText::tr("stays down"));
         case Fate::Unknown:
-            return set(chip, Tone::Unknown, SupposedText::tr("unknown"));
+            return set(chip, Tone::Unknown, SimulationText::tr("unknown"));
         }
     }
 
-    Supposed &m_picture;
+    SimulatedTopology &m_picture;
     QStringList m_cut; // links, by their keys
 };
 } // namespace
 
-Supposed supposed(const Core::Foretold &foretold, qsizetype lines, const ClusterView &view,
-                  const ClusterSource &source)
+SimulatedTopology simulatedTopology(const Core::Foretold &foretold, qsizetype lines,
+                                    const ClusterView &view, const ClusterSource &source)
 {
-    Supposed picture;
+    SimulatedTopology picture;
     for (const CardFacts &card : allCards(view, source))
         picture.cards << withoutToday(card);
     for (const LinkFacts &link : allLinks(view))

@@ -8,13 +8,13 @@
 namespace Gui
 {
 // The topology after a simulated failure, without ages and other live values.
-struct Supposed {
+struct SimulatedTopology {
     QList<CardFacts> cards;
     QList<LinkFacts> links;
 };
 // After the first `lines` of the prediction; 0: at the moment of the failure.
-Supposed supposed(const Core::Foretold &foretold, qsizetype lines, const ClusterView &view,
-                  const ClusterSource &source);
+SimulatedTopology simulatedTopology(const Core::Foretold &foretold, qsizetype lines,
+                                    const ClusterView &view, const ClusterSource &source);
 
 // The failure simulated by a click on the half of a link near `end`. None: it is not modelled.
 std::optional<Core::Failure> failureOf(const LinkFacts &link, const Core::NodeName &end);

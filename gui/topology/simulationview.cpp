@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/topology/supposedview.h"
+#include "gui/topology/simulationview.h"
 
 #include "gui/topology/partseditor.h"
-#include "gui/topology/supposed.h"
+#include "gui/topology/simulatedtopology.h"
 
 #include <QApplication>
 #include <QMouseEvent>
@@ -12,16 +12,16 @@
 
 namespace Gui
 {
-SupposedView::SupposedView(TopologyScene &scene, QWidget *parent)
+SimulationView::SimulationView(TopologyScene &scene, QWidget *parent)
     : TopologyView(scene, parent), m_scene(scene)
 {
-    setObjectName(QStringLiteral("supposed"));
+    setObjectName(QStringLiteral("simulation"));
     setDragMode(NoDrag);
     viewport()->setMouseTracking(true);
 }
 
-std::optional<Core::Failure> SupposedView::failureOfCard(const NodeItem &item,
-                                                         const QPointF &position) const
+std::optional<Core::Failure> SimulationView::failureOfCard(const NodeItem &item,
+                                                           const QPointF &position) const
 {
     const CardFacts &card = item.facts();
     if (card.kind == Core::MachineKind::QuorumServer)
@@ -30,7 +30,7 @@ std::optional<Core::Failure> SupposedView::failureOfCard(const NodeItem &item,
     return Core::Failure{bmc ? Core::FailureKind::Bmc : Core::FailureKind::Hang, card.name};
 }
 
-Core::NodeName SupposedView::nearestEnd(const LinkFacts &link, const QPointF &position) const
+Core::NodeName SimulationView::nearestEnd(const LinkFacts &link, const QPointF &position) const
 {
     const auto away = [&](const Core::NodeName &node) {
         const NodeItem *item = m_scene.nodeItem(node);
@@ -39,7 +39,7 @@ Core::NodeName SupposedView::nearestEnd(const LinkFacts &link, const QPointF &po
     return away(link.a) <= away(link.b) ? link.a : link.b;
 }
 
-std::optional<Core::Failure> SupposedView::failureAt(const QPoint &position) const
+std::optional<Core::Failure> SimulationView::failureAt(const QPoint &position) const
 {
     const QGraphicsItem *item = itemAt(position);
     const QPointF at = mapToScene(position);
@@ -50,13 +50,13 @@ std::optional<Core::Failure> SupposedView::failureAt(const QPoint &position) con
     return std::nullopt;
 }
 
-PartItem *SupposedView::partAt(const QPoint &position) const
+PartItem *SimulationView::partAt(const QPoint &position) const
 {
     auto *part = dynamic_cast<PartItem *>(itemAt(position));
     return part && !part->facts().part.name.isEmpty() ? part : nullptr;
 }
 
-std::optional<SupposedView::Grab> SupposedView::grabAt(const QPoint &position) const
+std::optional<SimulationView::Grab> SimulationView::grabAt(const QPoint &position) const
 {
     const QPointF at = mapToScene(position);
     if (const PartItem *part = partAt(position)) {
@@ -69,7 +69,7 @@ std::optional<SupposedView::Grab> SupposedView::grabAt(const QPoint &position) c
     return Grab{{node->facts().name, node->isBmcAt(node->mapFromScene(at))}, {}, position};
 }
 
-void SupposedView::aimAt(const std::optional<Core::Part> &part)
+void SimulationView::aimAt(const std::optional<Core::Part> &part)
 {
     for (const auto &[aimed, awaiting] : {std::pair(m_target, false), std::pair(part, true)}) {
         PartItem *item = aimed ? m_scene.partItem(*aimed) : nullptr; // it may be gone meanwhile
@@ -79,7 +79,7 @@ void SupposedView::aimAt(const std::optional<Core::Part> &part)
     m_target = part;
 }
 
-void SupposedView::carryTo(const QPoint &position)
+void SimulationView::carryTo(const QPoint &position)
 {
     const PartItem *part = partAt(position);
     aimAt(part ? std::optional(part->facts().part) : std::nullopt);
@@ -88,7 +88,7 @@ void SupposedView::carryTo(const QPoint &position)
                   mapToScene(position));
 }
 
-void SupposedView::letGo()
+void SimulationView::letGo()
 {
     aimAt({});
     m_grabbed.reset();
@@ -96,7 +96,7 @@ void SupposedView::letGo()
     m_scene.letGo();
 }
 
-void SupposedView::mousePressEvent(QMouseEvent *event)
+void SimulationView::mousePressEvent(QMouseEvent *event)
 {
     event->accept();
     letGo();
@@ -105,7 +105,7 @@ void SupposedView::mousePressEvent(QMouseEvent *event)
         m_grabbed = grabAt(m_pressedAt);
 }
 
-void SupposedView::mouseMoveEvent(QMouseEvent *event)
+void SimulationView::mouseMoveEvent(QMouseEvent *event)
 {
     const QPoint at = event->position().toPoint();
     m_carrying = m_grabbed
@@ -117,7 +117,7 @@ void SupposedView::mouseMoveEvent(QMouseEvent *event)
     viewport()->setCursor(something ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
-void SupposedView::mouseReleaseEvent(QMouseEvent *event)
+void SimulationView::mouseReleaseEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton)
         return;
@@ -136,19 +136,19 @@ void SupposedView::mouseReleaseEvent(QMouseEvent *event)
         emit partPointedAt(Core::Part(item->facts().part));
 }
 
-void SupposedView::mouseDoubleClickEvent(QMouseEvent *event)
+void SimulationView::mouseDoubleClickEvent(QMouseEvent *event)
 {
     event->accept(); // its release toggles, as that of any other click
 }
 
-void SupposedView::contextMenuEvent(QContextMenuEvent *event)
+void SimulationView::contextMenuEvent(QContextMenuEvent *event)
 {
     if (const PartItem *part = partAt(event->pos()))
         emit partMenuWanted(Core::Part(part->facts().part));
 }
 
 // The button may come up elsewhere.
-void SupposedView::hideEvent(QHideEvent *event)
+void SimulationView::hideEvent(QHideEvent *event)
 {
     letGo();
     TopologyView::hideEvent(event);
