@@ -136,6 +136,8 @@ MatrixView::MatrixView(const Theme &theme, MatrixModel &model, QWidget *parent)
     setShowGrid(false);
     setTabKeyNavigation(false);
     setCornerButtonEnabled(false);
+    setStyleSheet(
+        QStringLiteral("QTableCornerButton::section { background: none; border: none; }"));
     setHorizontalScrollMode(ScrollPerPixel);
     QHeaderView *guests = horizontalHeader();
     guests->setSectionResizeMode(QHeaderView::Stretch);

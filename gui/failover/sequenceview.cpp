@@ -96,7 +96,6 @@ void SequenceView::rebuild()
     writeTable(cursor, 0, m_firstRequirement);
     if (m_firstRequirement < m_steps.size()) {
         QTextBlockFormat heading;
-        heading.setTopMargin(6);
         heading.setLeftMargin(3);
         cursor.setBlockFormat(heading);
         cursor.insertText(tr("Requirements for a restart"),
@@ -120,6 +119,7 @@ void SequenceView::writeTable(QTextCursor &cursor, qsizetype first, qsizetype en
         labelWidth = std::max(labelWidth, QFontMetrics(labelFont).horizontalAdvance(step.label));
     QTextTableFormat format;
     format.setBorder(0);
+    format.setBottomMargin(8);
     format.setCellSpacing(0);
     format.setCellPadding(padding);
     format.setColumnWidthConstraints(

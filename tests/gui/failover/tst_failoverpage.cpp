@@ -190,11 +190,13 @@ private slots:
         desk.select(node1Fails);
         QVERIFY(desk.says(u"Free or add memory on node2"_s));
         QVERIFY(desk.sequence().toPlainText().contains(u"Not met"_s));
-        QVERIFY(!desk.sequence().toPlainText().contains(u" ago"_s));
+        QVERIFY(!desk.sequence().toPlainText().contains(u"Hide evidence"_s));
         desk.sequence().setFocus();
         QTest::keyClick(&desk.sequence(), Qt::Key_Tab);
         QTest::keyClick(&desk.sequence(), Qt::Key_Return);
-        QVERIFY(desk.sequence().toPlainText().contains(u" ago"_s));
+        const QString unfolded = desk.sequence().toPlainText();
+        QVERIFY2(unfolded.contains(u"Hide evidence"_s), qPrintable(unfolded));
+        QVERIFY2(unfolded.contains(u" on node2, "_s), qPrintable(unfolded));
     }
 
     void onlyGuestsOnAContestedResourceRiskASplitBrain()
