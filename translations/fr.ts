@@ -11075,6 +11075,34 @@
         <source>End standby or maintenance on %1</source>
         <translation>Sortir %1 du standby ou de la maintenance</translation>
     </message>
+    <message>
+        <source>%1: since %2, still down</source>
+        <translation>%1 : depuis %2, encore à l’arrêt</translation>
+    </message>
+    <message>
+        <source>%1: from %2 to %3 (%4)</source>
+        <translation>%1 : de %2 à %3 (%4)</translation>
+    </message>
+    <message>
+        <source>Incident on the cluster %1</source>
+        <translation>Incident sur le cluster %1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2 (%3)</source>
+        <translation>Du %1 au %2 (%3)</translation>
+    </message>
+    <message>
+        <source>No guest was down.</source>
+        <translation>Aucune VM n’a été à l’arrêt.</translation>
+    </message>
+    <message>
+        <source>Guests down:</source>
+        <translation>VM à l’arrêt :</translation>
+    </message>
+    <message>
+        <source>Events:</source>
+        <translation>Événements :</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -13990,37 +14018,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Compare it with what the machine&apos;s own console prints: ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub. Current systems print the first line, Proxmox VE 3 the second. If it differs, somebody may stand in between: do not connect.</source>
         <translation>À comparer avec ce qu’affiche la console de la machine&#xa0;: ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub. Les systèmes actuels affichent la première ligne, Proxmox VE 3 la seconde. Si elle diffère, quelqu’un s’interpose peut-être&#xa0;: ne pas se connecter.</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::IncidentReport</name>
-    <message>
-        <source>%1: from %2 to %3 (%4)</source>
-        <translation>%1&#xa0;: de %2 à %3 (%4)</translation>
-    </message>
-    <message>
-        <source>%1: since %2, still down</source>
-        <translation>%1&#xa0;: depuis %2, encore à l’arrêt</translation>
-    </message>
-    <message>
-        <source>Incident on the cluster %1</source>
-        <translation>Incident sur le cluster %1</translation>
-    </message>
-    <message>
-        <source>From %1 to %2 (%3)</source>
-        <translation>Du %1 au %2 (%3)</translation>
-    </message>
-    <message>
-        <source>No guest was down.</source>
-        <translation>Aucune VM n’a été à l’arrêt.</translation>
-    </message>
-    <message>
-        <source>Guests down:</source>
-        <translation>VM à l’arrêt&#xa0;:</translation>
-    </message>
-    <message>
-        <source>Events:</source>
-        <translation>Événements&#xa0;:</translation>
     </message>
 </context>
 <context>

@@ -38,11 +38,13 @@ int runBundle(const QStringList &arguments)
         return *wrong;
     keepProgramLog();
     OneCluster cluster(std::get<ClusterProfile>(profile));
-    QObject::connect(&cluster, &OneCluster::ready, &cluster, [&cluster, file = arguments.at(1)] {
+    const auto save = [&cluster, file = arguments.at(1)] {
         whenDone(
             cluster.session().machineTools().saveBundle(file), &cluster,
             [file](const Expected<void> &result) { QCoreApplication::exit(saved(result, file)); });
-    });
+    };
+    QObject::connect(&cluster, &OneCluster::ready, &cluster,
+                     [&cluster, save] { cluster.session().readHistory(save); });
     return QCoreApplication::exec();
 }
 } // namespace Ctl

@@ -66,6 +66,8 @@ OneCluster::OneCluster(const ClusterProfile &profile, std::chrono::seconds longe
     : m_session(profile), m_longestWait(longestWait), m_fencePaths(fencePaths)
 {
     declineQuestions(m_session);
+    connect(&m_session, &Session::historyFailed, this,
+            [](const Error &error) { complain(error.what); });
     connect(&m_timer, &QTimer::timeout, this, &OneCluster::look);
     m_session.open();
     m_clock.start();

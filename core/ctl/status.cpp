@@ -57,10 +57,14 @@ public:
         : m_json(json), m_watch(watch), m_cluster(profile, toObserve, !watch)
     {
         connect(&m_cluster, &OneCluster::ready, this, &Observation::begin);
-        connect(&m_cluster.session().store(), &SnapshotStore::published, this,
-                [this](const SnapshotPtr &snapshot, const QList<Event> &events) {
-                    if (m_complete && m_watch)
-                        tellChange(*snapshot, events);
+        if (!m_watch)
+            return;
+        m_cluster.session().keepHistory(HistoryPriority::Background);
+        const ClusterMonitor &monitor = m_cluster.session().monitor();
+        connect(&monitor, &ClusterMonitor::changed, this,
+                [this, &monitor](const QList<Event> &events) {
+                    if (m_complete)
+                        tellChange(*monitor.view().snapshot, events);
                 });
     }
 
@@ -73,7 +77,6 @@ private:
             QCoreApplication::exit(exitCodeOf(*m_cluster.session().store().current()));
     }
 
-    // Counters change with every answer and are no news.
     void tellChange(const ClusterSnapshot &snapshot, const QList<Event> &events)
     {
         const Health health = healthOf(snapshot);

@@ -4,6 +4,7 @@
 
 #include "core/collect/forecasts.h"
 #include "core/collect/replay.h"
+#include "core/monitor/clustermonitor.h"
 #include "core/store/history.h"
 
 #include <QTemporaryDir>
@@ -24,6 +25,7 @@ public:
 
     void open(); // then opened() or failed()
     Replay *replay() const { return m_replay.get(); } // null before opened()
+    ClusterMonitor *monitor() const { return m_monitor.get(); } // null before opened()
     History *history() const { return m_history.get(); } // null before opened()
     const Forecasts *forecasts() const { return m_forecasts.get(); } // null before opened()
 
@@ -42,6 +44,7 @@ private:
     std::unique_ptr<History> m_history;
     std::unique_ptr<Replay> m_replay;
     std::unique_ptr<Forecasts> m_forecasts;
+    std::unique_ptr<ClusterMonitor> m_monitor;
     std::shared_ptr<std::atomic_bool> m_stop; // the curves are wanted no more
     QFuture<Expected<void>> m_curves;
 };

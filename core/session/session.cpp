@@ -44,6 +44,11 @@ QString fileOf(const QString &cluster, const QString &folder)
         + QString::fromLatin1(cluster.toUtf8().toPercentEncoding()) + QStringLiteral(".db");
 }
 
+QString historyPath(const QString &cluster)
+{
+    return fileOf(cluster, QStringLiteral("history"));
+}
+
 BmcFactory bmcFactory(const ClusterProfile &profile)
 {
     if (!profile.ipmiFromWorkstation)
@@ -195,19 +200,25 @@ void Session::record()
     });
 }
 
-void Session::keepHistory()
+void Session::keepHistory(HistoryPriority priority)
 {
-    m_history = std::make_unique<History>(fileOf(m_profile.name, QStringLiteral("history")));
-    connect(m_history.get(), &History::failed, this, &Session::historyFailed);
-    whenDone(m_history->open(), this, [this](const Expected<void> &opened) {
-        if (!opened) {
-            qCWarning(lcStore) << logText(opened.error().what) << opened.error().detail;
-            emit historyFailed(opened.error());
-            return;
-        }
-        m_feed = std::make_unique<HistoryFeed>(m_store, *m_history, m_clock);
-        m_feed->start();
-    });
+    m_historyKeeper.reset();
+    m_historyKeeper = std::make_unique<HistoryKeeper>(
+        historyPath(m_profile.name), priority, HistoryKeeper::Sources{m_store, m_clock, m_monitor});
+    connect(m_historyKeeper.get(), &HistoryKeeper::failed, this, &Session::historyFailed);
+}
+
+void Session::readHistory(std::function<void()> done)
+{
+    const qint64 from = m_clock.now().toSecsSinceEpoch() - ClusterPast::restored.count();
+    whenDone(readStoredPast(historyPath(m_profile.name), from), this,
+             [this, done = std::move(done)](const Expected<Past> &stored) {
+                 if (stored)
+                     m_monitor.restore(*stored);
+                 else
+                     emit historyFailed(stored.error());
+                 done();
+             });
 }
 
 ClusterProfile Session::setRole(UserRole role)

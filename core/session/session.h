@@ -7,12 +7,15 @@
 #include "core/collect/collector.h"
 #include "core/collect/conffeed.h"
 #include "core/collect/forecasts.h"
-#include "core/collect/historyfeed.h"
 #include "core/collect/recorder.h"
+#include "core/monitor/clustermonitor.h"
 #include "core/session/actiontraces.h"
 #include "core/session/bmclogins.h"
+#include "core/session/historykeeper.h"
 #include "core/session/sessionreach.h"
 #include "core/session/sessiontools.h"
+
+#include <functional>
 
 namespace Core
 {
@@ -32,6 +35,7 @@ public:
 
     const ClusterProfile &profile() const { return m_profile; }
     SnapshotStore &store() { return m_store; }
+    ClusterMonitor &monitor() { return m_monitor; }
     void open(); // connects to every machine
     void close() { m_collector.close(); }
     void refresh() { m_collector.refresh(); } // F5: every probe now, the heavy ones too
@@ -45,15 +49,19 @@ public:
     QFuture<Expected<PowerState>> power(const BmcWay &way);
     // Keeps what is seen from now on in recordings below stateFolder(), a bounded ring of files.
     void record();
-    // Keeps the curves of this cluster in a file of its own below stateFolder(), a value a second.
-    void keepHistory();
+    // Restores and stores the events, incidents and graphs of this cluster, in a file of its own
+    // below stateFolder().
+    void keepHistory(HistoryPriority priority = HistoryPriority::Foreground);
+    // For a one-shot command: gives the monitor the stored history without writing to the file,
+    // then calls `done`. A file that cannot be read is reported by historyFailed().
+    void readHistory(std::function<void()> done);
     ActionRunner &actions() { return m_actions; } // what is done to it, one thing at a time
     // What the person here may do from now on; the profile as it is to be kept.
     ClusterProfile setRole(UserRole role);
     MachineTools &machineTools() { return m_machineTools; } // logs and the like, on request
     Journal &journal() { return m_journal; } // of all actions of this workstation's user
     // Null until keepHistory(); its own calls tell when it cannot be used.
-    History *history() { return m_history.get(); }
+    History *history() { return m_historyKeeper ? &m_historyKeeper->history() : nullptr; }
     const Forecasts &forecasts() const { return m_forecasts; } // of the resyncs that run
     // Every version of cluster.conf that was ever seen, no secret in it.
     ConfHistory &confHistory() { return m_confHistory; }
@@ -89,17 +97,18 @@ private:
     KeychainStore m_keychain;
     SnapshotStore m_store{m_clock};
     Forecasts m_forecasts{m_store, m_clock};
+    ClusterMonitor m_monitor{m_store, m_clock};
     Collector m_collector;
     LoginQuestions m_questions;
     BmcLogins m_bmcLogins{m_profile.name, m_collector.bmcs(), m_keychain, m_questions};
     std::unique_ptr<Recorder> m_recorder;
-    std::unique_ptr<History> m_history;
-    std::unique_ptr<HistoryFeed> m_feed;
+    std::unique_ptr<HistoryKeeper> m_historyKeeper;
     SessionReach m_reach{m_profile, m_collector};
     Journal m_journal{journalPath()};
     ConfHistory m_confHistory{confHistoryPath(m_profile.name)};
     ConfFeed m_conf{m_confHistory};
-    SessionTools m_machineTools{{m_profile, m_reach, m_store, m_conf, m_journal, m_clock}};
+    SessionTools m_machineTools{
+        {m_profile, m_reach, m_store, m_monitor, m_conf, m_journal, m_clock}};
     ActionRunner m_actions{m_reach, actionSetup()}; // before everything it uses is gone, it is
     ActionTraces m_traces{m_actions, m_store, m_clock};
 };

@@ -17,7 +17,6 @@ namespace Core
 {
 namespace
 {
-constexpr qsizetype mostEvents = 2000;
 constexpr int mostEntries = 500;
 
 QByteArray versions()
@@ -65,23 +64,18 @@ QList<BundledText> outputsOf(const QList<Record> &records)
     }
     return outputs;
 }
+
+QList<BundledEvent> oldestFirst(const EventLog &log)
+{
+    QList<BundledEvent> events;
+    for (const TimedEvent &timed : log.events())
+        events.prepend({timed.at, timed.event});
+    return events;
+}
 } // namespace
 
 SessionTools::SessionTools(const Parts &parts) : m_parts(parts)
 {
-    QObject::connect(&parts.store, &SnapshotStore::published, &m_context,
-                     [this](const SnapshotPtr &snapshot, const QList<Event> &events) {
-                         const QDateTime now = m_parts.clock.now();
-                         for (const Event &event : events)
-                             m_events << BundledEvent{now, event};
-                         if (!events.isEmpty() && m_incidents.record(*snapshot, now)) {
-                             Event over;
-                             over.text = summaryOf(m_incidents.incidents().last());
-                             m_events << BundledEvent{now, over};
-                         }
-                         if (m_events.size() > mostEvents)
-                             m_events.remove(0, m_events.size() - mostEvents);
-                     });
 }
 
 std::unique_ptr<LogFollower> SessionTools::follow(const NodeName &machine, NodeLog log)
@@ -157,7 +151,7 @@ Bundle SessionTools::bundle() const
             .versions = versions(),
             .profile = toJson(m_parts.profile),
             .confs = confs(),
-            .events = m_events,
+            .events = oldestFirst(m_parts.monitor.past().log),
             .programLog = programLog()};
 }
 

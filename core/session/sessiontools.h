@@ -6,7 +6,7 @@
 #include "core/config/clusterprofile.h"
 #include "core/diagnostics/bundle.h"
 #include "core/diagnostics/machinetools.h"
-#include "core/model/incidentbook.h"
+#include "core/monitor/clustermonitor.h"
 #include "core/session/recordedmoment.h"
 #include "core/session/sessionreach.h"
 #include "core/store/journal.h"
@@ -22,6 +22,7 @@ public:
         const ClusterProfile &profile;
         SessionReach &reach;
         const SnapshotStore &store;
+        const ClusterMonitor &monitor;
         const ConfFeed &conf;
         Journal &journal;
         const Clock &clock;
@@ -40,8 +41,5 @@ private:
     QList<BundledText> confs() const;
 
     const Parts m_parts;
-    QList<BundledEvent> m_events; // the newest, bounded
-    IncidentBook m_incidents; // what they came to
-    QObject m_context; // of what is followed
 };
 } // namespace Core

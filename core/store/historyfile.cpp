@@ -231,6 +231,11 @@ Expected<QList<PastNote>> HistoryFile::notes(const QString &where)
 
 Expected<Past> HistoryFile::past(qint64 from)
 {
+    // A file of the first release gets this table only when it is opened for writing.
+    const Expected<qint64> tables
+        = m_sqlite.number(QStringLiteral("SELECT count(*) FROM sqlite_master WHERE name='past'"));
+    if (tables && *tables == 0)
+        return Past();
     const auto older
         = notes(QStringLiteral("at<%1 AND subject='%2'").arg(from * 1000).arg(PastNote::lasting));
     const auto newer = notes(QStringLiteral("at>=%1").arg(from * 1000));

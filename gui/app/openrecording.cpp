@@ -42,13 +42,12 @@ void OpenRecording::take(bool complete)
     Core::Replay &replay = *m_session.replay();
     m_complete = complete;
     m_gaps = gapsOf(replay.recording());
-    m_source = std::make_unique<StoreSource>(replay.store(), replay.clock());
+    m_source = std::make_unique<StoreSource>(replay.store(), *m_session.monitor(), replay.clock());
     m_source->setForecasts(m_session.forecasts());
     m_source->setHistory(m_session.history());
     m_source->setReplay(this);
     connect(&replay, &Core::Replay::moved, this, &ReplayControl::changed);
     connect(&replay, &Core::Replay::playingChanged, this, &ReplayControl::changed);
-    connect(&replay, &Core::Replay::jumped, m_source.get(), &ClusterSource::restarted);
     emit opened();
 }
 

@@ -60,7 +60,8 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
     OpenSession &open = m_open[profile.name];
     open.file = file;
     open.session = std::make_unique<Core::Session>(profile, m_secrets);
-    open.source = std::make_unique<StoreSource>(open.session->store(), m_clock);
+    open.source
+        = std::make_unique<StoreSource>(open.session->store(), open.session->monitor(), m_clock);
     open.source->setFirstPollDone([session = open.session.get()] {
         return session->settled() && session->fencePathsTried();
     });

@@ -10,6 +10,7 @@
 
 namespace Core
 {
+class ClusterMonitor;
 class MachineTools;
 struct ConfReader;
 } // namespace Core
@@ -26,6 +27,7 @@ class ClusterSource : public QObject
 public:
     using QObject::QObject;
     virtual Core::SnapshotPtr snapshot() const = 0; // never null
+    virtual Core::ClusterMonitor &monitor() = 0; // its view, events and incidents
     virtual Core::ProbeResult evidence(const Core::EvidenceRef &ref) const = 0; // empty: none yet
     virtual std::optional<std::chrono::milliseconds> age(const Core::EvidenceRef &ref) const = 0;
     virtual Core::PathState path(const Core::NodeName &machine) const = 0;
@@ -45,7 +47,6 @@ public:
     virtual Core::MachineTools *machineTools() const { return nullptr; }
 
 signals:
-    void restarted(); // the clock was set: what was seen before is of another time
     void changed(const Core::SnapshotPtr &snapshot, const QList<Core::Event> &events);
 };
 } // namespace Gui

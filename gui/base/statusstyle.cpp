@@ -56,7 +56,6 @@ const Tokens darkTokens{
 };
 
 struct ToneStyle {
-    int rank; // the worst is highest
     QColor Tokens::*color;
     QColor Tokens::*fill;
     qreal dash; // of lines, in widths; 0: a whole line
@@ -65,13 +64,12 @@ struct ToneStyle {
 };
 // In the order of Tone.
 constexpr ToneStyle styles[] = {
-    {0, &Tokens::muted, &Tokens::sunken, 0, 0,
-     QT_TRANSLATE_NOOP("Gui::StatusStyle", "no judgement")},
-    {1, &Tokens::ok, &Tokens::okFill, 0, 0, QT_TRANSLATE_NOOP("Gui::StatusStyle", "good")},
-    {3, &Tokens::warning, &Tokens::warningFill, 6, 2,
+    {&Tokens::muted, &Tokens::sunken, 0, 0, QT_TRANSLATE_NOOP("Gui::StatusStyle", "no judgement")},
+    {&Tokens::ok, &Tokens::okFill, 0, 0, QT_TRANSLATE_NOOP("Gui::StatusStyle", "good")},
+    {&Tokens::warning, &Tokens::warningFill, 6, 2,
      QT_TRANSLATE_NOOP("Gui::StatusStyle", "warning")},
-    {4, &Tokens::bad, &Tokens::badFill, 2.5, 2.5, QT_TRANSLATE_NOOP("Gui::StatusStyle", "bad")},
-    {2, &Tokens::unknown, &Tokens::unknownFill, 1, 2.5,
+    {&Tokens::bad, &Tokens::badFill, 2.5, 2.5, QT_TRANSLATE_NOOP("Gui::StatusStyle", "bad")},
+    {&Tokens::unknown, &Tokens::unknownFill, 1, 2.5,
      QT_TRANSLATE_NOOP("Gui::StatusStyle", "unknown")},
 };
 static_assert(std::size(styles) == std::size(allTones));
@@ -134,18 +132,6 @@ void paintShape(QPainter &painter, Tone tone, const QColor &color, const QColor 
 const Tokens &tokens(bool dark)
 {
     return dark ? darkTokens : lightTokens;
-}
-
-Tone toneOf(Core::VerdictState state)
-{
-    // In the order of the states.
-    static constexpr Tone tones[] = {Tone::Unknown, Tone::Ok, Tone::Warning, Tone::Bad};
-    return tones[int(state)];
-}
-
-Tone worse(Tone a, Tone b)
-{
-    return styleOf(a).rank >= styleOf(b).rank ? a : b;
 }
 
 QColor toneColor(const Tokens &tokens, Tone tone)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/model/health.h"
+#include "core/monitor/tone.h"
 
 #include <QBrush>
 #include <QColor>
@@ -12,13 +12,12 @@
 
 namespace Gui
 {
-// How a thing stands, for every lamp, line and word of the window. Neutral is what needs no
-// judgement ("stopped by a person"); Unknown is what nobody can tell, and is hatched.
-enum class Tone : quint8 { Neutral, Ok, Warning, Bad, Unknown };
-constexpr Tone allTones[] = {Tone::Neutral, Tone::Ok, Tone::Warning, Tone::Bad, Tone::Unknown};
+using Core::guestTone;
+using Core::Tone;
+using Core::toneOf;
+using Core::worse;
 
-Tone toneOf(Core::VerdictState state);
-Tone worse(Tone a, Tone b); // Bad before Warning before Unknown before Ok before Neutral
+constexpr Tone allTones[] = {Tone::Neutral, Tone::Ok, Tone::Warning, Tone::Bad, Tone::Unknown};
 
 // The colours of one theme. Everything the window paints takes its colours from here; the contrast
 // of each pair that carries text is proved by tst_statusstyle (WCAG 2.1, AA: 4.5).

@@ -12,13 +12,15 @@ class StoreSource : public ClusterSource
 {
     Q_OBJECT
 public:
-    // Both outlive the source.
-    StoreSource(const Core::SnapshotStore &store, const Core::Clock &clock)
-        : m_store(store), m_clock(clock)
+    // All outlive the source.
+    StoreSource(const Core::SnapshotStore &store, Core::ClusterMonitor &monitor,
+                const Core::Clock &clock)
+        : m_store(store), m_monitor(monitor), m_clock(clock)
     {
         connect(&store, &Core::SnapshotStore::published, this, &ClusterSource::changed);
     }
     Core::SnapshotPtr snapshot() const override { return m_store.current(); }
+    Core::ClusterMonitor &monitor() override { return m_monitor; }
     Core::ProbeResult evidence(const Core::EvidenceRef &ref) const override
     {
         return m_store.evidence(ref.machine, ref.probe);
@@ -57,6 +59,7 @@ public:
 
 private:
     const Core::SnapshotStore &m_store;
+    Core::ClusterMonitor &m_monitor;
     const Core::Clock &m_clock;
     const Core::Forecasts *m_forecasts = nullptr;
     Core::History *m_history = nullptr;

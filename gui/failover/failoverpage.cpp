@@ -4,6 +4,7 @@
 
 #include "core/model/designrisks.h"
 #include "gui/base/languagechange.h"
+#include "gui/base/sourceages.h"
 #include "gui/base/switcher.h"
 #include "gui/base/widgets.h"
 #include "gui/failover/matrixmodel.h"

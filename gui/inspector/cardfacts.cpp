@@ -297,21 +297,6 @@ QList<ChipFacts> chipsOn(const Core::NodeName &node, const ClusterView &view)
 }
 } // namespace
 
-Tone guestTone(const Core::GuestView &guest)
-{
-    if (Core::runsTwice(guest))
-        return Tone::Bad;
-    if (guest.state == Core::GuestState::Paused || guest.state == Core::GuestState::IoError)
-        return Tone::Bad;
-    if (guest.state == Core::GuestState::Running)
-        return guest.service && guest.service->frozen ? Tone::Warning : Tone::Ok;
-    if (guest.state == Core::GuestState::Unknown || guest.ownerLost)
-        return Tone::Unknown;
-    if (!Core::shouldRun(guest))
-        return Tone::Neutral;
-    return guest.byOrder ? Tone::Warning : Tone::Bad;
-}
-
 QString guestWord(const Core::GuestView &guest)
 {
     if (!guest.movingTo.isEmpty())

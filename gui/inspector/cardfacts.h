@@ -37,7 +37,6 @@ struct CardFacts {
 };
 CardFacts cardFacts(const Core::Machine &machine, const ClusterView &view,
                     const ClusterSource &source);
-Tone guestTone(const Core::GuestView &guest);
 QString guestWord(const Core::GuestView &guest); // "runs on node1", "runs twice: node1, node2"
 // The cards of all machines in the order of reading: quorum server, then nodes by name.
 QList<CardFacts> allCards(const ClusterView &view, const ClusterSource &source);

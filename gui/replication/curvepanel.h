@@ -3,6 +3,7 @@
 #pragma once
 
 #include "gui/base/clustersource.h"
+#include "gui/base/eventlog.h"
 #include "gui/base/subject.h"
 #include "gui/replication/curveplot.h"
 
@@ -16,7 +17,6 @@ class QToolButton;
 namespace Gui
 {
 class CurveLegend;
-class EventLog;
 class Switcher;
 
 // Curves of replication over time: what, of which resource, how far back; live or looked up. Asks

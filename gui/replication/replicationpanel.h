@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "gui/base/eventlog.h"
 #include "gui/base/switcher.h"
 #include "gui/replication/drbdmodel.h"
 #include "gui/replication/policymodel.h"
@@ -11,7 +12,6 @@
 namespace Gui
 {
 class CurvePanel;
-class EventLog;
 class TablePanel;
 class Theme;
 

@@ -2,13 +2,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/monitor/statehistory.h"
+#include "gui/base/statusstyle.h"
+#include "gui/base/subject.h"
 #include "gui/base/theme.h"
-#include "gui/timeline/statehistory.h"
 
 #include <QWidget>
 
 namespace Gui
 {
+using Core::Lane;
+using Core::Span;
+using Core::StateHistory;
+
 // The state history as lanes on an axis that ends now. If not all lanes fit, guests that were down
 // come first, then the other lanes with a problem.
 class Timeline : public QWidget

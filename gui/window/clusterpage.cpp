@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/clusterpage.h"
 
+#include "core/monitor/incidentreport.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalnotice.h"
@@ -22,7 +23,6 @@
 #include "gui/training/trial.h"
 #include "gui/window/configurations.h"
 #include "gui/window/healthbanner.h"
-#include "gui/window/incidentreport.h"
 #include "gui/window/inspectorcard.h"
 #include "gui/window/panel.h"
 
@@ -169,7 +169,7 @@ void ClusterPage::connectParts()
         const OpenCluster *cluster = m_clusters.current();
         if (const Core::PastIncident *last = cluster ? cluster->incidents.toRead() : nullptr)
             QGuiApplication::clipboard()->setText(
-                incidentReport(cluster->name, *last, cluster->log.events()));
+                Core::incidentReport(cluster->name, *last, cluster->log.events()));
     });
     connect(m_leftBehind, &JournalNotice::journalWanted, this, [this](qint64 id) {
         m_pages->showPage(QStringLiteral("journal"));
@@ -228,8 +228,7 @@ void ClusterPage::showVerdicts()
             *verdict = {.headline = Core::Message::tr("Checking…")};
     }
     m_banner->show(health);
-    m_banner->showIncident(Core::incidentOf(*cluster.view.snapshot, cluster.source->now()),
-                           cluster.incidents.toRead());
+    m_banner->showIncident(cluster.monitor.incident(), cluster.incidents.toRead());
 }
 
 // What changes by the mere passing of time.
@@ -238,7 +237,7 @@ void ClusterPage::refreshAges()
     OpenCluster *cluster = m_clusters.current();
     if (!cluster)
         return;
-    grow(cluster->view, agesOf(*cluster->source));
+    cluster->monitor.refreshAges();
     showVerdicts();
     m_picture.show(cluster->view, *cluster->source);
     for (const QString &id : {QStringLiteral("nodes"), QStringLiteral("power")}) {
@@ -275,8 +274,7 @@ void ClusterPage::readIncident()
     OpenCluster *cluster = m_clusters.current();
     if (!cluster)
         return;
-    cluster->incidents.markRead();
-    cluster->past->follow();
+    cluster->monitor.markIncidentRead();
     refreshAges();
 }
 

@@ -10,21 +10,10 @@ void OpenClusters::add(const QString &name, ClusterSource &source)
 {
     if (find(name))
         return;
-    auto cluster = std::make_unique<OpenCluster>();
-    cluster->name = name;
-    cluster->source = &source;
-    cluster->past = std::make_unique<ClusterPast>(source, *cluster);
-    connect(cluster->past.get(), &ClusterPast::returned, this, [this, seen = cluster.get()] {
-        seen->view.homes = seen->homes.all();
-        emit changed(seen->name);
-    });
-    m_clusters.push_back(std::move(cluster));
-    connect(&source, &ClusterSource::changed, this,
-            [this, name](const Core::SnapshotPtr &snapshot, const QList<Core::Event> &events) {
-                take(name, snapshot, events);
-            });
-    connect(&source, &ClusterSource::restarted, this, [this, name] { restart(name); });
-    take(name, source.snapshot(), {});
+    m_clusters.push_back(std::make_unique<OpenCluster>(OpenCluster{name, &source}));
+    connect(&source.monitor(), &Core::ClusterMonitor::changed, this,
+            [this, name] { emit changed(name); });
+    emit changed(name);
     emit listChanged();
 }
 
@@ -33,7 +22,7 @@ void OpenClusters::remove(const QString &name)
     const OpenCluster *cluster = find(name);
     if (!cluster)
         return;
-    disconnect(cluster->source, nullptr, this, nullptr);
+    disconnect(&cluster->monitor, nullptr, this, nullptr);
     std::erase_if(m_clusters, [cluster](const auto &one) { return one.get() == cluster; });
     emit listChanged();
 }
@@ -62,7 +51,7 @@ Tone OpenClusters::tone(const QString &name) const
         return Tone::Unknown;
     const Core::Health &health = cluster->view.health;
     Tone tone = worse(toneOf(health.service.state), toneOf(health.data.state));
-    if (const auto incident = Core::incidentOf(*cluster->view.snapshot, cluster->source->now()))
+    if (const auto incident = cluster->monitor.incident())
         tone = worse(tone, toneOf(incident->state)); // never milder than the banner
     // What is not known of the next failure would hide that all is well now.
     return health.nextFailure.state == Core::VerdictState::Unknown
@@ -81,7 +70,7 @@ QString OpenClusters::trouble(const QString &name) const
         if (toneOf(verdict->state) == worst)
             return Core::rendered(verdict->headline);
     }
-    const auto incident = Core::incidentOf(*cluster->view.snapshot, cluster->source->now());
+    const auto incident = cluster->monitor.incident();
     return incident ? Core::rendered(incident->what) : QString();
 }
 
@@ -100,50 +89,5 @@ QString OpenClusters::whyNoTools() const
     if (!current())
         return whyNone();
     return current()->source->machineTools() ? QString() : whyRecorded();
-}
-
-void OpenClusters::restart(const QString &name)
-{
-    OpenCluster *cluster = find(name);
-    if (!cluster)
-        return;
-    cluster->log.clear();
-    cluster->lanes.clear();
-    cluster->incidents = {};
-    cluster->homes = {};
-    cluster->view = {};
-    take(name, cluster->source->snapshot(), {});
-}
-
-void OpenClusters::take(const QString &name, const Core::SnapshotPtr &snapshot,
-                        const QList<Core::Event> &events)
-{
-    OpenCluster *cluster = find(name);
-    if (!cluster)
-        return;
-    if (events.isEmpty() && cluster->view.snapshot
-        && Core::sameButCounters(*cluster->view.snapshot, *snapshot)) {
-        cluster->view.snapshot = snapshot; // ages and counters are read from it once a second
-        return cluster->past->follow();
-    }
-    cluster->view = viewOf(snapshot, agesOf(*cluster->source));
-    const QDateTime now = cluster->source->now();
-    cluster->homes.record(cluster->view.guests, now);
-    cluster->view.homes = cluster->homes.all();
-    cluster->lanes.record(cluster->view, now);
-    cluster->log.add(events, now);
-    if (cluster->incidents.record(*snapshot, now)) {
-        const Core::PastIncident &over = cluster->incidents.incidents().last();
-        cluster->lanes.amend(over);
-        cluster->log.add({Core::Event{Core::EventKind::Service,
-                                      Core::VerdictState::Ok,
-                                      {},
-                                      {},
-                                      Core::summaryOf(over),
-                                      {}}},
-                         now);
-    }
-    cluster->past->follow();
-    emit changed(name);
 }
 } // namespace Gui

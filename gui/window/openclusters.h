@@ -2,20 +2,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/model/incidentbook.h"
-#include "gui/timeline/clusterpast.h"
+#include "core/monitor/clustermonitor.h"
+#include "gui/base/clusterview.h"
+#include "gui/base/eventlog.h"
+#include "gui/base/statusstyle.h"
 
 #include <memory>
 #include <vector>
 
 namespace Gui
 {
-// One cluster on the desk: its newest view, and what was seen of it.
-struct OpenCluster : Seen {
+// A cluster that is open in the window. The source and its monitor outlive the entry.
+struct OpenCluster {
     QString name;
-    ClusterSource *source = nullptr; // its owner's; outlives the entry
-    ClusterView view;
-    std::unique_ptr<ClusterPast> past;
+    ClusterSource *source = nullptr;
+    Core::ClusterMonitor &monitor = source->monitor();
+    const ClusterView &view = monitor.view();
+    const EventLog &log = monitor.past().log;
+    const Core::StateHistory &lanes = monitor.past().lanes;
+    const Core::IncidentBook &incidents = monitor.past().incidents;
 };
 
 // The clusters that are open, in the order they were opened. Main thread.
@@ -49,10 +54,6 @@ signals:
     void changed(const QString &name); // not when counters moved only
 
 private:
-    void restart(const QString &name);
-    void take(const QString &name, const Core::SnapshotPtr &snapshot,
-              const QList<Core::Event> &events);
-
     std::vector<std::unique_ptr<OpenCluster>> m_clusters;
     QString m_current;
     QString m_training;

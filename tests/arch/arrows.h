@@ -61,16 +61,18 @@ inline const QList<Arrow> arrows{
      {u"core/model"_s, u"core/clusterconf"_s, u"core/transport"_s, u"core/config"_s}},
     // What is looked at there on request: logs, a BMC's records, the bundle.
     {u"core/diagnostics"_s, {u"core/access"_s, u"core/bmc"_s, u"core/store"_s}},
+    // The current view of a cluster and its events, incidents and states over time.
+    {u"core/monitor"_s, {u"core/store"_s, u"core/collect/snapshotstore.h"_s}},
     {u"core/session"_s,
-     {u"core/collect"_s, u"core/plan"_s, u"core/action"_s, u"core/config"_s,
+     {u"core/monitor"_s, u"core/collect"_s, u"core/plan"_s, u"core/action"_s, u"core/config"_s,
       u"core/diagnostics"_s}},
     {u"core/ctl"_s, {u"core/session"_s}},
     // What every room of the window may see of core.
     {u"gui/base"_s,
      {u"core/base"_s, u"core/model"_s, u"core/plan"_s, u"core/action"_s, u"core/stack/stacks.h"_s,
       u"core/clusterconf"_s, u"core/store"_s, u"core/config"_s, u"core/access"_s,
-      u"core/diagnostics"_s, u"core/collect/snapshotstore.h"_s, u"core/collect/forecasts.h"_s,
-      u"core/transport/questions.h"_s},
+      u"core/diagnostics"_s, u"core/monitor"_s, u"core/collect/snapshotstore.h"_s,
+      u"core/collect/forecasts.h"_s, u"core/transport/questions.h"_s},
      false},
     {u"gui/inspector"_s, {u"gui/base"_s}},
     {u"gui/machines"_s, {u"gui/base"_s}},

@@ -243,7 +243,7 @@ bool eventsToPixels(const BenchLab &lab, int times)
         return false;
     Session session(loaded->profile);
     const SystemClock clock;
-    Gui::StoreSource source(session.store(), clock);
+    Gui::StoreSource source(session.store(), session.monitor(), clock);
     Gui::Theme theme;
     Gui::MainWindow window(theme);
     Paintings paintings(window);

@@ -329,6 +329,17 @@ Source::Source(ClusterSnapshot snapshot)
 {
 }
 
+ClusterMonitor &Source::monitor()
+{
+    if (!m_monitor) {
+        m_monitor = std::make_unique<ClusterMonitor>(
+            snapshot(), [this] { return now(); },
+            [this](const EvidenceRef &ref) { return age(ref); });
+        connect(this, &ClusterSource::changed, m_monitor.get(), &ClusterMonitor::update);
+    }
+    return *m_monitor;
+}
+
 ProbeResult Source::evidence(const EvidenceRef &ref) const
 {
     ProbeResult result;

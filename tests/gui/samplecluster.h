@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/patch.h"
+#include "core/monitor/clustermonitor.h"
 #include "gui/base/clustersource.h"
 
 // A two-node cluster with quorum server as the window may meet it, as values. Each function gives
@@ -52,6 +53,7 @@ class Source : public Gui::ClusterSource
 public:
     explicit Source(ClusterSnapshot snapshot);
     SnapshotPtr snapshot() const override { return m_snapshot; }
+    ClusterMonitor &monitor() override; // created on first use: it calls virtual functions
     ProbeResult evidence(const EvidenceRef &ref) const override;
     std::optional<std::chrono::milliseconds> age(const EvidenceRef &ref) const override;
     PathState path(const NodeName &machine) const override;
@@ -63,5 +65,6 @@ public:
 private:
     SnapshotPtr m_snapshot;
     QDateTime m_now = SampleCluster::now();
+    std::unique_ptr<ClusterMonitor> m_monitor;
 };
 } // namespace SampleCluster

@@ -31,7 +31,8 @@ public:
     {
         if (!m_lab.up(bootSeconds, speed))
             return false;
-        m_source = std::make_unique<Gui::StoreSource>(m_lab.session().store(), m_clock);
+        m_source = std::make_unique<Gui::StoreSource>(m_lab.session().store(),
+                                                      m_lab.session().monitor(), m_clock);
         m_source->setConfReader(m_lab.session().confReader());
         m_window = std::make_unique<Gui::MainWindow>(m_theme);
         m_window->addCluster(QStringLiteral("lab"), *m_source, &m_lab.session().actions());

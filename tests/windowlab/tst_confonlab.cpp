@@ -96,7 +96,8 @@ void TstConfOnLab::fillIn(QDialog &recipe, const QByteArray &from)
 // The file read and judged, on a laboratory that is started.
 void TstConfOnLab::open()
 {
-    m_source = std::make_unique<StoreSource>(m_lab->session().store(), m_clock);
+    m_source = std::make_unique<StoreSource>(m_lab->session().store(), m_lab->session().monitor(),
+                                             m_clock);
     m_source->setConfReader(m_lab->session().confReader());
     m_window = std::make_unique<MainWindow>(m_theme);
     m_window->addCluster(u"lab"_s, *m_source, &m_lab->session().actions());

@@ -70,7 +70,7 @@ bool TstReplicationCurves::drawn(MainWindow &window, CurveGroup group) const
 
 void TstReplicationCurves::aResyncIsDrawnAndItsRecordingShowsItAgain()
 {
-    StoreSource source(m_lab->session().store(), m_clock);
+    StoreSource source(m_lab->session().store(), m_lab->session().monitor(), m_clock);
     source.setHistory(m_lab->session().history());
     source.setForecasts(&m_lab->session().forecasts());
     auto window = std::make_unique<MainWindow>(m_theme);

@@ -39,7 +39,8 @@ void TstWindowOnLab::init()
 {
     m_lab = std::make_unique<Testing::OpenLab>();
     QVERIFY2(m_lab->up(), m_lab->said().constData());
-    m_source = std::make_unique<StoreSource>(m_lab->session().store(), m_clock);
+    m_source = std::make_unique<StoreSource>(m_lab->session().store(), m_lab->session().monitor(),
+                                             m_clock);
     m_window = std::make_unique<MainWindow>(m_theme);
     m_window->addCluster(u"lab"_s, *m_source);
     m_window->resize(1280, 800);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/confreader.h"
 #include "gui/base/languages.h"
+#include "gui/base/sourceages.h"
 #include "gui/base/switcher.h"
 #include "gui/base/theme.h"
 #include "gui/failover/failoverpage.h"

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/statehistory.h"
 #include "core/provider/provider.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pve/pvestack.h"
@@ -13,7 +14,6 @@
 #include "gui/tables/guestmodel.h"
 #include "gui/tables/nodemodel.h"
 #include "gui/tables/powermodel.h"
-#include "gui/timeline/statehistory.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
@@ -250,13 +250,13 @@ private slots:
         Core::ClusterSnapshot unnamed = SampleCluster::healthy();
         for (const int id : {1, 2})
             SampleCluster::drbd(unnamed, id, 1).name = Core::ResourceName();
-        StateHistory lanes;
+        Core::StateHistory lanes;
         lanes.record(viewOf(std::make_shared<Core::ClusterSnapshot>(unnamed)),
                      SampleCluster::now());
         lanes.record(viewOf(std::make_shared<Core::ClusterSnapshot>(SampleCluster::healthy())),
                      SampleCluster::now().addSecs(1));
         QStringList titles;
-        for (const Lane &lane : lanes.lanes())
+        for (const Core::Lane &lane : lanes.lanes())
             titles << lane.title;
         const QStringList expected{QStringLiteral("node1"), QStringLiteral("node2"),
                                    QStringLiteral("r1"),    QStringLiteral("r2"),

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/timeline/clusterpast.h"
-
+#include "core/monitor/pastnotes.h"
 #include "gui/window/openclusters.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
@@ -10,6 +9,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+using namespace Core;
 using namespace Gui;
 using namespace Qt::StringLiterals;
 
@@ -24,7 +24,9 @@ public:
     {
         QFuture<Core::Expected<void>> opening = m_history.open();
         opening.waitForFinished();
+        monitor().recordTo(&m_history);
     }
+    ~KeptSource() override { monitor().recordTo(nullptr); }
     Core::History *history() const override { return &m_history; }
 
 private:
@@ -82,6 +84,7 @@ class TstClusterPast : public QObject
 private slots:
     void theNightIsThereInTheMorning();
     void betweenTwoConsolesNobodyLooked();
+    void aHandoverLeavesNoGap();
     void aCrashEndsWhatWasSeenLast();
     void notesOfALaterReleaseAreLeftOut();
     void anIncidentWaitsUntilItWasRead();
@@ -129,11 +132,20 @@ void TstClusterPast::betweenTwoConsolesNobodyLooked()
     const Core::Past past{
         {opened(1000), turned(1000, u"ok"_s), opened(900'000), turned(900'000, u"ok"_s)},
         {{2, 60}, {901, 960}}};
-    const BroughtBack back = broughtBack(past, QDateTime::fromMSecsSinceEpoch(2'000'000));
+    const RestoredPast back = restoredPast(past, QDateTime::fromMSecsSinceEpoch(2'000'000));
     const QList<qint64> starts{1000, 60'000, 900'000, 960'000};
     QCOMPARE(startsOf(back.lanes.first()), starts);
     QCOMPARE(back.lanes.first().spans[1].tone, Tone::Unknown);
     QCOMPARE(back.lanes.first().spans.last().tone, Tone::Unknown);
+}
+
+// The first session still recorded for a second after the next one had started.
+void TstClusterPast::aHandoverLeavesNoGap()
+{
+    const Core::Past past{{opened(1000), turned(1000, u"ok"_s)}, {{2, 901}}};
+    const RestoredPast back = restoredPast(past, QDateTime::fromMSecsSinceEpoch(900'000));
+    const QList<qint64> starts{1000, 900'000};
+    QCOMPARE(startsOf(back.lanes.first()), starts);
 }
 
 // The stretch that was watched is written once a minute, a turn at once.
@@ -141,7 +153,7 @@ void TstClusterPast::aCrashEndsWhatWasSeenLast()
 {
     const Core::Past past{{opened(1000), turned(1000, u"ok"_s), turned(90'000, u"bad"_s)},
                           {{2, 60}}};
-    const BroughtBack back = broughtBack(past, QDateTime::fromMSecsSinceEpoch(9'000'000));
+    const RestoredPast back = restoredPast(past, QDateTime::fromMSecsSinceEpoch(9'000'000));
     const QList<qint64> starts{1000, 90'000, 90'000};
     QCOMPARE(startsOf(back.lanes.first()), starts);
 }
@@ -151,7 +163,7 @@ void TstClusterPast::notesOfALaterReleaseAreLeftOut()
     const Core::Past past{
         {{1000, u"weather"_s, {{u"rain"_s, true}}}, {1000, u"lane"_s, {{u"kind"_s, u"cloud"_s}}}},
         {}};
-    const BroughtBack back = broughtBack(past, QDateTime::fromMSecsSinceEpoch(2000));
+    const RestoredPast back = restoredPast(past, QDateTime::fromMSecsSinceEpoch(2000));
     QVERIFY(back.lanes.isEmpty());
     QVERIFY(back.events.isEmpty());
 }
@@ -164,7 +176,7 @@ void TstClusterPast::anIncidentWaitsUntilItWasRead()
     night.gravest.what = Core::message("node2 cannot fence node1");
     night.outages = {{100, night.from, night.until}, {103, night.from, {}}};
     const auto back = [&](const QList<Core::PastNote> &notes) {
-        return broughtBack({notes, {}}, SampleCluster::now()).incidents;
+        return restoredPast({notes, {}}, SampleCluster::now()).incidents;
     };
     QCOMPARE(back({PastNotes::of(night)}), QList<Core::PastIncident>{night});
     Core::IncidentBook book;

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/incidentreport.h"
 #include "gui/base/actionnotice.h"
 #include "gui/inspector/cardfacts.h"
 #include "gui/window/healthbanner.h"
-#include "gui/window/incidentreport.h"
 #include "gui/window/verdictcell.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
@@ -137,7 +137,7 @@ private slots:
             made.event.text = Core::message(text);
             return made;
         };
-        const QString text = incidentReport(
+        const QString text = Core::incidentReport(
             u"pve-ha"_s, past,
             {event(past.until.addSecs(1), "afterwards"), event(past.until, "node1 is back"),
              event(past.from, "node1 went silent"), event(past.from.addSecs(-1), "before")});

@@ -233,6 +233,24 @@ private slots:
         QVERIFY(keys && !keys->isEmpty());
     }
 
+    void aSeekRestartsTheMonitor()
+    {
+        const QTemporaryDir folder;
+        const QString name = folder.filePath(QStringLiteral("a.binrec"));
+        QVERIFY(writeMinute(name));
+        ReplaySession session(name);
+        session.open();
+        QTRY_VERIFY_WITH_TIMEOUT(session.monitor(), 30'000);
+        ClusterMonitor &monitor = *session.monitor();
+        session.replay()->advance(30s);
+        QCOMPARE(monitor.view().snapshot, session.replay()->store().current());
+        monitor.update(monitor.view().snapshot, {Event()});
+        QVERIFY(!monitor.past().log.events().isEmpty());
+        session.replay()->seek(10s);
+        QVERIFY(monitor.past().log.events().isEmpty());
+        QCOMPARE(monitor.view().snapshot, session.replay()->store().current());
+    }
+
     void whatIsNoRecordingIsRefused_data()
     {
         QTest::addColumn<QByteArray>("content");

@@ -6,6 +6,7 @@
 #include "core/config/settings.h"
 #include "core/model/health.h"
 #include "core/plan/verbs.h"
+#include "core/session/historykeeper.h"
 #include "core/store/confhistory.h"
 #include "core/store/historyfile.h"
 #include "core/store/journal.h"
@@ -112,6 +113,12 @@ private slots:
         QVERIFY(history.series().value().contains(key));
         QVERIFY(!history.chunks(key, 0, 0, 1LL << 32).value().isEmpty());
         QVERIFY(history.past(0)); // that release kept none
+    }
+
+    void aHistoryWithoutEventsCanBeReadWithoutUpgradingIt()
+    {
+        const Expected<Past> past = readStoredPast(copyOf(u"history.db"_s), 0).result();
+        QVERIFY(past && past->notes.isEmpty());
     }
 
     void aRecording()

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/timeline/pastnotes.h"
+#include "core/monitor/pastnotes.h"
 
 #include "core/base/messagejson.h"
 
@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace Gui
+namespace Core
 {
 namespace
 {
@@ -18,9 +18,9 @@ const QString openedNote = u"opened"_s;
 const QString laneNote = u"lane"_s;
 const QString eventNote = u"event"_s;
 const QString incidentNote = u"incident"_s;
-const QString homeNote = Core::PastNote::lasting;
+const QString homeNote = PastNote::lasting;
 
-// Words of the file, in the order of their enumerations.
+// Stored values, in the order of their enumerations.
 const QStringList toneWords{u"neutral"_s, u"ok"_s, u"warning"_s, u"bad"_s, u"unknown"_s};
 const QStringList subjectWords{u"nothing"_s,  u"machine"_s, u"guest"_s,
                                u"resource"_s, u"link"_s,    u"verdict"_s};
@@ -35,95 +35,95 @@ template <typename Enum> Enum valueOf(const QStringList &words, const QJsonValue
     return at < 0 ? other : Enum(at);
 }
 
-QJsonObject laneJson(const Turn &turn)
+QJsonObject laneJson(const LaneChange &change)
 {
-    return {{u"kind"_s, subjectWords.value(int(turn.subject.kind))},
-            {u"id"_s, turn.subject.id},
-            {u"title"_s, turn.title},
-            {u"tone"_s, toneWords.value(int(turn.span.tone))}};
+    return {{u"kind"_s, subjectWords.value(int(change.subject.kind))},
+            {u"id"_s, change.subject.id},
+            {u"title"_s, change.title},
+            {u"tone"_s, toneWords.value(int(change.span.tone))}};
 }
 
-QJsonObject eventJson(const Core::Event &event)
+QJsonObject eventJson(const Event &event)
 {
     return {{u"kind"_s, eventWords.value(int(event.kind))},
             {u"severity"_s, verdictWords.value(int(event.severity))},
             {u"machine"_s, event.machine.text()},
             {u"subject"_s, event.subject},
-            {u"text"_s, Core::toJson(event.text)}};
+            {u"text"_s, toJson(event.text)}};
 }
 
-Core::Event eventFrom(const QJsonObject &json)
+Event eventFrom(const QJsonObject &json)
 {
-    Core::Event event;
-    event.kind = valueOf(eventWords, json[u"kind"_s], Core::EventKind::Contact);
-    event.severity = valueOf(verdictWords, json[u"severity"_s], Core::VerdictState::Unknown);
-    event.machine = Core::NodeName(json[u"machine"_s].toString());
+    Event event;
+    event.kind = valueOf(eventWords, json[u"kind"_s], EventKind::Contact);
+    event.severity = valueOf(verdictWords, json[u"severity"_s], VerdictState::Unknown);
+    event.machine = NodeName(json[u"machine"_s].toString());
     event.subject = json[u"subject"_s].toString();
-    event.text = Core::messageFrom(json[u"text"_s].toObject());
+    event.text = messageFrom(json[u"text"_s].toObject());
     return event;
 }
 
-QDateTime momentOf(qint64 ms)
+QDateTime timeFrom(qint64 ms)
 {
     return QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC);
 }
 
 // Null stands for none.
-QDateTime momentOf(const QJsonValue &ms)
+QDateTime timeFrom(const QJsonValue &ms)
 {
-    return ms.isDouble() ? momentOf(ms.toInteger()) : QDateTime();
+    return ms.isDouble() ? timeFrom(ms.toInteger()) : QDateTime();
 }
 
-QJsonValue momentJson(const QDateTime &moment)
+QJsonValue timeJson(const QDateTime &moment)
 {
     return moment.isValid() ? QJsonValue(moment.toMSecsSinceEpoch()) : QJsonValue();
 }
 
-QJsonArray outagesJson(const QList<Core::GuestOutage> &outages)
+QJsonArray outagesJson(const QList<GuestOutage> &outages)
 {
     QJsonArray all;
-    for (const Core::GuestOutage &one : outages)
+    for (const GuestOutage &one : outages)
         all << QJsonObject{{u"guest"_s, one.guest},
-                           {u"from"_s, momentJson(one.from)},
-                           {u"until"_s, momentJson(one.until)},
+                           {u"from"_s, timeJson(one.from)},
+                           {u"until"_s, timeJson(one.until)},
                            {u"name"_s, one.name.text()}};
     return all;
 }
 
-Core::PastIncident incidentFrom(const QJsonObject &json)
+PastIncident incidentFrom(const QJsonObject &json)
 {
-    Core::PastIncident incident;
-    incident.from = momentOf(json[u"from"_s]);
-    incident.until = momentOf(json[u"until"_s]);
-    incident.gravest.what = Core::messageFrom(json[u"what"_s].toObject());
+    PastIncident incident;
+    incident.from = timeFrom(json[u"from"_s]);
+    incident.until = timeFrom(json[u"until"_s]);
+    incident.gravest.what = messageFrom(json[u"what"_s].toObject());
     incident.read = json[u"read"_s].toBool();
     for (const QJsonValue one : json[u"outages"_s].toArray())
-        incident.outages << Core::GuestOutage{one[u"guest"_s].toInt(), momentOf(one[u"from"_s]),
-                                              momentOf(one[u"until"_s]),
-                                              Core::VmName(one[u"name"_s].toString())};
+        incident.outages << GuestOutage{one[u"guest"_s].toInt(), timeFrom(one[u"from"_s]),
+                                        timeFrom(one[u"until"_s]),
+                                        VmName(one[u"name"_s].toString())};
     return incident;
 }
 
-// It is written again when it was read.
-void take(QList<Core::PastIncident> &incidents, const Core::PastIncident &incident)
+// An incident is stored again when it changes; the last note wins.
+void take(QList<PastIncident> &incidents, const PastIncident &incident)
 {
     if (!incidents.isEmpty() && incidents.last().from == incident.from)
         incidents.removeLast();
     incidents << incident;
 }
 
-void take(QMap<int, Core::GuestHome> &homes, const QJsonObject &json)
+void take(QMap<int, GuestHome> &homes, const QJsonObject &json)
 {
     homes[json[u"guest"_s].toInt()]
-        = {Core::NodeName(json[u"node"_s].toString()), Core::NodeName(json[u"now"_s].toString()),
-           momentOf(json[u"since"_s])};
+        = {NodeName(json[u"node"_s].toString()), NodeName(json[u"now"_s].toString()),
+           timeFrom(json[u"since"_s])};
 }
 
 // Lanes as they are put together, note by note.
 class PastLanes
 {
 public:
-    void turn(const Core::PastNote &note)
+    void turn(const PastNote &note)
     {
         const Subject subject{valueOf(subjectWords, note.what[u"kind"_s], SubjectKind::Nothing),
                               note.what[u"id"_s].toString()};
@@ -145,70 +145,71 @@ private:
     static void add(Lane &lane, qint64 at, Tone tone)
     {
         if (lane.spans.isEmpty() || lane.spans.last().tone != tone)
-            lane.spans << Span{momentOf(at), tone};
+            lane.spans << Span{timeFrom(at), tone};
     }
 };
 
-// When somebody last looked before that moment, ms.
-qint64 watchedUntil(const Core::Past &past, qint64 before, qint64 lastNote)
+// When the cluster was last observed before `before`, in ms. A period that is still open at that
+// time belongs to a session that handed the history over.
+qint64 watchedUntil(const Past &past, qint64 before, qint64 lastNote)
 {
     qint64 until = lastNote;
-    for (const Core::Watched &watched : past.watched) {
-        if (watched.to * 1000 < before)
-            until = std::max(until, watched.to * 1000);
+    for (const Watched &watched : past.watched) {
+        if (watched.to * 1000 < before || watched.from < before / 1000)
+            until = std::max(until, std::min(watched.to * 1000, before));
     }
     return until;
 }
 } // namespace
 
-Core::PastNote PastNotes::opened(const QDateTime &at)
+PastNote PastNotes::opened(const QDateTime &at)
 {
     return {at.toMSecsSinceEpoch(), openedNote, {}};
 }
 
-Core::PastNote PastNotes::of(const Turn &turn)
+PastNote PastNotes::of(const LaneChange &change)
 {
-    return {turn.span.from.toMSecsSinceEpoch(), laneNote, laneJson(turn)};
+    return {change.span.from.toMSecsSinceEpoch(), laneNote, laneJson(change)};
 }
 
-Core::PastNote PastNotes::of(const TimedEvent &event)
+PastNote PastNotes::of(const TimedEvent &event)
 {
     return {event.at.toMSecsSinceEpoch(), eventNote, eventJson(event.event)};
 }
 
-Core::PastNote PastNotes::of(const Core::PastIncident &incident)
+PastNote PastNotes::of(const PastIncident &incident)
 {
     return {incident.until.toMSecsSinceEpoch(),
             incidentNote,
-            {{u"from"_s, momentJson(incident.from)},
-             {u"until"_s, momentJson(incident.until)},
-             {u"what"_s, Core::toJson(incident.gravest.what)},
+            {{u"from"_s, timeJson(incident.from)},
+             {u"until"_s, timeJson(incident.until)},
+             {u"what"_s, toJson(incident.gravest.what)},
              {u"read"_s, incident.read},
              {u"outages"_s, outagesJson(incident.outages)}}};
 }
 
-Core::PastNote PastNotes::of(int guest, const Core::GuestHome &home)
+PastNote PastNotes::of(int guest, const GuestHome &home)
 {
     return {home.since.toMSecsSinceEpoch(),
             homeNote,
             {{u"guest"_s, guest},
              {u"node"_s, home.node.text()},
              {u"now"_s, home.now.text()},
-             {u"since"_s, momentJson(home.since)}}};
+             {u"since"_s, timeJson(home.since)}}};
 }
 
-BroughtBack broughtBack(const Core::Past &past, const QDateTime &opened)
+RestoredPast restoredPast(const Past &past, const QDateTime &opened)
 {
     PastLanes lanes;
-    BroughtBack back;
+    RestoredPast back;
     qint64 last = 0;
-    for (const Core::PastNote &note : past.notes) {
+    for (const PastNote &note : past.notes) {
         if (note.subject == openedNote)
             lanes.end(watchedUntil(past, note.at, last));
         else if (note.subject == laneNote)
             lanes.turn(note);
         else if (note.subject == eventNote)
-            back.events.prepend({0, momentOf(note.at), eventFrom(note.what)});
+            back.events.prepend({0, timeFrom(note.at), eventFrom(note.what)});
         else if (note.subject == incidentNote)
             take(back.incidents, incidentFrom(note.what));
         else if (note.subject == homeNote)
@@ -219,4 +220,4 @@ BroughtBack broughtBack(const Core::Past &past, const QDateTime &opened)
     back.lanes = lanes.lanes;
     return back;
 }
-} // namespace Gui
+} // namespace Core

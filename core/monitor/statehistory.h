@@ -3,15 +3,15 @@
 #pragma once
 
 #include "core/model/incidentbook.h"
-#include "gui/base/clusterview.h"
-#include "gui/base/statusstyle.h"
-#include "gui/base/subject.h"
+#include "core/monitor/clusterview.h"
+#include "core/monitor/subject.h"
+#include "core/monitor/tone.h"
 
 #include <utility>
 
-namespace Gui
+namespace Core
 {
-// How one thing stood from `from` until the next span, or until now.
+// A state that lasts from `from` until the next span, or until now.
 struct Span {
     QDateTime from; // UTC
     Tone tone = Tone::Unknown;
@@ -22,28 +22,28 @@ struct Lane {
     QString title;
     QList<Span> spans; // oldest first
 };
-struct Turn { // a new span of a lane
+struct LaneChange { // a new span of a lane
     Subject subject;
     QString title;
     Span span;
 };
 
-// The states of nodes, DRBD resources and guests. A value of plain data: fed with each publication,
-// painted by the timeline. A guest that nobody wants to run has no lane until it did.
+// The states of nodes, DRBD resources and guests over time, one lane each. A stopped guest that is
+// not under HA gets a lane once it has run.
 class StateHistory
 {
 public:
-    static constexpr int spansKept = 2000; // a lane; the oldest fall off
+    static constexpr int spansKept = 2000; // per lane; the oldest are dropped
 
     void record(const ClusterView &view, const QDateTime &at);
-    // What a console before this one saw, for the lanes that there are now and for others.
+    // Prepends lanes from the stored history.
     void bringBack(const QList<Lane> &older);
-    // A guest that nobody saw while its node was lost was down, as it turned out.
-    void amend(const Core::PastIncident &over);
+    // Marks the unknown spans of guests as down where the incident proves an outage.
+    void amend(const PastIncident &over);
     void clear();
     const QList<Lane> &lanes() const { return m_lanes; }
-    QList<Turn> takeTurns() { return std::exchange(m_turns, {}); } // since the last call
-    quint64 revision() const { return m_revision; } // grows when a lane comes, goes or turns
+    QList<LaneChange> takeChanges() { return std::exchange(m_changes, {}); } // since the last call
+    quint64 revision() const { return m_revision; } // increases with every change
 
 private:
     void forgetRenamed(const ClusterView &view);
@@ -53,7 +53,7 @@ private:
     void note(const Subject &subject, const QString &title, Tone tone, const QDateTime &at);
 
     QList<Lane> m_lanes;
-    QList<Turn> m_turns;
+    QList<LaneChange> m_changes;
     quint64 m_revision = 0;
 };
-} // namespace Gui
+} // namespace Core

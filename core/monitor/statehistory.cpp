@@ -1,25 +1,23 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/timeline/statehistory.h"
-
-#include "gui/inspector/cardfacts.h"
+#include "core/monitor/statehistory.h"
 
 #include <algorithm>
 
-namespace Gui
+namespace Core
 {
 namespace
 {
-int rank(const Subject &subject)
+int laneOrder(const Subject &subject)
 {
     return subject.kind == SubjectKind::Machine ? 0 : subject.kind == SubjectKind::Resource ? 1 : 2;
 }
 } // namespace
 
-// /proc/drbd knows minors only: a resource is "drbd1" until drbdadm told its name.
+// /proc/drbd knows minors only: a resource is "drbd1" until drbdadm reports its name.
 void StateHistory::forgetRenamed(const ClusterView &view)
 {
-    for (const Core::ReplicationView &resource : view.replication) {
+    for (const ReplicationView &resource : view.replication) {
         const QString numbered = QStringLiteral("drbd%1").arg(resource.minor);
         if (resource.name.text() != numbered)
             m_revision += quint64(m_lanes.removeIf([&](const Lane &lane) {
@@ -28,22 +26,22 @@ void StateHistory::forgetRenamed(const ClusterView &view)
     }
 }
 
-// What nobody speaks of any more does not go on as it was.
+// A guest or resource that is no longer reported becomes unknown.
 void StateHistory::endSilent(const ClusterView &view, const QDateTime &at)
 {
     for (const Lane &lane : QList<Lane>(m_lanes)) {
         const Subject &subject = lane.subject;
-        const bool gone = (subject.kind == SubjectKind::Resource
-                           && !resourceOf(view, Core::ResourceName(subject.id)))
+        const bool gone
+            = (subject.kind == SubjectKind::Resource && !resourceOf(view, ResourceName(subject.id)))
             || (subject.kind == SubjectKind::Guest && !guestOf(view, subject.id.toInt()));
         if (gone)
             note(subject, lane.title, Tone::Unknown, at);
     }
 }
 
-void StateHistory::amend(const Core::PastIncident &over)
+void StateHistory::amend(const PastIncident &over)
 {
-    for (const Core::GuestOutage &outage : over.outages) {
+    for (const GuestOutage &outage : over.outages) {
         const QDateTime until = outage.until.isValid() ? outage.until : over.until;
         const auto lane = find(guestSubject(outage.guest));
         if (lane == m_lanes.end())
@@ -65,18 +63,18 @@ void StateHistory::clear()
 void StateHistory::record(const ClusterView &view, const QDateTime &at)
 {
     forgetRenamed(view);
-    for (const Core::Machine &machine : view.snapshot->machines) {
-        if (machine.kind == Core::MachineKind::Node)
+    for (const Machine &machine : view.snapshot->machines) {
+        if (machine.kind == MachineKind::Node)
             note(machineSubject(machine.name), machine.name.text(),
-                 toneOf(Core::stateOf(machine, *view.snapshot)), at);
+                 toneOf(stateOf(machine, *view.snapshot)), at);
     }
-    for (const Core::ReplicationView &resource : view.replication)
+    for (const ReplicationView &resource : view.replication)
         note(resourceSubject(resource.name), resource.name.text(), toneOf(resource.state), at);
-    for (const Core::GuestView &guest : view.guests) {
+    for (const GuestView &guest : view.guests) {
         const Subject subject = guestSubject(guest.id);
         const Tone tone = guestTone(guest);
         if (guest.highlyAvailable || tone != Tone::Neutral || find(subject) != m_lanes.end())
-            note(subject, Core::shortGuestName(guest.id, guest.name), tone, at);
+            note(subject, shortGuestName(guest.id, guest.name), tone, at);
     }
     endSilent(view, at);
 }
@@ -90,9 +88,10 @@ Lane &StateHistory::laneOf(const Subject &subject, const QString &title)
 {
     if (const auto lane = find(subject); lane != m_lanes.end())
         return *lane;
-    // machines, then resources, then guests, whatever was told first
+    // machines, then resources, then guests, whatever the order of arrival
     const auto before = std::find_if(m_lanes.begin(), m_lanes.end(), [&](const Lane &known) {
-        return std::pair(rank(subject), title) < std::pair(rank(known.subject), known.title);
+        return std::pair(laneOrder(subject), title)
+            < std::pair(laneOrder(known.subject), known.title);
     });
     return *m_lanes.insert(before, Lane{subject, title, {}});
 }
@@ -105,7 +104,7 @@ void StateHistory::note(const Subject &subject, const QString &title, Tone tone,
         return;
     ++m_revision;
     lane.spans << Span{at, tone};
-    m_turns << Turn{subject, title, lane.spans.last()};
+    m_changes << LaneChange{subject, title, lane.spans.last()};
     if (lane.spans.size() > spansKept)
         lane.spans.removeFirst();
 }
@@ -120,4 +119,4 @@ void StateHistory::bringBack(const QList<Lane> &older)
     }
     ++m_revision;
 }
-} // namespace Gui
+} // namespace Core

@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/base/eventlog.h"
+#include "core/monitor/eventlog.h"
 
 #include <algorithm>
 
-namespace Gui
+namespace Core
 {
-void EventLog::add(const QList<Core::Event> &events, const QDateTime &at)
+void EventLog::add(const QList<Event> &events, const QDateTime &at)
 {
-    for (const Core::Event &event : events)
+    for (const Event &event : events)
         m_events.prepend({m_next++, at, event});
     if (m_events.size() > capacity)
         m_events.resize(capacity);
@@ -29,4 +29,4 @@ qsizetype EventLog::sinceOpened() const
     return std::count_if(m_events.cbegin(), m_events.cend(),
                          [](const TimedEvent &event) { return event.number >= first; });
 }
-} // namespace Gui
+} // namespace Core

@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/clustermonitor.h"
+
+#include "core/collect/snapshotstore.h"
+#include "core/model/designrisks.h"
+#include "core/model/nextfailure.h"
+#include "core/monitor/pastnotes.h"
+#include "core/monitor/pastrecorder.h"
+
+#include <utility>
+
+namespace Core
+{
+ClusterMonitor::ClusterMonitor(const SnapshotStore &store, const Clock &clock)
+    : ClusterMonitor(
+        store.current(), [&clock] { return clock.now(); }, store.ages())
+{
+    connect(&store, &SnapshotStore::published, this, &ClusterMonitor::update);
+}
+
+ClusterMonitor::ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime()> now, AgeOf age)
+    : m_now(std::move(now)), m_age(std::move(age)), m_opened(m_now())
+{
+    update(first, {});
+}
+
+ClusterMonitor::~ClusterMonitor() = default;
+
+std::optional<Incident> ClusterMonitor::incident() const
+{
+    return incidentOf(*m_view.snapshot, m_now());
+}
+
+void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &events)
+{
+    if (events.isEmpty() && m_view.snapshot && sameButCounters(*m_view.snapshot, *snapshot)) {
+        m_view.snapshot = snapshot; // readers poll it for ages and counters
+        storeChanges();
+        return;
+    }
+    const QDateTime now = m_now();
+    m_view = viewOf(snapshot, m_age);
+    m_past.homes.record(m_view.guests, now);
+    m_view.homes = m_past.homes.all();
+    m_past.lanes.record(m_view, now);
+    m_past.log.add(events, now);
+    if (m_past.incidents.record(*snapshot, now)) {
+        const PastIncident &ended = m_past.incidents.incidents().last();
+        m_past.lanes.amend(ended);
+        Event summary;
+        summary.kind = EventKind::Service;
+        summary.severity = VerdictState::Ok;
+        summary.text = summaryOf(ended);
+        m_past.log.add({summary}, now);
+    }
+    storeChanges();
+    emit changed(events);
+}
+
+void ClusterMonitor::restart(const SnapshotPtr &snapshot)
+{
+    m_past.log.clear();
+    m_past.lanes.clear();
+    m_past.incidents = {};
+    m_past.homes = {};
+    m_view = {};
+    update(snapshot, {});
+}
+
+void ClusterMonitor::refreshAges()
+{
+    Health &health = m_view.health;
+    health.nextFailure
+        = nextFailureVerdict(health.failures, m_age, openRiskCount(health.designRisks));
+}
+
+void ClusterMonitor::markIncidentRead()
+{
+    m_past.incidents.markRead();
+    storeChanges();
+}
+
+void ClusterMonitor::recordTo(History *history)
+{
+    m_recorder.reset();
+    if (!history)
+        return;
+    m_recorder = std::make_unique<PastRecorder>(*history, m_past, m_opened, m_now);
+    connect(m_recorder.get(), &PastRecorder::loaded, this, &ClusterMonitor::restore);
+    storeChanges();
+}
+
+void ClusterMonitor::restore(Past stored)
+{
+    // This session has its own record of the time since it was opened.
+    const qint64 opened = m_opened.toMSecsSinceEpoch();
+    const qint64 now = m_now().toMSecsSinceEpoch();
+    stored.notes.removeIf([&](const PastNote &note) {
+        return note.at > opened && note.at <= now && note.subject != PastNote::lasting;
+    });
+    const RestoredPast restored = restoredPast(stored, m_opened);
+    if (!std::exchange(m_restored, true)) {
+        m_past.lanes.bringBack(restored.lanes);
+        m_past.log.bringBack(restored.events);
+        m_past.incidents.bringBack(restored.incidents);
+        for (const PastIncident &incident : restored.incidents)
+            m_past.lanes.amend(incident);
+    }
+    m_past.homes.bringBack(restored.homes);
+    m_view.homes = m_past.homes.all();
+    emit changed({});
+}
+
+void ClusterMonitor::storeChanges()
+{
+    if (m_recorder) {
+        m_recorder->writeChanges();
+        return;
+    }
+    // Discarded so that they do not pile up; a new recorder catches up from the past itself.
+    m_past.lanes.takeChanges();
+    m_past.incidents.takeChanges();
+}
+} // namespace Core

@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/monitor/clusterpast.h"
+#include "core/monitor/clusterview.h"
+
+#include <QObject>
+
+#include <functional>
+#include <memory>
+#include <optional>
+
+namespace Core
+{
+class Clock;
+class History;
+class PastRecorder;
+class SnapshotStore;
+struct Past;
+
+// Turns the snapshots of one cluster into its current view and its history of events, incidents and
+// states. A session owns it; the window, binomectl and the diagnostic bundle read it. Main thread.
+class ClusterMonitor : public QObject
+{
+    Q_OBJECT
+public:
+    // Follows the store. Both outlive the monitor.
+    ClusterMonitor(const SnapshotStore &store, const Clock &clock);
+    // For snapshots that are passed to update(). `now` returns UTC.
+    ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime()> now, AgeOf age);
+    ~ClusterMonitor() override;
+
+    // These references stay valid as long as the monitor.
+    const ClusterView &view() const { return m_view; }
+    const ClusterPast &past() const { return m_past; }
+    std::optional<Incident> incident() const; // the one in progress
+
+    void update(const SnapshotPtr &snapshot, const QList<Event> &events);
+    void restart(const SnapshotPtr &snapshot); // forgets the past, after a seek in a recording
+    void refreshAges(); // re-evaluates the Failover verdict, which depends on the age of facts
+    void markIncidentRead();
+
+    // Restores the past from an open history, then stores every change there. Null stops that,
+    // and is required before the history is destroyed.
+    void recordTo(History *history);
+    void restore(Past stored); // adds the past of other sessions
+
+signals:
+    // Not emitted when only counters changed. `events` are those of the new snapshot.
+    void changed(const QList<Core::Event> &events);
+
+private:
+    void storeChanges();
+
+    const std::function<QDateTime()> m_now;
+    const AgeOf m_age;
+    const QDateTime m_opened;
+    ClusterView m_view;
+    ClusterPast m_past;
+    std::unique_ptr<PastRecorder> m_recorder;
+    bool m_restored = false;
+};
+} // namespace Core

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/paths.h"
+#include "tests/lab/ctlrun.h"
+#include "tests/lab/openlab.h"
+#include "tests/place.h"
+#include "tests/testmain.h"
+
+#include <QSignalSpy>
+
+#include <algorithm>
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+Past storedPast()
+{
+    return readStoredPast(stateFolder() + u"/history/lab.db"_s, 0).result().value_or(Past());
+}
+
+bool isStored(const QString &subject)
+{
+    return std::ranges::count(storedPast().notes, subject, &PastNote::subject) > 0;
+}
+
+QByteArray timelineIn(const QString &bundle)
+{
+    QProcess python;
+    python.start(u"python3"_s,
+                 {u"-c"_s,
+                  u"import sys, zipfile\n"
+                  "z = zipfile.ZipFile(sys.argv[1])\n"
+                  "name = next(n for n in z.namelist() if n.endswith('timeline.txt'))\n"
+                  "sys.stdout.buffer.write(z.read(name))"_s,
+                  bundle});
+    python.waitForFinished(30'000);
+    return python.readAllStandardOutput();
+}
+} // namespace
+
+// The history that `binomectl status --watch` records while no window is open.
+class TstLabWatch : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aFailoverIsShownAfterwardsByTheBundleAndTheWindow();
+};
+
+void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.said().constData());
+    const QString profile = lab.folder() + u"/profile.json"_s;
+    QProcess watch;
+    watch.start(program("binomectl"), {u"status"_s, profile, u"--watch"_s});
+    QVERIFY(OpenLab::within([&] { return watch.canReadLine(); }));
+    QVERIFY2(lab.lab({u"kill"_s, u"node1"_s}), lab.said().constData());
+    QVERIFY(OpenLab::labSays([] { return isStored(u"incident"_s); }));
+    watch.kill(); // it has no chance to flush anything
+    QVERIFY(watch.waitForFinished());
+    const QList<PastNote> recorded = storedPast().notes;
+
+    const QString bundle = lab.folder() + u"/bundle.zip"_s;
+    ENDED(ctl({u"bundle"_s, profile, bundle}), 0);
+    QVERIFY(ctl({u"status"_s, profile}).out.contains("node1"));
+    QVERIFY2(storedPast().notes == recorded, "a one-shot command changed the history");
+
+    QVERIFY(lab.open());
+    const QSignalSpy failed(&lab.session(), &Session::historyFailed);
+    lab.session().keepHistory(); // as the window does
+    const ClusterPast &past = lab.session().monitor().past();
+    QVERIFY(OpenLab::within([&] { return !past.incidents.incidents().isEmpty(); }));
+    QVERIFY(failed.isEmpty());
+    const PastIncident incident = past.incidents.incidents().first();
+    QVERIFY(incident.until.isValid() && !incident.read && !incident.outages.isEmpty());
+    const auto lane = std::ranges::find(past.lanes.lanes(), machineSubject(NodeName(u"node1"_s)),
+                                        &Lane::subject);
+    QVERIFY(lane != past.lanes.lanes().end());
+    QVERIFY(std::ranges::count(lane->spans, Tone::Bad, &Span::tone) > 0);
+
+    const QByteArray timeline = timelineIn(bundle);
+    bool lostNode1 = false;
+    for (const TimedEvent &timed : past.log.events()) {
+        if (!EventLog::isOfBefore(timed))
+            continue;
+        const Event &event = timed.event;
+        lostNode1 = lostNode1 || (event.kind == EventKind::Membership && event.subject == u"node1");
+        QVERIFY2(timeline.contains(logText(event.text).toUtf8()), timeline.constData());
+    }
+    QVERIFY(lostNode1);
+}
+
+BINOME_TEST(TstLabWatch)
+#include "tst_labwatch.moc"
