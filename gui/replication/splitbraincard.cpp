@@ -53,7 +53,7 @@ SplitBrainCard::SplitBrainCard(const Theme &theme, const Core::SplitBrain &split
         setLayout(inColumn({head(theme, split), m_proposal, sides(), m_saving}, 8, margins));
     } else {
         setLayout(inColumn({head(theme, split), m_proposal,
-                            textLabel(tr("Discarding changes is no answer to it."), "muted")},
+                            textLabel(tr("Discarding a side does not fix this."), "muted")},
                            8, margins));
     }
     connect(m_choice, &QButtonGroup::idToggled, this, [this](int, bool on) {
@@ -86,7 +86,7 @@ QLayout *SplitBrainCard::sides()
         const QString node = m_split.sides[i].node.text();
         const int other = int(m_split.sides.size()) - 1 - i;
         const QString victim = m_split.sides[other].node.text();
-        auto *radio = new QRadioButton(tr("Keep %1, discard %2").arg(node, victim));
+        auto *radio = new QRadioButton(SplitBrainWords::choice(m_split, m_split.sides[other].node));
         radio->setObjectName(QStringLiteral("discard/%1/%2").arg(m_split.resource.text(), victim));
         m_choice->addButton(radio, other);
         grid->addWidget(radio, 0, i + 1);
@@ -165,7 +165,7 @@ void SplitBrainCard::choose(const Core::NodeName &victim)
     }
 }
 
-// Which column is which: in the night one thinks of what is kept.
+// Marks each column, so that the kept side cannot be mistaken.
 void SplitBrainCard::update()
 {
     const Core::SplitSide *side = chosenSide();

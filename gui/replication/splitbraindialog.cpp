@@ -15,6 +15,7 @@
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QTimer>
+#include <QToolButton>
 
 namespace Gui
 {
@@ -187,6 +188,16 @@ void SplitBrainDialog::addEvidence(QVBoxLayout &box, const Core::SplitBrain &spl
             in->addWidget(textLabel(tr("Written on %1 since the split: %2")
                                         .arg(side.node.text(), SplitBrainWords::changed(side))));
     }
+    if (!split.apart.evidence.isEmpty())
+        addRawEvidence(*in, split);
+}
+
+// Folded, because it is mostly hexadecimal generation identifiers.
+void SplitBrainDialog::addRawEvidence(QVBoxLayout &card, const Core::SplitBrain &split)
+{
+    auto *output = new QWidget;
+    QVBoxLayout *in = inColumn({});
+    output->setLayout(in);
     for (const Core::EvidenceRef &ref : split.apart.evidence) {
         const QStringList lines
             = quotedLines(ref, m_source).split(u'\n', Qt::SkipEmptyParts).mid(0, quotedShown);
@@ -194,6 +205,21 @@ void SplitBrainDialog::addEvidence(QVBoxLayout &box, const Core::SplitBrain &spl
             in->addWidget(quotedLabel(lines.join(u'\n'), m_theme));
         in->addWidget(textLabel(sourceLine(ref, m_source), "muted"));
     }
+    QToolButton *fold = linkButton();
+    fold->setObjectName(QStringLiteral("evidence/") + split.resource.text());
+    card.addWidget(fold, 0, Qt::AlignLeft);
+    card.addWidget(output);
+    const auto apply = [this, fold, output, resource = split.resource] {
+        const bool unfolded = m_unfolded.contains(resource);
+        output->setVisible(unfolded);
+        fold->setText(unfolded ? tr("Hide command output") : tr("Show command output"));
+    };
+    apply();
+    connect(fold, &QToolButton::clicked, this, [this, apply, resource = split.resource] {
+        if (!m_unfolded.remove(resource))
+            m_unfolded.insert(resource);
+        apply();
+    });
 }
 
 void SplitBrainDialog::addChoice(QVBoxLayout &box, const Core::SplitBrain &split)
@@ -235,7 +261,8 @@ void SplitBrainDialog::addRepair(QVBoxLayout &box, const Core::RepairRequest &re
     connect(plan, &QPushButton::clicked, this, [this, request] { emit repairWanted(request); });
     addCard(box,
             {textLabel(request.resource.text(), "title"),
-             textLabel(tr("Discard the changes of %1").arg(request.victim.text())),
+             textLabel(SplitBrainWords::choice(
+                 split != m_splits.cend() ? *split : Core::SplitBrain(), request.victim)),
              m_progress[request.resource],
              {plan, 0, Qt::AlignLeft}});
 }
@@ -280,7 +307,8 @@ void SplitBrainDialog::retranslate()
                              : tr("All resources are connected. These items need a decision."));
     } else if (page() == Evidence) {
         m_title->setText(tr("1. Is it a split brain?"));
-        m_intro->setText(tr("The evidence from the nodes."));
+        m_intro->setText(tr(
+            "In a split brain, both nodes have changed their copy while they were disconnected."));
     } else if (page() == Choice) {
         m_title->setText(tr("2. Which side do you keep?"));
         m_intro->setText(tr("The other side is saved to files first, then overwritten."));

@@ -12,6 +12,7 @@
 
 #include <QDialog>
 #include <QMap>
+#include <QSet>
 
 class QLabel;
 class QPushButton;
@@ -50,6 +51,7 @@ private:
     void refill();
     void retranslate();
     void addEvidence(QVBoxLayout &box, const Core::SplitBrain &split);
+    void addRawEvidence(QVBoxLayout &card, const Core::SplitBrain &split);
     void addChoice(QVBoxLayout &box, const Core::SplitBrain &split);
     void addRepair(QVBoxLayout &box, const Core::RepairRequest &request);
     void addFollowUp(QVBoxLayout &box);
@@ -69,6 +71,7 @@ private:
     RepairFollowUp::Items m_followUp;
     // By resource, what was chosen; kept after its sides are together again.
     QMap<Core::ResourceName, Core::RepairRequest> m_requests;
+    QSet<Core::ResourceName> m_unfolded; // whose raw evidence is shown
     QList<SplitBrainCard *> m_cards;
     QMap<Core::ResourceName, QLabel *> m_progress; // on the last page
     QLabel *m_title;

@@ -25,13 +25,13 @@ Judged verdict(const Core::Apart &apart)
 {
     switch (apart.kind) {
     case Core::ApartKind::Unknown:
-        return {Text::tr("Not known yet whether this is a split brain"), Tone::Unknown};
+        return {Text::tr("Cause unknown"), Tone::Unknown};
     case Core::ApartKind::SplitBrain:
-        return {Text::tr("Split brain, proven"), Tone::Bad};
+        return {Text::tr("Split brain confirmed"), Tone::Bad};
     case Core::ApartKind::SecretMismatch:
         return {Text::tr("No split brain: the shared secrets differ"), Tone::Warning};
     case Core::ApartKind::UnrelatedData:
-        return {Text::tr("No split brain: the two copies have nothing in common"), Tone::Warning};
+        return {Text::tr("No split brain: the copies hold unrelated data"), Tone::Warning};
     case Core::ApartKind::Disconnected:
         return {apart.by.isEmpty()
                     ? Text::tr("No split brain: disconnected by an administrator")
@@ -47,21 +47,22 @@ Judged verdict(const Core::Apart &apart)
 QString since(const Core::Apart &apart, const ClusterSource &source)
 {
     if (!apart.since.isValid())
-        return Text::tr("Apart since when is not known");
+        return Text::tr("Time of disconnection unknown");
     const auto ahead = source.path(apart.sinceBy).clockOffset.value_or(std::chrono::seconds(0));
     const auto seconds = std::chrono::round<std::chrono::seconds>(ahead);
-    return Text::tr("Apart since %1").arg(JournalText::when(apart.since.addSecs(-seconds.count())));
+    return Text::tr("Disconnected since %1")
+        .arg(JournalText::when(apart.since.addSecs(-seconds.count())));
 }
 
 QString changed(const Core::SplitSide &side)
 {
-    return side.state.changed ? Core::sizeText(*side.state.changed) : Text::tr("not known");
+    return side.state.changed ? Core::sizeText(*side.state.changed) : Text::tr("unknown");
 }
 
 QString state(const Core::SplitSide &side)
 {
     if (!side.answers)
-        return Text::tr("does not answer");
+        return Text::tr("unreachable");
     return QStringLiteral("%1, %2, %3")
         .arg(Core::word(side.state.connection), Core::word(side.state.role),
              Core::word(side.state.disk));
@@ -70,7 +71,7 @@ QString state(const Core::SplitSide &side)
 QString guests(const Core::SplitSide &side)
 {
     if (!side.guests)
-        return Text::tr("not known");
+        return Text::tr("unknown");
     QStringList all;
     for (const Core::SplitGuest &guest : *side.guests) {
         const QString name = Core::longGuestName(guest.id, guest.name);
@@ -89,14 +90,14 @@ QString groups(const Core::SplitBrain &split, const Core::SplitSide &side)
                     : QStringLiteral("%1 (seqno %2)").arg(group).arg(*seqno));
     }
     if (!split.use.groupsKnown)
-        return Text::tr("not known");
+        return Text::tr("unknown");
     return all.isEmpty() ? Text::tr("none") : all.join(QStringLiteral(", "));
 }
 
 QString onlyHere(const Core::SplitSide &side)
 {
     if (!side.volumes)
-        return Text::tr("not known: LVM reads no Secondary");
+        return Text::tr("unknown: LVM cannot read a Secondary");
     QStringList own;
     for (const Core::SplitVolume &volume : *side.volumes) {
         if (volume.onlyHere)
@@ -107,7 +108,7 @@ QString onlyHere(const Core::SplitSide &side)
 
 QString lastWrite(const Core::SplitSide &side)
 {
-    return side.lastWrite.isValid() ? JournalText::when(side.lastWrite) : Text::tr("not known");
+    return side.lastWrite.isValid() ? JournalText::when(side.lastWrite) : Text::tr("unknown");
 }
 
 QString volume(const Core::SplitVolume &volume)
@@ -117,7 +118,7 @@ QString volume(const Core::SplitVolume &volume)
         ids << QString::number(id);
     const QString name = volume.size.value > 0 ? sized(volume) : volume.path();
     return ids.isEmpty() ? name
-                         : Text::tr("%1, of guest %2").arg(name, ids.join(QStringLiteral(", ")));
+                         : Text::tr("%1, guest %2").arg(name, ids.join(QStringLiteral(", ")));
 }
 
 QString proposal(const Core::SplitBrain &split)
@@ -125,9 +126,18 @@ QString proposal(const Core::SplitBrain &split)
     const QString why = Core::rendered(split.why);
     if (!split.proposed)
         return why.isEmpty() ? Text::tr("No recommendation.")
-                             : Text::tr("No recommendation — %1").arg(why);
-    const QString victim = split.proposed->text();
-    return why.isEmpty() ? Text::tr("Recommended: discard the changes of %1.").arg(victim)
-                         : Text::tr("Recommended: discard the changes of %1 — %2").arg(victim, why);
+                             : Text::tr("No recommendation: %1").arg(why);
+    const QString advice = choice(split, *split.proposed);
+    return why.isEmpty() ? Text::tr("Recommended: %1.").arg(advice)
+                         : Text::tr("Recommended: %1. Reason: %2").arg(advice, why);
+}
+
+QString choice(const Core::SplitBrain &split, const Core::NodeName &victim)
+{
+    for (const Core::SplitSide &side : split.sides) {
+        if (side.node != victim)
+            return Text::tr("Keep %1, discard %2").arg(side.node.text(), victim.text());
+    }
+    return Text::tr("Discard %1").arg(victim.text());
 }
 } // namespace Gui::SplitBrainWords

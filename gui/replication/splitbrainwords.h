@@ -5,11 +5,11 @@
 #include "core/action/splitbrain/splitbrain.h"
 #include "gui/actions/actiontext.h"
 
-// What the assistant says of sides that are apart, in the language of the person.
+// Translated texts of the split-brain assistant.
 namespace Gui::SplitBrainWords
 {
 ActionText::Judged verdict(const Core::Apart &apart); // a split brain, or what it is instead
-// By the clock of the workstation, as far as the node's is known to differ.
+// Converted to the workstation's clock, if the node's offset is known.
 QString since(const Core::Apart &apart, const ClusterSource &source);
 
 QString changed(const Core::SplitSide &side);
@@ -20,4 +20,6 @@ QString onlyHere(const Core::SplitSide &side);
 QString lastWrite(const Core::SplitSide &side);
 QString volume(const Core::SplitVolume &volume); // with its size and its guests
 QString proposal(const Core::SplitBrain &split);
+// "Keep node1, discard node2": every page names the kept side first, as the banner does.
+QString choice(const Core::SplitBrain &split, const Core::NodeName &victim);
 } // namespace Gui::SplitBrainWords

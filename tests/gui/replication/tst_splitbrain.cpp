@@ -3,6 +3,7 @@
 #include "core/plan/verbs.h"
 #include "gui/actions/journaltext.h"
 #include "gui/replication/splitbraindialog.h"
+#include "gui/replication/splitbrainsaving.h"
 #include "gui/replication/splitbrainwords.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
@@ -16,6 +17,7 @@
 #include <QRadioButton>
 #include <QSignalSpy>
 #include <QTest>
+#include <QToolButton>
 #include <QTranslator>
 
 using namespace Core;
@@ -88,6 +90,9 @@ class TstSplitBrain : public QObject
     Q_OBJECT
 private slots:
     void theEvidenceIsShownAndWhatIsNoSplitBrainIsNamed();
+    void commandOutputIsFoldedAndStaysOpenOnceUnfolded();
+    void theRecommendationNamesTheKeptSideFirst();
+    void disksOfGuestsThatStayedOnTheKeptSideAreNotPreselected();
     void bothSidesStandBesideEachOther();
     void nothingIsChosenForThePerson();
     void theChoiceBecomesTheWish();
@@ -107,10 +112,43 @@ void TstSplitBrain::theEvidenceIsShownAndWhatIsNoSplitBrainIsNamed()
 {
     Open open;
     const QString text = open.allText();
-    QVERIFY2(text.contains(u"Split brain, proven"_s), qPrintable(text));
+    QVERIFY2(text.contains(u"Split brain confirmed"_s), qPrintable(text));
     QVERIFY(text.contains(u"No split brain: disconnected by an administrator on node2"_s));
-    QVERIFY(text.contains(u"dmesg on node1"_s));
-    QVERIFY(text.contains(u"Apart since"_s));
+    QVERIFY(text.contains(u"Disconnected since"_s));
+}
+
+void TstSplitBrain::commandOutputIsFoldedAndStaysOpenOnceUnfolded()
+{
+    Open open;
+    QVERIFY(!open.allText().contains(u"dmesg"_s));
+    open.dialog.findChild<QToolButton *>(u"evidence/r1"_s)->click();
+    QVERIFY(open.allText().contains(u"dmesg"_s));
+    open.dialog.showPage(SplitBrainDialog::Evidence);
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    QTRY_VERIFY(open.allText().contains(u"dmesg"_s));
+}
+
+void TstSplitBrain::theRecommendationNamesTheKeptSideFirst()
+{
+    SplitBrain split = splitBrains(SampleCluster::provenSplit()).first();
+    split.proposed = SampleCluster::node(2);
+    QVERIFY(
+        SplitBrainWords::proposal(split).startsWith(u"Recommended: Keep node1, discard node2"_s));
+}
+
+void TstSplitBrain::disksOfGuestsThatStayedOnTheKeptSideAreNotPreselected()
+{
+    const SplitVolume written{.group = u"vg"_s, .name = u"vm-103-disk-1"_s};
+    const SplitVolume untouched{.group = u"vg"_s, .name = u"vm-102-disk-1"_s};
+    const SplitSide victim{.node = SampleCluster::node(2),
+                           .volumes = QList<SplitVolume>{untouched, written},
+                           .mustSave = QList<SplitVolume>{written},
+                           .keptOnly = {untouched}};
+    SplitBrainSaving saving(r1);
+    saving.tell(&victim);
+    QVERIFY(saving.findChild<QCheckBox *>(u"save/vg/vm-103-disk-1"_s)->isChecked());
+    QVERIFY(!saving.findChild<QCheckBox *>(u"save/vg/vm-102-disk-1"_s)->isChecked());
+    QVERIFY(saving.findChild<QLabel *>(u"errorText"_s)->isHidden());
 }
 
 void TstSplitBrain::bothSidesStandBesideEachOther()
@@ -293,7 +331,7 @@ void TstSplitBrain::onlyAProvenSplitOffersAChoice()
     Open open;
     open.button(u"next"_s)->click();
     QVERIFY(!open.radio(u"discard/r2/node1"_s));
-    QTRY_VERIFY(open.allText().contains(u"Discarding changes is no answer to it."_s));
+    QTRY_VERIFY(open.allText().contains(u"Discarding a side does not fix this."_s));
 }
 
 void TstSplitBrain::aRepairedResourceIsSaid()
