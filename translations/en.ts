@@ -400,6 +400,26 @@
     </message>
 </context>
 <context>
+    <name>Gui::Curves</name>
+    <message numerus="yes">
+        <source>and %n more event(s)</source>
+        <translation>
+            <numerusform>and %n more event</numerusform>
+            <numerusform>and %n more events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::DrbdModel</name>
+    <message numerus="yes">
+        <source>%n guest(s)</source>
+        <translation>
+            <numerusform>%n guest</numerusform>
+            <numerusform>%n guests</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::ExercisePanel</name>
     <message numerus="yes">
         <source>%n thing(s) still to reach</source>
@@ -568,6 +588,23 @@
         <translation>
             <numerusform>%n more line. Use the filter to see it.</numerusform>
             <numerusform>%n more lines. Use the filter to see them.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::TablePage</name>
+    <message numerus="yes">
+        <source>%n row(s)</source>
+        <translation>
+            <numerusform>%n row</numerusform>
+            <numerusform>%n rows</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n row(s)</source>
+        <translation>
+            <numerusform>%1 of %n row</numerusform>
+            <numerusform>%1 of %n rows</numerusform>
         </translation>
     </message>
 </context>

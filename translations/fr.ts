@@ -12826,48 +12826,51 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>%1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>not known</source>
+        <source>%1 to %2</source>
+        <translation>de %1 à %2</translation>
+    </message>
+    <message>
+        <source>unknown</source>
         <translation>inconnu</translation>
     </message>
 </context>
 <context>
     <name>Gui::CurvePanel</name>
     <message>
-        <source>Width of the time axis</source>
-        <translation>Largeur de l’axe des temps</translation>
-    </message>
-    <message>
-        <source>Live</source>
-        <translation>En direct</translation>
-    </message>
-    <message>
-        <source>The axis ends now and moves on (End, or a double click on the curves)</source>
-        <translation>L’axe se termine à l’instant présent et avance (Fin, ou double clic sur les courbes)</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>Exporter…</translation>
-    </message>
-    <message>
-        <source>What is drawn</source>
-        <translation>Ce qui est tracé</translation>
-    </message>
-    <message>
-        <source>Of which resource</source>
-        <translation>De quelle ressource</translation>
-    </message>
-    <message>
-        <source>Curves</source>
-        <translation>Courbes</translation>
-    </message>
-    <message>
-        <source>Arrows pan, plus and minus zoom, End follows what happens now.</source>
-        <translation>Les flèches déplacent, plus et moins zooment, Fin suit l’instant présent.</translation>
-    </message>
-    <message>
         <source>Legend and values</source>
         <translation>Légende et valeurs</translation>
     </message>
+    <message>
+        <source>History: %1 of %2 used</source>
+        <translation>Historique : %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Left to copy</source>
+        <translation>Reste à copier</translation>
+    </message>
+    <message>
+        <source>No history is stored for this cluster.</source>
+        <translation>Aucun historique n’est conservé pour ce cluster.</translation>
+    </message>
+    <message>
+        <source>No resync rate was recorded in this time range.</source>
+        <translation>Aucun débit de resynchronisation enregistré sur cette période.</translation>
+    </message>
+    <message>
+        <source>No data in this time range. Graphs are recorded while the cluster is open.</source>
+        <translation>Aucune donnée sur cette période. Les mesures sont enregistrées tant que le cluster est ouvert.</translation>
+    </message>
+    <message>
+        <source>Graph</source>
+        <translation>Graphique</translation>
+    </message>
+    <message>
+        <source>Arrow keys pan, plus and minus zoom, End returns to the current time.</source>
+        <translation>Les flèches déplacent la vue, plus et moins zooment, Fin revient à l’instant présent.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::CurveToolbar</name>
     <message>
         <source>All interfaces</source>
         <translation>Toutes les interfaces</translation>
@@ -12877,24 +12880,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Toutes les ressources</translation>
     </message>
     <message>
-        <source>%1 to %2</source>
-        <translation>de %1 à %2</translation>
-    </message>
-    <message>
-        <source>History: %1 of %2 at most</source>
-        <translation>Historique&#xa0;: %1 sur %2 au plus</translation>
-    </message>
-    <message>
-        <source>No curves are kept of this cluster.</source>
-        <translation>Aucune courbe n’est conservée pour ce cluster.</translation>
-    </message>
-    <message>
-        <source>No resync was seen in this time.</source>
-        <translation>Aucune resynchronisation dans cet intervalle.</translation>
-    </message>
-    <message>
-        <source>Nothing is known of this time.</source>
-        <translation>Rien n’est connu de cet intervalle.</translation>
+        <source>This resync</source>
+        <translation>Copie en cours</translation>
     </message>
     <message>
         <source>1 min</source>
@@ -12924,6 +12911,30 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <source>30 d</source>
         <translation>30&#xa0;j</translation>
     </message>
+    <message>
+        <source>Time range</source>
+        <translation>Période</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>En direct</translation>
+    </message>
+    <message>
+        <source>Follow the current time (End, or double-click the graph)</source>
+        <translation>Suivre l’instant présent (Fin, ou double-clic sur le graphique)</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exporter…</translation>
+    </message>
+    <message>
+        <source>Metric</source>
+        <translation>Mesure</translation>
+    </message>
+    <message>
+        <source>Resource or interface</source>
+        <translation>Ressource ou interface</translation>
+    </message>
 </context>
 <context>
     <name>Gui::Curves</name>
@@ -12948,10 +12959,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>average</source>
         <translation>moyen</translation>
-    </message>
-    <message>
-        <source>wanted</source>
-        <translation>visé</translation>
     </message>
     <message>
         <source>sent</source>
@@ -12994,10 +13001,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Trafic de réplication</translation>
     </message>
     <message>
-        <source>Disk</source>
-        <translation>Disque</translation>
-    </message>
-    <message>
         <source>Open requests</source>
         <translation>Requêtes en cours</translation>
     </message>
@@ -13014,24 +13017,39 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>%1/s</translation>
     </message>
     <message>
-        <source>Export the curves</source>
-        <translation>Exporter les courbes</translation>
-    </message>
-    <message>
-        <source>PNG picture (*.png)</source>
+        <source>PNG image (*.png)</source>
         <translation>Image PNG (*.png)</translation>
     </message>
     <message>
-        <source>PDF page (*.pdf)</source>
-        <translation>Page PDF (*.pdf)</translation>
+        <source>PDF document (*.pdf)</source>
+        <translation>Document PDF (*.pdf)</translation>
     </message>
     <message>
-        <source>Table (*.csv)</source>
-        <translation>Tableau (*.csv)</translation>
+        <source>CSV table (*.csv)</source>
+        <translation>Tableau CSV (*.csv)</translation>
     </message>
     <message>
-        <source>SVG drawing (*.svg)</source>
-        <translation>Dessin SVG (*.svg)</translation>
+        <source>SVG image (*.svg)</source>
+        <translation>Image SVG (*.svg)</translation>
+    </message>
+    <message>
+        <source>Export graph</source>
+        <translation>Exporter le graphique</translation>
+    </message>
+    <message>
+        <source>Disk I/O</source>
+        <translation>E/S disque</translation>
+    </message>
+    <message>
+        <source>target</source>
+        <translation>cible</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more event(s)</source>
+        <translation>
+            <numerusform>et %n autre événement</numerusform>
+            <numerusform>et %n autres événements</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13045,76 +13063,95 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>État</translation>
     </message>
     <message>
-        <source>not configured here</source>
-        <translation>pas configurée ici</translation>
+        <source>Resync paused</source>
+        <translation>Copie en pause</translation>
     </message>
     <message>
-        <source>no answer since %1</source>
-        <translation>sans réponse depuis %1</translation>
+        <source>Resync stalled</source>
+        <translation>Copie bloquée</translation>
     </message>
     <message>
-        <source>no answer</source>
-        <translation>pas de réponse</translation>
+        <source>Resync to %1</source>
+        <translation>Copie vers %1</translation>
     </message>
     <message>
-        <source>said last: %1</source>
-        <translation>dernier état&#xa0;: %1</translation>
+        <source>Resync to %1, %2</source>
+        <translation>Copie vers %1, %2</translation>
     </message>
     <message>
-        <source>verify %1</source>
-        <translation>vérification %1</translation>
+        <source>Unknown</source>
+        <translation>Inconnu</translation>
     </message>
     <message>
-        <source>resync %1</source>
-        <translation>resynchronisation %1</translation>
+        <source>Split brain</source>
+        <translation>Split-brain</translation>
     </message>
     <message>
-        <source>%1 left</source>
-        <translation>reste %1</translation>
+        <source>Disk lost</source>
+        <translation>Disque perdu</translation>
     </message>
     <message>
-        <source>not known</source>
-        <translation>inconnu</translation>
+        <source>Disconnected</source>
+        <translation>Déconnecté</translation>
     </message>
     <message>
-        <source>First side</source>
-        <translation>Premier côté</translation>
+        <source>Verifying, %1</source>
+        <translation>Vérification, %1</translation>
     </message>
     <message>
-        <source>On %1</source>
-        <translation>Sur %1</translation>
+        <source>In sync</source>
+        <translation>Synchronisé</translation>
     </message>
     <message>
-        <source>Second side</source>
-        <translation>Second côté</translation>
+        <source>Out of sync</source>
+        <translation>Non synchronisé</translation>
     </message>
     <message>
-        <source>Progress</source>
-        <translation>Avancement</translation>
+        <source>Not configured</source>
+        <translation>Non configuré</translation>
     </message>
     <message>
-        <source>Ends in</source>
-        <translation>Fin dans</translation>
+        <source>Unreachable</source>
+        <translation>Injoignable</translation>
     </message>
     <message>
-        <source>Last resync</source>
-        <translation>Resynchronisée</translation>
+        <source>Last contact: %1</source>
+        <translation>Dernier contact : %1</translation>
     </message>
     <message>
-        <source>Last verify</source>
-        <translation>Vérifiée</translation>
+        <source>Last known state: %1</source>
+        <translation>Dernier état connu : %1</translation>
     </message>
     <message>
-        <source>Terms</source>
-        <translation>Conditions</translation>
+        <source>None</source>
+        <translation>Aucune</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s)</source>
+        <translation>
+            <numerusform>%n VM</numerusform>
+            <numerusform>%n VM</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Protocol %1</source>
-        <translation>Protocole %1</translation>
+        <source>Last resync: %1</source>
+        <translation>Dernière resynchronisation : %1</translation>
     </message>
     <message>
-        <source>at %1</source>
-        <translation>à %1</translation>
+        <source>First node</source>
+        <translation>Premier nœud</translation>
+    </message>
+    <message>
+        <source>Second node</source>
+        <translation>Second nœud</translation>
+    </message>
+    <message>
+        <source>Guests</source>
+        <translation>VM</translation>
+    </message>
+    <message>
+        <source>Last verified</source>
+        <translation>Vérification</translation>
     </message>
 </context>
 <context>
@@ -13139,12 +13176,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Heure</translation>
     </message>
     <message>
-        <source>What happened</source>
-        <translation>Ce qui s’est passé</translation>
+        <source>Event</source>
+        <translation>Événement</translation>
     </message>
     <message>
-        <source>Seen on</source>
-        <translation>Vu sur</translation>
+        <source>Reported by</source>
+        <translation>Signalé par</translation>
     </message>
 </context>
 <context>
@@ -13596,24 +13633,24 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Gravité</translation>
     </message>
     <message>
-        <source>Finding</source>
-        <translation>Constatation</translation>
-    </message>
-    <message>
-        <source>Seen on</source>
-        <translation>Vu sur</translation>
-    </message>
-    <message>
-        <source>Rule</source>
-        <translation>Règle</translation>
-    </message>
-    <message>
         <source>%1 (since %2 or earlier)</source>
         <translation>%1 (depuis le %2 ou avant)</translation>
     </message>
     <message>
         <source>%1 (since %2)</source>
         <translation>%1 (depuis le %2)</translation>
+    </message>
+    <message>
+        <source>Check ID: %1</source>
+        <translation>Identifiant du contrôle : %1</translation>
+    </message>
+    <message>
+        <source>Check result</source>
+        <translation>Résultat du contrôle</translation>
+    </message>
+    <message>
+        <source>Reported by</source>
+        <translation>Signalé par</translation>
     </message>
 </context>
 <context>
@@ -13871,16 +13908,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::GuestModel</name>
     <message>
-        <source>in cluster.conf</source>
-        <translation>dans cluster.conf</translation>
-    </message>
-    <message>
         <source>%1, frozen</source>
         <translation>%1, gelé</translation>
-    </message>
-    <message>
-        <source>Number</source>
-        <translation>Numéro</translation>
     </message>
     <message>
         <source>Name</source>
@@ -13891,20 +13920,36 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>État</translation>
     </message>
     <message>
-        <source>Home</source>
-        <translation>Nœud d’origine</translation>
-    </message>
-    <message>
-        <source>HA</source>
-        <translation>HA</translation>
-    </message>
-    <message>
-        <source>HA since</source>
-        <translation>HA depuis</translation>
-    </message>
-    <message>
         <source>Memory</source>
         <translation>Mémoire</translation>
+    </message>
+    <message>
+        <source>not under HA</source>
+        <translation>hors HA</translation>
+    </message>
+    <message>
+        <source>configured</source>
+        <translation>configurée</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Usual node</source>
+        <translation>Nœud habituel</translation>
+    </message>
+    <message>
+        <source>HA state</source>
+        <translation>État HA</translation>
+    </message>
+    <message>
+        <source>Last HA change</source>
+        <translation>État HA depuis</translation>
+    </message>
+    <message>
+        <source>The node where the guest was first seen, or where it has since run for a week</source>
+        <translation>Le nœud sur lequel la VM a été vue en premier, ou sur lequel elle a ensuite tourné pendant une semaine</translation>
     </message>
 </context>
 <context>
@@ -14318,6 +14363,61 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Close the inspector (Esc)</source>
         <translation>Fermer l’inspecteur (Échap)</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::JobModel</name>
+    <message>
+        <source>On schedule</source>
+        <translation>À jour</translation>
+    </message>
+    <message>
+        <source>No replica yet</source>
+        <translation>Pas encore de réplique</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Désactivée</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>En retard</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Échec</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Inconnu</translation>
+    </message>
+    <message>
+        <source>Unknown: %1</source>
+        <translation>Inconnu : %1</translation>
+    </message>
+    <message>
+        <source>Guest</source>
+        <translation>VM</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Cible</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>Planification</translation>
+    </message>
+    <message>
+        <source>Replica age</source>
+        <translation>Âge de la réplique</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Détails</translation>
     </message>
 </context>
 <context>
@@ -15098,22 +15198,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::NodeModel</name>
     <message>
-        <source>in the domain</source>
-        <translation>dans le domaine</translation>
-    </message>
-    <message>
-        <source>not in the domain</source>
-        <translation>hors du domaine</translation>
-    </message>
-    <message>
-        <source>answers</source>
-        <translation>répond</translation>
-    </message>
-    <message>
-        <source>does not answer</source>
-        <translation>ne répond pas</translation>
-    </message>
-    <message>
         <source>Machine</source>
         <translation>Machine</translation>
     </message>
@@ -15126,28 +15210,44 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Vu</translation>
     </message>
     <message>
-        <source>Up for</source>
-        <translation>Allumé depuis</translation>
-    </message>
-    <message>
         <source>Votes</source>
         <translation>Votes</translation>
-    </message>
-    <message>
-        <source>Fencing</source>
-        <translation>Fencing</translation>
     </message>
     <message>
         <source>Power</source>
         <translation>Alimentation</translation>
     </message>
     <message>
-        <source>HA</source>
-        <translation>HA</translation>
+        <source>member</source>
+        <translation>membre</translation>
     </message>
     <message>
-        <source>Configuration</source>
-        <translation>Configuration</translation>
+        <source>not a member</source>
+        <translation>non membre</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>actif</translation>
+    </message>
+    <message>
+        <source>not responding</source>
+        <translation>sans réponse</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>Uptime</translation>
+    </message>
+    <message>
+        <source>HA manager</source>
+        <translation>Service HA</translation>
+    </message>
+    <message>
+        <source>Fence domain</source>
+        <translation>Domaine de fencing</translation>
+    </message>
+    <message>
+        <source>Config</source>
+        <translation>Config.</translation>
     </message>
 </context>
 <context>
@@ -15284,10 +15384,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>&amp;VM</translation>
     </message>
     <message>
-        <source>No guest was seen yet.</source>
-        <translation>Aucune VM n’a encore été vue.</translation>
-    </message>
-    <message>
         <source>&amp;Machines</source>
         <translation>&amp;Machines</translation>
     </message>
@@ -15296,20 +15392,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>A&amp;limentation, fencing</translation>
     </message>
     <message>
-        <source>No BMC was asked yet: their addresses come from cluster.conf, or from the list of machines.</source>
-        <translation>Aucune carte IPMI n’a encore été interrogée&#xa0;: leurs adresses viennent de cluster.conf, ou de la liste des machines.</translation>
-    </message>
-    <message>
-        <source>Nothing to report.</source>
-        <translation>Rien à signaler.</translation>
-    </message>
-    <message>
         <source>&amp;Events</source>
         <translation>&amp;Événements</translation>
-    </message>
-    <message>
-        <source>Nothing has happened yet.</source>
-        <translation>Rien ne s’est encore passé.</translation>
     </message>
     <message>
         <source>Overview</source>
@@ -15350,6 +15434,36 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Fai&amp;lover</source>
         <translation>&amp;Bascule</translation>
+    </message>
+    <message>
+        <source>No guests found.
+They appear once a node reports them. If some are missing, check the connections on the Machines page.</source>
+        <translation>Aucune VM trouvée.
+Elles s’affichent dès qu’un nœud les signale. S’il en manque, vérifiez les connexions sur la page Machines.</translation>
+    </message>
+    <message>
+        <source>No machines.
+Edit the cluster to add its nodes.</source>
+        <translation>Aucune machine.
+Modifiez le cluster pour ajouter ses nœuds.</translation>
+    </message>
+    <message>
+        <source>No BMC has been checked.
+BMC addresses come from the fencing configuration. To add one yourself, edit the cluster.</source>
+        <translation>Aucune carte IPMI n’a été testée.
+Leurs adresses proviennent de la configuration du fencing. Pour en ajouter une, modifiez le cluster.</translation>
+    </message>
+    <message>
+        <source>No events yet.
+State changes of nodes, guests and replication are listed here while the cluster is open.</source>
+        <translation>Aucun événement pour l’instant.
+Les changements d’état des nœuds, des VM et de la réplication s’affichent ici tant que le cluster est ouvert.</translation>
+    </message>
+    <message>
+        <source>No errors or warnings.
+Checks run automatically on the data that the nodes report.</source>
+        <translation>Aucune erreur ni aucun avertissement.
+Les contrôles s’exécutent automatiquement sur les données remontées par les nœuds.</translation>
     </message>
 </context>
 <context>
@@ -15421,20 +15535,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::PolicyModel</name>
     <message>
-        <source>DRBD&apos;s default</source>
-        <translation>valeur par défaut de DRBD</translation>
-    </message>
-    <message>
         <source>%1, line %2</source>
         <translation>%1, ligne %2</translation>
     </message>
     <message>
         <source>Resource</source>
         <translation>Ressource</translation>
-    </message>
-    <message>
-        <source>What holds</source>
-        <translation>Ce qui s’applique</translation>
     </message>
     <message>
         <source>Option</source>
@@ -15445,8 +15551,16 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Valeur</translation>
     </message>
     <message>
-        <source>Written in</source>
-        <translation>Écrit dans</translation>
+        <source>DRBD default</source>
+        <translation>Valeur par défaut de DRBD</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>Effet</translation>
+    </message>
+    <message>
+        <source>Set in</source>
+        <translation>Défini dans</translation>
     </message>
 </context>
 <context>
@@ -15456,28 +15570,28 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>BMC de</translation>
     </message>
     <message>
-        <source>Asked from</source>
-        <translation>Interrogé depuis</translation>
-    </message>
-    <message>
         <source>Power</source>
         <translation>Alimentation</translation>
-    </message>
-    <message>
-        <source>Asked</source>
-        <translation>Interrogé</translation>
     </message>
     <message>
         <source>Fence device</source>
         <translation>Équipement de fencing</translation>
     </message>
     <message>
-        <source>Answer</source>
-        <translation>Réponse</translation>
+        <source>Checked from</source>
+        <translation>Testé depuis</translation>
     </message>
     <message>
-        <source>Took</source>
-        <translation>Durée</translation>
+        <source>Last check</source>
+        <translation>Dernier test</translation>
+    </message>
+    <message>
+        <source>Response time</source>
+        <translation>Temps de réponse</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Erreur</translation>
     </message>
 </context>
 <context>
@@ -15698,18 +15812,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>aucune différence</translation>
     </message>
     <message>
-        <source>configuration not known</source>
-        <translation>configuration inconnue</translation>
-    </message>
-    <message>
-        <source>two Primaries allowed</source>
-        <translation>double primaire permis</translation>
-    </message>
-    <message>
-        <source>one Primary only</source>
-        <translation>un seul Primary</translation>
-    </message>
-    <message>
         <source>%1 out of sync</source>
         <translation>%1 d’écart</translation>
     </message>
@@ -15717,32 +15819,112 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::ReplicationPanel</name>
     <message>
-        <source>Copies</source>
-        <translation>Copies</translation>
-    </message>
-    <message>
-        <source>Curves</source>
-        <translation>Courbes</translation>
-    </message>
-    <message>
         <source>Policies</source>
         <translation>Règles</translation>
     </message>
     <message>
-        <source>Replication: copies</source>
-        <translation>Réplication&#xa0;: copies</translation>
+        <source>No replication data.
+Resources and jobs appear here once a node reports them. If none do, check the connections on the Machines page.</source>
+        <translation>Aucune donnée de réplication.
+Les ressources et les tâches s’affichent dès qu’un nœud les signale. Sinon, vérifiez les connexions sur la page Machines.</translation>
     </message>
     <message>
-        <source>No DRBD resource was seen yet.</source>
-        <translation>Aucune ressource DRBD n’a encore été vue.</translation>
+        <source>This cluster has no DRBD resource and no ZFS replication job.
+That is normal with shared storage. Guests on local disks need replication to fail over.</source>
+        <translation>Ce cluster n’a ni ressource DRBD ni tâche de réplication ZFS.
+C’est normal avec un stockage partagé. Une VM sur disque local doit être répliquée pour pouvoir basculer.</translation>
     </message>
     <message>
-        <source>Replication: policies</source>
-        <translation>Réplication&#xa0;: règles</translation>
+        <source>Replication jobs</source>
+        <translation>Tâches de réplication</translation>
     </message>
     <message>
-        <source>No configuration of DRBD was read yet.</source>
-        <translation>Aucune configuration de DRBD n’a encore été lue.</translation>
+        <source>Graphs</source>
+        <translation>Graphiques</translation>
+    </message>
+    <message>
+        <source>DRBD policies</source>
+        <translation>Règles DRBD</translation>
+    </message>
+    <message>
+        <source>Jobs</source>
+        <translation>Tâches</translation>
+    </message>
+    <message>
+        <source>DRBD resources</source>
+        <translation>Ressources DRBD</translation>
+    </message>
+    <message>
+        <source>The DRBD configuration has not been read.
+If it does not appear, check the connections on the Machines page.</source>
+        <translation>La configuration de DRBD n’a pas été lue.
+Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ResourceButtons</name>
+    <message>
+        <source>Repair…</source>
+        <translation>Réparer…</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Connecter…</translation>
+    </message>
+    <message>
+        <source>Pause…</source>
+        <translation>Pause…</translation>
+    </message>
+    <message>
+        <source>Resume…</source>
+        <translation>Reprendre…</translation>
+    </message>
+    <message>
+        <source>Rate…</source>
+        <translation>Débit…</translation>
+    </message>
+    <message>
+        <source>Verify…</source>
+        <translation>Vérifier…</translation>
+    </message>
+    <message>
+        <source>Configured rate</source>
+        <translation>Débit configuré</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::Resync</name>
+    <message>
+        <source>%1 left</source>
+        <translation>Reste %1</translation>
+    </message>
+    <message>
+        <source>at the configured rate of %1</source>
+        <translation>au débit configuré de %1</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>En pause</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>Bloquée</translation>
+    </message>
+    <message>
+        <source>Estimating the end…</source>
+        <translation>Estimation de la fin…</translation>
+    </message>
+    <message>
+        <source>Time left: %1</source>
+        <translation>Temps restant : %1</translation>
+    </message>
+    <message>
+        <source>Done at about %1</source>
+        <translation>Fin prévue vers %1</translation>
+    </message>
+    <message>
+        <source>Done around %1</source>
+        <translation>Fin prévue le %1</translation>
     </message>
 </context>
 <context>
@@ -16191,10 +16373,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Dernière écriture vue</translation>
     </message>
     <message>
-        <source>Discarding changes is no answer to it.</source>
-        <translation>Sacrifier une copie n’y répondrait pas.</translation>
-    </message>
-    <message>
         <source>overwritten</source>
         <translation>écrasé</translation>
     </message>
@@ -16219,16 +16397,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Écrasé si ce nœud est sacrifié</translation>
     </message>
     <message>
-        <source>Keep %1, discard %2</source>
-        <translation>Conserver %1, écraser %2</translation>
+        <source>Discarding a side does not fix this.</source>
+        <translation>Écraser une des copies ne résout pas ce problème.</translation>
     </message>
 </context>
 <context>
     <name>Gui::SplitBrainDialog</name>
-    <message>
-        <source>Discard the changes of %1</source>
-        <translation>Sacrifier les écritures de&#xa0;%1</translation>
-    </message>
     <message>
         <source>Plan the repair of %1…</source>
         <translation>Établir le plan de réparation de&#xa0;%1…</translation>
@@ -16286,10 +16460,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Toutes les ressources sont connectées. Ces points attendent une décision.</translation>
     </message>
     <message>
-        <source>The evidence from the nodes.</source>
-        <translation>Les preuves relevées sur les nœuds.</translation>
-    </message>
-    <message>
         <source>2. Which side do you keep?</source>
         <translation>2. Quel nœud conserver&#xa0;?</translation>
     </message>
@@ -16304,6 +16474,18 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Repair each resource. Its saved copies then appear here.</source>
         <translation>Réparez chaque ressource. Ses copies de secours apparaissent ensuite ici.</translation>
+    </message>
+    <message>
+        <source>Hide command output</source>
+        <translation>Masquer la sortie des commandes</translation>
+    </message>
+    <message>
+        <source>Show command output</source>
+        <translation>Afficher la sortie des commandes</translation>
+    </message>
+    <message>
+        <source>In a split brain, both nodes have changed their copy while they were disconnected.</source>
+        <translation>Lors d’un split-brain, les deux nœuds ont modifié leur copie pendant qu’ils étaient déconnectés.</translation>
     </message>
 </context>
 <context>
@@ -16348,28 +16530,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>%1 (HA)</translation>
     </message>
     <message>
-        <source>Apart since %1</source>
-        <translation>Séparés depuis&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>Apart since when is not known</source>
-        <translation>On ne sait pas depuis quand ils sont séparés</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <translation>inconnu</translation>
-    </message>
-    <message>
-        <source>does not answer</source>
-        <translation>ne répond pas</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>aucun</translation>
-    </message>
-    <message>
-        <source>not known: LVM reads no Secondary</source>
-        <translation>inconnu&#xa0;: LVM ne lit pas un Secondary</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -16380,41 +16542,13 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Aucune recommandation.</translation>
     </message>
     <message>
-        <source>No recommendation — %1</source>
-        <translation>Aucune recommandation —&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>Recommended: discard the changes of %1.</source>
-        <translation>Recommandé&#xa0;: sacrifier les écritures de&#xa0;%1.</translation>
-    </message>
-    <message>
-        <source>Recommended: discard the changes of %1 — %2</source>
-        <translation>Recommandé&#xa0;: sacrifier les écritures de&#xa0;%1 —&#xa0;%2</translation>
-    </message>
-    <message>
         <source>none</source>
         <comment>guests</comment>
         <translation>aucune</translation>
     </message>
     <message>
-        <source>%1, of guest %2</source>
-        <translation>%1, de la VM %2</translation>
-    </message>
-    <message>
-        <source>Not known yet whether this is a split brain</source>
-        <translation>On ne sait pas encore si c’est un split-brain</translation>
-    </message>
-    <message>
-        <source>Split brain, proven</source>
-        <translation>Split-brain avéré</translation>
-    </message>
-    <message>
         <source>No split brain: the shared secrets differ</source>
         <translation>Pas un split-brain&#xa0;: les secrets partagés diffèrent</translation>
-    </message>
-    <message>
-        <source>No split brain: the two copies have nothing in common</source>
-        <translation>Pas un split-brain&#xa0;: les deux copies n’ont rien en commun</translation>
     </message>
     <message>
         <source>No split brain: disconnected by an administrator</source>
@@ -16427,6 +16561,62 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>No split brain: each side waits for the other</source>
         <translation>Pas un split-brain&#xa0;: chaque côté attend l’autre</translation>
+    </message>
+    <message>
+        <source>Cause unknown</source>
+        <translation>Cause inconnue</translation>
+    </message>
+    <message>
+        <source>Split brain confirmed</source>
+        <translation>Split-brain confirmé</translation>
+    </message>
+    <message>
+        <source>No split brain: the copies hold unrelated data</source>
+        <translation>Pas de split-brain : les copies contiennent des données sans rapport</translation>
+    </message>
+    <message>
+        <source>Time of disconnection unknown</source>
+        <translation>Heure de la déconnexion inconnue</translation>
+    </message>
+    <message>
+        <source>Disconnected since %1</source>
+        <translation>Déconnecté depuis le %1</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>injoignable</translation>
+    </message>
+    <message>
+        <source>unknown: LVM cannot read a Secondary</source>
+        <translation>inconnu : LVM ne peut pas lire un Secondary</translation>
+    </message>
+    <message>
+        <source>%1, guest %2</source>
+        <translation>%1, VM %2</translation>
+    </message>
+    <message>
+        <source>No recommendation: %1</source>
+        <translation>Aucune recommandation : %1</translation>
+    </message>
+    <message>
+        <source>Recommended: %1.</source>
+        <translation>Recommandé&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Recommended: %1. Reason: %2</source>
+        <translation>Recommandé : %1. Raison : %2</translation>
+    </message>
+    <message>
+        <source>Keep %1, discard %2</source>
+        <translation>Conserver %1, écraser %2</translation>
+    </message>
+    <message>
+        <source>Discard %1</source>
+        <translation>Écraser %1</translation>
     </message>
 </context>
 <context>
@@ -16457,6 +16647,48 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>SVG drawings are not written on Windows; choose PNG or PDF.</source>
         <translation>Les dessins SVG ne sont pas écrits sous Windows&#xa0;; choisissez PNG ou PDF.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::TablePage</name>
+    <message numerus="yes">
+        <source>%n row(s)</source>
+        <translation>
+            <numerusform>%n ligne</numerusform>
+            <numerusform>%n lignes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n row(s)</source>
+        <translation>
+            <numerusform>%1 sur %n ligne</numerusform>
+            <numerusform>%1 sur %n lignes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Filter (%1)</source>
+        <translation>Filtrer (%1)</translation>
+    </message>
+    <message>
+        <source>Filter rows</source>
+        <translation>Filtrer les lignes</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copier</translation>
+    </message>
+    <message>
+        <source>Copy the listed rows with their headings</source>
+        <translation>Copier les lignes affichées avec leurs en-têtes</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::TablePanel</name>
+    <message>
+        <source>No row matches “%1”.
+Change the filter, or press Esc to clear it.</source>
+        <translation>Aucune ligne ne correspond à « %1 ».
+Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
 </context>
 <context>

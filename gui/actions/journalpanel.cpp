@@ -4,6 +4,7 @@
 
 #include "core/base/whendone.h"
 #include "gui/actions/journaltext.h"
+#include "gui/base/tablepage.h"
 #include "gui/base/tablepanel.h"
 #include "gui/base/widgets.h"
 
@@ -22,13 +23,15 @@ constexpr int readingDelay = 250; // ms
 
 JournalPanel::JournalPanel(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_model(new JournalModel(this)),
-      m_table(new TablePanel(theme, *m_model, m_none, this)), m_story(quotedText(theme, this)),
+      m_page(new TablePage(theme, *m_model, m_none, this)), m_table(&m_page->table()), m_story(quotedText(theme, this)),
       m_trouble(textLabel()), m_check(linkButton(this))
 {
-    m_table->setSentenceColumn(JournalModel::Title);
+    m_table->setFillingColumn(JournalModel::Title);
     m_trouble->setObjectName(QStringLiteral("errorText"));
     m_trouble->hide();
-    setLayout(inColumn({m_trouble, {inRow({{m_table, 13}, {m_story, 8}}), 1}}, 4));
+    m_table->hideColumn(JournalModel::From); // the details beside the table name the host
+    m_page->addToBar(m_check);
+    setLayout(inColumn({m_trouble, {inRow({{m_page, 2}, {m_story, 1}}), 1}}, 4));
     setFocusProxy(m_table);
     m_reading.setSingleShot(true);
     m_reading.setInterval(readingDelay);
@@ -37,11 +40,6 @@ JournalPanel::JournalPanel(const Theme &theme, QWidget *parent)
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &JournalPanel::showStory);
     retranslate();
-}
-
-QWidget *JournalPanel::checkButton() const
-{
-    return m_check;
 }
 
 void JournalPanel::setJournal(Core::Journal *journal)

@@ -17,6 +17,7 @@ class QToolButton;
 
 namespace Gui
 {
+class TablePage;
 class TablePanel;
 
 // Who did what, when and how it ended; at the right the whole story of the one that is selected.
@@ -31,7 +32,6 @@ public:
     void retranslate();
     JournalModel &model() { return *m_model; }
     QString story() const; // shown at the right
-    QWidget *checkButton() const; // stands in the panel's title row
     const QString &checkText() const { return m_checkText; }
 
 signals:
@@ -50,6 +50,7 @@ private:
     QPointer<Core::Journal> m_journal;
     Selection m_none; // the journal's rows are no things of the cluster
     JournalModel *m_model;
+    TablePage *m_page;
     TablePanel *m_table;
     QPlainTextEdit *m_story;
     QLabel *m_trouble;

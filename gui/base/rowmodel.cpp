@@ -18,9 +18,12 @@ int RowModel::rowCount(const QModelIndex &parent) const
     return parent.isValid() ? 0 : int(m_rows.size());
 }
 
+// Called for every index, and headings() translates each time.
 int RowModel::columnCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : int(headings().size());
+    if (parent.isValid())
+        return 0;
+    return int(m_rows.isEmpty() ? headings().size() : m_rows.first().cells.size());
 }
 
 QVariant RowModel::data(const QModelIndex &index, int role) const
@@ -29,7 +32,8 @@ QVariant RowModel::data(const QModelIndex &index, int role) const
         return {};
     const Cell cell = m_rows[index.row()].cells.value(index.column());
     switch (role) {
-    case Qt::DisplayRole:
+    case Qt::DisplayRole: // further lines are details
+        return cell.text.left(cell.text.indexOf(u'\n'));
     case Qt::ToolTipRole:
         return cell.text;
     case Qt::AccessibleTextRole: // the sign is for eyes only
@@ -73,8 +77,24 @@ int RowModel::rowOf(const Subject &subject) const
 void RowModel::setRows(const QList<Row> &rows)
 {
     removeMissing(rows);
-    for (int i = 0; i < rows.size(); ++i)
-        putAt(i, rows[i]);
+    QSet<QString> known;
+    for (const Row &row : std::as_const(m_rows))
+        known.insert(row.key);
+    for (int i = 0; i < rows.size();) {
+        if (known.contains(rows[i].key)) {
+            putAt(i, rows[i]);
+            ++i;
+            continue;
+        }
+        // Adjacent new rows are one insertion, because a view does work for each signal.
+        int end = i;
+        while (end < rows.size() && !known.contains(rows[end].key))
+            ++end;
+        beginInsertRows({}, i, end - 1);
+        m_rows = m_rows.first(i) + rows.sliced(i, end - i) + m_rows.sliced(i);
+        endInsertRows();
+        i = end;
+    }
 }
 
 void RowModel::removeMissing(const QList<Row> &rows)
@@ -85,8 +105,11 @@ void RowModel::removeMissing(const QList<Row> &rows)
     for (int i = int(m_rows.size()) - 1; i >= 0; --i) {
         if (kept.contains(m_rows[i].key))
             continue;
-        beginRemoveRows({}, i, i);
-        m_rows.removeAt(i);
+        const int last = i;
+        while (i > 0 && !kept.contains(m_rows[i - 1].key))
+            --i;
+        beginRemoveRows({}, i, last);
+        m_rows.remove(i, last - i + 1);
         endRemoveRows();
     }
 }

@@ -4,28 +4,50 @@
 
 #include "gui/base/columnwidths.h"
 #include "gui/base/rowdelegate.h"
+#include "gui/base/rowfilter.h"
 
+#include <QClipboard>
 #include <QContextMenuEvent>
+#include <QGuiApplication>
 #include <QHeaderView>
 #include <QPainter>
-#include <QSortFilterProxyModel>
+
+#include <algorithm>
+#include <vector>
 
 namespace Gui
 {
+using namespace Qt::StringLiterals;
+
 namespace
 {
-constexpr int wordRow = 26;
-constexpr int sentenceRow = 40; // the delegate breaks a sentence there
-constexpr int twoPartRow = 60; // and the first of two parts there
+constexpr int tableRowHeight = 28;
+constexpr size_t measuredCells = 8; // of each column; measuring them all takes several frames
+constexpr int emptyTextWidth = 560;
+
+std::vector<int> rowsWithLongestText(const QList<Row> &rows, int column)
+{
+    std::vector<std::pair<qsizetype, int>> lengths;
+    lengths.reserve(size_t(rows.size()));
+    for (int row = 0; row < rows.size(); ++row) {
+        const Cell &cell = rows[row].cells[column];
+        const qsizetype firstLine = QStringView(cell.text).left(cell.text.indexOf(u'\n')).size();
+        constexpr int signLetters = 3;
+        lengths.emplace_back(firstLine + (cell.sign ? signLetters : 0), row);
+    }
+    const auto end = lengths.begin() + qsizetype(std::min(measuredCells, lengths.size()));
+    std::partial_sort(lengths.begin(), end, lengths.end(), std::greater<>());
+    std::vector<int> longest;
+    for (auto one = lengths.begin(); one != end; ++one)
+        longest.push_back(one->second);
+    return longest;
+}
 } // namespace
 
 TablePanel::TablePanel(const Theme &theme, RowModel &model, Selection &selection, QWidget *parent)
     : QTableView(parent), m_theme(theme), m_rows(model), m_selection(selection),
-      m_sorted(new QSortFilterProxyModel(this))
+      m_sorted(new RowFilter(model, this))
 {
-    m_sorted->setSourceModel(&model);
-    m_sorted->setSortRole(OrderRole);
-    m_sorted->setDynamicSortFilter(true);
     setModel(m_sorted);
     setItemDelegate(new RowDelegate(theme, this));
     setSelectionBehavior(SelectRows);
@@ -39,11 +61,16 @@ TablePanel::TablePanel(const Theme &theme, RowModel &model, Selection &selection
     horizontalHeader()->setSortIndicatorClearable(true);
     horizontalHeader()->setHighlightSections(false);
     verticalHeader()->hide();
-    verticalHeader()->setDefaultSectionSize(wordRow);
+    verticalHeader()->setDefaultSectionSize(tableRowHeight);
     connect(&selection, &Selection::changed, this, &TablePanel::followSelection);
     m_fitting.setSingleShot(true);
     connect(&m_fitting, &QTimer::timeout, this, &TablePanel::fitColumns);
-    // What is chosen may become known later, after a start for example.
+    connectModel();
+}
+
+void TablePanel::connectModel()
+{
+    // The selected subject may get its row later, after a start for example.
     connect(m_sorted, &QAbstractItemModel::rowsInserted, this, [this] {
         m_fitting.start(0);
         const Subject &chosen = m_selection.subject();
@@ -69,23 +96,104 @@ void TablePanel::setEmptyText(const QString &text)
     viewport()->update();
 }
 
-void TablePanel::setSentenceColumn(int column, bool twoParts)
+QString TablePanel::emptyText() const
 {
-    m_filling = column;
-    verticalHeader()->setDefaultSectionSize(twoParts ? twoPartRow : sentenceRow);
+    if (m_sorted->rowCount() > 0)
+        return {};
+    if (m_rows.rowCount() == 0)
+        return m_emptyText;
+    return tr("No row matches “%1”.\nChange the filter, or press Esc to clear it.")
+        .arg(m_sorted->words());
+}
+
+void TablePanel::setFilter(const QString &words)
+{
+    m_sorted->setWords(words);
+    if (m_selection.subject().kind != SubjectKind::Nothing && !selectionModel()->hasSelection())
+        followSelection(m_selection.subject());
+}
+
+// ---- copying
+
+QList<int> TablePanel::textColumns() const
+{
+    QList<int> columns;
+    for (int column = 0; column < m_rows.columnCount(); ++column) {
+        if (!m_reserved.contains(column))
+            columns << column;
+    }
+    return columns;
+}
+
+QString TablePanel::rowText(int shownRow) const
+{
+    const Row &row = m_rows.rows()[sourceRow(shownRow)];
+    QStringList fields;
+    for (const int column : textColumns())
+        fields << QString(row.cells[column].text).replace(u'\n', u" · "_s).replace(u'\t', u' ');
+    return fields.join(u'\t');
+}
+
+QString TablePanel::asText() const
+{
+    QStringList headings;
+    for (const int column : textColumns())
+        headings << m_rows.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+    QStringList lines{headings.join(u'\t')};
+    for (int row = 0; row < m_sorted->rowCount(); ++row)
+        lines << rowText(row);
+    return lines.join(u'\n');
+}
+
+void TablePanel::keyPressEvent(QKeyEvent *event)
+{
+    if (!event->matches(QKeySequence::Copy))
+        return QTableView::keyPressEvent(event);
+    const QModelIndexList selected = selectionModel()->selectedRows();
+    QGuiApplication::clipboard()->setText(selected.isEmpty() ? asText()
+                                                             : rowText(selected.first().row()));
+}
+
+QString TablePanel::hiddenDetails() const
+{
+    const QModelIndexList selected = selectionModel()->selectedRows(fillingColumn());
+    if (selected.isEmpty())
+        return {};
+    const QModelIndex &cell = selected.first();
+    const QString whole = cell.data(Qt::ToolTipRole).toString();
+    const bool elided = itemDelegate()->sizeHint({}, cell).width() > columnWidth(cell.column());
+    return elided || whole.contains(u'\n') ? whole : QString();
+}
+
+// ---- column widths
+
+void TablePanel::reserveWidth(int column, int width)
+{
+    if (m_reserved.value(column, -1) == width)
+        return;
+    m_reserved.insert(column, width);
+    m_fitting.start(0);
+}
+
+int TablePanel::fillingColumn() const
+{
+    return m_filling < 0 ? m_rows.columnCount() - 1 : m_filling;
 }
 
 int TablePanel::neededBy(int column) const
 {
-    return isColumnHidden(column)
-        ? 0
-        : std::max(sizeHintForColumn(column), horizontalHeader()->sectionSizeHint(column));
+    if (isColumnHidden(column))
+        return 0;
+    int width = std::max(horizontalHeader()->sectionSizeHint(column), m_reserved.value(column));
+    for (const int row : rowsWithLongestText(m_rows.rows(), column))
+        width = std::max(width, itemDelegate()->sizeHint({}, m_rows.index(row, column)).width());
+    return width;
 }
 
-// What a column needed once it keeps, or numbers that change would shake the others.
+// Columns never shrink to their content, or changing numbers would move the other columns.
 void TablePanel::fitColumns()
 {
-    if (m_fittedByHand)
+    if (m_fittedByHand || !isVisible())
         return;
     const int columns = m_rows.columnCount();
     m_needed.resize(columns);
@@ -94,14 +202,14 @@ void TablePanel::fitColumns()
         m_needed[column] = std::max(m_needed[column], neededBy(column));
         needed << (isColumnHidden(column) ? 0 : m_needed[column]);
     }
-    const QList<int> widths
-        = columnWidths(needed, m_filling < 0 ? columns - 1 : m_filling, viewport()->width());
+    const QList<int> widths = columnWidths(needed, fillingColumn(), viewport()->width());
     m_fittingNow = true;
     for (int column = 0; column < columns; ++column) {
         if (widths[column] > 0 && widths[column] != columnWidth(column))
             setColumnWidth(column, widths[column]);
     }
     m_fittingNow = false;
+    emit columnsFitted();
 }
 
 void TablePanel::resizeEvent(QResizeEvent *event)
@@ -113,6 +221,7 @@ void TablePanel::resizeEvent(QResizeEvent *event)
 void TablePanel::showEvent(QShowEvent *event)
 {
     QTableView::showEvent(event);
+    fitColumns();
     if (!m_opensAtTop)
         return;
     scrollToTop();
@@ -123,7 +232,7 @@ void TablePanel::followSelection(const Subject &subject)
 {
     const int row = m_rows.rowOf(subject);
     const QModelIndex wanted = m_sorted->mapFromSource(m_rows.index(row, 0));
-    if (row < 0) {
+    if (!wanted.isValid()) {
         clearSelection();
         return;
     }
@@ -150,12 +259,17 @@ int TablePanel::currentSource() const
     return currentIndex().isValid() ? m_sorted->mapToSource(currentIndex()).row() : -1;
 }
 
+int TablePanel::sourceRow(int shownRow) const
+{
+    return m_sorted->mapToSource(m_sorted->index(shownRow, 0)).row();
+}
+
 void TablePanel::selectSource(int row)
 {
     setCurrentIndex(m_sorted->mapFromSource(m_rows.index(row, 0)));
 }
 
-// The first arrow key selects the first row; from a cursor that nobody sees it would pass it.
+// The first arrow key must select the first row. From an invisible cursor it would skip it.
 void TablePanel::focusInEvent(QFocusEvent *event)
 {
     QTableView::focusInEvent(event);
@@ -178,12 +292,14 @@ void TablePanel::contextMenuEvent(QContextMenuEvent *event)
 void TablePanel::paintEvent(QPaintEvent *event)
 {
     QTableView::paintEvent(event);
-    if (m_rows.rowCount() > 0 || m_emptyText.isEmpty())
+    const QString text = emptyText();
+    if (text.isEmpty())
         return;
     QPainter painter(viewport());
     painter.setFont(m_theme.font(TextSize::Body));
     painter.setPen(m_theme.colors().muted);
-    painter.drawText(viewport()->rect().adjusted(16, 0, -16, 0), Qt::AlignCenter | Qt::TextWordWrap,
-                     m_emptyText);
+    const int side = std::max(16, (viewport()->width() - emptyTextWidth) / 2);
+    painter.drawText(viewport()->rect().adjusted(side, 0, -side, 0),
+                     Qt::AlignCenter | Qt::TextWordWrap, text);
 }
 } // namespace Gui

@@ -5,14 +5,17 @@
 #include "gui/base/rowmodel.h"
 #include "gui/base/theme.h"
 
+#include <QMap>
 #include <QTableView>
 #include <QTimer>
 
-class QSortFilterProxyModel;
-
 namespace Gui
 {
-// A table of things, sharing the window's selection; sorted by a click on a heading.
+class RowFilter;
+
+// A table that shares the window's selection. A click on a heading sorts it, and Ctrl+C copies the
+// selected row, or all rows if none is selected. A cell shows the first line of its text; the
+// tooltip has all lines.
 class TablePanel : public QTableView
 {
     Q_OBJECT
@@ -20,22 +23,31 @@ public:
     TablePanel(const Theme &theme, RowModel &model, Selection &selection,
                QWidget *parent = nullptr);
     RowModel &rows() const { return m_rows; }
-    void setEmptyText(const QString &text); // said while there is no row
-    // That column takes the room that the others leave; without one the last does.
+    void setEmptyText(const QString &text); // why the model has no rows, and what to do
+    QString emptyText() const; // as shown now; empty while there are rows
+    // This column takes the remaining width. The default is the last one.
     void setFillingColumn(int column) { m_filling = column; }
-    // And holds sentences: rows have two lines; three where a sentence stands above a second part.
-    void setSentenceColumn(int column, bool twoParts = false);
-    void setOpensAtTop() { m_opensAtTop = true; } // where the newest stands
-    // The current row as the model counts, whatever the sorting; -1: none.
+    void reserveWidth(int column, int width); // for widgets in its cells
+    void setOpensAtTop() { m_opensAtTop = true; } // where the newest row is
+    void setFilter(const QString &words);
+
+    // Rows of the model, whatever the sorting and the filter; -1: none.
     int currentSource() const;
+    int sourceRow(int shownRow) const;
     void selectSource(int row);
 
+    QString asText() const; // headings and filtered rows, separated by tabs
+    // The filling cell of the selected row, if the table does not show all of its text.
+    QString hiddenDetails() const;
+
 signals:
-    // By mouse or keyboard, on a row; what it is about may be Nothing.
+    // By mouse or keyboard, on a row. The subject may be Nothing.
     void menuWanted(const Gui::Subject &subject, const QPoint &at); // on the screen
+    void columnsFitted();
 
 protected:
     void focusInEvent(QFocusEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
@@ -44,20 +56,25 @@ protected:
                           const QItemSelection &deselected) override;
 
 private:
+    void connectModel();
     void fitColumns();
+    int fillingColumn() const;
     int neededBy(int column) const; // 0: hidden
+    QList<int> textColumns() const;
+    QString rowText(int shownRow) const;
     void followSelection(const Subject &subject);
 
     const Theme &m_theme;
     RowModel &m_rows;
     Selection &m_selection;
-    QSortFilterProxyModel *m_sorted;
+    RowFilter *m_sorted;
     QString m_emptyText;
     QTimer m_fitting;
     QList<int> m_needed; // the most that each column ever needed in this language
+    QMap<int, int> m_reserved; // by column
     int m_filling = -1;
     bool m_opensAtTop = false;
     bool m_fittingNow = false;
-    bool m_fittedByHand = false; // somebody pulled a column: all stay as they are
+    bool m_fittedByHand = false; // the user resized a column, so all keep their width
 };
 } // namespace Gui

@@ -52,12 +52,20 @@ qreal left(const QRectF &rect, Qt::Alignment flags, qreal width)
     return rect.left();
 }
 
+// By bisection: a table has a long sentence in each row, and measuring one is slow.
 QString elided(const QFontMetricsF &metrics, const QString &text, qreal room)
 {
-    QString shorter = text;
-    while (!shorter.isEmpty() && tabularWidth(metrics, shorter + QChar(0x2026)) > room)
-        shorter.chop(1);
-    return shorter + QChar(0x2026);
+    const QChar ellipsis(0x2026);
+    qsizetype fitting = 0;
+    qsizetype tooLong = text.size();
+    while (tooLong - fitting > 1) {
+        const qsizetype middle = (fitting + tooLong) / 2;
+        if (tabularWidth(metrics, text.left(middle) + ellipsis) > room)
+            tooLong = middle;
+        else
+            fitting = middle;
+    }
+    return text.left(fitting) + ellipsis;
 }
 } // namespace
 

@@ -117,24 +117,6 @@ const Core::DrbdResourceConfig *configOf(const Core::ReplicationView &resource,
     return nullptr;
 }
 
-QString protocol(const Core::ReplicationView &resource)
-{
-    QStringList words;
-    for (const Core::DrbdResource &side : resource.sides)
-        words << (side.protocol ? QString(QLatin1Char(*side.protocol)) : Text::tr("not known"));
-    words.removeDuplicates();
-    return words.join(QStringLiteral(" / "));
-}
-
-QString dualPrimary(const Core::DrbdResourceConfig *config)
-{
-    if (!config)
-        return Text::tr("configuration not known");
-    return Core::isSet(*config, QStringLiteral("net/allow-two-primaries"))
-        ? Text::tr("two Primaries allowed")
-        : Text::tr("one Primary only");
-}
-
 QString roleAndDisk(const Core::DrbdResource &side)
 {
     return Words::joined({Core::word(side.role), Core::word(side.disk)});

@@ -28,8 +28,6 @@ Run lastVerify(const Core::ReplicationView &resource, const ClusterView &view);
 // DRBD's configuration of the resource on a node that answers; null: not known.
 const Core::DrbdResourceConfig *configOf(const Core::ReplicationView &resource,
                                          const ClusterView &view);
-QString protocol(const Core::ReplicationView &resource); // "A", or "A / C" when they differ
-QString dualPrimary(const Core::DrbdResourceConfig *config); // "two Primaries allowed"
 
 QString roleAndDisk(const Core::DrbdResource &side); // "Primary · UpToDate"
 // The connection, and what is out of sync: "SyncSource · 12.4 GiB out of sync".

@@ -170,22 +170,22 @@ Core::Expected<void> exportCurves(CurvePlot &plot, const QString &heading, const
 
 void askExport(CurvePlot &plot, const QStringList &of)
 {
-    QStringList kinds{Text::tr("PNG picture (*.png)"), Text::tr("PDF page (*.pdf)"),
-                      Text::tr("Table (*.csv)")};
+    QStringList kinds{Text::tr("PNG image (*.png)"), Text::tr("PDF document (*.pdf)"),
+                      Text::tr("CSV table (*.csv)")};
     if (whyNoSvg().isEmpty())
-        kinds.insert(1, Text::tr("SVG drawing (*.svg)"));
+        kinds.insert(1, Text::tr("SVG image (*.svg)"));
     // "pve-ha-r1-out-of-sync.png"
     QStringList name = of;
     name << Core::word(quantitiesOf(plot.group()).first());
     name.removeAll(QString());
     const QFileDialog *dialog
-        = askForNewFile(Text::tr("Export the curves"),
+        = askForNewFile(Text::tr("Export graph"),
                         Core::fileNameOf(name.join(u'-')) + QStringLiteral(".png"), kinds, &plot);
     QObject::connect(dialog, &QFileDialog::fileSelected, &plot, [&plot, of](const QString &file) {
         const auto written = exportCurves(
             plot, Words::joined(QStringList(of) << curveGroupName(plot.group())), file);
         if (!written)
-            openBox(QMessageBox::Warning, Text::tr("Export the curves"),
+            openBox(QMessageBox::Warning, Text::tr("Export graph"),
                     Core::rendered(written.error().what), written.error().detail, &plot);
     });
 }

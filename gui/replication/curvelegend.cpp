@@ -3,6 +3,7 @@
 #include "gui/replication/curvelegend.h"
 
 #include "gui/base/tabular.h"
+#include "gui/replication/curveplot.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -76,6 +77,25 @@ CurveLegend::CurveLegend(const Theme &theme, QWidget *parent) : QListWidget(pare
             [this](const QListWidgetItem *item) { emit toggled(row(item)); });
 }
 
+void CurveLegend::showValuesOf(const CurvePlot &plot)
+{
+    const CurveUnit unit = unitOf(plot.group());
+    const double at = plot.crosshair().value_or(plot.span().to);
+    QList<Entry> entries;
+    for (const PlottedCurve &plotted : plot.curves()) {
+        Entry entry{plotted.look, {}, {}, plotted.shown};
+        if (const auto point = plot.pointAt(plotted.curve, at)) {
+            entry.value = curveValue(unit, double(point->mean));
+            if (point->minimum < point->maximum)
+                entry.range = tr("%1 to %2")
+                                  .arg(curveValue(unit, double(point->minimum)),
+                                       curveValue(unit, double(point->maximum)));
+        }
+        entries << entry;
+    }
+    setEntries(entries);
+}
+
 void CurveLegend::setEntries(const QList<Entry> &entries)
 {
     if (entries == m_entries)
@@ -89,9 +109,9 @@ void CurveLegend::setEntries(const QList<Entry> &entries)
         const Entry &entry = entries[i];
         item(i)->setSizeHint({0, entry.range.isEmpty() ? oneLine : twoLines});
         item(i)->setToolTip(entry.look.name);
-        item(i)->setData(Qt::AccessibleTextRole,
-                         tr("%1: %2").arg(entry.look.name,
-                                          entry.value.isEmpty() ? tr("not known") : entry.value));
+        item(i)->setData(
+            Qt::AccessibleTextRole,
+            tr("%1: %2").arg(entry.look.name, entry.value.isEmpty() ? tr("unknown") : entry.value));
     }
     viewport()->update();
 }

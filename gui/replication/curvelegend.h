@@ -9,6 +9,8 @@
 
 namespace Gui
 {
+class CurvePlot;
+
 // The legend of a plot with the value of each curve under the crosshair; a click or the space bar
 // hides a curve and shows it again.
 class CurveLegend : public QListWidget
@@ -24,7 +26,7 @@ public:
     };
 
     explicit CurveLegend(const Theme &theme, QWidget *parent = nullptr);
-    void setEntries(const QList<Entry> &entries);
+    void showValuesOf(const CurvePlot &plot); // under its crosshair, else at the end of its axis
     const QList<Entry> &entries() const { return m_entries; }
     QSize sizeHint() const override { return {248, 120}; }
 
@@ -35,6 +37,8 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void setEntries(const QList<Entry> &entries);
+
     QList<Entry> m_entries;
 };
 } // namespace Gui

@@ -4,57 +4,89 @@
 
 #include "gui/base/words.h"
 
-#include <cmath>
+#include <QCoreApplication>
+
+#include <algorithm>
 
 namespace Gui
 {
 namespace
 {
-constexpr double reach = 6; // px around a mark
+struct MarkText {
+    Q_DECLARE_TR_FUNCTIONS(Gui::Curves)
+};
 constexpr double markSize = 12;
-constexpr int mostLines = 6; // of a tool tip
-
-double xOf(const TimedEvent &event, const CurvePlot &plot)
-{
-    return plot.xAxis->coordToPixel(double(event.at.toMSecsSinceEpoch()) / 1000);
-}
+constexpr double clusterWidth = 44; // px: a sign and "99+"
+constexpr qsizetype mostMarkLines = 6;
+constexpr qsizetype mostTooltipLines = 8;
+constexpr qsizetype highestCount = 99;
 } // namespace
+
+QList<MarkCluster> markClusters(const CurvePlot &plot)
+{
+    const QRect room = plot.axisRect()->rect();
+    std::vector<std::pair<double, const TimedEvent *>> visible;
+    for (auto one = plot.events().crbegin(); one != plot.events().crend(); ++one) {
+        const double x = plot.xAxis->coordToPixel(double(one->at.toMSecsSinceEpoch()) / 1000);
+        if (x >= room.left() && x <= room.right() + 1)
+            visible.emplace_back(x, &*one);
+    }
+    std::stable_sort(visible.begin(), visible.end(),
+                     [](const auto &a, const auto &b) { return a.first < b.first; });
+    QList<MarkCluster> clusters;
+    for (const auto &[x, event] : visible) {
+        if (clusters.isEmpty() || x - clusters.last().x >= clusterWidth)
+            clusters << MarkCluster{.x = x};
+        clusters.last().tone = worse(clusters.last().tone, toneOf(event->event.severity));
+        clusters.last().events << event;
+    }
+    return clusters;
+}
 
 QString marksAt(const QPointF &position, const CurvePlot &plot)
 {
-    QStringList lines;
-    for (const TimedEvent &one : plot.events()) {
-        if (std::abs(xOf(one, plot) - position.x()) <= reach && lines.size() < mostLines)
-            lines << QStringLiteral("%1  %2: %3")
-                         .arg(Words::clock(one.at), one.event.machine.text(),
-                              Core::rendered(one.event.text));
+    for (const MarkCluster &cluster : markClusters(plot)) {
+        const double left = cluster.x - markSize / 2;
+        if (position.x() < left || position.x() >= left + clusterWidth)
+            continue;
+        QStringList lines;
+        for (const TimedEvent *one : cluster.events.mid(0, mostTooltipLines)) {
+            const QString time
+                = plot.span().length() > 86'400 ? Words::moment(one->at) : Words::clock(one->at);
+            lines << Words::joined(
+                {time, one->event.machine.text(), Core::rendered(one->event.text)});
+        }
+        if (const qsizetype more = cluster.events.size() - lines.size(); more > 0)
+            lines << MarkText::tr("and %n more event(s)", nullptr, int(more));
+        return lines.join(u'\n');
     }
-    return lines.join(u'\n');
+    return {};
 }
 
-// Marks that would lie on one another are drawn once, the worst of them.
 void drawMarks(QCPPainter &painter, const CurvePlot &plot)
 {
     const QRect room = plot.axisRect()->rect();
-    std::map<int, Tone> columns;
-    for (const TimedEvent &one : plot.events()) {
-        const double x = xOf(one, plot);
-        if (x < room.left() || x > room.right())
-            continue;
-        const Tone own = toneOf(one.event.severity);
-        Tone &tone = columns.try_emplace(int(x / markSize), own).first->second;
-        tone = worse(tone, own);
-    }
     const Tokens &colors = plot.theme().colors();
-    for (const auto &[column, tone] : columns) {
-        const double x = (column + 0.5) * markSize;
-        QPen pen = tonePen(colors, tone, 1);
-        QColor faint = pen.color(); // the curves are what is looked at
-        faint.setAlphaF(0.35F);
-        pen.setColor(faint);
-        painter.setPen(pen);
-        painter.drawLine(QLineF(x, room.top() + markSize, x, room.bottom()));
-        paintSign(painter, colors, tone, QRectF(x - markSize / 2, room.top(), markSize, markSize));
+    const QList<MarkCluster> clusters = markClusters(plot);
+    painter.setFont(plot.theme().font(TextSize::Small));
+    for (const MarkCluster &cluster : clusters) {
+        if (clusters.size() <= mostMarkLines) {
+            QPen pen = tonePen(colors, cluster.tone, 1);
+            QColor faint = pen.color();
+            faint.setAlphaF(0.35F);
+            pen.setColor(faint);
+            painter.setPen(pen);
+            painter.drawLine(QLineF(cluster.x, room.top() + markSize, cluster.x, room.bottom()));
+        }
+        const QRectF sign(cluster.x - markSize / 2, room.top(), markSize, markSize);
+        paintSign(painter, colors, cluster.tone, sign);
+        const qsizetype count = cluster.events.size();
+        if (count == 1)
+            continue;
+        painter.setPen(colors.muted);
+        painter.drawText(sign.translated(markSize + 2, 0), Qt::AlignVCenter | Qt::TextDontClip,
+                         count > highestCount ? QStringLiteral("%1+").arg(highestCount)
+                                              : QString::number(count));
     }
 }
 } // namespace Gui

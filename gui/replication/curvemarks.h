@@ -6,8 +6,16 @@
 
 namespace Gui
 {
-// What happened, on a plot: a thin line and, at its top, a sign of the tone.
+// Events that are too close together on the time axis for a marker each.
+struct MarkCluster {
+    double x = 0; // px, of the oldest event
+    Tone tone = Tone::Neutral; // of the worst event
+    QList<const TimedEvent *> events; // oldest first; valid until the plot gets new events
+};
+QList<MarkCluster> markClusters(const CurvePlot &plot); // the visible ones, from left to right
+
+// Each cluster is a sign with a count. It has a vertical line only while there are few.
 void drawMarks(QCPPainter &painter, const CurvePlot &plot);
-// Of what lies there, a line each; may be empty.
+// The tooltip of the marker at this position, one line per event; may be empty.
 QString marksAt(const QPointF &position, const CurvePlot &plot);
 } // namespace Gui

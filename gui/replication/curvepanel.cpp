@@ -2,95 +2,98 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/curvepanel.h"
 
-#include "core/base/whendone.h"
-#include "gui/base/eventlog.h"
-#include "gui/base/svgdrawing.h"
-#include "gui/base/switcher.h"
 #include "gui/base/widgets.h"
 #include "gui/replication/curveexport.h"
 #include "gui/replication/curvelegend.h"
+#include "gui/replication/curvetoolbar.h"
+#include "gui/replication/resyncgraph.h"
 
-#include <QComboBox>
 #include <QLabel>
-#include <QToolButton>
 
-#include <array>
+#include <algorithm>
 
 namespace Gui
 {
-using namespace std::chrono_literals;
-
 namespace
 {
-constexpr std::array spans{60s, 600s, 3600s, 6 * 3600s, 24 * 3600s, 7 * 86'400s, 30 * 86'400s};
-constexpr int firstRange = 2; // an hour
+constexpr int defaultRange = 2; // an hour
 constexpr qsizetype manyCurves = 6;
-constexpr int mostPoints = 1000; // a curve, over what is in sight
-constexpr int seriesEvery = 10; // s; a resource that is new is seen so late
-constexpr double beside = 0.5; // asked for on each side, of what is in sight
+constexpr int mostPoints = 1000; // per curve, in the visible span
+constexpr int seriesEvery = 10; // s between checks for new series
+constexpr double spanMargin = 0.5; // of the visible span, loaded on each side
 } // namespace
 
 QList<std::chrono::seconds> CurvePanel::ranges()
 {
-    return {spans.begin(), spans.end()};
+    return {CurveToolbar::ranges.begin(), CurveToolbar::ranges.end()};
 }
 
 CurvePanel::CurvePanel(const Theme &theme, QWidget *parent)
-    : QWidget(parent), m_theme(theme), m_subjects(new QComboBox(this)),
-      m_groups(new QComboBox(this)), m_ranges(new Switcher(int(spans.size()), this)),
-      m_live(new QToolButton(this)), m_export(linkButton(this)), m_plot(new CurvePlot(theme, this)),
-      m_legend(new CurveLegend(theme, this)), m_size(new QLabel(this))
+    : QWidget(parent), m_theme(theme), m_toolbar(new CurveToolbar(this)),
+      m_plot(new CurvePlot(theme, this)), m_ratePlot(new CurvePlot(theme, this)),
+      m_side(new QWidget(this)), m_legend(new CurveLegend(theme, m_side)),
+      m_size(textLabel({}, "muted"))
 {
-    buildControls();
-    connectParts();
+    m_size->setContentsMargins(8, 0, 8, 0);
+    m_side->setLayout(inColumn({{m_legend, 1}, m_size}, 4));
+    QLayout *plots = inColumn({{m_plot, 3}, {m_ratePlot, 2}}, 0);
+    setLayout(inColumn({m_toolbar, {inRow({{plots, 1}, m_side}), 1}}, 4));
+    setFocusProxy(m_plot);
+    connectControls();
+    connectPlots(*m_plot, *m_ratePlot);
+    connectPlots(*m_ratePlot, *m_plot);
     m_soon.setSingleShot(true);
-    m_ranges->choose(firstRange);
-    m_plot->setSpan({0, double(spans[firstRange].count())});
+    setRange(defaultRange);
     retranslate();
 }
 
-void CurvePanel::buildControls()
+void CurvePanel::connectControls()
 {
-    m_live->setProperty("role", QStringLiteral("segment"));
-    m_live->setCheckable(true);
-    m_live->setChecked(true);
-    m_live->setFocusPolicy(Qt::StrongFocus);
-    m_size->setProperty("role", QStringLiteral("muted"));
-    m_size->setContentsMargins(8, 0, 8, 0);
-    for (QComboBox *choice : {m_subjects, m_groups}) {
-        choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-        choice->setMinimumWidth(96); // long words give way before the panel does
-    }
-    QLayout *controls
-        = inRow({m_subjects, m_groups, space, m_ranges, m_live, m_export}, 8, {8, 0, 0, 0});
-    setLayout(
-        inColumn({controls, {inRow({{m_plot, 1}, inColumn({{m_legend, 1}, m_size}, 4)}), 1}}, 4));
-    setFocusProxy(m_plot);
-}
-
-void CurvePanel::connectParts()
-{
-    connect(&m_theme, &Theme::changed, this, [this] {
-        m_plot->restyle();
-        ask();
-    });
-    connect(&m_soon, &QTimer::timeout, this, &CurvePanel::ask);
-    connect(m_plot, &CurvePlot::spanChosen, this, &CurvePanel::wander);
-    connect(m_plot, &CurvePlot::liveWanted, this, [this] { setFollowing(true); });
-    connect(m_plot, &CurvePlot::crosshairMoved, this, &CurvePanel::fillLegend);
+    connect(&m_soon, &QTimer::timeout, this, &CurvePanel::load);
     connect(m_legend, &CurveLegend::toggled, this, &CurvePanel::toggle);
-    connect(m_ranges, &Switcher::chosen, this, &CurvePanel::showRange);
-    connect(m_live, &QToolButton::clicked, this, &CurvePanel::setFollowing);
-    connect(m_export, &QToolButton::clicked, this, [this] {
+    connect(m_toolbar, &CurveToolbar::groupChosen, this, &CurvePanel::showGroup);
+    connect(m_toolbar, &CurveToolbar::subjectChosen, this, &CurvePanel::showSubject);
+    connect(m_toolbar, &CurveToolbar::liveChosen, this, &CurvePanel::setFollowing);
+    connect(m_toolbar, &CurveToolbar::rangeChosen, this, [this](int range) {
+        range == CurveToolbar::resyncRange ? showResync() : showRange(range);
+    });
+    connect(m_toolbar, &CurveToolbar::exportRequested, this, [this] {
         askExport(*m_plot, {m_source ? m_source->snapshot()->clusterName : QString(), m_subject});
     });
-    connect(m_groups, &QComboBox::activated, this,
-            [this](int index) { showGroup(CurveGroup(index)); });
-    connect(m_subjects, &QComboBox::activated, this,
-            [this](int index) { showSubject(m_subjects->itemData(index).toString()); });
+    connect(&m_loader, &CurveLoader::loaded, this, &CurvePanel::take);
+    connect(&m_loader, &CurveLoader::listed, this, [this] {
+        updateControls();
+        load();
+    });
+    connect(&m_loader, &CurveLoader::failed, this, [this](const Core::Error &error) {
+        m_ticks = seriesEvery - 1; // the history may still be opening
+        clearPlots(Core::rendered(error.what));
+    });
+    connect(&m_loader, &CurveLoader::sizeLoaded, this, [this](Core::Bytes size) {
+        m_size->setText(
+            tr("History: %1 of %2 used")
+                .arg(Core::sizeText(size), Core::sizeText({Core::HistoryLimits().bytes})));
+    });
 }
 
-// ---- what is shown
+void CurvePanel::connectPlots(CurvePlot &plot, CurvePlot &other)
+{
+    connect(&m_theme, &Theme::changed, &plot, [this, &plot] {
+        plot.restyle();
+        load();
+    });
+    connect(&plot, &CurvePlot::liveWanted, this, [this] { setFollowing(true); });
+    connect(&plot, &CurvePlot::spanChosen, this, [this, &other](const TimeSpan &span) {
+        other.setSpan(span);
+        takeSpan(span);
+    });
+    connect(&plot, &CurvePlot::crosshairMoved, this, [this, &plot, &other] {
+        other.setCrosshair(plot.crosshair());
+        m_legend->showValuesOf(*m_plot);
+    });
+}
+
+// ---- the view
 
 void CurvePanel::setSource(const ClusterSource *source, const EventLog *log)
 {
@@ -98,82 +101,162 @@ void CurvePanel::setSource(const ClusterSource *source, const EventLog *log)
     if (source == m_source)
         return;
     m_source = source;
-    m_known.clear();
+    m_loader.setSource(source);
+    m_resyncs.clear();
     m_subject.clear();
     m_hidden.clear();
-    m_asking = false; // an answer about another one is dropped
-    m_plot->setCurves(m_group, {}, 1);
-    fillSubjects();
-    fillLegend();
-    setFollowing(true);
-    m_size->clear(); // until this one's is known
-    askSeries();
+    m_size->clear();
+    if (m_range == CurveToolbar::resyncRange)
+        setRange(defaultRange);
+    m_chosenByUser = false;
+    m_following = true;
+    changeView();
+    listSeries();
+}
+
+const Resync *CurvePanel::resync() const
+{
+    const auto found
+        = std::ranges::find(m_resyncs, Core::ResourceName(m_subject), &Resync::resource);
+    return found == m_resyncs.end() ? nullptr : &*found;
+}
+
+void CurvePanel::updateResyncs(const ClusterView &view)
+{
+    const bool hadResync = resync() != nullptr;
+    m_resyncs = resyncsOf(view, *m_source, m_resyncs);
+    if (!m_resyncs.isEmpty() && !m_chosenByUser
+        && (!resync() || m_range != CurveToolbar::resyncRange)) {
+        showResync();
+    } else if (hadResync != (resync() != nullptr)) {
+        changeView();
+        listSeries(); // the first resync adds the series of its rate
+    }
+    updateControls();
+}
+
+void CurvePanel::showResync()
+{
+    if (!resync())
+        m_subject = m_resyncs.first().resource.text();
+    m_group = CurveGroup::OutOfSync;
+    m_range = CurveToolbar::resyncRange;
+    m_following = true;
+    m_chosenByUser = false;
+    changeView();
+    listSeries();
+}
+
+void CurvePanel::showResource(const QString &name)
+{
+    m_subject = name;
+    if (resync())
+        return showResync();
+    if (m_group == CurveGroup::Interfaces)
+        m_group = CurveGroup::OutOfSync;
+    showSubject(name);
 }
 
 void CurvePanel::showGroup(CurveGroup group)
 {
+    if ((group == CurveGroup::Interfaces) != (m_group == CurveGroup::Interfaces))
+        m_subject.clear();
     m_group = group;
-    m_groups->setCurrentIndex(int(group));
-    m_plot->setCurves(group, {}, 1);
-    fillSubjects();
-    ask();
+    m_chosenByUser = true;
+    changeView();
 }
 
 void CurvePanel::showSubject(const QString &subject)
 {
     m_subject = subject;
-    fillSubjects();
-    ask();
+    m_chosenByUser = true;
+    changeView();
+}
+
+void CurvePanel::setRange(int range)
+{
+    m_range = range;
+    const double to = m_plot->span().to;
+    m_plot->setSpan({to - double(CurveToolbar::ranges[size_t(range)].count()), to});
 }
 
 void CurvePanel::showRange(int range)
 {
-    m_ranges->choose(range);
-    const double to = m_plot->span().to;
-    m_plot->setSpan({to - double(spans[size_t(range)].count()), to});
+    setRange(range);
+    m_chosenByUser = true;
     setFollowing(true);
 }
 
 void CurvePanel::setFollowing(bool following)
 {
     m_following = following;
-    m_live->setChecked(following);
-    if (following)
-        moveToNow();
-    ask();
+    updateControls();
+    moveToNow();
+    load();
+}
+
+void CurvePanel::changeView()
+{
+    if (m_range == CurveToolbar::resyncRange && !resync())
+        setRange(CurveToolbar::rangeCovering(m_plot->span().length()));
+    clearPlots({});
+    setFollowing(m_following);
+    emit viewChanged();
+}
+
+void CurvePanel::updateControls()
+{
+    m_toolbar->setState({.group = m_group,
+                         .subjects = subjects(),
+                         .subject = m_subject,
+                         .range = m_range,
+                         .offersResync = !m_resyncs.isEmpty(),
+                         .live = m_following});
+    m_ratePlot->setVisible(showsResync());
+    m_side->setVisible(!showsResync());
+    m_plot->setCaption(showsResync() ? tr("Left to copy") : curveGroupName(m_group));
+    m_plot->setProjection(showsResync() ? projectionOf(*resync(), m_source->now()) : std::nullopt);
 }
 
 void CurvePanel::moveToNow()
 {
-    if (!m_source)
+    if (!m_source || !m_following)
         return;
-    const double now = double(m_source->now().toMSecsSinceEpoch()) / 1000;
-    m_plot->setSpan({now - m_plot->span().length(), now});
+    const double now = axisTime(m_source->now());
+    const TimeSpan span = m_range == CurveToolbar::resyncRange
+        ? spanOf(*resync(), m_source->now())
+        : TimeSpan{now - m_plot->span().length(), now};
+    m_plot->setSpan(span);
+    m_ratePlot->setSpan(span);
 }
 
-// A person who looks at the past stays there.
-void CurvePanel::wander(const TimeSpan &span)
+// The axis stays where the user has moved it, unless it still ends now.
+void CurvePanel::takeSpan(const TimeSpan &span)
 {
-    const double now = m_source ? double(m_source->now().toMSecsSinceEpoch()) / 1000 : span.to;
-    const bool live = span.to >= now && span.from < now;
-    if (live != m_following) {
-        m_following = live;
-        m_live->setChecked(live);
-    }
-    fillLegend();
-    if (span.from < m_asked.from || span.to > m_asked.to
-        || span.length() < m_asked.length() / (1 + 2 * beside) / 2)
+    const double now = m_source ? axisTime(m_source->now()) : span.to;
+    m_following = m_range != CurveToolbar::resyncRange && span.to >= now && span.from < now;
+    m_chosenByUser = true;
+    updateControls();
+    m_legend->showValuesOf(*m_plot);
+    if (span.from < m_loadedSpan.from || span.to > m_loadedSpan.to
+        || span.length() < m_loadedSpan.length() / (1 + 2 * spanMargin) / 2)
         m_soon.start(20);
 }
-
-// ---- the history
 
 void CurvePanel::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    if (m_following)
-        moveToNow();
-    askSeries();
+    if (!m_resyncs.isEmpty() && !m_chosenByUser)
+        return showResync();
+    moveToNow();
+    listSeries();
+}
+
+void CurvePanel::hideEvent(QHideEvent *event)
+{
+    QWidget::hideEvent(event);
+    if (!event->spontaneous()) // not by minimizing the window
+        m_chosenByUser = false;
 }
 
 void CurvePanel::resizeEvent(QResizeEvent *event)
@@ -182,187 +265,118 @@ void CurvePanel::resizeEvent(QResizeEvent *event)
     m_soon.start(50);
 }
 
+// ---- the data
+
 void CurvePanel::tick()
 {
     if (!isVisible() || !m_source)
         return;
     if (++m_ticks % seriesEvery == 0)
-        askSeries();
-    if (!m_following)
-        return;
+        listSeries();
     moveToNow();
-    // Points of a long axis change rarely.
-    const int every = std::max(1, int(m_plot->span().length() / mostPoints));
-    if (every == 1 || m_ticks % std::min(every, 30) == 0)
-        ask();
-    else
-        fillLegend();
-}
-
-void CurvePanel::askSeries()
-{
-    askSize();
-    Core::History *history = m_source ? m_source->history() : nullptr;
-    if (!history || m_loadingSeries || !isVisible())
-        return m_plot->setMessage(emptyText());
-    m_loadingSeries = true;
-    whenDone(history->series(), this,
-             [this, source = m_source](const Core::Expected<QList<Core::SeriesKey>> &series) {
-                 m_loadingSeries = false;
-                 if (source != m_source)
-                     return askSeries();
-                 if (!series) {
-                     m_ticks = seriesEvery - 1; // it may only be beginning: again in a second
-                     return say(series.error());
-                 }
-                 if (*series != m_known) {
-                     m_known = *series;
-                     fillSubjects();
-                 }
-                 ask();
-             });
-}
-
-void CurvePanel::askSize()
-{
-    Core::History *history = m_source ? m_source->history() : nullptr;
-    if (!history || !isVisible())
+    if (!m_following && m_plot->span().to < axisTime(m_source->now()))
         return;
-    whenDone(history->bytes(), this,
-             [this, source = m_source](const Core::Expected<qint64> &bytes) {
-                 if (bytes && source == m_source)
-                     m_size->setText(tr("History: %1 of %2 at most")
-                                         .arg(Core::sizeText({*bytes}),
-                                              Core::sizeText({Core::HistoryLimits().bytes})));
-             });
+    // The points of a long range change rarely.
+    if (m_ticks % std::clamp(int(m_plot->span().length() / mostPoints), 1, 30) == 0)
+        load();
+    else
+        m_legend->showValuesOf(*m_plot);
 }
 
-void CurvePanel::ask()
+void CurvePanel::listSeries()
+{
+    if (m_source && m_source->history() && isVisible())
+        m_loader.listSeries();
+    else
+        m_plot->setMessage(emptyText(m_group));
+}
+
+QList<Core::SeriesKey> CurvePanel::wantedSeries() const
+{
+    return showsResync() ? seriesOf(*resync(), m_loader.known())
+                         : seriesOf(m_group, m_subject, m_loader.known());
+}
+
+void CurvePanel::load()
 {
     if (!m_source || !isVisible())
         return;
-    Core::HistoryQuery query;
-    query.series = seriesOf(m_group, m_subject, m_known);
+    Core::HistoryQuery query{.series = wantedSeries()};
     if (query.series.isEmpty() || !m_source->history())
-        return m_plot->setMessage(emptyText());
-    m_askAgain = m_asking;
-    if (m_asking)
-        return;
+        return clearPlots(emptyText(m_group));
     const TimeSpan seen = m_plot->span();
-    m_asked = {seen.from - seen.length() * beside, seen.to + seen.length() * beside};
-    query.from = qint64(m_asked.from);
-    query.to = qint64(m_asked.to) + 1;
-    const int pixels = query.series.size() > manyCurves ? 3 : 2; // a point; a frame has 16 ms
+    m_loadedSpan = {seen.from - seen.length() * spanMargin, seen.to + seen.length() * spanMargin};
+    query.from = qint64(m_loadedSpan.from);
+    query.to = qint64(m_loadedSpan.to) + 1;
+    const int pixels = query.series.size() > manyCurves ? 3 : 2; // per point; a frame has 16 ms
     const int visible = std::clamp(m_plot->axisRect()->width() / pixels, 200, mostPoints);
-    query.points = int(visible * (1 + 2 * beside));
-    m_asking = true;
-    whenDone(m_source->history()->query(query), this,
-             [this, source = m_source](const Core::Expected<Core::HistoryAnswer> &answer) {
-                 if (source != m_source)
-                     return;
-                 m_asking = false;
-                 if (answer)
-                     take(*answer);
-                 else
-                     say(answer.error());
-                 if (m_askAgain)
-                     ask();
-             });
+    query.points = int(visible * (1 + 2 * spanMargin));
+    m_loader.load(query);
 }
 
 void CurvePanel::take(const Core::HistoryAnswer &answer)
 {
     QList<Core::SeriesKey> series;
-    bool anything = false;
-    for (const Core::HistoryCurve &curve : answer.curves) {
+    for (const Core::HistoryCurve &curve : answer.curves)
         series << curve.key;
-        anything = anything || !curve.points.isEmpty();
-    }
-    if (series != seriesOf(m_group, m_subject, m_known))
-        return; // of what was shown before
-    const QList<CurveLook> looks = looksOf(series, m_theme.dark());
-    QList<PlottedCurve> curves;
-    for (qsizetype i = 0; i < series.size(); ++i)
-        curves << PlottedCurve{answer.curves[i], looks[i], !m_hidden.contains(looks[i].name)};
-    m_plot->setMessage(anything ? QString() : emptyText());
+    if (series != wantedSeries())
+        return; // the view has changed meanwhile
+    const auto draw = [&](CurvePlot &plot, CurveGroup group, const QList<PlottedCurve> &curves) {
+        const bool empty = std::ranges::all_of(
+            curves, [](const PlottedCurve &one) { return one.curve.points.isEmpty(); });
+        plot.setMessage(empty ? emptyText(group) : QString());
+        plot.setCurves(group, curves, answer.step);
+    };
     m_plot->setEvents(m_log ? m_log->events() : QList<TimedEvent>());
-    m_plot->setCurves(m_group, curves, answer.step);
-    fillLegend();
+    if (showsResync()) {
+        draw(*m_plot, m_group, curveOf(*resync(), m_group, answer, m_theme));
+        draw(*m_ratePlot, CurveGroup::ResyncRate,
+             curveOf(*resync(), CurveGroup::ResyncRate, answer, m_theme));
+    } else {
+        const QList<CurveLook> looks = looksOf(series, m_theme.dark());
+        QList<PlottedCurve> curves;
+        for (qsizetype i = 0; i < series.size(); ++i)
+            curves << PlottedCurve{answer.curves[i], looks[i], !m_hidden.contains(looks[i].name)};
+        draw(*m_plot, m_group, curves);
+    }
+    m_legend->showValuesOf(*m_plot);
     emit loaded();
 }
 
-void CurvePanel::say(const Core::Error &error)
+void CurvePanel::clearPlots(const QString &message)
 {
+    m_plot->setMessage(message);
     m_plot->setCurves(m_group, {}, 1);
-    m_plot->setMessage(Core::rendered(error.what));
-    fillLegend();
+    m_ratePlot->setCurves(CurveGroup::ResyncRate, {}, 1);
+    m_legend->showValuesOf(*m_plot);
 }
 
-QString CurvePanel::emptyText() const
+QString CurvePanel::emptyText(CurveGroup group) const
 {
     if (!m_source)
         return {};
     if (!m_source->history())
-        return tr("No curves are kept of this cluster.");
-    return m_group == CurveGroup::ResyncRate ? tr("No resync was seen in this time.")
-                                             : tr("Nothing is known of this time.");
+        return tr("No history is stored for this cluster.");
+    if (group == CurveGroup::ResyncRate)
+        return tr("No resync rate was recorded in this time range.");
+    return tr("No data in this time range. Graphs are recorded while the cluster is open.");
 }
 
 void CurvePanel::retranslate()
 {
-    m_groups->clear();
-    for (int i = 0; i < curveGroupCount; ++i)
-        m_groups->addItem(curveGroupName(CurveGroup(i)));
-    m_groups->setCurrentIndex(int(m_group));
-    m_ranges->setTexts(
-        {tr("1 min"), tr("10 min"), tr("1 h"), tr("6 h"), tr("24 h"), tr("7 d"), tr("30 d")});
-    m_ranges->setAccessibleName(tr("Width of the time axis"));
-    m_live->setText(tr("Live"));
-    m_live->setToolTip(tr("The axis ends now and moves on (End, or a double click on the curves)"));
-    m_export->setText(tr("Export…"));
-    m_export->setToolTip(whyNoSvg());
-    m_groups->setAccessibleName(tr("What is drawn"));
-    m_subjects->setAccessibleName(tr("Of which resource"));
-    m_plot->setAccessibleName(tr("Curves"));
-    m_plot->setAccessibleDescription(
-        tr("Arrows pan, plus and minus zoom, End follows what happens now."));
+    m_toolbar->retranslate();
+    m_plot->setAccessibleName(tr("Graph"));
+    m_ratePlot->setCaption(curveGroupName(CurveGroup::ResyncRate));
+    m_ratePlot->setAccessibleName(m_ratePlot->caption());
     m_legend->setAccessibleName(tr("Legend and values"));
-    askSize();
-    fillSubjects();
-    m_plot->restyle();
-    fillLegend();
-}
-
-void CurvePanel::fillSubjects()
-{
-    const QStringList subjects = subjectsOf(m_group, m_known);
-    if (!subjects.contains(m_subject))
-        m_subject.clear();
-    m_subjects->clear();
-    m_subjects->addItem(
-        m_group == CurveGroup::Interfaces ? tr("All interfaces") : tr("All resources"), QString());
-    for (const QString &subject : subjects)
-        m_subjects->addItem(subject, subject);
-    m_subjects->setCurrentIndex(int(subjects.indexOf(m_subject)) + 1);
-}
-
-void CurvePanel::fillLegend()
-{
-    const CurveUnit unit = unitOf(m_group);
-    const double at = m_plot->crosshair().value_or(m_plot->span().to);
-    QList<CurveLegend::Entry> entries;
-    for (const PlottedCurve &plotted : m_plot->curves()) {
-        CurveLegend::Entry entry{plotted.look, {}, {}, plotted.shown};
-        if (const auto point = m_plot->pointAt(plotted.curve, at)) {
-            entry.value = curveValue(unit, double(point->mean));
-            if (point->minimum < point->maximum)
-                entry.range = tr("%1 to %2")
-                                  .arg(curveValue(unit, double(point->minimum)),
-                                       curveValue(unit, double(point->maximum)));
-        }
-        entries << entry;
+    updateControls();
+    for (CurvePlot *plot : {m_plot, m_ratePlot}) {
+        plot->setAccessibleDescription(
+            tr("Arrow keys pan, plus and minus zoom, End returns to the current time."));
+        plot->restyle();
     }
-    m_legend->setEntries(entries);
+    listSeries();
+    m_legend->showValuesOf(*m_plot);
 }
 
 void CurvePanel::toggle(int entry)
@@ -375,6 +389,6 @@ void CurvePanel::toggle(int entry)
     else
         m_hidden << curve.look.name;
     m_plot->setCurves(m_group, curves, m_plot->step());
-    fillLegend();
+    m_legend->showValuesOf(*m_plot);
 }
 } // namespace Gui

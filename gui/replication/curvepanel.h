@@ -4,89 +4,98 @@
 
 #include "gui/base/clustersource.h"
 #include "gui/base/eventlog.h"
-#include "gui/base/subject.h"
+#include "gui/replication/curveloader.h"
 #include "gui/replication/curveplot.h"
+#include "gui/replication/resync.h"
 
 #include <QTimer>
 #include <QWidget>
 
-class QComboBox;
 class QLabel;
-class QToolButton;
 
 namespace Gui
 {
 class CurveLegend;
-class Switcher;
+class CurveToolbar;
 
-// Curves of replication over time: what, of which resource, how far back; live or looked up. Asks
-// the source's history only, and only while it is visible.
+// Replication graphs from the cluster's history, which is read only while the panel is visible.
+// Unless the user has chosen something else since the panel was opened, it shows the running
+// resync: the amount left with its projection, and the rate below it.
 class CurvePanel : public QWidget
 {
     Q_OBJECT
 public:
     explicit CurvePanel(const Theme &theme, QWidget *parent = nullptr);
 
-    // The source is its owner's and outlives its showing; null: no cluster. `log` may be null.
+    // The source and the log must outlive their use here. Either may be null.
     void setSource(const ClusterSource *source, const EventLog *log);
-    void tick(); // once a second: live curves move on
+    void updateResyncs(const ClusterView &view); // of the current source
+    void tick(); // once a second
     void retranslate();
 
     void showGroup(CurveGroup group);
     void showSubject(const QString &subject); // empty: all, overlaid
-    QStringList subjects() const { return subjectsOf(m_group, m_known); }
+    void showResource(const QString &name); // its resync, if it has one
     void showRange(int range); // index into ranges(); live again
-    static QList<std::chrono::seconds> ranges(); // 1 min to 30 days
     void setFollowing(bool following);
+
+    static QList<std::chrono::seconds> ranges(); // 1 min to 30 days
+    QStringList subjects() const { return subjectsOf(m_group, m_loader.known()); }
+    const QString &subject() const { return m_subject; }
+    const Resync *resync() const; // of the subject; null: none
     bool isFollowing() const { return m_following; }
+    bool isLoading() const { return m_loader.isLoading(); }
 
     CurvePlot &plot() { return *m_plot; }
+    CurvePlot &ratePlot() { return *m_ratePlot; }
     CurveLegend &legend() { return *m_legend; }
-    bool isLoading() const { return m_asking || m_loadingSeries; }
 
 signals:
-    void loaded(); // an answer is on the plot
+    void loaded(); // new data is on the plot
+    void viewChanged();
 
 protected:
     void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void buildControls();
-    void connectParts();
-    void askSeries();
-    void askSize();
-    void ask();
-    void take(const Core::HistoryAnswer &answer);
+    void connectControls();
+    void connectPlots(CurvePlot &plot, CurvePlot &other);
+    bool showsResync() const { return m_group == CurveGroup::OutOfSync && resync(); }
+    void showResync();
+    void setRange(int range);
+    void changeView();
+    void updateControls();
     void moveToNow();
-    void wander(const TimeSpan &span);
+    void takeSpan(const TimeSpan &span);
+    QList<Core::SeriesKey> wantedSeries() const;
+    void listSeries();
+    void load();
+    void take(const Core::HistoryAnswer &answer);
+    void clearPlots(const QString &message);
     void toggle(int entry);
-    void fillSubjects();
-    void fillLegend();
-    void say(const Core::Error &error);
-    QString emptyText() const;
+    QString emptyText(CurveGroup group) const;
 
     const Theme &m_theme;
     const ClusterSource *m_source = nullptr;
     const EventLog *m_log = nullptr;
-    QList<Core::SeriesKey> m_known;
-    QStringList m_hidden; // names of curves that the person put away
+    CurveLoader m_loader;
+    QList<Resync> m_resyncs;
+    QStringList m_hidden; // names of the curves that the user has hidden
     CurveGroup m_group = CurveGroup::OutOfSync;
     QString m_subject; // empty: all
-    TimeSpan m_asked; // with a margin on both sides, so that panning finds something
+    int m_range = 0; // as CurveToolbar counts
+    TimeSpan m_loadedSpan; // with a margin on both sides, for panning
     bool m_following = true;
-    bool m_loadingSeries = false;
-    bool m_asking = false; // one question at a time
-    bool m_askAgain = false; // something else is wanted since
+    bool m_chosenByUser = false;
     int m_ticks = 0;
-    QTimer m_soon; // many moves are one question
+    QTimer m_soon; // merges many moves into one query
 
-    QComboBox *m_subjects;
-    QComboBox *m_groups;
-    Switcher *m_ranges;
-    QToolButton *m_live;
-    QToolButton *m_export;
+    CurveToolbar *m_toolbar;
     CurvePlot *m_plot;
+    CurvePlot *m_ratePlot;
+    QWidget *m_side;
     CurveLegend *m_legend;
     QLabel *m_size;
 };

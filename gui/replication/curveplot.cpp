@@ -6,6 +6,7 @@
 #include "gui/replication/curveaxis.h"
 #include "gui/replication/curvebands.h"
 #include "gui/replication/curvemarks.h"
+#include "gui/replication/curvenotes.h"
 
 #include <QHelpEvent>
 #include <QToolTip>
@@ -19,9 +20,9 @@ namespace
 {
 constexpr double notThere = std::numeric_limits<double>::quiet_NaN();
 constexpr int densePixels = 4; // between two points of a curve that is drawn as a line with a width
-constexpr double headroom = 1.08;
+constexpr double headroom = 1.15;
 
-// In as many words as the span needs.
+// As precise as the span requires.
 QString clockFormat(double span) // s
 {
     constexpr double day = 86'400;
@@ -97,7 +98,8 @@ CurvePlot::CurvePlot(const Theme &theme, QWidget *parent)
     auto *bands = new Drawing(*this, drawBands);
     bands->setClipToAxisRect(true);
     bands->setLayer(QStringLiteral("background"));
-    new Drawing(*this, drawMarks); // the plot's, as every item
+    for (const Drawing::Draw draw : {drawMarks, drawNotes}) // the plot owns its items
+        (new Drawing(*this, draw))->setLayer(QStringLiteral("axes"));
     for (QCPLayerable *above : QList<QCPLayerable *>{m_line, m_time, m_message})
         above->setLayer(QStringLiteral("overlay"));
     m_line->setVisible(false);
@@ -116,7 +118,7 @@ void CurvePlot::buildAxes()
     axisRect()->setRangeDrag(Qt::Horizontal);
     axisRect()->setRangeZoom(Qt::Horizontal);
     axisRect()->setupFullAxesBox(false);
-    axisRect()->setMinimumMargins(QMargins(8, 8, 16, 4));
+    axisRect()->setMinimumMargins(QMargins(80, 28, 28, 4)); // stacked plots line up
     xAxis->setTicker(QSharedPointer<QCPAxisTickerDateTime>::create());
     yAxis->setTicker(QSharedPointer<AmountTicker>::create());
     xAxis->ticker()->setTickCount(6);
@@ -152,6 +154,7 @@ void CurvePlot::restyle()
     m_time->setPen(QPen(colors.border));
     m_message->setFont(m_theme.font(TextSize::Body));
     m_message->setColor(colors.muted);
+    m_message->setBrush(colors.panel);
     setCurves(m_group, QList(m_curves), m_step);
 }
 
@@ -195,6 +198,10 @@ void CurvePlot::addCurve(const PlottedCurve &plotted)
     QCPGraph *graph = addGraph();
     graph->setName(plotted.look.name);
     graph->setPen(penOf(plotted));
+    if (plotted.filled) {
+        graph->setBrush(m_theme.colors().linkFill);
+        graph->setAntialiasedFill(false);
+    }
     fill(*graph, withGaps(plotted.curve.points, m_step, [](const Core::HistoryPoint &point) {
         return double(point.mean);
     }));
@@ -204,6 +211,11 @@ void CurvePlot::setMessage(const QString &message)
 {
     m_message->setText(message);
     m_message->setVisible(!message.isEmpty());
+}
+
+void CurvePlot::setProjection(const std::optional<Projection> &projection)
+{
+    m_projection = projection;
 }
 
 // ---- the axes
@@ -239,7 +251,9 @@ void CurvePlot::fitAxes()
     const TimeSpan seen = span();
     xAxis->ticker().staticCast<QCPAxisTickerDateTime>()->setDateTimeFormat(
         clockFormat(seen.length()));
-    double highest = 0;
+    const bool projects
+        = m_projection && m_projection->time.from < seen.to && m_projection->time.to > seen.from;
+    double highest = projects ? m_projection->amount : 0;
     for (const PlottedCurve &plotted : shownCurves()) {
         const auto &points = plotted.curve.points;
         const auto from = std::lower_bound(
@@ -292,7 +306,10 @@ void CurvePlot::placeCrosshair()
     m_line->point1->setCoords(at, 0);
     m_line->point2->setCoords(at, 1);
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(qint64(at * 1000), Qt::UTC);
-    m_time->setText(span().length() > 86'400 ? Words::moment(time) : Words::clock(time));
+    QStringList texts{span().length() > 86'400 ? Words::moment(time) : Words::clock(time)};
+    if (const auto point = m_curves.size() == 1 ? pointAt(m_curves[0].curve, at) : std::nullopt)
+        texts << curveValue(unitOf(m_group), double(point->mean));
+    m_time->setText(Words::joined(texts));
     const double share = (at - span().from) / span().length();
     const Qt::Alignment side = share < 0.1 ? Qt::AlignLeft
         : share > 0.9                      ? Qt::AlignRight
@@ -301,7 +318,7 @@ void CurvePlot::placeCrosshair()
     m_time->position->setCoords(at, 0);
 }
 
-// ---- the person
+// ---- input
 
 void CurvePlot::mouseMoveEvent(QMouseEvent *event)
 {

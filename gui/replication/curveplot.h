@@ -12,11 +12,11 @@
 
 namespace Gui
 {
-// One curve with how it looks.
 struct PlottedCurve {
     Core::HistoryCurve curve;
     CurveLook look;
     bool shown = true;
+    bool filled = false; // down to the axis
 };
 
 // Seconds since the epoch.
@@ -25,6 +25,13 @@ struct TimeSpan {
     double to = 0;
     double length() const { return to - from; }
     friend bool operator==(const TimeSpan &, const TimeSpan &) = default;
+};
+
+// A straight line from an amount at the start of `time` to zero at its end.
+struct Projection {
+    TimeSpan time;
+    double amount = 0;
+    QString label;
 };
 
 // Curves over time: one axis of amounts, gaps where nothing is known, a band from minimum to
@@ -44,20 +51,25 @@ public:
     void setEvents(const QList<TimedEvent> &events) { m_events = events; } // drawn with the curves
     void setSpan(const TimeSpan &span); // does not signal
     TimeSpan span() const;
-    void setMessage(const QString &message); // said in the middle while there is no curve
+    void setMessage(const QString &message); // shown in the middle while there is no curve
+    void setCaption(const QString &caption) { m_caption = caption; }
+    void setProjection(const std::optional<Projection> &projection); // drawn with the next span
     void restyle(); // colours and number formats
 
     const QList<PlottedCurve> &curves() const { return m_curves; }
     QList<PlottedCurve> shownCurves() const;
     const QList<TimedEvent> &events() const { return m_events; }
+    const QString &caption() const { return m_caption; }
+    const std::optional<Projection> &projection() const { return m_projection; }
     qint64 step() const { return m_step; }
     CurveGroup group() const { return m_group; }
     const Theme &theme() const { return m_theme; }
-    // What stands under the crosshair, else at the end of the axis; none in a gap.
+    // None in a gap.
     std::optional<Core::HistoryPoint> pointAt(const Core::HistoryCurve &curve, double at) const;
     std::optional<double> crosshair() const { return m_crosshair; }
     void setCrosshair(const std::optional<double> &at);
-    QSize minimumSizeHint() const override { return {320, 160}; }
+    QSize minimumSizeHint() const override { return {320, 100}; }
+    QSize sizeHint() const override { return minimumSizeHint(); }
 
 signals:
     void spanChosen(const Gui::TimeSpan &span); // by wheel, drag or key
@@ -87,6 +99,8 @@ private:
     QList<PlottedCurve> m_curves;
     qint64 m_step = 1;
     QList<TimedEvent> m_events;
+    QString m_caption;
+    std::optional<Projection> m_projection;
     QCPItemStraightLine *m_line;
     QCPItemText *m_time;
     QCPItemText *m_message;

@@ -2,89 +2,149 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/drbdmodel.h"
 
+#include "core/model/drbdruns.h"
 #include "core/model/freshfacts.h"
+#include "core/model/resourceuse.h"
 #include "gui/base/words.h"
 #include "gui/inspector/replicationfacts.h"
+#include "gui/replication/resync.h"
+
+#include <algorithm>
+#include <cmath>
 
 namespace Gui
 {
 namespace
 {
-Cell lines(const QString &first, const QString &second, const QVariant &order = {})
+constexpr qsizetype listedGuests = 3;
+
+// The first line is shown, and the others go to the tooltip.
+Cell lines(QStringList texts)
 {
-    return {second.isEmpty() ? first : first + u'\n' + second, Tone::Neutral, false, false, order};
+    texts.removeAll(QString());
+    return plainCell(texts.join(u'\n'));
 }
 
-Cell judged(const Core::ReplicationView &resource, const ClusterView &view,
-            const ClusterSource &source)
+QString resyncState(const Core::ReplicationView &resource, const Resync &resync)
 {
-    Cell cell = lines(Core::rendered(resource.summary),
-                      ReplicationFacts::remark(resource, view, source), int(resource.state));
+    switch (resync.state) {
+    case Resync::State::Paused:
+        return DrbdModel::tr("Resync paused");
+    case Resync::State::Stalled:
+        return DrbdModel::tr("Resync stalled");
+    case Resync::State::Running:
+        break;
+    }
+    const QString target = resource.target.value_or(Core::NodeName()).text();
+    if (!resync.percent)
+        return DrbdModel::tr("Resync to %1").arg(target);
+    return DrbdModel::tr("Resync to %1, %2")
+        .arg(target, Words::percent(std::floor(*resync.percent)));
+}
+
+QString shortState(const Core::ReplicationView &resource, const ClusterView &view,
+                   const ClusterSource &source)
+{
+    if (resource.state == Core::VerdictState::Unknown)
+        return DrbdModel::tr("Unknown");
+    bool diskLost = false;
+    bool disconnected = false;
+    for (auto side = resource.sides.cbegin(); side != resource.sides.cend(); ++side) {
+        if (!Core::freshFact(*view.snapshot, side.key(), &Core::Machine::drbd))
+            continue;
+        diskLost = diskLost || side->disk == Core::DiskState::Diskless
+            || side->disk == Core::DiskState::Failed;
+        disconnected = disconnected || !Core::isConnected(Core::connectionOf(*side));
+    }
+    const auto apart = std::ranges::find(view.apart, resource.name, &Core::Apart::volume);
+    if (apart != view.apart.end() && apart->kind == Core::ApartKind::SplitBrain)
+        return DrbdModel::tr("Split brain");
+    if (diskLost)
+        return DrbdModel::tr("Disk lost");
+    if (disconnected)
+        return DrbdModel::tr("Disconnected");
+    if (const std::optional<Resync> resync = resyncOf(resource, source))
+        return resyncState(resource, *resync);
+    if (resource.sync)
+        return DrbdModel::tr("Verifying, %1")
+            .arg(Words::percent(std::floor(resource.sync->percent)));
+    return resource.state == Core::VerdictState::Ok ? DrbdModel::tr("In sync")
+                                                    : DrbdModel::tr("Out of sync");
+}
+
+Cell stateCell(const Core::ReplicationView &resource, const ClusterView &view,
+               const ClusterSource &source)
+{
+    Cell cell = lines({shortState(resource, view, source), Core::rendered(resource.summary),
+                       ReplicationFacts::remark(resource, view, source)});
     cell.tone = toneOf(resource.state);
     cell.sign = true;
+    cell.order = int(resource.state);
     return cell;
 }
 
-// What a machine that does not answer said last is shown as that, and proves nothing.
+QString roleAndDiskOf(const Core::DrbdResource &side)
+{
+    return QStringLiteral("%1, %2").arg(Core::word(side.role), Core::word(side.disk));
+}
+
+// The last report of an unreachable node proves nothing, so it appears only in the tooltip.
 Cell sideOf(const Core::ReplicationView &resource, const Core::Machine &machine)
 {
     const auto side = resource.sides.constFind(machine.name);
     const bool answers = Core::answers(machine);
     if (answers && side == resource.sides.cend())
-        return lines(DrbdModel::tr("not configured here"), {});
+        return plainCell(DrbdModel::tr("Not configured"));
     if (answers && machine.drbd.known())
-        return lines(ReplicationFacts::roleAndDisk(*side), ReplicationFacts::connection(*side));
-    const QString why = machine.drbd.error && answers ? Core::rendered(machine.drbd.error->what)
-        : machine.contact.since && !answers
-        ? DrbdModel::tr("no answer since %1").arg(Words::clock(*machine.contact.since))
-        : DrbdModel::tr("no answer");
-    const QString last = side == resource.sides.cend()
-        ? QString()
-        : DrbdModel::tr("said last: %1").arg(ReplicationFacts::roleAndDisk(*side));
-    Cell cell = lines(why, last);
+        return lines({roleAndDiskOf(*side), ReplicationFacts::connection(*side)});
+    QStringList texts{answers ? DrbdModel::tr("Unknown") : DrbdModel::tr("Unreachable")};
+    if (answers && machine.drbd.error)
+        texts << Core::rendered(machine.drbd.error->what);
+    if (!answers && machine.contact.since)
+        texts << DrbdModel::tr("Last contact: %1").arg(Words::moment(*machine.contact.since));
+    if (side != resource.sides.cend())
+        texts << DrbdModel::tr("Last known state: %1").arg(roleAndDiskOf(*side));
+    Cell cell = lines(texts);
     cell.tone = Tone::Unknown;
     cell.sign = true;
     return cell;
 }
 
-Cell progress(const Core::ReplicationView &resource)
+Cell guestsCell(const Core::ReplicationView &resource, const ClusterView &view)
 {
-    if (!resource.sync)
-        return lines({}, {}, -1.0);
-    const Core::SyncProgress &sync = *resource.sync;
-    const QString percent = Words::percent(sync.percent, 1);
-    const bool verify = sync.kind == Core::SyncKind::Verify;
-    const QString left = Core::sizeText(sync.left);
-    const QString rate
-        = sync.speed ? Core::rateText(Core::Rate{double(sync.speed->value)}) : QString();
-    return lines(verify ? DrbdModel::tr("verify %1").arg(percent)
-                        : DrbdModel::tr("resync %1").arg(percent),
-                 Words::joined({DrbdModel::tr("%1 left").arg(left), rate}), sync.percent);
+    const Core::ResourceUse use = Core::useOf(*view.snapshot, resource.name, resource.minor);
+    QStringList ids;
+    for (const int guest : use.guests)
+        ids << QString::number(guest);
+    if (ids.isEmpty())
+        return plainCell(use.guestsKnown ? DrbdModel::tr("None") : DrbdModel::tr("Unknown"));
+    const QString all = ids.join(QStringLiteral(", "));
+    if (ids.size() <= listedGuests)
+        return plainCell(all);
+    return lines({DrbdModel::tr("%n guest(s)", nullptr, int(ids.size())), all});
 }
 
-Cell endOf(const Core::ReplicationView &resource, const ClusterSource &source)
+Cell verifiedCell(const Core::ReplicationView &resource, const ClusterView &view,
+                  const QDateTime &now)
 {
-    const std::optional<Core::RunForecast> run = source.forecast(resource.name);
-    const bool stalled = run && run->forecast.state == Core::ForecastState::Stalled;
-    const qint64 order
-        = run && run->forecast.remaining ? run->forecast.remaining->count() : qint64(-1);
-    const bool runs = order >= 0 && run->forecast.state == Core::ForecastState::Running;
-    const QString at = !runs ? QString()
-                             : DrbdModel::tr("at %1").arg(Words::clockMinutes(
-                                 source.now().addMSecs(run->forecast.remaining->count())));
-    Cell cell = lines(Words::joined({ReplicationFacts::end(resource, source), at}),
-                      ReplicationFacts::endRange(resource, source), order);
-    cell.tone = stalled ? Tone::Warning : Tone::Neutral;
-    cell.sign = stalled;
+    const Core::DrbdRuns runs = Core::lastRuns(resource, *view.snapshot);
+    const ReplicationFacts::Run verify = ReplicationFacts::lastVerify(resource, view);
+    const QString resync = runs.resync.isValid()
+        ? DrbdModel::tr("Last resync: %1").arg(Words::moment(runs.resync))
+        : QString();
+    if (!runs.verify.isValid())
+        return lines({DrbdModel::tr("Unknown"), verify.result, resync});
+    const std::chrono::milliseconds age(std::max<qint64>(0, runs.verify.msecsTo(now)));
+    Cell cell = lines({Words::ago(age), Words::joined({verify.when, verify.result}), resync});
+    cell.order = runs.verify;
+    if (runs.differing.value > 0) {
+        cell.tone = Tone::Warning;
+        cell.sign = true;
+    }
     return cell;
 }
 
-Cell runOf(const ReplicationFacts::Run &run)
-{
-    return lines(run.when, run.result);
-}
-
-// The nodes of the two columns, when every resource lies on the same two.
+// The nodes of the two columns, if the cluster has exactly two.
 QStringList columnsOf(const ClusterView &view)
 {
     const QList<Core::NodeName> nodes = Core::nodesOf(*view.snapshot);
@@ -92,14 +152,14 @@ QStringList columnsOf(const ClusterView &view)
                              : QStringList{QString(), QString()};
 }
 
-// A cluster of more nodes has resources on different pairs: each cell names its own.
+// In a larger cluster, resources are on different pairs, so each cell names its node.
 Cell cellOf(const Core::ReplicationView &resource, const ClusterView &view, int index,
             const QStringList &nodes)
 {
     const Core::NodeName node = nodes[index].isEmpty() ? resource.sides.keys().value(index)
                                                        : Core::NodeName(nodes[index]);
     if (node.isEmpty())
-        return lines(DrbdModel::tr("not known"), {});
+        return plainCell(DrbdModel::tr("Unknown"));
     Cell cell = sideOf(resource, view.snapshot->machines.value(node));
     if (nodes[index].isEmpty())
         cell.text = Words::joined({node.text(), cell.text});
@@ -111,13 +171,11 @@ QStringList DrbdModel::headings() const
 {
     return {tr("Resource"),
             tr("State"),
-            m_nodes[0].isEmpty() ? tr("First side") : tr("On %1").arg(m_nodes[0]),
-            m_nodes[1].isEmpty() ? tr("Second side") : tr("On %1").arg(m_nodes[1]),
-            tr("Progress"),
-            tr("Ends in"),
-            tr("Last resync"),
-            tr("Last verify"),
-            tr("Terms")};
+            m_nodes[0].isEmpty() ? tr("First node") : m_nodes[0],
+            m_nodes[1].isEmpty() ? tr("Second node") : m_nodes[1],
+            tr("Guests"),
+            tr("Last verified"),
+            QString()};
 }
 
 void DrbdModel::show(const ClusterView &view, const ClusterSource &source)
@@ -128,15 +186,12 @@ void DrbdModel::show(const ClusterView &view, const ClusterSource &source)
     }
     QList<Row> rows;
     for (const Core::ReplicationView &resource : view.replication) {
-        using namespace ReplicationFacts;
         rows << Row{resource.name.text(),
                     resourceSubject(resource.name),
-                    {lines(resource.name.text(), {}), judged(resource, view, source),
+                    {plainCell(resource.name.text()), stateCell(resource, view, source),
                      cellOf(resource, view, 0, m_nodes), cellOf(resource, view, 1, m_nodes),
-                     progress(resource), endOf(resource, source), runOf(lastResync(resource, view)),
-                     runOf(lastVerify(resource, view)),
-                     lines(tr("Protocol %1").arg(protocol(resource)),
-                           dualPrimary(configOf(resource, view)))}};
+                     guestsCell(resource, view), verifiedCell(resource, view, source.now()),
+                     Cell()}};
     }
     setRows(rows);
 }

@@ -6,13 +6,13 @@
 
 namespace Gui
 {
-// A row a volume of a DRBD resource, both sides at once: each in its own words, what the two make
-// together, when a resync ends, what the last runs found, and the terms they replicate on.
+// One row per volume of a DRBD resource, in the order of ClusterView::replication. The cells of
+// the Actions column are empty: ResourceButtons fills them.
 class DrbdModel : public RowModel
 {
     Q_OBJECT
 public:
-    enum Column { Name, State, FirstSide, SecondSide, Progress, End, Resync, Verify, Terms };
+    enum Column { Name, State, FirstSide, SecondSide, Guests, Verified, Actions };
 
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
@@ -21,6 +21,6 @@ protected:
     QStringList headings() const override;
 
 private:
-    QStringList m_nodes{{}, {}}; // of the two columns; empty names: their cells name them
+    QStringList m_nodes{{}, {}}; // of the two columns; empty: each cell names its node
 };
 } // namespace Gui

@@ -10,11 +10,11 @@ namespace Gui
 {
 namespace
 {
-// "r1.res, line 12", or that nothing is written there and DRBD's own default holds.
+// "r1.res, line 12", or "DRBD default".
 QString place(const Core::DrbdPolicy &policy)
 {
     if (!policy.setting)
-        return PolicyModel::tr("DRBD's default");
+        return PolicyModel::tr("DRBD default");
     return PolicyModel::tr("%1, line %2")
         .arg(QFileInfo(policy.setting->file).fileName())
         .arg(policy.setting->line);
@@ -32,7 +32,7 @@ Row policyRow(const Core::ReplicationView &resource, const Core::DrbdPolicy &pol
 
 QStringList PolicyModel::headings() const
 {
-    return {tr("Resource"), tr("What holds"), tr("Option"), tr("Value"), tr("Written in")};
+    return {tr("Resource"), tr("Effect"), tr("Option"), tr("Value"), tr("Set in")};
 }
 
 void PolicyModel::show(const ClusterView &view, const ClusterSource &)

@@ -6,13 +6,14 @@
 
 namespace Gui
 {
-// A row an option of DRBD's configuration that decides what becomes of the data, in words.
+// One row per DRBD option that affects the safety of the data, with its effect.
 class PolicyModel : public RowModel
 {
     Q_OBJECT
 public:
+    enum Column { Resource, Effect, Option, Value, Source };
+
     using RowModel::RowModel;
-    static constexpr int sentence = 1; // column
     void show(const ClusterView &view, const ClusterSource &source) override;
 
 protected:

@@ -2,87 +2,179 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/replicationpanel.h"
 
+#include "gui/base/switcher.h"
+#include "gui/base/tablepage.h"
 #include "gui/base/tablepanel.h"
+#include "gui/base/widgets.h"
 #include "gui/replication/curvepanel.h"
+#include "gui/replication/drbdmodel.h"
+#include "gui/replication/jobmodel.h"
+#include "gui/replication/policymodel.h"
+#include "gui/replication/resourcebuttons.h"
+#include "gui/replication/resourceheadline.h"
 
-#include <QResizeEvent>
-
-#include <algorithm>
+#include <QFrame>
+#include <QHeaderView>
+#include <QLabel>
+#include <QStackedWidget>
 
 namespace Gui
 {
 namespace
 {
-// Narrower than this the columns that change rarely give their room to those that move; the
-// inspector has them all the same.
-constexpr int roomForAll = 1280;
-constexpr int rowsHeight = 176; // two resources, whole
-constexpr int curvesHeight = 224;
+constexpr int visibleResources = 4; // more would leave no room for the graphs
+constexpr int resourceRowHeight = 34; // for the buttons
+
+QFrame *replicationCard(QLayout *content)
+{
+    auto *card = new QFrame;
+    card->setObjectName(QStringLiteral("panelCard"));
+    card->setLayout(content);
+    return card;
+}
 } // namespace
 
 ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWidget *parent)
-    : QStackedWidget(parent), m_resources(new DrbdModel(this)), m_policies(new PolicyModel(this)),
+    : QWidget(parent), m_resources(new TablePage(theme, *new DrbdModel(this), selection, this)),
+      m_buttons(new ResourceButtons(table())), m_switcher(new Switcher(Policies + 1, this)),
+      m_jobs(new TablePage(theme, *new JobModel(this), selection, this)),
       m_curves(new CurvePanel(theme, this)),
-      m_table(new TablePanel(theme, *m_resources, selection, this)),
-      m_policyTable(new TablePanel(theme, *m_policies, selection, this)),
-      m_switcher(new Switcher(3, this))
+      m_policies(new TablePage(theme, *new PolicyModel(this), selection, this)),
+      m_pages(new QStackedWidget(this)), m_title(textLabel({}, "title")), m_figures(textLabel()),
+      m_note(textLabel({}, "muted"))
 {
-    m_table->setSentenceColumn(DrbdModel::State, true);
-    m_policyTable->setSentenceColumn(PolicyModel::sentence);
-    addWidget(m_table);
-    addWidget(m_curves);
-    addWidget(m_policyTable);
-    setMinimumHeight(rowsHeight);
-    setFocusProxy(m_table);
+    table().verticalHeader()->setDefaultSectionSize(resourceRowHeight);
+    table().setFillingColumn(DrbdModel::State);
+    m_resources->setCompact(visibleResources);
+    m_policies->table().setFillingColumn(PolicyModel::Effect);
+    m_figures->setFont(theme.font(TextSize::Body, true));
+    buildCards();
+    connect(m_buttons, &ResourceButtons::planRequested, this, &ReplicationPanel::planRequested);
+    connect(m_buttons, &ResourceButtons::repairRequested, this, &ReplicationPanel::repairRequested);
+    connect(m_curves, &CurvePanel::viewChanged, this, &ReplicationPanel::updateHeadline);
     connect(m_switcher, &Switcher::chosen, this, [this](int page) { showPage(Page(page)); });
+    connect(&selection, &Selection::changed, this, [this](const Subject &subject) {
+        if (subject.kind == SubjectKind::Resource)
+            m_curves->showResource(subject.id);
+    });
+    retranslate();
+}
+
+void ReplicationPanel::buildCards()
+{
+    for (QWidget *page : std::initializer_list<QWidget *>{m_jobs, m_curves, m_policies})
+        m_pages->addWidget(page);
+    m_title->setWordWrap(false);
+    m_figures->setWordWrap(false);
+    m_figures->setObjectName(QStringLiteral("resyncFigures"));
+    m_note->setObjectName(QStringLiteral("resyncNote"));
+    QLayout *headline = inRow({m_title, m_figures, {m_note, 1}, m_switcher}, 16, {8, 0, 0, 0});
+    m_resourceCard = replicationCard(inColumn({m_resources}, 0, {8, 4, 8, 4}));
+    QFrame *lower = replicationCard(inColumn({headline, {m_pages, 1}}, 4, {8, 8, 8, 4}));
+    setLayout(inColumn({m_resourceCard, {lower, 1}}, 10));
+}
+
+TablePanel &ReplicationPanel::table()
+{
+    return m_resources->table();
+}
+
+TablePanel &ReplicationPanel::jobs()
+{
+    return m_jobs->table();
 }
 
 void ReplicationPanel::show(const ClusterView &view, const ClusterSource &source,
                             const EventLog *log)
 {
-    m_resources->show(view, source);
-    m_policies->show(view, source);
+    const bool otherLayout = &source != m_source || hasDrbd() == view.replication.isEmpty();
+    m_view = view;
+    m_source = &source;
     m_curves->setSource(&source, log);
-    hideColumns();
+    m_curves->updateResyncs(view);
+    if (otherLayout)
+        showPage(hasDrbd() ? Curves : Jobs);
+    if (isVisible())
+        fillTables();
 }
 
-// Without a run in progress its columns leave their room to the reason of what is apart.
-void ReplicationPanel::hideColumns()
+void ReplicationPanel::clear()
 {
-    const bool narrow = width() < roomForAll;
-    const QList<Row> &rows = m_resources->rows();
-    const bool runs = std::any_of(rows.begin(), rows.end(), [](const Row &row) {
-        return !row.cells.value(DrbdModel::Progress).text.isEmpty();
-    });
-    for (const int column : {DrbdModel::Resync, DrbdModel::Verify, DrbdModel::Terms})
-        m_table->setColumnHidden(column, narrow);
-    for (const int column : {DrbdModel::Progress, DrbdModel::End})
-        m_table->setColumnHidden(column, narrow && !runs);
+    m_source = nullptr;
+    m_curves->setSource(nullptr, nullptr);
+}
+
+void ReplicationPanel::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    fillTables();
+}
+
+void ReplicationPanel::fillTables()
+{
+    if (!m_source)
+        return;
+    for (const TablePage *page : {m_resources, m_jobs, m_policies})
+        page->table().rows().show(m_view, *m_source);
+    m_buttons->show(m_view);
+    arrange();
+}
+
+void ReplicationPanel::arrange()
+{
+    m_resourceCard->setVisible(hasDrbd());
+    m_switcher->setOffered(Jobs, !hasDrbd() || jobs().rows().rowCount() > 0);
+    m_switcher->setOffered(Policies, hasDrbd());
+    setFocusProxy(hasDrbd() ? m_resources : m_pages->currentWidget());
+    jobs().setEmptyText(
+        m_view.health.data.applies
+            ? tr("No replication data.\nResources and jobs appear here once a node reports them. "
+                 "If none do, check the connections on the Machines page.")
+            : tr("This cluster has no DRBD resource and no ZFS replication job.\nThat is normal "
+                 "with shared storage. Guests on local disks need replication to fail over."));
+    updateHeadline();
 }
 
 void ReplicationPanel::showPage(Page page)
 {
     m_switcher->choose(page);
-    setCurrentIndex(page);
-    setFocusProxy(currentWidget());
-    setMinimumHeight(page == Curves ? curvesHeight : rowsHeight);
+    m_pages->setCurrentIndex(page);
+    if (page == Curves && !hasDrbd()) // the other graphs are about DRBD
+        m_curves->showGroup(CurveGroup::Interfaces);
+    arrange();
+}
+
+ReplicationPanel::Page ReplicationPanel::page() const
+{
+    return Page(m_pages->currentIndex());
+}
+
+void ReplicationPanel::updateHeadline()
+{
+    const Core::ReplicationView *resource = page() == Curves && m_source
+        ? resourceOf(m_view, Core::ResourceName(m_curves->subject()))
+        : nullptr;
+    const ResourceHeadline headline
+        = resource ? headlineOf(*resource, m_view, *m_source) : ResourceHeadline();
+    const QStringList titles{tr("Replication jobs"), tr("Graphs"), tr("DRBD policies")};
+    m_title->setText(resource ? resource->name.text() : titles[page()]);
+    m_figures->setText(headline.figures);
+    m_figures->setVisible(!headline.figures.isEmpty());
+    m_note->setText(headline.note);
 }
 
 void ReplicationPanel::retranslate()
 {
-    m_resources->retranslate();
-    m_policies->retranslate();
-    m_switcher->setTexts({tr("Copies"), tr("Curves"), tr("Policies")});
+    for (const TablePage *page : {m_resources, m_jobs, m_policies})
+        page->table().rows().retranslate();
+    m_switcher->setTexts({tr("Jobs"), tr("Graphs"), tr("Policies")});
     m_curves->retranslate();
-    m_table->setAccessibleName(tr("Replication: copies"));
-    m_table->setEmptyText(tr("No DRBD resource was seen yet."));
-    m_policyTable->setAccessibleName(tr("Replication: policies"));
-    m_policyTable->setEmptyText(tr("No configuration of DRBD was read yet."));
-}
-
-void ReplicationPanel::resizeEvent(QResizeEvent *event)
-{
-    QStackedWidget::resizeEvent(event);
-    hideColumns();
+    table().setAccessibleName(tr("DRBD resources"));
+    jobs().setAccessibleName(tr("Replication jobs"));
+    m_policies->table().setAccessibleName(tr("DRBD policies"));
+    m_policies->table().setEmptyText(tr("The DRBD configuration has not been read.\nIf it does not "
+                                        "appear, check the connections on the Machines page."));
+    arrange();
+    fillTables();
 }
 } // namespace Gui

@@ -5,6 +5,8 @@
 #include "gui/actions/journaltext.h"
 #include "gui/base/words.h"
 
+#include <QHash>
+
 namespace Gui
 {
 namespace
@@ -29,27 +31,28 @@ Subject subject(const Core::Event &event)
     return event.machine.isEmpty() ? Subject() : machineSubject(event.machine);
 }
 
-// What another day brought has its date.
-QString momentText(const TimedEvent &timed, const QDate &newest)
-{
-    const bool sameDay = !EventLog::isOfBefore(timed) && timed.at.toLocalTime().date() == newest;
-    return sameDay ? Words::clock(timed.at) : JournalText::when(timed.at);
-}
-
-Row eventRow(const TimedEvent &timed, const QDate &newest)
+Row eventRow(const TimedEvent &timed, const QDate &today)
 {
     const Core::Event &event = timed.event;
+    const bool isToday = timed.at.toLocalTime().date() == today;
     return {QString::number(timed.number),
             subject(event),
-            {{momentText(timed, newest), Tone::Neutral, false, false, timed.at},
-             {Core::rendered(event.text), toneOf(event.severity), true, false, {}},
+            {{.text = isToday ? Words::clock(timed.at) : JournalText::when(timed.at),
+              .order = timed.at},
+             {.text = Core::rendered(event.text), .tone = toneOf(event.severity), .sign = true},
              plainCell(event.machine.text())}};
 }
 } // namespace
 
+EventModel::EventModel(QObject *parent) : RowModel(parent)
+{
+    // The headings change with the language.
+    connect(this, &RowModel::headerDataChanged, this, [this] { m_shown.clear(); });
+}
+
 QStringList EventModel::headings() const
 {
-    return {tr("Time"), tr("What happened"), tr("Seen on")};
+    return {tr("Time"), tr("Event"), tr("Reported by")};
 }
 
 void EventModel::setLog(const EventLog *log)
@@ -58,21 +61,33 @@ void EventModel::setLog(const EventLog *log)
     refill();
 }
 
-void EventModel::show(const ClusterView &, const ClusterSource &)
+void EventModel::show(const ClusterView &, const ClusterSource &source)
 {
-    const bool empty = !m_log || m_log->events().isEmpty();
-    if (!empty && m_log->events().first().number != m_newest)
-        refill();
+    if (const QDate today = source.now().toLocalTime().date(); today != m_today) {
+        m_today = today;
+        m_shown.clear();
+    }
+    refill();
 }
 
+// Called for each snapshot, so it renders only the events that have no row yet.
 void EventModel::refill()
 {
-    QList<Row> rows;
     const QList<TimedEvent> events = m_log ? m_log->events() : QList<TimedEvent>();
-    const QDate newest = events.isEmpty() ? QDate() : events.first().at.toLocalTime().date();
-    for (const TimedEvent &timed : events)
-        rows << eventRow(timed, newest);
-    m_newest = rows.isEmpty() ? 0 : m_log->events().first().number;
-    setRows(rows);
+    if (!events.isEmpty() && events.isSharedWith(m_shown))
+        return;
+    QHash<quint64, qsizetype> rowByNumber;
+    for (qsizetype row = 0; row < m_shown.size(); ++row)
+        rowByNumber.insert(m_shown.at(row).number, row);
+    QList<Row> updated;
+    for (const TimedEvent &timed : events) {
+        const qsizetype row = rowByNumber.value(timed.number, -1);
+        // Another cluster's log uses the same numbers.
+        const bool rendered
+            = row >= 0 && m_shown.at(row).at == timed.at && m_shown.at(row).event == timed.event;
+        updated << (rendered ? rows()[row] : eventRow(timed, m_today));
+    }
+    m_shown = events;
+    setRows(updated);
 }
 } // namespace Gui

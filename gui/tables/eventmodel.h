@@ -7,14 +7,15 @@
 
 namespace Gui
 {
-// A row an event, newest first.
+// One row per event, newest first.
 class EventModel : public RowModel
 {
     Q_OBJECT
 public:
-    static constexpr int sentence = 1; // column
-    using RowModel::RowModel;
-    // The log stays its owner's; null: none. show() reads it again.
+    enum Column { Time, Event, ReportedBy };
+
+    explicit EventModel(QObject *parent = nullptr);
+    // The log must outlive its use here; null: none. show() reads it again.
     void setLog(const EventLog *log);
     void show(const ClusterView &view, const ClusterSource &source) override;
 
@@ -25,6 +26,7 @@ private:
     void refill();
 
     const EventLog *m_log = nullptr;
-    quint64 m_newest = 0; // what is shown already: nothing is rendered again for nothing
+    QList<TimedEvent> m_shown; // in the order of the rows; empty: render them all again
+    QDate m_today;
 };
 } // namespace Gui

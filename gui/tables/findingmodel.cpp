@@ -9,7 +9,7 @@ namespace Gui
 {
 namespace
 {
-QString witnesses(const Core::Finding &finding)
+QString reportersOf(const Core::Finding &finding)
 {
     QStringList names;
     for (const Core::EvidenceRef &evidence : finding.evidence)
@@ -39,11 +39,21 @@ QString sentenceOf(const Core::Finding &finding)
     return finding.since->orEarlier ? FindingModel::tr("%1 (since %2 or earlier)").arg(text, moment)
                                     : FindingModel::tr("%1 (since %2)").arg(text, moment);
 }
+
+// The identifier matches the output of binomectl, but explains nothing by itself.
+QString withDetails(const Core::Finding &finding)
+{
+    QStringList lines{sentenceOf(finding)};
+    if (!finding.reason.isEmpty())
+        lines << Core::rendered(finding.reason);
+    lines << FindingModel::tr("Check ID: %1").arg(finding.id);
+    return lines.join(u'\n');
+}
 } // namespace
 
 QStringList FindingModel::headings() const
 {
-    return {tr("Severity"), tr("Finding"), tr("Seen on"), tr("Rule")};
+    return {tr("Severity"), tr("Check result"), tr("Reported by")};
 }
 
 void FindingModel::show(const ClusterView &view, const ClusterSource &)
@@ -55,9 +65,8 @@ void FindingModel::show(const ClusterView &view, const ClusterSource &)
                     subject(finding),
                     {{ActionText::word(finding.severity), ActionText::tone(finding.severity), true,
                       false, -int(finding.severity)},
-                     plainCell(sentenceOf(finding)),
-                     plainCell(witnesses(finding)),
-                     plainCell(finding.source)}};
+                     plainCell(withDetails(finding)),
+                     plainCell(reportersOf(finding))}};
     }
     setRows(rows);
 }

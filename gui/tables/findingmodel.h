@@ -6,13 +6,13 @@
 
 namespace Gui
 {
-// A row a finding, worst first.
+// One row per check result, worst first.
 class FindingModel : public RowModel
 {
     Q_OBJECT
 public:
     using RowModel::RowModel;
-    static constexpr int sentence = 1; // column
+    enum Column { Severity, Result, ReportedBy };
     void show(const ClusterView &view, const ClusterSource &source) override;
 
 protected:

@@ -5,46 +5,70 @@
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
 
+#include <QHash>
+
 namespace Gui
 {
 namespace
 {
-Cell memory(int id, const ClusterView &view)
+QHash<int, Core::Bytes> memoryByGuest(const ClusterView &view)
 {
+    QHash<int, Core::Bytes> sizes;
     for (const Core::Machine &machine : view.snapshot->machines) {
-        for (const Core::Vm &vm : machine.vms.value.value_or(QList<Core::Vm>())) {
-            if (vm.id == id && vm.memory.value > 0)
-                return {Core::sizeText(vm.memory), Tone::Neutral, false, true,
-                        qlonglong(vm.memory.value)};
+        if (!machine.vms.value)
+            continue;
+        for (const Core::Vm &vm : *machine.vms.value) {
+            if (vm.memory.value > 0 && !sizes.contains(vm.id))
+                sizes.insert(vm.id, vm.memory);
         }
     }
-    return {QString(), Tone::Neutral, false, true, {}};
+    return sizes;
+}
+
+Cell memoryCell(Core::Bytes size)
+{
+    if (size.value == 0)
+        return {.number = true};
+    return {.text = Core::sizeText(size), .number = true, .order = qlonglong(size.value)};
 }
 
 QString haText(const Core::GuestView &guest)
 {
     if (!guest.highlyAvailable)
-        return {};
+        return GuestModel::tr("not under HA");
     if (!guest.service)
-        return GuestModel::tr("in cluster.conf");
+        return GuestModel::tr("configured");
     const QString word = Core::word(*guest.service);
     return guest.service->frozen ? GuestModel::tr("%1, frozen").arg(word) : word;
 }
 
-QString since(const Core::GuestView &guest)
+Cell haSinceCell(const Core::GuestView &guest, const QDate &today)
 {
-    return guest.service && guest.service->since ? Words::clock(*guest.service->since) : QString();
+    if (!guest.service || !guest.service->since)
+        return {};
+    const QDateTime &at = *guest.service->since;
+    return {.text = at.toLocalTime().date() == today ? Words::clock(at) : Words::moment(at),
+            .order = at.toMSecsSinceEpoch()};
 }
 } // namespace
 
 QStringList GuestModel::headings() const
 {
-    return {tr("Number"), tr("Name"),     tr("State"), tr("Home"),
-            tr("HA"),     tr("HA since"), tr("Memory")};
+    return {tr("ID"),       tr("Name"),           tr("State"), tr("Usual node"),
+            tr("HA state"), tr("Last HA change"), tr("Memory")};
 }
 
-void GuestModel::show(const ClusterView &view, const ClusterSource &)
+QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
+    if (section == UsualNode && orientation == Qt::Horizontal && role == Qt::ToolTipRole)
+        return tr("The node where the guest was first seen, or where it has since run for a week");
+    return RowModel::headerData(section, orientation, role);
+}
+
+void GuestModel::show(const ClusterView &view, const ClusterSource &source)
+{
+    const QHash<int, Core::Bytes> memory = memoryByGuest(view);
+    const QDate today = source.now().toLocalTime().date();
     QList<Row> rows;
     for (const Core::GuestView &guest : view.guests) {
         rows << Row{
@@ -55,8 +79,8 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &)
              {guestWord(guest), guestTone(guest), true, false, {}},
              plainCell(view.homes.value(guest.id, {guest.home, {}, {}}).node.text()),
              plainCell(haText(guest)),
-             plainCell(since(guest)),
-             memory(guest.id, view)}};
+             haSinceCell(guest, today),
+             memoryCell(memory.value(guest.id))}};
     }
     setRows(rows);
 }

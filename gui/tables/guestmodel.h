@@ -6,17 +6,19 @@
 
 namespace Gui
 {
-// A row a guest, where it runs as far as anybody can prove.
+// One row per guest.
 class GuestModel : public RowModel
 {
     Q_OBJECT
 public:
-    static constexpr int state = 2; // column
+    enum Column { Id, Name, State, UsualNode, Ha, HaSince, Memory };
+
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 protected:
     QStringList headings() const override;
-    QList<int> numbers() const override { return {0, 6}; }
+    QList<int> numbers() const override { return {Id, Memory}; }
 };
 } // namespace Gui

@@ -26,7 +26,7 @@ Cell lastSeen(const Core::Machine &machine, const ClusterSource &source)
 
 Cell uptime(const Core::Machine &machine)
 {
-    if (!machine.uptime.value)
+    if (!Core::freshFact(machine, machine.uptime))
         return number({}, {});
     const auto up = machine.uptime.value->up;
     return number(Core::durationText(std::chrono::milliseconds(up)), qlonglong(up.count() / 60));
@@ -46,7 +46,7 @@ QString fenceText(const Core::Machine &machine)
     if (!Core::freshFact(machine, machine.fenceDomain) || !machine.quorum.value)
         return {};
     const bool inside = machine.fenceDomain.value->members.contains(machine.quorum.value->nodeId);
-    return inside ? NodeModel::tr("in the domain") : NodeModel::tr("not in the domain");
+    return inside ? NodeModel::tr("member") : NodeModel::tr("not a member");
 }
 
 QString powerText(const Core::Machine &machine)
@@ -54,7 +54,7 @@ QString powerText(const Core::Machine &machine)
     QStringList words;
     for (const auto &view : machine.bmc)
         words << Words::power(view.known() ? view.value->power : Core::PowerState::Unknown);
-    words.removeDuplicates(); // observers that disagree are both told
+    words.removeDuplicates(); // if observers disagree, both states are shown
     return words.join(QStringLiteral(" / "));
 }
 
@@ -70,15 +70,15 @@ QString haText(const Core::Machine &machine)
 {
     if (!Core::freshFact(machine, machine.ha))
         return {};
-    return machine.ha.value->managerAnswers ? NodeModel::tr("answers")
-                                            : NodeModel::tr("does not answer");
+    return machine.ha.value->managerAnswers ? NodeModel::tr("running")
+                                            : NodeModel::tr("not responding");
 }
 } // namespace
 
 QStringList NodeModel::headings() const
 {
-    return {tr("Machine"), tr("State"),   tr("Last seen"),     tr("Up for"), tr("Votes"),
-            tr("HA"),      tr("Fencing"), tr("Configuration"), tr("Power")};
+    return {tr("Machine"),    tr("State"),        tr("Last seen"), tr("Uptime"), tr("Votes"),
+            tr("HA manager"), tr("Fence domain"), tr("Config"),    tr("Power")};
 }
 
 void NodeModel::show(const ClusterView &view, const ClusterSource &source)

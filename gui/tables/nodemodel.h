@@ -6,16 +6,18 @@
 
 namespace Gui
 {
-// A row a machine: what it says of itself, and how old that is.
+// One row per machine: the state that it reports, and the age of that report.
 class NodeModel : public RowModel
 {
     Q_OBJECT
 public:
+    enum Column { Name, State, LastSeen, Uptime, Votes, HaManager, FenceDomain, Version, Power };
+
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
 
 protected:
     QStringList headings() const override;
-    QList<int> numbers() const override { return {2, 3, 4}; }
+    QList<int> numbers() const override { return {LastSeen, Uptime, Votes}; }
 };
 } // namespace Gui

@@ -24,13 +24,13 @@ Cell ageCell(const Core::EvidenceRef &evidence, const ClusterSource &source)
             age ? QVariant(qlonglong(age->count() / 1000)) : QVariant()};
 }
 
-// How long a fence agent on that way would wait; an error took as long as the patience for it.
+// A fence agent on the same path would wait as long. After an error it is only the timeout.
 Cell latencyCell(const Core::Observed<Core::BmcState> &view, const ClusterSource &source)
 {
     const auto took = source.evidence(view.evidence).duration;
-    const bool told = view.known() && took.count() > 0;
-    return {told ? Core::durationText(took) : QString(), Tone::Neutral, false, true,
-            told ? QVariant(qlonglong(took.count())) : QVariant()};
+    const bool measured = view.known() && took.count() > 0;
+    return {measured ? Core::durationText(took) : QString(), Tone::Neutral, false, true,
+            measured ? QVariant(qlonglong(took.count())) : QVariant()};
 }
 
 QString agentOf(const ClusterView &view, const Core::NodeName &node)
@@ -52,8 +52,8 @@ QString agentOf(const ClusterView &view, const Core::NodeName &node)
 
 QStringList PowerModel::headings() const
 {
-    return {tr("BMC of"), tr("Asked from"),   tr("Power"), tr("Asked"),
-            tr("Took"),   tr("Fence device"), tr("Answer")};
+    return {tr("BMC of"),        tr("Checked from"), tr("Power"), tr("Last check"),
+            tr("Response time"), tr("Fence device"), tr("Error")};
 }
 
 void PowerModel::show(const ClusterView &view, const ClusterSource &source)

@@ -6,16 +6,18 @@
 
 namespace Gui
 {
-// A row for each observer of each BMC: what it answered and how fast, or why it did not.
+// One row per BMC and observer: the power state and response time, or the error.
 class PowerModel : public RowModel
 {
     Q_OBJECT
 public:
+    enum Column { Node, Observer, Power, Age, Latency, Device, Error };
+
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
 
 protected:
     QStringList headings() const override;
-    QList<int> numbers() const override { return {3, 4}; }
+    QList<int> numbers() const override { return {Age, Latency}; }
 };
 } // namespace Gui

@@ -160,7 +160,7 @@ void Tour::planWindow()
     });
     addWindow(QStringLiteral("tree"), [this] {
         m_window.topology().setWhatIf(false);
-        m_window.replication().showPage(ReplicationPanel::Copies);
+        m_window.replication().showPage(ReplicationPanel::Curves);
         m_window.showPanel(MainWindow::panelIds().first());
         m_window.topology().setTree(true);
     });

@@ -7,6 +7,7 @@
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalnotice.h"
 #include "gui/actions/journalpanel.h"
+#include "gui/base/tablepage.h"
 #include "gui/base/tablepanel.h"
 #include "gui/base/widgets.h"
 #include "gui/configuration/confpanel.h"
@@ -89,10 +90,7 @@ void ClusterPage::addPages()
 {
     m_pages->add(PageStack::overviewId, overview(), &m_picture);
     m_pages->add(QStringLiteral("failover"), m_failover, m_failover);
-    m_pages->add(
-        QStringLiteral("replication"),
-        pageCard(inColumn({{&m_replication->switcher(), 0, Qt::AlignLeft}, {m_replication, 1}})),
-        m_replication);
+    m_pages->add(QStringLiteral("replication"), m_replication, m_replication);
     for (const Panel &panel : Panel::all()) {
         if (panel.table.rows)
             addTable(panel);
@@ -102,7 +100,7 @@ void ClusterPage::addPages()
     m_events = static_cast<EventModel *>(&events.rows());
     m_pages->add(
         QStringLiteral("journal"),
-        pageCard(inColumn({{m_journal->checkButton(), 0, Qt::AlignRight}, {m_journal, 1}}, 0)),
+        pageCard(inColumn({m_journal})),
         m_journal);
     m_pages->add(QStringLiteral("configuration"), pageCard(inColumn({m_configurations})),
                  m_configurations);
@@ -139,13 +137,10 @@ void ClusterPage::placeInspector()
 
 void ClusterPage::addTable(const Panel &panel)
 {
-    auto *table = new TablePanel(m_theme, *panel.table.rows(this), m_selection, this);
-    if (panel.table.sentences)
-        table->setSentenceColumn(panel.table.filling);
-    else
-        table->setFillingColumn(panel.table.filling);
-    m_tables.insert(panel.id, table);
-    m_pages->add(panel.id, pageCard(inColumn({table})), table);
+    auto *page = new TablePage(m_theme, *panel.table.rows(this), m_selection, this);
+    page->table().setFillingColumn(panel.table.filling);
+    m_tables.insert(panel.id, &page->table());
+    m_pages->add(panel.id, pageCard(inColumn({page})), page);
 }
 
 void ClusterPage::connectParts()
@@ -180,6 +175,10 @@ void ClusterPage::connectParts()
                 if (const OpenCluster *cluster = m_clusters.find(name))
                     m_center.ask(name, offerOf(verb, cluster->view).planner);
             });
+    connect(m_replication, &ReplicationPanel::planRequested, this, [this](const Core::Verb &verb) {
+        if (const OpenCluster *cluster = m_clusters.current())
+            m_center.ask(cluster->name, offerOf(verb, cluster->view).planner);
+    });
     connect(m_timeline, &Timeline::picked, &m_selection, &Selection::select);
     connect(m_range, &QToolButton::clicked, this, [this] {
         const auto *wider
@@ -202,7 +201,7 @@ void ClusterPage::refresh()
     m_replayBar->setControl(cluster ? cluster->source->replay() : nullptr);
     m_events->setLog(cluster ? &cluster->log : nullptr);
     if (!cluster) {
-        m_replication->curves().setSource(nullptr, nullptr);
+        m_replication->clear();
         return m_timeline->show(nullptr, {});
     }
     m_banner->offerRepair(needsAssistant(cluster->view));

@@ -6,6 +6,7 @@
 #include "gui/actions/journalpanel.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/tablepanel.h"
+#include "gui/replication/replicationpanel.h"
 #include "gui/base/widgets.h"
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
@@ -96,6 +97,7 @@ void MainWindow::connectParts()
     });
     connect(m_page, &ClusterPage::aged, this, &MainWindow::refreshConnections);
     connect(&m_page->banner(), &HealthBanner::repairWanted, m_menus, &ActionMenus::openSplitBrain);
+    connect(&replication(), &ReplicationPanel::repairRequested, m_menus, &ActionMenus::openSplitBrain);
     connect(&m_page->banner(), &HealthBanner::remedyWanted, m_menus, &ActionMenus::askRemedy);
     connect(this, &MainWindow::currentClusterChanged, m_menus, &ActionMenus::closeSplitBrain);
     connect(m_sidebar, &Sidebar::clusterChosen, this, &MainWindow::setCurrentCluster);

@@ -72,7 +72,7 @@ const QList<Panel> &Panel::all()
          .keys = "Ctrl+3",
          .icon = "vm",
          .inspects = true,
-         .table = {made<GuestModel>, QT_TR_NOOP("No guest was seen yet."), GuestModel::state}},
+         .table = {made<GuestModel>, QT_TR_NOOP("No guests found.\nThey appear once a node reports them. If some are missing, check the connections on the Machines page."), GuestModel::State}},
         {.id = QStringLiteral("replication"),
          .title = QT_TR_NOOP("Replication"),
          .inMenu = QT_TR_NOOP("&Replication"),
@@ -85,7 +85,7 @@ const QList<Panel> &Panel::all()
          .keys = "Ctrl+4",
          .icon = "node",
          .inspects = true,
-         .table = {made<NodeModel>}},
+         .table = {made<NodeModel>, QT_TR_NOOP("No machines.\nEdit the cluster to add its nodes."), NodeModel::State}},
         {.id = QStringLiteral("power"),
          .title = QT_TR_NOOP("Power and fencing"),
          .inMenu = QT_TR_NOOP("&Power and fencing"),
@@ -94,8 +94,7 @@ const QList<Panel> &Panel::all()
          .inspects = true,
          .table
          = {made<PowerModel>,
-            QT_TR_NOOP("No BMC was asked yet: their addresses come from cluster.conf, or from the "
-                       "list of machines.")}},
+            QT_TR_NOOP("No BMC has been checked.\nBMC addresses come from the fencing configuration. To add one yourself, edit the cluster.")}},
         {.id = QStringLiteral("events"),
          .title = QT_TR_NOOP("Events"),
          .inMenu = QT_TR_NOOP("&Events"),
@@ -103,7 +102,7 @@ const QList<Panel> &Panel::all()
          .icon = "clock",
          .inspects = true,
          .table
-         = {made<EventModel>, QT_TR_NOOP("Nothing has happened yet."), EventModel::sentence}},
+         = {made<EventModel>, QT_TR_NOOP("No events yet.\nState changes of nodes, guests and replication are listed here while the cluster is open."), EventModel::Event}},
         {.id = QStringLiteral("diagnosis"),
          .title = QT_TR_NOOP("Health checks"),
          .inMenu = QT_TR_NOOP("&Health checks"),
@@ -112,7 +111,7 @@ const QList<Panel> &Panel::all()
          .inspects = true,
          .badge = diagnosisBadge,
          .table
-         = {made<FindingModel>, QT_TR_NOOP("Nothing to report."), FindingModel::sentence, true}},
+         = {made<FindingModel>, QT_TR_NOOP("No errors or warnings.\nChecks run automatically on the data that the nodes report."), FindingModel::Result}},
         {.id = QStringLiteral("configuration"),
          .title = QT_TR_NOOP("Configuration"),
          .inMenu = QT_TR_NOOP("&Configuration"),

@@ -56,6 +56,7 @@ bool TstReplicationCurves::drawn(MainWindow &window, CurveGroup group) const
 {
     CurvePanel &curves = window.replication().curves();
     curves.showGroup(group);
+    curves.showSubject({}); // all resources, with both nodes
     return Testing::OpenLab::within([&] {
         int alive = 0;
         for (const PlottedCurve &plotted : curves.plot().curves()) {
@@ -84,6 +85,11 @@ void TstReplicationCurves::aResyncIsDrawnAndItsRecordingShowsItAgain()
              m_lab->said().constData());
     QVERIFY2(m_lab->lab({u"do"_s, u"drbd-invalidate"_s, u"node2"_s, u"r1"_s}),
              m_lab->said().constData());
+    CurvePanel &curves = window->replication().curves();
+    QVERIFY(m_lab->within([&curves] {
+        return curves.plot().projection() && !curves.plot().curves().isEmpty()
+            && !curves.ratePlot().curves().isEmpty();
+    }));
     QVERIFY(drawn(*window, CurveGroup::OutOfSync));
     QVERIFY(drawn(*window, CurveGroup::ResyncRate));
     const auto end = [&source] {

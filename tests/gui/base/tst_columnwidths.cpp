@@ -61,10 +61,10 @@ void TstColumnWidths::aLongSentenceUsesTheRoomBesideIt()
     model.setLog(&log);
     const auto needed = [&] {
         return table.itemDelegate()
-            ->sizeHint({}, table.model()->index(0, EventModel::sentence))
+            ->sizeHint({}, table.model()->index(0, EventModel::Event))
             .width();
     };
-    QTRY_VERIFY(table.columnWidth(EventModel::sentence) >= needed());
+    QTRY_VERIFY(table.columnWidth(EventModel::Event) >= needed());
     QVERIFY(table.horizontalHeader()->length() <= table.viewport()->width());
 }
 

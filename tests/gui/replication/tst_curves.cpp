@@ -4,6 +4,7 @@
 #include "gui/replication/curveaxis.h"
 #include "gui/replication/curveexport.h"
 #include "gui/replication/curvelegend.h"
+#include "gui/replication/curvemarks.h"
 #include "gui/replication/curvepanel.h"
 #include "tests/gui/contrast.h"
 #include "tests/gui/samplecluster.h"
@@ -176,6 +177,31 @@ private slots:
         QVERIFY(colored(1500, 7.4));
         QVERIFY2(!colored(1500, 8.6), "above the highest of its slot");
         QVERIFY2(!colored(2100, 7.4), "where nothing is known");
+    }
+
+    void crowdedEventsShareOneMarkerWithTheWorstTone()
+    {
+        EventLog log;
+        log.add({{.severity = Core::VerdictState::Ok}}, SampleCluster::now().addSecs(-3000));
+        for (int i = 0; i < 25; ++i) {
+            const auto severity = i == 7 ? Core::VerdictState::Bad : Core::VerdictState::Ok;
+            log.add({{.severity = severity}}, SampleCluster::now().addSecs(i * 2 - 300));
+        }
+        Theme theme;
+        CurvePlot plot(theme);
+        plot.resize(900, 300);
+        plot.show();
+        plot.setEvents(log.events());
+        plot.setSpan({double(present - 3600), double(present)});
+        plot.replot();
+        const QList<MarkCluster> clusters = markClusters(plot);
+        QCOMPARE(clusters.size(), 2);
+        QCOMPARE(clusters[0].tone, Tone::Ok);
+        QCOMPARE(clusters[1].tone, Tone::Bad);
+        QCOMPARE(clusters[1].events.size(), 25);
+        QVERIFY(marksAt({clusters[1].x, 30}, plot).contains(u"and 17 more"_s));
+        plot.setSpan({double(present - 301), double(present - 271)});
+        QCOMPARE(markClusters(plot).size(), 15);
     }
 
     void theAxisHasRoundAmounts_data()

@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/base/tablepanel.h"
-#include "gui/base/theme.h"
 #include "gui/base/words.h"
 #include "gui/inspector/replicationfacts.h"
 #include "gui/replication/drbdmodel.h"
 #include "gui/replication/policymodel.h"
-#include "gui/replication/replicationpanel.h"
+#include "gui/replication/resourceheadline.h"
+#include "gui/replication/resync.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
@@ -44,6 +43,17 @@ Core::RunForecast running()
 QString text(const DrbdModel &model, int row, int column)
 {
     return model.index(row, column).data().toString();
+}
+
+QString details(const DrbdModel &model, int row, int column)
+{
+    return model.index(row, column).data(Qt::ToolTipRole).toString();
+}
+
+ResourceHeadline headline(const ForecastSource &source)
+{
+    const ClusterView view = viewOf(source.snapshot());
+    return headlineOf(view.replication.first(), view, source);
 }
 
 Tone tone(const DrbdModel &model, int row, int column)
@@ -95,18 +105,19 @@ private slots:
         feed(model, SampleCluster::splitBrain());
         QCOMPARE(model.rowCount(), 2);
         QCOMPARE(model.headerData(DrbdModel::FirstSide, Qt::Horizontal, Qt::DisplayRole).toString(),
-                 u"On node1"_s);
-        QCOMPARE(text(model, 0, DrbdModel::FirstSide),
-                 u"Primary · UpToDate\nStandAlone · 1.0 GiB out of sync"_s);
-        QCOMPARE(text(model, 0, DrbdModel::SecondSide),
-                 u"Primary · UpToDate\nWFConnection · 2.0 GiB out of sync"_s);
+                 u"node1"_s);
+        QCOMPARE(text(model, 0, DrbdModel::FirstSide), u"Primary, UpToDate"_s);
+        QCOMPARE(details(model, 0, DrbdModel::FirstSide),
+                 u"Primary, UpToDate\nStandAlone · 1.0 GiB out of sync"_s);
+        QCOMPARE(details(model, 0, DrbdModel::SecondSide),
+                 u"Primary, UpToDate\nWFConnection · 2.0 GiB out of sync"_s);
     }
 
     void aSplitBrainIsDivergedAndNobodyIsBehind()
     {
         DrbdModel model;
         feed(model, SampleCluster::splitBrain());
-        const QString state = text(model, 0, DrbdModel::State);
+        const QString state = details(model, 0, DrbdModel::State);
         QVERIFY2(state.contains(u"diverged: 1.0 GiB only on node1, 2.0 GiB only on node2"_s),
                  qPrintable(state));
         QVERIFY2(!state.contains(u"behind"_s), qPrintable(state));
@@ -120,17 +131,17 @@ private slots:
         SampleCluster::drbd(snapshot, 1, 1).role = Core::Role::Secondary;
         DrbdModel model;
         feed(model, snapshot);
-        const QString state = text(model, 0, DrbdModel::State);
-        QVERIFY2(state.startsWith(u"node1 is 2.0 GiB behind"_s), qPrintable(state));
+        const QString state = details(model, 0, DrbdModel::State);
+        QVERIFY2(state.contains(u"node1 is 2.0 GiB behind"_s), qPrintable(state));
     }
 
     void whatASilentNodeSaidLastIsNotFresh()
     {
         DrbdModel model;
         feed(model, SampleCluster::silentNode2());
-        const QString side = text(model, 0, DrbdModel::SecondSide);
-        QVERIFY2(side.startsWith(u"no answer since "_s), qPrintable(side));
-        QVERIFY2(side.endsWith(u"said last: Primary · UpToDate"_s), qPrintable(side));
+        const QString side = details(model, 0, DrbdModel::SecondSide);
+        QVERIFY2(side.startsWith(u"Unreachable\n"_s), qPrintable(side));
+        QVERIFY2(side.endsWith(u"Last known state: Primary, UpToDate"_s), qPrintable(side));
         QCOMPARE(tone(model, 0, DrbdModel::SecondSide), Tone::Unknown);
         QCOMPARE(tone(model, 0, DrbdModel::State), Tone::Unknown);
     }
@@ -142,7 +153,7 @@ private slots:
             = Core::Error{Core::ErrorKind::CommandFailed, Core::message("DRBD is not loaded"), {}};
         DrbdModel model;
         feed(model, snapshot);
-        QVERIFY(text(model, 0, DrbdModel::SecondSide).startsWith(u"DRBD is not loaded"_s));
+        QVERIFY(details(model, 0, DrbdModel::SecondSide).contains(u"DRBD is not loaded"_s));
         QCOMPARE(tone(model, 0, DrbdModel::SecondSide), Tone::Unknown);
     }
 
@@ -170,32 +181,54 @@ private slots:
         QCOMPARE(text(model, 1, DrbdModel::Name), u"r1/1"_s);
     }
 
-    void aResyncTellsItsProgressAndItsEndWithTheRange()
+    void aResyncShowsItsProgressAndItsEnd()
     {
         ForecastSource source(SampleCluster::resyncing());
         source.run = running();
         DrbdModel model;
         feed(model, source);
-        QCOMPARE(text(model, 0, DrbdModel::Progress),
-                 u"resync 85.2 %\n12.4 GiB left · 42.1 MiB/s"_s);
+        QCOMPARE(text(model, 0, DrbdModel::State), u"Resync to node2, "_s + Words::percent(85));
+        QCOMPARE(text(model, 1, DrbdModel::State), u"In sync"_s);
+        QCOMPARE(headline(source).figures, u"12.4 GiB left · 42.1 MiB/s"_s);
         const QString at = Words::clockMinutes(source.now().addSecs(300));
-        QCOMPARE(text(model, 0, DrbdModel::End), u"5 min · at "_s + at + u"\n4 min to 7 min"_s);
-        QCOMPARE(text(model, 1, DrbdModel::End), QString());
+        QCOMPARE(headline(source).note, u"Done at about "_s + at + u" · 4 min to 7 min"_s);
     }
 
-    void aStalledResyncTellsSinceWhenAndWhy()
+    void anEndOnAnotherDayHasItsDate()
+    {
+        const Resync resync{.end = SampleCluster::now().addDays(2)};
+        QVERIFY(resyncEndText(resync, SampleCluster::now()).contains(Words::moment(resync.end)));
+    }
+
+    void aStalledResyncShowsItsCauseAndNoEnd()
     {
         ForecastSource source(SampleCluster::resyncing());
         source.run = Core::RunForecast();
         source.run->forecast.state = Core::ForecastState::Stalled;
-        source.run->forecast.cause = Core::message("paused on the other side (pause-sync)");
+        source.run->forecast.cause = Core::message("the disk is congested");
         source.run->stalledSince = SampleCluster::now();
         DrbdModel model;
         feed(model, source);
-        const QString end = text(model, 0, DrbdModel::End);
-        QVERIFY2(end.startsWith(u"stalled since "_s), qPrintable(end));
-        QVERIFY2(end.endsWith(u"paused on the other side (pause-sync)"_s), qPrintable(end));
-        QCOMPARE(tone(model, 0, DrbdModel::End), Tone::Warning);
+        QCOMPARE(text(model, 0, DrbdModel::State), u"Resync stalled"_s);
+        QCOMPARE(headline(source).figures, u"12.4 GiB left · Stalled"_s);
+        QVERIFY(headline(source).note.endsWith(u"the disk is congested"_s));
+        QVERIFY(!headline(source).note.contains(u"Done"_s));
+    }
+
+    void theStartIsEstimatedOnceAndAgainAfterARestart()
+    {
+        ForecastSource source(SampleCluster::resyncing());
+        const QList<Resync> first = resyncsOf(viewOf(source.snapshot()), source, {});
+        QCOMPARE(first.first().start, source.now().addSecs(-2030)); // 71.4 GiB at 36 MiB/s
+        source.pass(60s);
+        QCOMPARE(resyncsOf(viewOf(source.snapshot()), source, first).first().start,
+                 first.first().start);
+        Core::ClusterSnapshot restarted = SampleCluster::resyncing();
+        Core::SyncProgress &sync = *SampleCluster::drbd(restarted, 2, 1).peers.first().sync;
+        sync.percent = 0;
+        sync.left = sync.total;
+        source.publish(restarted);
+        QCOMPARE(resyncsOf(viewOf(source.snapshot()), source, first).first().start, source.now());
     }
 
     void anEndThatMovedSaysSo()
@@ -206,25 +239,8 @@ private slots:
             = Core::message("%1 more to copy: new writes were added", {Core::fromKiB(2048)});
         DrbdModel model;
         feed(model, source);
-        QVERIFY(text(model, 0, DrbdModel::State)
+        QVERIFY(details(model, 0, DrbdModel::State)
                     .endsWith(u"2.0 MiB more to copy: new writes were added"_s));
-    }
-
-    void aResyncOfNothingIsDone()
-    {
-        Core::ClusterSnapshot snapshot = SampleCluster::resyncing();
-        for (const int id : {1, 2}) {
-            Core::SyncProgress &sync = *SampleCluster::drbd(snapshot, id, 1).peers.first().sync;
-            sync = Core::SyncProgress();
-            sync.percent = 100;
-        }
-        ForecastSource source(snapshot);
-        source.run = Core::RunForecast();
-        source.run->forecast.state = Core::ForecastState::Done;
-        DrbdModel model;
-        feed(model, source);
-        QCOMPARE(text(model, 0, DrbdModel::Progress), u"resync 100.0 %\n0 B left"_s);
-        QCOMPARE(text(model, 0, DrbdModel::End), u"done"_s);
     }
 
     void theLastRunsComeFromTheKernelLog()
@@ -240,6 +256,10 @@ private slots:
         const ClusterView view = viewOf(std::make_shared<Core::ClusterSnapshot>(snapshot));
         const auto verify = ReplicationFacts::lastVerify(view.replication[0], view);
         QCOMPARE(verify.result, u"3.0 MiB differed"_s);
+        DrbdModel model;
+        feed(model, snapshot);
+        QCOMPARE(text(model, 0, DrbdModel::Verified), Words::ago(24h - 60s));
+        QCOMPARE(tone(model, 0, DrbdModel::Verified), Tone::Warning);
         QVERIFY(ReplicationFacts::lastResync(view.replication[0], view).when.contains(u"Oct"_s));
         const auto other = ReplicationFacts::lastVerify(view.replication[1], view);
         QCOMPARE(other.when, u"not known"_s);
@@ -250,44 +270,21 @@ private slots:
     {
         DrbdModel model;
         feed(model, SampleCluster::healthy());
-        QCOMPARE(text(model, 0, DrbdModel::Verify), u"not known\nno kernel log was read"_s);
-        QCOMPARE(text(model, 0, DrbdModel::Terms), u"Protocol C\nconfiguration not known"_s);
+        QCOMPARE(text(model, 0, DrbdModel::Verified), u"Unknown"_s);
     }
 
     void theConfigurationIsToldInWordsWithItsPlace()
     {
         const Core::ClusterSnapshot snapshot = configured(u"net/allow-two-primaries"_s, QString());
-        DrbdModel model;
-        feed(model, snapshot);
-        QCOMPARE(text(model, 0, DrbdModel::Terms), u"Protocol C\ntwo Primaries allowed"_s);
         PolicyModel policies;
         feed(policies, snapshot);
         QStringList places;
         for (int row = 0; row < policies.rowCount(); ++row) {
-            QVERIFY(!policies.index(row, PolicyModel::sentence).data().toString().isEmpty());
-            places << policies.index(row, 4).data().toString();
+            QVERIFY(!policies.index(row, PolicyModel::Effect).data().toString().isEmpty());
+            places << policies.index(row, PolicyModel::Source).data().toString();
         }
         QVERIFY2(places.contains(u"r1.res, line 12"_s), qPrintable(places.join(u'|')));
-        QVERIFY(places.contains(u"DRBD's default"_s));
-    }
-
-    void aNarrowPanelKeepsWhatMoves()
-    {
-        const Theme theme;
-        Selection selection;
-        ReplicationPanel panel(theme, selection);
-        panel.resize(1000, 300);
-        panel.QWidget::show();
-        SampleCluster::Source source(SampleCluster::resyncing());
-        panel.show(viewOf(source.snapshot()), source, nullptr);
-        QVERIFY(panel.table().isColumnHidden(DrbdModel::Verify));
-        QVERIFY(!panel.table().isColumnHidden(DrbdModel::End));
-        source.publish(SampleCluster::splitBrain());
-        panel.show(viewOf(source.snapshot()), source, nullptr);
-        QVERIFY2(panel.table().isColumnHidden(DrbdModel::End), "nothing runs");
-        panel.resize(1600, 300);
-        QVERIFY(!panel.table().isColumnHidden(DrbdModel::Verify));
-        QVERIFY(!panel.table().isColumnHidden(DrbdModel::End));
+        QVERIFY(places.contains(u"DRBD default"_s));
     }
 };
 

@@ -119,7 +119,7 @@ private slots:
         feed(model, snapshot);
         QStringList subjects;
         for (int row = 0; row < model.rowCount(); ++row) {
-            const QString text = model.index(row, FindingModel::sentence).data().toString();
+            const QString text = model.index(row, FindingModel::Result).data().toString();
             if (text.startsWith(QStringLiteral("node2 is in maintenance")))
                 subjects << model.subjectAt(row).id;
         }
@@ -143,7 +143,7 @@ private slots:
         feed(model, snapshot);
         QStringList modes;
         for (int row = 0; row < model.rowCount(); ++row) {
-            const QString text = model.index(row, FindingModel::sentence).data().toString();
+            const QString text = model.index(row, FindingModel::Result).data().toString();
             if (text.startsWith(QStringLiteral("Pacemaker is in maintenance mode")))
                 modes << text;
         }
@@ -216,13 +216,13 @@ private slots:
         QCOMPARE(Tone(model.index(1, 1).data(ToneRole).toInt()), Tone::Unknown);
     }
 
-    void aSilentNodeShowsNoOldVotes()
+    void aSilentNodeShowsNoOldVotesOrUptime()
     {
-        constexpr int votesColumn = 4;
         NodeModel model;
         feed(model, SampleCluster::silentNode2());
-        QVERIFY(model.index(0, votesColumn).data().toString().contains(u'/'));
-        QVERIFY(!model.index(1, votesColumn).data().toString().contains(u'/'));
+        QVERIFY(model.index(0, NodeModel::Votes).data().toString().contains(u'/'));
+        QCOMPARE(model.index(1, NodeModel::Uptime).data().toString(), QString());
+        QVERIFY(!model.index(1, NodeModel::Votes).data().toString().contains(u'/'));
     }
 
     void aBmcTellsHowFastItAnswered()
@@ -233,8 +233,8 @@ private slots:
         const TimedSource source(snapshot);
         PowerModel model;
         model.show(viewOf(source.snapshot()), source);
-        QCOMPARE(model.index(0, 4).data().toString(), QStringLiteral("240 ms"));
-        QCOMPARE(model.index(1, 4).data().toString(), QString());
+        QCOMPARE(model.index(0, PowerModel::Latency).data().toString(), QStringLiteral("240 ms"));
+        QCOMPARE(model.index(1, PowerModel::Latency).data().toString(), QString());
     }
 
     void aToneIsReadOutAsAWord()
@@ -280,12 +280,25 @@ private slots:
                 > model.index(1, 0).data(OrderRole).toDateTime());
     }
 
+    void eventsOfAnotherClusterReplaceThoseWithTheSameNumber()
+    {
+        EventLog first;
+        EventLog second;
+        first.add({{.machine = SampleCluster::node(1)}}, SampleCluster::now());
+        second.add({{.machine = SampleCluster::node(2)}}, SampleCluster::now());
+        EventModel model;
+        model.setLog(&first);
+        model.setLog(&second);
+        QCOMPARE(model.index(0, EventModel::ReportedBy).data().toString(), QStringLiteral("node2"));
+    }
+
     void aNewEventIsOneInsertedRow()
     {
         EventLog log;
         log.add({Core::Event(), Core::Event()}, SampleCluster::now());
         EventModel model;
         model.setLog(&log);
+        feed(model, SampleCluster::healthy());
         const Signals seen(model);
         log.add({Core::Event()}, SampleCluster::now().addSecs(1));
         feed(model, SampleCluster::healthy());

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QCollator>
+#include <QSortFilterProxyModel>
+
+namespace Gui
+{
+class RowModel;
+
+// Sorts and filters the rows of a table. Numbers in texts sort by value: r2 comes before r10.
+class RowFilter : public QSortFilterProxyModel
+{
+public:
+    RowFilter(RowModel &rows, QObject *parent);
+
+    // Keeps the rows that contain every word, ignoring case and accents.
+    void setWords(const QString &words);
+    const QString &words() const { return m_words; }
+
+protected:
+    bool filterAcceptsRow(int row, const QModelIndex &parent) const override;
+    bool lessThan(const QModelIndex &left, const QModelIndex &right) const override;
+
+private:
+    const RowModel &m_rows;
+    QString m_words;
+    QCollator m_collator{QLocale(QLocale::English)}; // the C locale has no numeric order
+};
+} // namespace Gui

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/replication/curveplot.h"
+#include "gui/replication/resync.h"
+
+// What the two plots of a resync show.
+namespace Gui
+{
+double axisTime(const QDateTime &time); // seconds since the epoch
+
+TimeSpan spanOf(const Resync &resync, const QDateTime &now); // from its start to its predicted end
+std::optional<Projection> projectionOf(const Resync &resync, const QDateTime &now);
+// The amount left and the rate, from both nodes.
+QList<Core::SeriesKey> seriesOf(const Resync &resync, const QList<Core::SeriesKey> &known);
+// One node's curve, because both report the same resync. Empty if the answer has none.
+QList<PlottedCurve> curveOf(const Resync &resync, CurveGroup group,
+                            const Core::HistoryAnswer &answer, const Theme &theme);
+} // namespace Gui
