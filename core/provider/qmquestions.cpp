@@ -109,12 +109,14 @@ grep -H -E '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|serial|parallel
 )";
 }
 
-// The few lines of it, for cpuinfo has pages of a big machine: five are all that meminfo has of
-// them.
+// At most five lines per file, because cpuinfo repeats itself for each CPU. The list of online CPUs
+// ("0-7") turns the idle time in /proc/uptime into a percentage.
 QByteArray capacityScript(const MachineContext &context)
 {
     return "cd " + rooted(context, QStringLiteral("/proc")) + R"( || exit 1
-exec grep -h -m 5 -E '^(MemTotal|MemFree|MemAvailable|Buffers|Cached|model name)' meminfo cpuinfo
+set -- meminfo cpuinfo
+[ -r ../sys/devices/system/cpu/online ] && set -- "$@" ../sys/devices/system/cpu/online
+exec grep -h -m 5 -E '^(MemTotal|MemFree|MemAvailable|Buffers|Cached|model name|[0-9][-,0-9]*$)' "$@"
 )";
 }
 } // namespace

@@ -38,24 +38,25 @@ std::string machineJson(const Site &site, const Node &node)
     std::vector<std::string> victims;
     for (int victim : node.fence.victims)
         victims.push_back(std::to_string(victim));
-    return printed(
-        "{\"name\":\"%s\",\"kind\":\"node\",\"stage\":\"%s\",\"hung\":%s,\"address\":\"%"
-        "s\",\"port\":%d,\"cman\":%s,"
-        "\"quorate\":%s,\"votes\":%d,\"members\":%s,\"quorumDisk\":%s,\"victims\":%s,"
-        "\"bmc\":{\"address\":\"%s\","
-        "\"port\":%d,\"powered\":%s}}",
-        node.name.c_str(), word(node.stage), truth(node.hung), place.published.address.c_str(),
-        place.published.port, truth(node.cman), truth(node.view.quorate), node.view.totalVotes,
-        joined(members).c_str(), truth(node.view.qdiskMember && node.view.qdiskVotes > 0),
-        joined(victims).c_str(), node.bmc.address.c_str(), node.bmc.port, truth(node.bmc.powered));
+    return printed("{\"name\":\"%s\",\"kind\":\"node\",\"stage\":\"%s\",\"hung\":%s,\"mains\":%s,"
+                   "\"address\":\"%s\",\"port\":%d,\"cman\":%s,"
+                   "\"quorate\":%s,\"votes\":%d,\"members\":%s,\"quorumDisk\":%s,\"victims\":%s,"
+                   "\"bmc\":{\"address\":\"%s\","
+                   "\"port\":%d,\"powered\":%s}}",
+                   node.name.c_str(), word(node.stage), truth(node.hung), truth(node.mains),
+                   place.published.address.c_str(), place.published.port, truth(node.cman),
+                   truth(node.view.quorate), node.view.totalVotes, joined(members).c_str(),
+                   truth(node.view.qdiskMember && node.view.qdiskVotes > 0),
+                   joined(victims).c_str(), node.bmc.address.c_str(), node.bmc.port,
+                   truth(node.bmc.powered));
 }
 
 std::string quorumJson(const Site &site, const QuorumServer &server)
 {
     const MachineSite &place = site.machines().at(server.name);
     return printed("{\"name\":\"%s\",\"kind\":\"quorumServer\",\"stage\":\"%s\",\"hung\":%s,"
-                   "\"address\":\"%s\",\"port\":%d,\"tgtd\":%s}",
-                   server.name.c_str(), word(server.stage), truth(server.hung),
+                   "\"mains\":%s,\"address\":\"%s\",\"port\":%d,\"tgtd\":%s}",
+                   server.name.c_str(), word(server.stage), truth(server.hung), truth(server.mains),
                    place.published.address.c_str(), place.published.port, truth(server.tgtd));
 }
 

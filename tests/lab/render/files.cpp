@@ -150,6 +150,7 @@ void addCapacity(Files &files, const World &world, const Node &self)
                   (self.memoryMiB + systemMiB) * 1024, std::max(free, 0) * 1024, 0, 0);
     files["proc/cpuinfo"] = "processor\t: 0\nvendor_id\t: GenuineIntel\n"
                             "model name\t: Intel(R) Xeon(R) CPU E5-2620 0 @ 2.00GHz\n";
+    files["sys/devices/system/cpu/online"] = "0-3\n"; // three of them are idle: see uptime()
 }
 
 const char *qemuWord(GuestState state)

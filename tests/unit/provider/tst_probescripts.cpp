@@ -274,9 +274,12 @@ void TstProbeScripts::capacityScript()
               "MemTotal: 4096 kB\nMemFree: 1024 kB\nBuffers: 8 kB\nCached: 16 kB\nActive: 1 kB\n");
     box.write(QStringLiteral("/proc/cpuinfo"),
               QByteArray("processor\t: 0\nmodel name\t: One\n").repeated(64));
+    QCOMPARE(box.run(QStringLiteral("capacity"), shell).exitCode, 0); // sysfs is optional
+    box.write(QStringLiteral("/sys/devices/system/cpu/online"), "0-63\n");
     const Run run = box.run(QStringLiteral("capacity"), shell);
+    QVERIFY(run.output.endsWith("\n0-63\n"));
     QCOMPARE(run.exitCode, 0);
-    QCOMPARE(run.output.count('\n'), 9); // not a line for each processor
+    QCOMPARE(run.output.count('\n'), 10); // not a line for each processor
     const Patch patch = patchOf(answer(QStringLiteral("capacity"), run.output));
     const Capacity wanted{fromKiB(1048), QStringLiteral("One"), fromKiB(3048)};
     QCOMPARE(*valueOf<Capacity>(patch), wanted);
