@@ -6,6 +6,7 @@
 #include "core/model/freshfacts.h"
 #include "core/model/powerproof.h"
 #include "gui/base/words.h"
+#include "gui/inspector/pacemakerchips.h"
 
 #include <QCoreApplication>
 
@@ -17,122 +18,87 @@ struct CardText {
     Q_DECLARE_TR_FUNCTIONS(Gui::CardFacts)
 };
 
-QString votesText(int votes)
+QString capitalized(const QString &text)
 {
-    return CardText::tr("%n vote(s)", nullptr, votes);
+    return text.left(1).toUpper() + text.mid(1);
 }
 
-// ---- the machine's own word
-
-// What a person here did to its power explains why it does not answer: in a word, and with its
-// time.
-std::pair<QString, QString> ordered(const Core::Machine &machine,
-                                    const Core::ClusterSnapshot &snapshot)
+QString timeOrDate(const QDateTime &time, const ClusterSource &source)
 {
-    const QString time = machine.order ? Words::clockMinutes(machine.order->at) : QString();
+    const bool today = time.toLocalTime().date() == source.now().toLocalTime().date();
+    return today ? Words::clockMinutes(time) : Words::moment(time);
+}
+
+// ---- state
+
+bool isUnreachable(const Core::Machine &machine)
+{
+    return machine.contact.state == Core::ContactState::Silent
+        || machine.contact.state == Core::ContactState::Lost;
+}
+
+QString disconnectedWord(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
+{
     switch (Core::orderedState(machine, snapshot)) {
-    case Core::OrderedState::None:
-        return {};
     case Core::OrderedState::GoingDown:
-        return {CardText::tr("shutting down"), CardText::tr("shut down by you, %1").arg(time)};
+        return CardText::tr("Shutting down");
     case Core::OrderedState::Off:
-        return {CardText::tr("off"), CardText::tr("powered off by you, %1").arg(time)};
+        return CardText::tr("Powered off");
     case Core::OrderedState::Booting:
-        return {CardText::tr("booting"), CardText::tr("started by you, %1").arg(time)};
+        return CardText::tr("Booting");
+    case Core::OrderedState::None:
+        break;
     }
+    if (Core::isProvenOff(machine, snapshot))
+        return CardText::tr("Powered off");
+    return isUnreachable(machine) ? CardText::tr("Unreachable")
+                                  : capitalized(Words::contact(machine.contact));
+}
+
+QString stateWord(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
+{
+    if (!Core::answers(machine))
+        return disconnectedWord(machine, snapshot);
+    if (machine.kind == Core::MachineKind::QuorumServer)
+        return CardText::tr("Online");
+    const Core::QuorumState *quorum = Core::freshFact(machine, machine.quorum);
+    if (!quorum)
+        return CardText::tr("No %1 status").arg(Core::kindOf(snapshot).words().membership);
+    if (quorum->membership != Core::MemberState::Member)
+        return capitalized(Words::member(quorum->membership));
+    return quorum->quorate ? CardText::tr("Online") : CardText::tr("No quorum");
+}
+
+// A power request from this console explains why the machine is unreachable.
+QString sinceLine(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot,
+                  const ClusterSource &source)
+{
+    if (machine.order && Core::orderedState(machine, snapshot) != Core::OrderedState::None)
+        return CardText::tr("Requested here: %1").arg(timeOrDate(machine.order->at, source));
+    if (!isUnreachable(machine) || !machine.contact.since)
+        return {};
+    return CardText::tr("Last seen: %1").arg(timeOrDate(*machine.contact.since, source));
+}
+
+QStringList haLines(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
+{
+    const Core::ClusterKind &kind = Core::kindOf(snapshot);
+    if (Core::answers(machine) && kind.isInMaintenance(machine.name, snapshot))
+        return {CardText::tr("In maintenance")};
+    const Core::HaStatus *ha = Core::freshFact(machine, machine.ha);
+    if (ha && !ha->managerAnswers)
+        return {CardText::tr("%1 is not responding").arg(kind.words().haManager)};
     return {};
 }
 
-QString ownWord(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
-{
-    const Core::QuorumState *quorum = Core::freshFact(machine, machine.quorum);
-    const QString order = ordered(machine, snapshot).first;
-    if (!Core::answers(machine))
-        return order.isEmpty() ? Words::contact(machine.contact) : order;
-    if (machine.kind == Core::MachineKind::QuorumServer)
-        return CardText::tr("online");
-    if (!quorum)
-        return CardText::tr("%1 does not answer").arg(Core::kindOf(snapshot).words().membership);
-    if (quorum->membership == Core::MemberState::Member && !quorum->quorate)
-        return CardText::tr("no quorum");
-    return Words::member(quorum->membership);
-}
-
-QString since(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
-{
-    if (const QString order = ordered(machine, snapshot).second; !order.isEmpty())
-        return order;
-    if (Core::answers(machine) || !machine.contact.since)
-        return {};
-    const bool silent = machine.contact.state == Core::ContactState::Silent
-        || machine.contact.state == Core::ContactState::Lost;
-    return silent ? CardText::tr("not answering since %1").arg(Words::clock(*machine.contact.since))
-                  : QString();
-}
-
-QString seenText(const Core::Machine &machine, const ClusterSource &source)
-{
-    const QDateTime last = source.path(machine.name).lastByte;
-    if (!last.isValid())
-        return {};
-    return Words::seen(std::chrono::milliseconds(std::max<qint64>(0, last.msecsTo(source.now()))));
-}
-
-QString uptimeText(const Core::Machine &machine)
-{
-    return machine.uptime.value && machine.uptime.value->up.count() > 0 ? CardText::tr("up %1").arg(
-               Core::durationText(std::chrono::milliseconds(machine.uptime.value->up)))
-                                                                        : QString();
-}
-
-QString haText(const Core::Machine &machine, const Core::ClusterWords &words)
-{
-    if (!machine.ha.value)
-        return {};
-    return machine.ha.value->managerAnswers ? words.haManager
-                                            : CardText::tr("no %1").arg(words.haManager);
-}
-
-// Not every kind tells which one it runs.
-QString versionText(const Core::Machine &machine, const Core::ClusterWords &words)
-{
-    const int running = machine.quorum.value ? machine.quorum.value->configVersion : 0;
-    const Core::ClusterConfig file = machine.configuration.value.value_or(Core::ClusterConfig());
-    const int version = running > 0 ? running : int(file.version.value_or(0));
-    return version > 0 ? CardText::tr("%1 v%2").arg(words.configuration).arg(version) : QString();
-}
-
-// Why a machine that was never heard cannot be asked.
-QString reasonOf(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
-{
-    const bool told = Core::answers(machine) || !since(machine, snapshot).isEmpty();
-    return told || !machine.contact.error ? QString() : Core::rendered(machine.contact.error->what);
-}
-
-QStringList nodeLines(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot,
-                      const ClusterSource &source)
-{
-    const Core::ClusterWords words = Core::kindOf(snapshot).words();
-    const auto votes = machine.quorum.value ? machine.quorum.value->nodeVotes : std::nullopt;
-    const QString first = Core::answers(machine)
-        ? Words::joined({Core::kindOf(snapshot).isInMaintenance(machine.name, snapshot)
-                             ? CardText::tr("in maintenance")
-                             : uptimeText(machine),
-                         seenText(machine, source)})
-        : since(machine, snapshot);
-    return {first,
-            Words::joined({votes ? votesText(*votes) : QString(), haText(machine, words),
-                           versionText(machine, words)})};
-}
-
-// ---- what others say
+// ---- membership as the other nodes report it
 
 QString peerView(const Core::Machine &observer, const Core::NodeName &of)
 {
     const Core::Members *members = Core::freshFact(observer, observer.members);
     for (const Core::Member &member : members ? *members : Core::Members()) {
         if (member.name == of)
-            return CardText::tr("%1 says: %2")
+            return CardText::tr("%1 reports: %2")
                 .arg(observer.name.text(), Words::member(member.state));
     }
     return {};
@@ -163,88 +129,68 @@ QStringList peerViews(const Core::Machine &machine, const Core::ClusterSnapshot 
     views.removeAll(QString());
     if (!views.isEmpty() && contradicted(machine, snapshot))
         views.prepend(
-            CardText::tr("%1 says: %2").arg(machine.name.text(), ownWord(machine, snapshot)));
+            CardText::tr("%1 reports: %2").arg(machine.name.text(), stateWord(machine, snapshot)));
     return views;
 }
 
-// ---- the quorum server
-
-QString diskText(const Core::ClusterSnapshot &snapshot)
-{
-    if (snapshot.configuration && snapshot.configuration->quorumServer)
-        return Words::joined({snapshot.configuration->quorumServer->host,
-                              snapshot.configuration->quorumServer->algorithm});
-    if (!snapshot.configuration || !snapshot.configuration->quorumDisk)
-        return {};
-    const Core::QuorumDisk &disk = *snapshot.configuration->quorumDisk;
-    const QString beat = disk.tko && disk.interval
-        ? CardText::tr("tko %1 × %2 s").arg(*disk.tko).arg(*disk.interval)
-        : QString();
-    return Words::joined({disk.label, disk.device, beat});
-}
+// ---- quorum server
 
 QString quorumText(const Core::QuorumState &quorum)
 {
-    return quorum.quorate
-        ? CardText::tr("quorate, %1 of %n vote(s)", nullptr, quorum.expectedVotes)
-              .arg(quorum.totalVotes)
-        : CardText::tr("no quorum, %1 of %n vote(s)", nullptr, quorum.expectedVotes)
-              .arg(quorum.totalVotes);
+    return (quorum.quorate
+                ? CardText::tr("Quorate, %1 of %n vote(s)", nullptr, quorum.expectedVotes)
+                : CardText::tr("No quorum, %1 of %n vote(s)", nullptr, quorum.expectedVotes))
+        .arg(quorum.totalVotes);
 }
 
-// One line when the nodes agree, a line a node when they do not.
+// One line if the nodes agree, otherwise one per node.
 QStringList quorumViews(const Core::ClusterSnapshot &snapshot)
 {
     QStringList texts;
     QStringList lines;
-    for (const Core::Machine &machine : snapshot.machines) {
-        const Core::QuorumState *quorum = Core::freshFact(machine, machine.quorum);
-        if (!quorum)
-            continue;
-        const int votes = quorum->quorumDeviceVotes.value_or(0);
-        const QString text = Words::joined({votesText(votes), quorumText(*quorum)});
-        texts << text;
-        lines << CardText::tr("%1 says: %2").arg(machine.name.text(), text);
+    for (const auto &node : Core::tellersOf(snapshot, &Core::Machine::quorum)) {
+        texts << quorumText(node.told);
+        lines << CardText::tr("%1: %2").arg(node.machine.name.text(), texts.last());
     }
     texts.removeDuplicates();
     return texts.size() == 1 ? texts : lines;
 }
 
-// ---- BMC
+// ---- power
 
-Tone bmcTone(const Core::Observed<Core::BmcState> &view)
+bool powerReadingsDiffer(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
 {
-    if (!view.known())
-        return Tone::Unknown;
-    return view.value->power == Core::PowerState::On ? Tone::Ok
-        : view.value->power == Core::PowerState::Off ? Tone::Bad
-                                                     : Tone::Unknown;
+    QList<Core::PowerState> states;
+    for (auto reading = machine.bmc.cbegin(); reading != machine.bmc.cend(); ++reading) {
+        if (reading->known() && Core::stillSpeaks(reading.key(), snapshot))
+            states << reading->value->power;
+    }
+    return states.contains(Core::PowerState::On) && states.contains(Core::PowerState::Off);
 }
 
-void takeBmc(CardFacts &facts, const Core::Machine &machine, const ClusterSource &source)
+void setPower(CardFacts &facts, const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
 {
-    QStringList words; // one where all who asked were told the same
-    for (auto it = machine.bmc.cbegin(); it != machine.bmc.cend(); ++it) {
-        const QString text = Words::power(*it);
-        const bool alone
-            = std::all_of(machine.bmc.cbegin(), machine.bmc.cend(),
-                          [&](const auto &view) { return Words::power(view) == text; });
-        const QString word
-            = alone ? text : CardText::tr("%1 (%2)").arg(text, Words::observer(it.key()));
-        if (!words.contains(word))
-            words << word;
-        facts.bmcTone
-            = it == machine.bmc.cbegin() ? bmcTone(*it) : worse(facts.bmcTone, bmcTone(*it));
-    }
-    if (words.isEmpty())
+    if (machine.bmc.isEmpty())
         return;
-    const auto age = source.age(machine.bmc.first().evidence);
-    const QString told = words.join(QStringLiteral(", "));
-    const bool known = std::all_of(machine.bmc.cbegin(), machine.bmc.cend(),
-                                   [](const auto &view) { return view.known(); });
-    facts.bmc = known && age
-        ? CardText::tr("Power %1 (BMC, %2)").arg(told, Words::ago(*age))
-        : CardText::tr("BMC: %1").arg(Words::joined({told, age ? Words::ago(*age) : QString()}));
+    if (powerReadingsDiffer(machine, snapshot)) {
+        facts.bmc = CardText::tr("BMC readings differ");
+        facts.bmcTone = Tone::Warning;
+        return;
+    }
+    switch (Core::powerProof(machine.name, snapshot)) {
+    case Core::PowerProof::On:
+        facts.bmc = CardText::tr("Powered on");
+        facts.bmcTone = Tone::Ok;
+        break;
+    case Core::PowerProof::Off:
+        facts.bmc = CardText::tr("Powered off");
+        facts.bmcTone = Tone::Bad;
+        break;
+    case Core::PowerProof::NotTold:
+        facts.bmc = Core::answers(machine) ? CardText::tr("No BMC reading")
+                                           : CardText::tr("Power state unknown");
+        break;
+    }
 }
 
 // ---- guests
@@ -254,85 +200,103 @@ QString chipNote(const Core::GuestView &guest, const ClusterView &view)
     if (!guest.movingTo.isEmpty())
         return guestWord(guest);
     if (Core::runsTwice(guest))
-        return CardText::tr("runs twice");
+        return CardText::tr("running twice");
     if (guest.ownerLost)
-        return CardText::tr("owner lost");
+        return CardText::tr("unknown");
     if (guest.service && guest.service->frozen)
         return CardText::tr("frozen");
-    const bool plain = guest.state == Core::GuestState::Running;
     if (guest.service && guest.service->state != Core::ServiceState::Started)
         return Core::word(*guest.service);
-    if (plain && awayOf(view, guest))
-        return CardText::tr("away from home");
-    if (plain && guest.service && guest.service->since)
-        return CardText::tr("since %1").arg(Words::clockMinutes(*guest.service->since));
-    return plain ? QString() : Words::guest(guest.state);
+    if (guest.state != Core::GuestState::Running)
+        return Words::guest(guest.state);
+    if (const Core::GuestHome *home = awayOf(view, guest))
+        return CardText::tr("from %1").arg(home->node.text());
+    return {};
 }
 
-// One that is being moved runs where it was until it has arrived.
-bool standsOn(const Core::GuestView &guest, const Core::NodeName &node)
+// A migrating guest stays on its source node until it has arrived.
+bool isShownOn(const Core::GuestView &guest, const Core::NodeName &node, const ClusterView &view)
 {
     if (guest.hosts.size() > 1 && node == guest.movingTo)
         return false;
-    return guest.hosts.isEmpty() ? guest.home == node : guest.hosts.contains(node);
+    if (!guest.hosts.isEmpty())
+        return guest.hosts.contains(node);
+    if (!guest.home.isEmpty())
+        return guest.home == node;
+    // Pacemaker reports no node for a stopped resource.
+    const Core::NodeName withGroup = nodeOfGroup(guest.id, *view.snapshot);
+    return node == (withGroup.isEmpty() ? view.homes.value(guest.id).now : withGroup);
 }
 
 QList<ChipFacts> chipsOn(const Core::NodeName &node, const ClusterView &view)
 {
     QList<ChipFacts> chips;
     for (const Core::GuestView &guest : view.guests) {
-        if (!standsOn(guest, node))
+        if (!isShownOn(guest, node, view))
             continue;
-        const QString text = Core::longGuestName(guest.id, guest.name);
-        const bool since = guest.service && guest.service->since && guestTone(guest) == Tone::Ok;
-        const QString brief = !guest.movingTo.isEmpty()
-            ? QStringLiteral("→ ") + guest.movingTo.text()
-            : since && awayOf(view, guest) ? CardText::tr("away")
-            : since                        ? Words::clockMinutes(*guest.service->since)
-                                           : QString();
-        chips << ChipFacts{
-            guest.id, text, chipNote(guest, view), brief, guest.highlyAvailable, guestTone(guest)};
+        const bool migrating = !guest.movingTo.isEmpty();
+        chips << ChipFacts{.id = guest.id,
+                           .text = Core::longGuestName(guest.id, guest.name),
+                           .note = chipNote(guest, view),
+                           .brief
+                           = migrating ? QStringLiteral("→ ") + guest.movingTo.text() : QString(),
+                           .highlyAvailable = guest.highlyAvailable,
+                           .tone = guestTone(guest),
+                           .migrating = migrating};
     }
-    return chips;
+    return withGroupsAndClones(chips, node, *view.snapshot);
 }
 } // namespace
 
 QString guestWord(const Core::GuestView &guest)
 {
     if (!guest.movingTo.isEmpty())
-        return Words::joined({CardText::tr("moving to %1").arg(guest.movingTo.text()),
+        return Words::joined({CardText::tr("migrating to %1").arg(guest.movingTo.text()),
                               guest.moved ? Words::percent(*guest.moved * 100) : QString()});
     if (guest.hosts.size() > 1)
-        return CardText::tr("runs twice: %1").arg(Words::machines(guest.hosts));
+        return CardText::tr("running twice: %1").arg(Words::machines(guest.hosts));
     if (guest.state == Core::GuestState::Running)
-        return CardText::tr("runs on %1").arg(guest.hosts.value(0).text());
+        return CardText::tr("running on %1").arg(guest.hosts.value(0).text());
     if (guest.ownerLost)
-        return CardText::tr("not known, its owner does not answer");
+        return CardText::tr("unknown: its node is unreachable");
     return Words::guest(guest.state);
+}
+
+QStringList powerReadings(const Core::Machine &machine, const ClusterSource &source)
+{
+    QStringList readings;
+    for (auto reading = machine.bmc.cbegin(); reading != machine.bmc.cend(); ++reading) {
+        const auto age = source.age(reading->evidence);
+        readings << Words::joined({Words::power(*reading), Words::observer(reading.key()),
+                                   age ? Words::ago(*age) : QString()});
+    }
+    return readings;
 }
 
 CardFacts cardFacts(const Core::Machine &machine, const ClusterView &view,
                     const ClusterSource &source)
 {
+    const Core::ClusterSnapshot &snapshot = *view.snapshot;
     CardFacts facts;
     facts.name = machine.name;
     facts.kind = machine.kind;
-    facts.tone = toneOf(Core::stateOf(machine, *view.snapshot));
-    facts.word = ownWord(machine, *view.snapshot);
+    facts.tone = toneOf(Core::stateOf(machine, snapshot));
+    facts.word = stateWord(machine, snapshot);
     facts.stale = !Core::answers(machine);
-    facts.reason = reasonOf(machine, *view.snapshot);
+    if (const QString since = sinceLine(machine, snapshot, source); !since.isEmpty())
+        facts.lines << since;
+    else if (facts.stale && machine.contact.error)
+        facts.reason = Core::rendered(machine.contact.error->what);
     if (machine.kind == Core::MachineKind::QuorumServer) {
         facts.title = CardText::tr("Quorum server");
-        facts.lines << diskText(*view.snapshot) << since(machine, *view.snapshot);
-        facts.views = quorumViews(*view.snapshot);
+        facts.views = quorumViews(snapshot);
     } else {
         facts.title = machine.name.text();
-        facts.lines = nodeLines(machine, *view.snapshot, source);
-        facts.views = peerViews(machine, *view.snapshot);
+        facts.lines << haLines(machine, snapshot);
+        facts.views = peerViews(machine, snapshot);
         facts.chips = chipsOn(machine.name, view);
     }
-    facts.lines.removeAll(QString());
-    takeBmc(facts, machine, source);
+    setPower(facts, machine, snapshot);
     return facts;
 }
 

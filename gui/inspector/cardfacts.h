@@ -5,39 +5,56 @@
 #include "gui/base/clusterview.h"
 #include "gui/base/statusstyle.h"
 #include "gui/base/subject.h"
+#include "gui/inspector/buttonfacts.h"
 
 namespace Gui
 {
-// A guest on a machine's card.
+// A guest, or the instance of a Pacemaker clone, on a node's card.
 struct ChipFacts {
-    int id = 0;
+    int id = 0; // 0: a clone instance that is not a guest
     QString text; // "100 web"
-    QString note; // "since 02:15:48", "frozen", "stopped": shown at the right
-    QString brief; // of the note, where there is little room
+    QString note; // "frozen", "stopped"
+    QString brief; // replaces the note on a narrow card
     bool highlyAvailable = false;
     Tone tone = Tone::Unknown;
+    bool migrating = false;
+    QString group = {}; // its Pacemaker group
+    QString role = {}; // of a clone instance, in Pacemaker's words: "Promoted"
     friend bool operator==(const ChipFacts &, const ChipFacts &) = default;
 };
 
-// What a machine's card says, in words: painted by the picture, read out by the tree.
+struct GaugeFacts {
+    QString name; // "CPU"
+    QString text; // "22 %"; a dash if the value is stale or unknown
+    std::optional<double> fraction = {}; // 0 to 1
+    friend bool operator==(const GaugeFacts &, const GaugeFacts &) = default;
+};
+
+// The content of a machine's card. The topology paints it and the tree lists it.
 struct CardFacts {
     Core::NodeName name;
     Core::MachineKind kind = Core::MachineKind::Node;
     QString title;
     Tone tone = Tone::Unknown;
-    QString word; // "online"; what the machine itself says, or why it says nothing
-    QString reason; // why it cannot be asked; has room for two lines
-    QStringList lines; // at most two, then views
-    QStringList views; // a line an observer, when they disagree or the machine is silent
-    bool stale = false; // everything said by the machine itself is what it said last
-    QList<ChipFacts> chips;
-    QString bmc; // empty: no BMC was asked
+    QString word; // the state: "Online"
+    QString reason; // why the connection failed; gets two lines
+    QStringList lines; // explain a state that is not healthy
+    QStringList views; // one line per observer if they disagree or the machine is unreachable
+    bool stale = false; // the machine is unreachable
+    QList<ChipFacts> chips; // the members of a group are in start order
+    QString bmc; // the power state; empty: no BMC was queried
     Tone bmcTone = Tone::Unknown;
+    // The scene of a live cluster adds the rest.
+    QList<GaugeFacts> gauges;
+    ButtonFacts action;
+    ButtonFacts fault;
     friend bool operator==(const CardFacts &, const CardFacts &) = default;
 };
 CardFacts cardFacts(const Core::Machine &machine, const ClusterView &view,
                     const ClusterSource &source);
-QString guestWord(const Core::GuestView &guest); // "runs on node1", "runs twice: node1, node2"
-// The cards of all machines in the order of reading: quorum server, then nodes by name.
+// In reading order: the quorum server, then the nodes by name.
 QList<CardFacts> allCards(const ClusterView &view, const ClusterSource &source);
+// The power state that each observer read from the BMC, with its age.
+QStringList powerReadings(const Core::Machine &machine, const ClusterSource &source);
+QString guestWord(const Core::GuestView &guest); // "running on node1"
 } // namespace Gui

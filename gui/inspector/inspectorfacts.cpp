@@ -69,6 +69,19 @@ void addQuorum(InspectorFacts &facts, const Core::QuorumState &quorum, const QSt
         add(facts, configuration, QStringLiteral("v%1").arg(quorum.configVersion));
 }
 
+void addQuorumDevice(InspectorFacts &facts, const Core::ClusterConfig &config)
+{
+    if (const auto &server = config.quorumServer)
+        add(facts, QStringLiteral("QDevice"), Words::joined({server->host, server->algorithm}));
+    const auto &disk = config.quorumDisk;
+    if (!disk)
+        return;
+    add(facts, InspectorText::tr("Quorum disk"), Words::joined({disk->label, disk->device}));
+    if (disk->tko && disk->interval)
+        add(facts, InspectorText::tr("Disk timeout"),
+            Core::durationText(std::chrono::seconds(qint64(*disk->tko) * *disk->interval)));
+}
+
 InspectorFacts inspectMachine(const Core::Machine &machine, const ClusterView &view,
                               const ClusterSource &source)
 {
@@ -86,7 +99,10 @@ InspectorFacts inspectMachine(const Core::Machine &machine, const ClusterView &v
     facts.facts << linkStatsFacts(machine, *view.snapshot);
     for (const QString &said : card.views)
         add(facts, InspectorText::tr("Seen by others"), said);
-    add(facts, InspectorText::tr("BMC"), card.bmc);
+    for (const QString &reading : powerReadings(machine, source))
+        add(facts, InspectorText::tr("BMC"), reading);
+    if (machine.kind == Core::MachineKind::QuorumServer && view.snapshot->configuration)
+        addQuorumDevice(facts, *view.snapshot->configuration);
     if (machine.quorum.error)
         facts.note = Core::rendered(machine.quorum.error->what);
     quote(facts, machine.quorum.evidence, source);
@@ -293,6 +309,12 @@ InspectorFacts inspectLink(const Core::Link &link, const LinkFacts &painted,
     if (link.kind == Core::LinkKind::ClusterNetwork) {
         for (const Core::NodeName &node : {link.a, link.b})
             facts.facts << linkStatsFacts(view.snapshot->machines.value(node), *view.snapshot);
+    }
+    // The topology draws all paths to the BMCs as one link.
+    for (const LinkFacts &path :
+         link.kind == Core::LinkKind::Ipmi ? allLinks(view) : QList<LinkFacts>()) {
+        if (path.kind == Core::LinkKind::Ipmi)
+            facts.facts << Fact{pathOrigin(path), path.label, path.tone};
     }
     if (!link.ends.isEmpty())
         quote(facts, link.ends.first().evidence, source);

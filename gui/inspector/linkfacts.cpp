@@ -8,6 +8,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace Gui
 {
 namespace
@@ -57,13 +59,13 @@ Tone endTone(const Core::Link &link, const Core::NodeName &node, const ClusterVi
 
 QString cableWord(Tone tone)
 {
-    return tone == Tone::Ok ? LinkText::tr("up")
-        : tone == Tone::Bad ? LinkText::tr("cut")
-                            : LinkText::tr("not known");
+    if (tone == Tone::Ok)
+        return LinkText::tr("up");
+    return tone == Tone::Bad ? LinkText::tr("down") : LinkText::tr("unknown");
 }
 
-// The machine of a link that is off; empty: neither is. What the other end then sees of the
-// cable is no news.
+// The powered-off machine of a link, if any. The other end then sees no carrier, which is not a
+// fault of the cable.
 Core::NodeName offEnd(const LinkFacts &facts, const ClusterView &view)
 {
     for (const Core::NodeName &node : {facts.a, facts.b}) {
@@ -83,39 +85,70 @@ void takeEnds(LinkFacts &facts, const Core::Link &link, const ClusterView &view)
     facts.wordB = LinkText::tr("%1: %2").arg(link.b.text(), cableWord(facts.toneB));
 }
 
+QString clusterLabel(Tone tone)
+{
+    switch (tone) {
+    case Tone::Ok:
+        return LinkText::tr("Cluster link up");
+    case Tone::Warning:
+        return LinkText::tr("Nodes disagree");
+    case Tone::Bad:
+        return LinkText::tr("Cluster link down");
+    case Tone::Neutral:
+    case Tone::Unknown:
+        break;
+    }
+    return LinkText::tr("Cluster link unknown");
+}
+
 void takeCluster(LinkFacts &facts, const Core::Link &link, const ClusterView &view)
 {
     const Core::NodeName off = offEnd(facts, view);
     if (off.isEmpty())
         takeEnds(facts, link, view);
-    const bool lost
-        = facts.wordA.isEmpty() && (facts.tone == Tone::Bad || facts.tone == Tone::Unknown);
-    const QString word = !off.isEmpty() ? LinkText::tr("%1 is off").arg(off.text())
-        : lost                          ? cableWord(facts.tone)
-                                        : QString();
+    facts.label
+        = off.isEmpty() ? clusterLabel(facts.tone) : LinkText::tr("%1 is off").arg(off.text());
+    facts.caption = interfaces(link);
     facts.addresses = addressesOf(link);
-    facts.label = Words::joined({Words::linkKind(link.kind), interfaces(link), word});
 }
 
 // ---- replication
 
-QString syncLabel(const Core::SyncProgress &sync)
+QString syncLabel(const QString &name, const Core::SyncProgress &sync)
 {
-    const QString rate
-        = sync.speed ? Core::rateText(Core::Rate{double(sync.speed->value)}) : QString();
-    return Words::joined(
-        {Words::percent(sync.percent), sync.stalled ? LinkText::tr("stalled") : rate});
+    const QString percent = Words::percent(sync.percent);
+    if (sync.stalled)
+        return LinkText::tr("%1 stalled at %2").arg(name, percent);
+    return sync.kind == Core::SyncKind::Resync ? LinkText::tr("%1 resync %2").arg(name, percent)
+                                               : LinkText::tr("%1 verify %2").arg(name, percent);
 }
 
 QString syncCaption(const Core::SyncProgress &sync)
 {
-    const QString left = LinkText::tr("%1 left").arg(Core::sizeText(sync.left));
     return Words::joined(
-        {left,
+        {sync.speed ? Core::rateText(Core::Rate{double(sync.speed->value)}) : QString(),
+         LinkText::tr("%1 left").arg(Core::sizeText(sync.left)),
          sync.finish ? Core::durationText(std::chrono::milliseconds(*sync.finish)) : QString()});
 }
 
-// peerOff: nobody is there to connect to, which is amber as the whole resource then is.
+QString replicationLabel(const Core::ReplicationView &resource, const ClusterView &view)
+{
+    const QString name = resource.name.text();
+    if (resource.state == Core::VerdictState::Unknown)
+        return LinkText::tr("%1 unknown").arg(name);
+    if (resource.sync)
+        return syncLabel(name, *resource.sync);
+    if (resource.state == Core::VerdictState::Ok)
+        return LinkText::tr("%1 in sync").arg(name);
+    const auto apart = std::ranges::find(view.apart, resource.name, &Core::Apart::volume);
+    if (apart == view.apart.end())
+        return LinkText::tr("%1 degraded").arg(name);
+    return apart->kind == Core::ApartKind::SplitBrain
+        ? LinkText::tr("%1 split brain").arg(name)
+        : LinkText::tr("%1 not replicating").arg(name);
+}
+
+// A missing connection to a powered-off peer is a warning, as it is for the whole resource.
 Tone sideTone(const Core::DrbdResource &side, bool peerOff)
 {
     if (side.disk == Core::DiskState::Diskless || side.disk == Core::DiskState::Failed)
@@ -131,7 +164,7 @@ QString sideWord(const Core::DrbdResource &side)
     return state == Core::DrbdConnection::Connected ? Core::word(side.disk) : Core::word(state);
 }
 
-// Each half of the pipe is what its own machine says; a machine that is silent says nothing now.
+// Each half of the link shows the state that its own node reports.
 void takeSides(LinkFacts &facts, const Core::ReplicationView &resource, const ClusterView &view)
 {
     QStringList words;
@@ -142,7 +175,7 @@ void takeSides(LinkFacts &facts, const Core::ReplicationView &resource, const Cl
         const bool fresh = Core::answers(machine) && machine.drbd.known();
         if (side == resource.sides.cend() || !fresh) {
             tone = Tone::Unknown;
-            words << (node == off ? LinkText::tr("off") : LinkText::tr("not known"));
+            words << (node == off ? LinkText::tr("powered off") : LinkText::tr("unknown"));
             return;
         }
         tone = worse(sideTone(*side, !off.isEmpty()), Tone::Ok);
@@ -150,14 +183,8 @@ void takeSides(LinkFacts &facts, const Core::ReplicationView &resource, const Cl
     };
     half(facts.a, facts.toneA);
     half(facts.b, facts.toneB);
-    const bool syncing = resource.sync.has_value();
-    if (syncing) // SyncSource beside SyncTarget is agreement
+    if (resource.sync || words[0] == words[1]) // SyncSource and SyncTarget agree
         return;
-    if (words[0] == words[1]) {
-        facts.label = Words::joined({resource.name.text(), words[0]});
-        return;
-    }
-    facts.label = resource.name.text();
     facts.wordA = words[0];
     facts.wordB = words[1];
 }
@@ -185,41 +212,51 @@ void takeReplication(LinkFacts &facts, const Core::Link &link, const ClusterView
     facts.addresses = addressesOf(link);
     takeSides(facts, *resource, view);
     facts.flow = flowOf(*resource, facts.a);
+    facts.label = replicationLabel(*resource, view);
     if (resource->sync) {
         facts.percent = resource->sync->percent;
-        facts.label = Words::joined({resource->name.text(), syncLabel(*resource->sync)});
         facts.caption = syncCaption(*resource->sync);
         facts.toneA = facts.toneB = facts.tone;
     } else {
-        facts.caption = facts.tone == Tone::Ok
-            ? Words::joined({Words::linkKind(link.kind), interfaces(link)})
-            : Core::rendered(resource->summary);
-        if (!facts.wordA.isEmpty()) // the pipe carries the two words, the name moves below
-            facts.caption = Words::joined({resource->name.text(), facts.caption});
+        facts.caption
+            = facts.tone == Tone::Ok ? interfaces(link) : Core::rendered(resource->summary);
     }
 }
 
-// ---- IPMI and the third vote
+// ---- BMCs and the quorum server
+
+QString bmcLabel(const Core::Link &link, Tone tone)
+{
+    const QString node = link.b.text();
+    if (tone == Tone::Ok)
+        return LinkText::tr("%1 BMC reachable").arg(node);
+    if (tone != Tone::Bad)
+        return LinkText::tr("%1 BMC not tested").arg(node);
+    const std::optional<Core::Error> &error = link.ends.first().error;
+    const bool refused = error
+        && (error->kind == Core::ErrorKind::AuthRefused || error->kind == Core::ErrorKind::Refused);
+    return refused ? LinkText::tr("%1 BMC denies access").arg(node)
+                   : LinkText::tr("%1 BMC unreachable").arg(node);
+}
 
 void takeIpmi(LinkFacts &facts, const Core::Link &link, const ClusterView &view)
 {
+    // The last test from a node that is now unreachable proves nothing.
+    if (link.ends.isEmpty() || !Core::stillSpeaks(link.ends.firstKey(), *view.snapshot))
+        facts.tone = Tone::Unknown;
     facts.toneA = facts.toneB = facts.tone;
-    if (link.ends.isEmpty())
-        return;
-    const Core::Machine machine = view.snapshot->machines.value(link.b);
-    facts.label = Words::joined(
-        {Words::linkKind(link.kind), Words::power(machine.bmc.value(link.ends.firstKey()))});
+    facts.label = bmcLabel(link, facts.tone);
 }
 
 void takeVote(LinkFacts &facts, const Core::Link &link, const ClusterView &view)
 {
     facts.toneA = facts.toneB = facts.tone = endTone(link, link.a, view);
-    const QString word = facts.tone == Tone::Ok ? LinkText::tr("vote counted")
-        : facts.tone == Tone::Bad               ? LinkText::tr("no vote")
-                                                : LinkText::tr("not known");
-    facts.label = link.kind == Core::LinkKind::Iscsi
-        ? Words::joined({Words::linkKind(link.kind), word})
-        : word;
+    if (facts.tone == Tone::Ok)
+        facts.label = LinkText::tr("Vote counted");
+    else if (facts.tone == Tone::Bad)
+        facts.label = LinkText::tr("No vote");
+    else
+        facts.label = LinkText::tr("Vote unknown");
 }
 
 LinkFacts factsOf(const Core::Link &link, const ClusterView &view)
@@ -256,5 +293,11 @@ QList<LinkFacts> allLinks(const ClusterView &view)
     for (const Core::Link &link : view.snapshot->links)
         links << factsOf(link, view);
     return links;
+}
+
+QString pathOrigin(const LinkFacts &link)
+{
+    return LinkText::tr("From %1").arg(link.a.isEmpty() ? Words::observer(Core::Workstation())
+                                                        : link.a.text());
 }
 } // namespace Gui

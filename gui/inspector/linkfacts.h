@@ -5,12 +5,13 @@
 #include "gui/base/clusterview.h"
 #include "gui/base/statusstyle.h"
 #include "gui/base/subject.h"
+#include "gui/inspector/buttonfacts.h"
 
 namespace Gui
 {
 enum class Flow : quint8 { None, FromA, FromB }; // where the data goes now
 
-// What a link says, in words. When its two ends disagree both words are there: that is the news.
+// The state of a link. The topology paints the label; the tooltip and the tree have the rest.
 struct LinkFacts {
     QString key;
     Subject subject;
@@ -18,16 +19,19 @@ struct LinkFacts {
     Core::NodeName a; // empty: this workstation
     Core::NodeName b;
     Tone tone = Tone::Unknown;
-    Tone toneA = Tone::Unknown; // of the half that `a` tells
+    Tone toneA = Tone::Unknown; // as `a` reports it
     Tone toneB = Tone::Unknown;
-    QString label; // "r1 · 85 % · 42 MiB/s"
-    QString caption; // below: "12.4 GiB left · 5 min"
-    QString addresses; // of both ends: "10.0.0.1 – 10.0.0.2"; empty: not known
+    QString label; // "r1 resync 85 %"
+    QString caption; // "42 MiB/s · 12.4 GiB left · 5 min"
+    QString addresses; // of both ends: "10.0.0.1 – 10.0.0.2"; empty: unknown
     QString wordA; // set with wordB only when the ends disagree
     QString wordB;
     double percent = -1; // 0..100 while a resync or a verify runs, else -1
     Flow flow = Flow::None;
+    ButtonFacts fault; // added by the scene of the training cluster
     friend bool operator==(const LinkFacts &, const LinkFacts &) = default;
 };
+// One entry per link of the snapshot, in the same order.
 QList<LinkFacts> allLinks(const ClusterView &view);
+QString pathOrigin(const LinkFacts &link); // "From node1"
 } // namespace Gui

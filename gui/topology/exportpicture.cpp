@@ -24,9 +24,13 @@ Core::Expected<void> failed(const QString &path, const QString &why)
 bool paintOn(QPaintDevice &device, TopologyScene &scene, const QRectF &target)
 {
     const bool caching = scene.isCaching();
-    scene.setCaching(false); // a cached card would stand in a drawing as a pixmap
+    const QList<TopologyButton> buttons = scene.buttons();
+    const QRectF area = scene.sceneRect();
+    scene.setCaching(false); // a cached card would be a pixmap in a vector file
+    scene.setButtons({});
     QPainter painter(&device);
-    scene.render(&painter, target, scene.sceneRect());
+    scene.render(&painter, target, area);
+    scene.setButtons(buttons);
     scene.setCaching(caching);
     return painter.isActive();
 }

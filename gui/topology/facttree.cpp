@@ -10,6 +10,7 @@
 #include <QStandardItemModel>
 
 #include <algorithm>
+#include <utility>
 
 namespace Gui
 {
@@ -40,7 +41,7 @@ FactTree::FactTree(const Theme &theme, Selection &selection, QWidget *parent)
 
 void FactTree::retranslate()
 {
-    m_model->setHorizontalHeaderLabels({tr("Thing"), tr("State")});
+    m_model->setHorizontalHeaderLabels({tr("Item"), tr("State")});
     setAccessibleName(tr("Topology as a tree"));
 }
 
@@ -51,11 +52,15 @@ QList<FactTree::Line> FactTree::linesOf(const CardFacts &card)
         if (!line.isEmpty())
             lines << Line{line, {}, Tone::Neutral, {}};
     }
+    for (const GaugeFacts &gauge : card.gauges)
+        lines << Line{gauge.name, gauge.text, Tone::Neutral, {}};
     for (const ChipFacts &chip : card.chips) {
+        const QString group = chip.group.isEmpty() ? QString() : tr("Group %1").arg(chip.group);
         const QString mark = chip.highlyAvailable ? tr("HA") : QString();
-        lines << Line{Words::joined({tr("guest %1").arg(chip.text), mark}),
-                      chip.note.isEmpty() ? toneWord(chip.tone) : chip.note, chip.tone,
-                      guestSubject(chip.id)};
+        const QString state = Words::joined({chip.role, chip.note});
+        lines << Line{Words::joined({group, chip.text, mark}),
+                      state.isEmpty() ? toneWord(chip.tone) : state, chip.tone,
+                      chip.id == 0 ? Subject() : guestSubject(chip.id)};
     }
     if (!card.bmc.isEmpty())
         lines << Line{card.bmc, {}, card.bmcTone, {}};
@@ -64,6 +69,13 @@ QList<FactTree::Line> FactTree::linesOf(const CardFacts &card)
 
 void FactTree::show(const QList<CardFacts> &cards, const QList<LinkFacts> &links)
 {
+    QList<Core::NodeName> machines;
+    for (const CardFacts &card : cards)
+        machines << card.name;
+    if (std::exchange(m_machines, machines) != machines) { // another cluster
+        m_branches.clear();
+        m_model->setRowCount(0);
+    }
     for (const CardFacts &card : cards) {
         const Line head{card.title, card.word, card.tone, machineSubject(card.name)};
         fill(branch(QStringLiteral("card/") + card.name.text(), head), linesOf(card));
@@ -130,7 +142,7 @@ void FactTree::resizeEvent(QResizeEvent *event)
     fitColumns();
 }
 
-// What is named takes what it needs, up to three fifths; what is said of it has the rest.
+// The first column takes the width that it needs, up to three fifths.
 void FactTree::fitColumns()
 {
     const int width = viewport()->width();

@@ -14,7 +14,7 @@ class QStandardItemModel;
 
 namespace Gui
 {
-// The picture as words, for keyboard and screen reader: the same facts, in the same order.
+// The topology as a tree, for the keyboard and screen readers.
 class FactTree : public QTreeView
 {
     Q_OBJECT
@@ -45,5 +45,6 @@ private:
     Selection &m_selection;
     QStandardItemModel *m_model;
     QHash<QString, QStandardItem *> m_branches;
+    QList<Core::NodeName> m_machines;
 };
 } // namespace Gui

@@ -5,18 +5,15 @@
 #include "gui/base/changeglow.h"
 #include "gui/base/theme.h"
 #include "gui/inspector/linkfacts.h"
+#include "gui/topology/buttonitem.h"
 #include "gui/topology/topologylayout.h"
 
-#include <QFontMetricsF>
 #include <QGraphicsObject>
 
 namespace Gui
 {
-// Whole where it fits, else what stands before its colon: the inspector has the rest.
-QString captionWithin(const QSizeF &room, const QString &caption, const QFontMetricsF &metrics);
-
-// A link of the picture: a line, or a pipe for a DRBD resource. Each half is drawn as its own end
-// tells it, so that two ends that disagree look like it.
+// A line with one label. Each half shows the state at its own end, so that a disagreement is
+// visible.
 class LinkItem : public QGraphicsObject
 {
     Q_OBJECT
@@ -27,6 +24,8 @@ public:
     void setFacts(const LinkFacts &facts);
     void setPlace(const LinkPlace &place);
     void setSelectedSubject(const Subject &subject);
+    QRectF labelRect() const { return m_label; }
+    ButtonItem &faultButton() const { return *m_fault; }
 
     QRectF boundingRect() const override;
     QPainterPath shape() const override;
@@ -41,24 +40,18 @@ protected:
     void mouseDoubleClickEvent(QGraphicsSceneMouseEvent *event) override;
 
 private:
-    void describe();
-    bool pipe() const { return m_facts.kind == Core::LinkKind::Replication; }
-    qreal room() const; // length of the straight link
-    void paintLine(QPainter &painter) const;
-    void paintHalf(QPainter &painter, Tone tone, bool first) const;
-    void paintLineLabel(QPainter &painter) const;
-    void paintEndWords(QPainter &painter, qreal up) const;
-    void paintPipe(QPainter &painter) const;
-    void paintBand(QPainter &painter, const QPointF &from, const QPointF &to, Tone tone) const;
-    void paintArrow(QPainter &painter) const;
-    void paintPill(QPainter &painter) const;
-    void paintCaption(QPainter &painter) const;
-    void paintAddresses(QPainter &painter, qreal below) const;
+    void layOut();
+    QPointF faultPosition() const;
+    void paintHalves(QPainter &painter) const;
+    void paintProgress(QPainter &painter) const;
+    void paintLabel(QPainter &painter) const;
 
     const Theme &m_theme;
     LinkFacts m_facts;
     LinkPlace m_place;
-    bool m_selected = false;
+    QRectF m_label;
+    ButtonItem *m_fault;
+    Subject m_selected;
     ChangeGlow m_glow;
 };
 } // namespace Gui

@@ -6,7 +6,7 @@
 
 namespace Gui
 {
-// Links between cards that already stand.
+// Places the result of drawnLinks() between the cards.
 QMap<QString, LinkPlace> routedLinks(const QMap<Core::NodeName, QRectF> &cards,
                                      const QList<LinkFacts> &links);
 } // namespace Gui

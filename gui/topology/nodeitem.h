@@ -4,13 +4,14 @@
 
 #include "gui/base/changeglow.h"
 #include "gui/base/theme.h"
-#include "gui/inspector/cardfacts.h"
+#include "gui/topology/buttonitem.h"
+#include "gui/topology/cardlayout.h"
 
 #include <QGraphicsObject>
 
 namespace Gui
 {
-// A machine's card. Paints facts and nothing else; a change of its state pulses once.
+// The card of a machine. It glows once when its state changes.
 class NodeItem : public QGraphicsObject
 {
     Q_OBJECT
@@ -18,20 +19,22 @@ public:
     NodeItem(const Theme &theme, CardFacts facts);
 
     const CardFacts &facts() const { return m_facts; }
+    const CardLayout &layout() const { return m_layout; }
     bool setFacts(const CardFacts &facts); // false: nothing changed
     void setSize(const QSizeF &size);
     void setSelectedSubject(const Subject &subject);
-    Subject subjectAt(const QPointF &position) const; // the chip there, or the machine
+    Subject subjectAt(const QPointF &position) const; // the guest there, or the machine
     bool isBmcAt(const QPointF &position) const;
+    ButtonItem &button(ButtonRole role) const;
 
     QRectF boundingRect() const override;
     void paint(QPainter *painter, const QStyleOptionGraphicsItem *option, QWidget *) override;
 
 signals:
     void picked(const Gui::Subject &subject);
-    void opened(const Gui::Subject &subject); // double click
-    void dragged(); // by a person, never by a new layout: pos() changed
-    // A guest's chip is carried over the scene, and let go there.
+    // A double click. A click on a count of guests opens a guest subject without an id.
+    void opened(const Gui::Subject &subject);
+    void dragged(); // the user changed pos(); a new layout does not emit this
     void chipCarried(int guest, const QPointF &scenePosition);
     void chipDropped(int guest, const QPointF &scenePosition);
 
@@ -43,27 +46,22 @@ protected:
     QVariant itemChange(GraphicsItemChange change, const QVariant &value) override;
 
 private:
-    void describe();
-    QRectF changedPart(const CardFacts &facts) const; // null: more than an age or a time
-    QRectF linesRect() const;
-    QRectF chipRect(int index) const;
-    QRectF bmcRect() const;
-    qreal chipsTop() const;
-    void paintFrame(QPainter &painter) const;
-    void paintHead(QPainter &painter) const;
-    void paintLines(QPainter &painter) const;
-    void paintChip(QPainter &painter, const ChipFacts &chip, const QRectF &rect) const;
-    void paintMark(QPainter &painter, const QRectF &chip) const;
-    void paintBmc(QPainter &painter) const;
-    void paintLamp(QPainter &painter, Tone tone, const QPointF &center) const;
+    enum class Gesture : quint8 { None, Click, Drag };
+
+    void layOut();
+    void updateToolTip();
+    const CardRow *rowAt(const QPointF &position) const; // a chip or a summary; null: neither
 
     const Theme &m_theme;
     CardFacts m_facts;
     QSizeF m_size;
+    CardLayout m_layout;
+    ButtonItem *m_action;
+    ButtonItem *m_fault;
     Subject m_selected;
-    int m_chipPressed = 0; // the guest under the button; 0: none
-    bool m_chipCarried = false;
-    bool m_byHand = false; // the pointer moves the card, at this moment
+    Gesture m_gesture = Gesture::None;
+    Subject m_pressed;
+    bool m_movingByMouse = false;
     ChangeGlow m_glow;
 };
 } // namespace Gui

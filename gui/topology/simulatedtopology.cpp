@@ -228,7 +228,7 @@ std::optional<Core::Failure> failureOf(const LinkFacts &link, const Core::NodeNa
     case Core::LinkKind::Replication:
         return Core::Failure{FailureKind::ReplicationLink, {}};
     case Core::LinkKind::Ipmi:
-        return Core::Failure{FailureKind::Bmc, link.b};
+        return Core::Failure{FailureKind::Bmc, end};
     case Core::LinkKind::Iscsi:
     case Core::LinkKind::ThirdVote:
         break;

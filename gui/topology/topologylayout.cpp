@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/topologylayout.h"
 
+#include "gui/topology/drawnlinks.h"
 #include "gui/topology/linkrouting.h"
 
 #include <algorithm>
@@ -11,121 +12,135 @@ namespace Gui
 {
 namespace
 {
-qreal onGrid(qreal value)
+constexpr qreal sceneMargin = 12;
+constexpr qreal toolbarHeight = 36; // the panel's buttons are in the top corners
+constexpr qreal serverWidth = 320;
+constexpr qreal lowestNode = 160; // one replication link, or two guests
+
+qreal gridBelow(qreal value)
 {
-    return std::round(value / 4) * 4;
+    return std::floor(value / 4) * 4;
 }
 
-struct Measures {
-    QList<const CardFacts *> nodes;
-    QList<const CardFacts *> servers;
-    qreal cardWidth = 0;
-    qreal gap = 0; // between node cards
-    qreal nodeHeight = 0;
-    qreal serverHeight = 0;
-    qreal rise = 0; // between the servers and the nodes
-};
-
-// Pipes between two nodes must fit beside their cards.
-qreal pipesHeight(const QList<LinkFacts> &links)
+qreal gridAbove(qreal value)
 {
-    const auto pipes = std::count_if(links.cbegin(), links.cend(), [](const LinkFacts &link) {
-        return link.kind == Core::LinkKind::Replication;
-    });
-    return Grid::pipeTop + Grid::pipeStep * qreal(pipes);
+    return std::ceil(value / 4) * 4;
 }
 
-Measures measured(const QList<CardFacts> &cards, const QList<LinkFacts> &links, const QSizeF &room)
-{
-    Measures m;
-    for (const CardFacts &card : cards) {
-        const bool node = card.kind == Core::MachineKind::Node;
-        (node ? m.nodes : m.servers) << &card;
-        qreal &height = node ? m.nodeHeight : m.serverHeight;
-        height = std::max(height, cardHeight(card));
-    }
-    if (m.nodes.size() > 1)
-        m.nodeHeight = std::max(m.nodeHeight, pipesHeight(links));
-    const qreal width = room.width() - 48;
-    m.cardWidth = onGrid(std::clamp(width * 0.31, 252.0, 308.0));
-    const qreal left = width - m.cardWidth * qreal(std::max<qsizetype>(2, m.nodes.size()));
-    m.gap = onGrid(std::clamp(left, 232.0, 480.0));
-    const qreal spare = room.height() - m.serverHeight - m.nodeHeight - Grid::ipmiDrop - 56;
-    m.rise = m.servers.isEmpty() ? 0 : onGrid(std::clamp(spare, 36.0, 96.0));
-    return m;
-}
-
-struct CardRow {
+struct RowOfCards {
     qreal top = 0;
     qreal height = 0;
     qreal cardWidth = 0;
     qreal gap = 0;
 };
 
-void placeRow(QMap<Core::NodeName, QRectF> &places, const QList<const CardFacts *> &row,
-              const CardRow &m)
+QList<Core::NodeName> namesOfKind(const QList<CardFacts> &cards, Core::MachineKind kind)
 {
-    const qreal step = m.cardWidth + m.gap;
-    const qreal width = step * qreal(row.size()) - m.gap;
-    qreal x = -width / 2;
-    for (const CardFacts *card : row) {
-        places.insert(card->name, QRectF(onGrid(x), onGrid(m.top), m.cardWidth, onGrid(m.height)));
+    QList<Core::NodeName> names;
+    for (const CardFacts &card : cards) {
+        if (card.kind == kind)
+            names << card.name;
+    }
+    return names;
+}
+
+qreal tallestCard(const QList<CardFacts> &cards, Core::MachineKind kind)
+{
+    qreal height = 0;
+    for (const CardFacts &card : cards) {
+        if (card.kind == kind)
+            height = std::max(height, cardHeight(card));
+    }
+    return gridAbove(height);
+}
+
+// In steps, so that the nodes stay in place when a banner takes some height.
+qreal topBelowServer(qreal roomHeight)
+{
+    if (roomHeight < 380)
+        return 108;
+    return roomHeight < 680 ? 132 : 172;
+}
+
+// The height is the most that the room allows.
+RowOfCards nodeRow(const QSizeF &room, qsizetype nodes, bool hasServer)
+{
+    const qreal count = qreal(std::max<qsizetype>(2, nodes));
+    const qreal width = room.width() - 2 * sceneMargin;
+    constexpr qreal labelGap = 168; // the usual labels fit in both languages
+    const qreal widest = std::max(168.0, (width - labelGap * (count - 1)) / count);
+    RowOfCards row;
+    row.cardWidth = gridBelow(std::min(std::clamp(width * 0.32, 240.0, 420.0), widest));
+    const qreal gap = std::clamp((width - row.cardWidth * count) / (count - 1), 112.0, 560.0);
+    row.gap = 2 * gridBelow(gap / 2);
+    row.top = hasServer ? topBelowServer(room.height()) : toolbarHeight;
+    row.height = gridBelow(std::max(lowestNode, room.height() - row.top - sceneMargin));
+    return row;
+}
+
+qreal heightForLinks(qsizetype replicationRows)
+{
+    return Grid::pipeTop + Grid::linkStep * qreal(replicationRows) + Grid::fencingRise;
+}
+
+void placeRow(QMap<Core::NodeName, QRectF> &places, const QList<Core::NodeName> &names,
+              const RowOfCards &row)
+{
+    const qreal step = row.cardWidth + row.gap;
+    qreal x = gridBelow(-(step * qreal(names.size()) - row.gap) / 2);
+    for (const Core::NodeName &name : names) {
+        places.insert(name, QRectF(x, row.top, row.cardWidth, row.height));
         x += step;
     }
 }
 
-constexpr qreal besideLink = 12; // its words
-constexpr qreal margin = 8; // above and below all
+// An offset may have been saved in a larger window.
+void moveWithin(QRectF &card, const QPointF &offset, const QSizeF &room)
+{
+    const qreal half = gridBelow(room.width() / 2 - sceneMargin);
+    const qreal left = std::min(card.left(), -half);
+    const qreal right = std::max(card.left(), half - card.width());
+    const qreal bottom = std::max(card.top(), gridBelow(room.height() - 2 * Grid::headHeight));
+    card.moveTo(std::clamp(card.left() + offset.x(), left, right),
+                std::clamp(card.top() + offset.y(), 0.0, bottom));
+}
 
 QRectF boundsOf(const TopologyLayout &layout)
 {
-    QRectF bounds;
+    QRectF all;
     for (const QRectF &card : layout.cards)
-        bounds |= card;
-    for (const LinkPlace &link : layout.links)
-        bounds |= link.path.boundingRect().adjusted(0, 0, 0, besideLink);
-    return bounds.adjusted(-2 * margin, -margin, 2 * margin, margin);
+        all |= card;
+    const qreal half = std::max(-all.left(), all.right()) + sceneMargin;
+    return {-half, 0, 2 * half, all.bottom() + sceneMargin};
 }
 } // namespace
-
-qreal reasonHeight(const CardFacts &card)
-{
-    return card.reason.isEmpty() ? 0 : 2 * Grid::lineHeight;
-}
-
-qreal cardHeight(const CardFacts &card)
-{
-    qreal height = Grid::padding + Grid::titleHeight;
-    height += reasonHeight(card);
-    height += Grid::lineHeight * qreal(card.lines.size() + card.views.size());
-    if (!card.chips.isEmpty())
-        height += 8 + (Grid::chipHeight + Grid::chipGap) * qreal(card.chips.size());
-    if (!card.bmc.isEmpty())
-        height += 4 + Grid::chipHeight;
-    return height + 12;
-}
 
 TopologyLayout topologyLayout(const QList<CardFacts> &cards, const QList<LinkFacts> &links,
                               const QSizeF &room, const QMap<Core::NodeName, QPointF> &moved)
 {
-    const Measures m = measured(cards, links, room);
+    using enum Core::MachineKind;
+    const QList<Core::NodeName> nodes = namesOfKind(cards, Node);
+    const QList<Core::NodeName> servers = namesOfKind(cards, QuorumServer);
+    RowOfCards row = nodeRow(room, nodes.size(), !servers.isEmpty());
     TopologyLayout layout;
-    // wider: it carries what each node says of the quorum when they disagree
-    placeRow(layout.cards, m.servers, {0, m.serverHeight, m.cardWidth + 64, 48});
-    placeRow(layout.cards, m.nodes, {m.serverHeight + m.rise, m.nodeHeight, m.cardWidth, m.gap});
-    for (auto card = layout.cards.begin(); card != layout.cards.end(); ++card)
-        card->translate(moved.value(card.key()));
-    layout.links = routedLinks(layout.cards, links);
+    layout.drawn
+        = drawnLinks(links, nodes, qsizetype((row.height - heightForLinks(0)) / Grid::linkStep));
+    const auto resources
+        = std::ranges::count(layout.drawn, Core::LinkKind::Replication, &LinkFacts::kind);
+    // Spare height keeps the buttons in place while guests and notes come and go.
+    const qreal usual = gridBelow(std::max(288.0, room.height() * 0.45));
+    row.height = std::min(row.height,
+                          std::max({usual, tallestCard(cards, Node), heightForLinks(resources)}));
+    const qreal serverHeight
+        = std::min(tallestCard(cards, QuorumServer), row.top - sceneMargin - 24);
+    placeRow(layout.cards, servers, {sceneMargin, serverHeight, serverWidth, 48});
+    placeRow(layout.cards, nodes, row);
+    for (auto card = layout.cards.begin(); card != layout.cards.end(); ++card) {
+        layout.origins.insert(card.key(), card->topLeft());
+        moveWithin(*card, moved.value(card.key()), room);
+    }
+    layout.links = routedLinks(layout.cards, layout.drawn);
     layout.bounds = boundsOf(layout);
-    // From node to node the BMCs are asked later than from here. Room is kept for that, so that the
-    // picture does not shrink under a hand that is about to click.
-    const bool ipmi = std::any_of(links.cbegin(), links.cend(), [](const LinkFacts &link) {
-        return link.kind == Core::LinkKind::Ipmi;
-    });
-    const qreal foot = onGrid(m.serverHeight + m.rise) + onGrid(m.nodeHeight) + Grid::ipmiDrop
-        + Grid::ipmiStep * qreal(m.nodes.size()) + besideLink + margin;
-    if (ipmi && m.nodes.size() > 1)
-        layout.bounds.setBottom(std::max(layout.bounds.bottom(), foot));
     return layout;
 }
 } // namespace Gui

@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/topologypanel.h"
 
-#include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
 #include "gui/base/words.h"
 
-#include <QLabel>
+#include <QGridLayout>
 #include <QStackedWidget>
 #include <QToolButton>
 
@@ -15,8 +14,7 @@ namespace Gui
 TopologyPanel::TopologyPanel(const Theme &theme, Selection &selection, QWidget *parent)
     : QFrame(parent), m_scene(new TopologyScene(theme, this)),
       m_view(new TopologyView(*m_scene, this)), m_tree(new FactTree(theme, selection, this)),
-      m_whatIf(new WhatIf(theme, this)), m_head(new QWidget(this)),
-      m_pages(new QStackedWidget(this))
+      m_whatIf(new WhatIf(theme, this)), m_pages(new QStackedWidget(this))
 {
     setObjectName(QStringLiteral("panelCard"));
     m_pages->addWidget(m_view);
@@ -25,17 +23,17 @@ TopologyPanel::TopologyPanel(const Theme &theme, Selection &selection, QWidget *
     m_whatIfButton = link([this] { setWhatIf(true); });
     m_treeButton = link([this] { setTree(!isTree()); });
     m_fitButton = link([this] { m_view->fit(); });
-    m_head->setLayout(inRow({{worded(textLabel({}, "title"), [] { return tr("Topology"); }), 1},
-                             m_whatIfButton,
-                             m_treeButton,
-                             m_fitButton},
-                            -1, {16, 8, 8, 0}));
-    setLayout(inColumn({m_head, {m_pages, 1}}, 0, {1, 0, 1, 8}));
+    auto *grid = new QGridLayout(this);
+    grid->setContentsMargins(3, 3, 3, 3);
+    grid->addWidget(m_pages, 0, 0);
+    grid->addLayout(inRow({m_whatIfButton}, 0, {4, 4, 0, 0}), 0, 0, Qt::AlignTop | Qt::AlignLeft);
+    grid->addLayout(inRow({m_fitButton, m_treeButton}, 0, {0, 4, 12, 0}), 0, 0,
+                    Qt::AlignTop | Qt::AlignRight);
     connect(m_scene, &TopologyScene::picked, &selection, &Selection::select);
     connect(m_scene, &TopologyScene::opened, this, &TopologyPanel::opened);
     connect(&selection, &Selection::changed, m_scene, &TopologyScene::setSelectedSubject);
     connect(m_whatIf, &WhatIf::endWanted, this, [this] { setWhatIf(false); });
-    connect(m_view, &TopologyView::zoomChanged, this, &TopologyPanel::showZoom);
+    connect(m_view, &TopologyView::zoomChanged, this, &TopologyPanel::updateButtons);
     retranslate();
 }
 
@@ -73,12 +71,12 @@ void TopologyPanel::setWhatIf(bool on)
     if (on == isWhatIf())
         return;
     m_treeBefore = on ? isTree() : m_treeBefore;
-    m_head->setVisible(!on);
     m_pages->setCurrentIndex(on ? 2 : m_treeBefore ? 1 : 0);
     if (on)
         m_whatIf->begin(m_scene->moved());
     else
         m_whatIf->end();
+    updateButtons();
     emit whatIfChanged(on);
     focusPicture();
 }
@@ -93,22 +91,26 @@ void TopologyPanel::focusPicture()
     m_pages->currentWidget()->setFocus();
 }
 
-void TopologyPanel::showZoom()
+void TopologyPanel::updateButtons()
 {
+    const bool showsTopology = m_pages->currentWidget() == m_view;
+    m_whatIfButton->setVisible(showsTopology);
+    m_treeButton->setVisible(!isWhatIf());
+    m_fitButton->setVisible(showsTopology && !qFuzzyCompare(m_view->zoom(), 1));
     m_fitButton->setText(Words::percent(m_view->zoom() * 100));
 }
 
 void TopologyPanel::retranslate()
 {
-    m_whatIfButton->setText(tr("What if…"));
-    m_whatIfButton->setToolTip(tr("What would happen if something failed now (Ctrl+I)"));
+    m_whatIfButton->setText(tr("Simulate…"));
+    m_whatIfButton->setToolTip(tr("Simulate a failure (Ctrl+I)"));
     m_whatIf->retranslate();
-    m_treeButton->setText(isTree() ? tr("Picture") : tr("Tree"));
-    m_treeButton->setToolTip(tr("The same facts as a tree or as a picture (Ctrl+T)"));
-    m_fitButton->setToolTip(tr("Fit the picture (Ctrl+0)"));
-    m_view->setAccessibleName(tr("Topology; the tree tells the same (Ctrl+T)"));
+    m_treeButton->setText(isTree() ? tr("Diagram") : tr("Tree"));
+    m_treeButton->setToolTip(tr("Switch between diagram and tree (Ctrl+T)"));
+    m_fitButton->setToolTip(tr("Reset the zoom (Ctrl+0)"));
+    m_view->setAccessibleName(tr("Topology diagram. Press Ctrl+T for the tree view."));
     m_tree->retranslate();
-    m_scene->restyle(); // words that are no facts: "this workstation", "HA"
-    showZoom();
+    m_scene->restyle(); // the cards translate some text as they paint
+    updateButtons();
 }
 } // namespace Gui

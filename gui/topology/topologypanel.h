@@ -8,14 +8,13 @@
 
 #include <QFrame>
 
-class QLabel;
 class QStackedWidget;
 class QToolButton;
 
 namespace Gui
 {
-// The picture with its title row, and in its place when wanted the same facts as a tree, or what
-// would be if something failed.
+// Shows the topology, the same facts as a tree, or a simulation. Its buttons float in the top
+// corners, which the layout leaves free.
 class TopologyPanel : public QFrame
 {
     Q_OBJECT
@@ -39,18 +38,17 @@ signals:
     void opened(const Gui::Subject &subject);
 
 private:
-    void showZoom();
+    void updateButtons();
     QToolButton *link(const std::function<void()> &clicked);
 
     TopologyScene *m_scene;
     TopologyView *m_view;
     FactTree *m_tree;
     WhatIf *m_whatIf;
-    QWidget *m_head;
     QStackedWidget *m_pages;
     QToolButton *m_whatIfButton = nullptr;
     QToolButton *m_treeButton = nullptr;
     QToolButton *m_fitButton = nullptr;
-    bool m_treeBefore = false; // a supposition was made
+    bool m_treeBefore = false; // the simulation started
 };
 } // namespace Gui

@@ -2,25 +2,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/topologyscene.h"
 
-#include "gui/base/words.h"
+#include "core/model/freshfacts.h"
 #include "gui/topology/linkrouting.h"
 
+#include <QGraphicsSceneMouseEvent>
 #include <QGraphicsSimpleTextItem>
-#include <QPainter>
 
 #include <algorithm>
+#include <utility>
 
 namespace Gui
 {
 namespace
 {
-// The items of what is gone go; the others tell its new facts.
+constexpr qreal partsColumn = PartItem::widest + 16;
+constexpr qreal partHeight = 60; // with one row of machines
+
+// A click on an item can open the inspector, and the smaller layout can then drop that item.
+void removeLater(QGraphicsObject *item)
+{
+    item->hide();
+    item->deleteLater();
+}
+
+// Removes, updates and adds items so that there is one for each of the facts.
 template <typename Key, typename Item, typename Facts, typename Add>
-void take(QHash<Key, Item *> &items, const QList<Facts> &all, Key Facts::*key, const Add &add)
+void syncItems(QHash<Key, Item *> &items, const QList<Facts> &all, Key Facts::*key, const Add &add)
 {
     for (const Key &known : items.keys()) {
         if (std::none_of(all.cbegin(), all.cend(), [&](const Facts &f) { return f.*key == known; }))
-            delete items.take(known);
+            removeLater(items.take(known));
     }
     for (const Facts &facts : all) {
         if (Item *item = items.value(facts.*key))
@@ -40,30 +51,53 @@ TopologyScene::TopologyScene(const Theme &theme, QObject *parent)
 
 bool TopologyScene::show(const ClusterView &view, const ClusterSource &source)
 {
-    return show(allCards(view, source), allLinks(view));
+    QList<CardFacts> cards = allCards(view, source);
+    for (CardFacts &card : cards) {
+        if (card.kind == Core::MachineKind::Node)
+            card.gauges = m_gauges.update(Core::machineOf(*view.snapshot, card.name), source);
+    }
+    return show(cards, allLinks(view));
 }
 
 bool TopologyScene::show(const QList<CardFacts> &cards, const QList<LinkFacts> &links)
 {
-    if (cards == m_cards && links == m_links)
+    QList<CardFacts> newCards = cards;
+    for (CardFacts &card : newCards) {
+        card.action = buttonOf(machineSubject(card.name), ButtonRole::Action);
+        card.fault = buttonOf(machineSubject(card.name), ButtonRole::Fault);
+    }
+    QList<LinkFacts> newLinks = links;
+    for (LinkFacts &link : newLinks)
+        link.fault = buttonOf(link.subject, ButtonRole::Fault);
+    if (newCards == m_cards && newLinks == m_links)
         return false;
-    if (cards.size() != m_cards.size())
-        m_partsBeside.reset();
-    m_cards = cards;
-    m_links = links;
-    takeFacts();
+    m_cards = newCards;
+    m_links = newLinks;
+    syncItems(m_nodeItems, m_cards, &CardFacts::name,
+              [this](const CardFacts &facts) { addCard(facts); });
     place();
     return true;
 }
 
+void TopologyScene::setButtons(const QList<TopologyButton> &buttons)
+{
+    if (std::exchange(m_buttons, buttons) != m_buttons)
+        show(m_cards, m_links);
+}
+
+ButtonFacts TopologyScene::buttonOf(const Subject &subject, ButtonRole role) const
+{
+    for (const TopologyButton &button : m_buttons) {
+        if (button.role == role && button.subject == subject)
+            return button.facts;
+    }
+    return {};
+}
+
 void TopologyScene::setRoom(const QSizeF &room)
 {
-    if (room == m_room)
-        return;
-    m_room = room;
-    m_partsBeside.reset();
-    place();
-    takeBounds();
+    if (std::exchange(m_room, room) != room)
+        place();
 }
 
 void TopologyScene::setSelectedSubject(const Subject &subject)
@@ -98,7 +132,7 @@ void TopologyScene::setMoved(const QMap<Core::NodeName, QPointF> &moved)
 void TopologyScene::addCard(const CardFacts &facts)
 {
     auto *item = new NodeItem(m_theme, facts);
-    if (m_caching) // a card is painted again only when its facts change
+    if (m_caching) // a card is repainted only when its facts change
         item->setCacheMode(QGraphicsItem::DeviceCoordinateCache);
     addItem(item);
     item->setSelectedSubject(m_selected);
@@ -111,6 +145,10 @@ void TopologyScene::addCard(const CardFacts &facts)
     connect(item, &NodeItem::chipDropped, this,
             [this, item](int guest, const QPointF &position) { dropChip(*item, guest, position); });
     connect(item, &NodeItem::dragged, this, [this, name = facts.name] { cardDragged(name); });
+    for (const ButtonRole role : {ButtonRole::Action, ButtonRole::Fault})
+        connect(&item->button(role), &ButtonItem::clicked, this, [this, role, name = facts.name] {
+            emit buttonClicked(machineSubject(name), role);
+        });
 }
 
 void TopologyScene::addLink(const LinkFacts &facts)
@@ -121,6 +159,24 @@ void TopologyScene::addLink(const LinkFacts &facts)
     m_linkItems.insert(facts.key, item);
     connect(item, &LinkItem::picked, this, &TopologyScene::picked);
     connect(item, &LinkItem::opened, this, &TopologyScene::opened);
+    connect(&item->faultButton(), &ButtonItem::clicked, this, [this, item] {
+        emit buttonClicked(Subject(item->facts().subject), ButtonRole::Fault);
+    });
+}
+
+QList<LinkItem *> TopologyScene::linkItems() const
+{
+    QList<LinkItem *> items;
+    for (const LinkFacts &link : m_layout.drawn)
+        items << m_linkItems.value(link.key);
+    return items;
+}
+
+void TopologyScene::mousePressEvent(QGraphicsSceneMouseEvent *event)
+{
+    QGraphicsScene::mousePressEvent(event);
+    if (event->button() == Qt::LeftButton && !event->isAccepted())
+        emit picked({});
 }
 
 const CardFacts *TopologyScene::nodeAt(const QPointF &position) const
@@ -149,14 +205,14 @@ void TopologyScene::letGo()
     delete std::exchange(m_carried, nullptr);
 }
 
-// What is carried says where it would go, before it is let go.
 void TopologyScene::carryChip(const NodeItem &from, int guest, const QPointF &position)
 {
-    const CardFacts *card = nodeAt(position);
-    const bool other = card && card->name != from.facts().name;
-    carry(other ? QStringLiteral("%1 → %2").arg(guest).arg(card->name.text())
-                : QString::number(guest),
-          position);
+    const QList<ChipFacts> &chips = from.facts().chips;
+    const auto chip = std::ranges::find(chips, guest, &ChipFacts::id);
+    QString text = chip == chips.end() ? QString::number(guest) : chip->text;
+    if (const CardFacts *card = nodeAt(position); card && card->name != from.facts().name)
+        text += QStringLiteral(" → ") + card->name.text();
+    carry(text, position);
 }
 
 void TopologyScene::dropChip(const NodeItem &from, int guest, const QPointF &position)
@@ -164,35 +220,31 @@ void TopologyScene::dropChip(const NodeItem &from, int guest, const QPointF &pos
     letGo();
     const CardFacts *card = nodeAt(position);
     if (card && card->name != from.facts().name)
-        emit guestDropped(guest, card->name);
-}
-
-void TopologyScene::takeFacts()
-{
-    take(m_nodeItems, m_cards, &CardFacts::name,
-         [this](const CardFacts &facts) { addCard(facts); });
-    take(m_linkItems, m_links, &LinkFacts::key, [this](const LinkFacts &facts) { addLink(facts); });
+        emit guestDropped(guest, Core::NodeName(card->name));
 }
 
 void TopologyScene::place()
 {
-    const TopologyLayout layout = topologyLayout(m_cards, m_links, m_room, m_moved);
-    if (layout == m_layout)
-        return;
-    const QRectF before = workstation();
-    m_layout = layout;
-    for (auto card = layout.cards.cbegin(); card != layout.cards.cend(); ++card) {
+    QSizeF room = m_room;
+    if (arePartsBeside())
+        room.rwidth() -= partsColumn;
+    else
+        room.rheight() -= placeParts({}).height();
+    m_layout = topologyLayout(m_cards, m_links, room, m_moved);
+    for (auto card = m_layout.cards.cbegin(); card != m_layout.cards.cend(); ++card) {
         NodeItem *item = m_nodeItems.value(card.key());
         item->setSize(card->size());
         item->setPos(card->topLeft());
     }
+    syncItems(m_linkItems, m_layout.drawn, &LinkFacts::key,
+              [this](const LinkFacts &facts) { addLink(facts); });
     placeLinks();
-    if (const QRectF now = workstation(); now != before)
-        update((before | now).adjusted(-2, -2, 2, 2));
-    takeBounds();
+    const QRectF &machines = m_layout.bounds;
+    const QRectF parts = placeParts(arePartsBeside() ? machines.topRight() + QPointF(0, 16)
+                                                     : machines.bottomLeft() + QPointF(12, 0));
+    setSceneRect(machines | parts);
 }
 
-// A few, which change when a person draws them.
 void TopologyScene::showParts(const QList<PartFacts> &parts)
 {
     const bool same = std::equal(
@@ -205,7 +257,7 @@ void TopologyScene::showParts(const QList<PartFacts> &parts)
         m_partItems << new PartItem(m_theme, facts);
         addItem(m_partItems.constLast());
     }
-    takeBounds();
+    place();
 }
 
 PartItem *TopologyScene::partItem(const Core::Part &part) const
@@ -216,46 +268,30 @@ PartItem *TopologyScene::partItem(const Core::Part &part) const
     return item == m_partItems.cend() ? nullptr : *item;
 }
 
-// Where the view has room to spare there, so that the machines do not become smaller. Once for a
-// room: the cards grow when something is supposed to fail, and whoever draws would lose his place.
-bool TopologyScene::arePartsBeside()
+// Depends on the width only, so that the parts stay in place when the cards grow.
+bool TopologyScene::arePartsBeside() const
 {
-    const QRectF &machines = m_layout.bounds;
-    const qreal wanted = machines.height() * m_room.width() / std::max(1.0, m_room.height());
-    const bool beside = machines.width() + PartItem::widest <= wanted;
-    if (!m_partsBeside && !m_cards.isEmpty() && !m_partItems.isEmpty())
-        m_partsBeside = beside;
-    return m_partsBeside.value_or(beside);
+    return !m_partItems.isEmpty() && m_room.width() >= 1000;
 }
 
-// Beside the machines, or below in rows as wide as their picture. Each has the room of the widest:
-// what is hung on one widens it, and moves no other.
-QRectF TopologyScene::placeParts()
+// In a column, or in rows. Each part has the room of the widest one, so that dropping a machine on
+// a part does not move the others.
+QRectF TopologyScene::placeParts(const QPointF &origin)
 {
-    const QRectF &machines = m_layout.bounds;
-    const bool beside = arePartsBeside();
-    const QPointF first
-        = beside ? machines.topRight() + QPointF(0, 16) : machines.bottomLeft() + QPointF(16, 8);
-    QPointF next = first;
-    QRectF taken;
+    const qreal right = origin.x() + (arePartsBeside() ? 0 : m_room.width() - 24);
+    QPointF next = origin;
+    QRectF bounds;
     for (PartItem *item : std::as_const(m_partItems)) {
         const qreal width = std::max(item->size().width(), PartItem::widest);
-        if (next != first && (beside || next.x() + width > machines.right() - 16))
-            next = {first.x(), taken.bottom()};
+        if (next != origin && next.x() + item->size().width() > right)
+            next = {origin.x(), bounds.bottom()};
         item->setPos(next);
         next.rx() += width + 8;
-        taken |= QRectF(item->pos(), item->size()).adjusted(0, 0, 16, 8);
+        const QSizeF size
+            = arePartsBeside() ? item->size().expandedTo({width, partHeight}) : item->size();
+        bounds |= QRectF(item->pos(), size).adjusted(0, 0, 12, 8);
     }
-    return taken;
-}
-
-void TopologyScene::takeBounds()
-{
-    const QRectF bounds = m_layout.bounds | placeParts();
-    if (bounds == sceneRect())
-        return;
-    setSceneRect(bounds);
-    emit boundsChanged();
+    return bounds;
 }
 
 void TopologyScene::placeLinks()
@@ -266,38 +302,10 @@ void TopologyScene::placeLinks()
 
 void TopologyScene::cardDragged(const Core::NodeName &name)
 {
-    const QRectF before = m_layout.cards.value(name);
-    const QRectF pill = workstation();
-    const QPointF delta = m_nodeItems.value(name)->pos() - before.topLeft();
-    m_moved[name] = m_moved.value(name) + delta;
-    m_layout.cards[name].translate(delta);
-    m_layout.links = routedLinks(m_layout.cards, m_links);
+    const QPointF position = m_nodeItems.value(name)->pos();
+    m_moved[name] = position - m_layout.origins.value(name);
+    m_layout.cards[name].moveTopLeft(position);
+    m_layout.links = routedLinks(m_layout.cards, m_layout.drawn);
     placeLinks();
-    update((pill | workstation()).adjusted(-2, -2, 2, 2));
-}
-
-QRectF TopologyScene::workstation() const
-{
-    for (const LinkFacts &link : m_links) {
-        const auto place = m_layout.links.constFind(link.key);
-        if (link.kind == Core::LinkKind::Ipmi && link.a.isEmpty() && place != m_layout.links.cend())
-            return {m_layout.bounds.center().x() - 64, place->path.first().y() - 12, 128, 24};
-    }
-    return {};
-}
-
-void TopologyScene::drawForeground(QPainter *painter, const QRectF &exposed)
-{
-    const QRectF pill = workstation();
-    if (!pill.intersects(exposed))
-        return;
-    const Tokens &c = m_theme.colors();
-    painter->setRenderHint(QPainter::Antialiasing);
-    painter->setPen(QPen(c.border, 1));
-    painter->setBrush(c.card);
-    painter->drawRoundedRect(pill, 12, 12);
-    painter->setPen(c.muted);
-    painter->setFont(m_theme.font(TextSize::Small));
-    painter->drawText(pill, Qt::AlignCenter, Words::observer(Core::Workstation()));
 }
 } // namespace Gui

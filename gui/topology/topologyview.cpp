@@ -4,6 +4,8 @@
 
 #include <QWheelEvent>
 
+#include <algorithm>
+
 namespace Gui
 {
 TopologyView::TopologyView(TopologyScene &scene, QWidget *parent)
@@ -11,68 +13,39 @@ TopologyView::TopologyView(TopologyScene &scene, QWidget *parent)
 {
     setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
     setDragMode(ScrollHandDrag);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setAlignment(Qt::AlignHCenter | Qt::AlignTop);
     setTransformationAnchor(AnchorUnderMouse);
     setViewportUpdateMode(MinimalViewportUpdate);
     setFrameShape(NoFrame);
-    connect(&scene, &TopologyScene::boundsChanged, this, &TopologyView::fitGrown);
 }
 
 void TopologyView::fit()
 {
-    m_fitted = true;
-    fitNow();
-}
-
-qreal TopologyView::fitting() const
-{
-    const QSizeF bounds = m_scene.sceneRect().size();
-    return std::min(
-        {1.25, viewport()->width() / bounds.width(), viewport()->height() / bounds.height()});
-}
-
-void TopologyView::showAt(qreal zoom)
-{
-    setTransform(QTransform::fromScale(zoom, zoom));
-    centerOn(m_scene.sceneRect().center());
-    emit zoomChanged(zoom);
-}
-
-void TopologyView::fitNow()
-{
-    if (m_fitted && viewport()->width() >= 8)
-        showAt(fitting());
-}
-
-// Links and guests come one by one: a picture that took another size each time would move away
-// under the pointer. It becomes smaller when it has to, with some room for the next one.
-void TopologyView::fitGrown()
-{
-    if (!m_fitted || viewport()->width() < 8)
-        return;
-    const qreal wanted = fitting();
-    const bool stays = wanted >= zoom() && wanted < zoom() * 1.08;
-    showAt(stays ? zoom() : wanted < zoom() ? wanted * 0.97 : wanted);
+    setZoom(1);
 }
 
 void TopologyView::zoomBy(qreal factor)
 {
-    const qreal wanted = std::clamp(zoom() * factor, 0.25, 4.0);
-    m_fitted = false;
-    setTransform(QTransform::fromScale(wanted, wanted));
-    emit zoomChanged(wanted);
+    setZoom(std::clamp(zoom() * factor, 0.25, 4.0));
 }
 
+void TopologyView::setZoom(qreal zoom)
+{
+    setTransform(QTransform::fromScale(zoom, zoom));
+    emit zoomChanged(zoom);
+}
+
+// Scroll bars do not count: they would change the layout that made them appear.
 void TopologyView::resizeEvent(QResizeEvent *event)
 {
+    m_scene.setRoom(contentsRect().size());
     QGraphicsView::resizeEvent(event);
-    m_scene.setRoom(viewport()->size());
-    fitNow();
 }
 
 void TopologyView::wheelEvent(QWheelEvent *event)
 {
+    if (!event->modifiers().testFlag(Qt::ControlModifier) || event->angleDelta().y() == 0)
+        return QGraphicsView::wheelEvent(event);
     zoomBy(event->angleDelta().y() > 0 ? 1.15 : 1 / 1.15);
     event->accept();
 }

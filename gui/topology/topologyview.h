@@ -8,15 +8,15 @@
 
 namespace Gui
 {
-// Looks at the picture: fits it by itself until a person zooms; wheel zooms, dragging the ground
-// pans.
+// Shows the topology at 100 % and lets the layout adapt to the viewport. Only the user changes the
+// scale, with Ctrl and the wheel or with the zoom actions. Dragging the background pans.
 class TopologyView : public QGraphicsView
 {
     Q_OBJECT
 public:
     explicit TopologyView(TopologyScene &scene, QWidget *parent = nullptr);
 
-    void fit(); // and stay fitted
+    void fit(); // back to 100 %, at which the layout fits the viewport
     void zoomBy(qreal factor);
     qreal zoom() const { return transform().m11(); } // 1: 100 %
 
@@ -28,13 +28,8 @@ protected:
     void wheelEvent(QWheelEvent *event) override;
 
 private:
-    void fitNow(); // as large as it goes
-    void fitGrown(); // the picture has other bounds
-    qreal fitting() const; // the zoom that shows all of it
-    void showAt(qreal zoom);
+    void setZoom(qreal zoom);
 
     TopologyScene &m_scene;
-    bool m_fitted = true;
 };
-
 } // namespace Gui

@@ -89,8 +89,7 @@ void TstWindowOnLab::powerCutNodeIsSaidNotToAnswer()
     QVERIFY(m_lab->within([this] { return card(u"node2"_s).stale; }));
     const CardFacts facts = card(u"node2"_s);
     QVERIFY(facts.tone != Tone::Ok);
-    QVERIFY2(facts.lines.join(u'|').contains(u"not answering since"_s),
-             qPrintable(facts.lines.join(u'|')));
+    QVERIFY2(facts.lines.join(u'|').contains(u"Last seen"_s), qPrintable(facts.lines.join(u'|')));
     QCOMPARE(card(u"quorum"_s).stale, false);
 }
 

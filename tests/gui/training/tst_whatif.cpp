@@ -148,6 +148,8 @@ private slots:
                  (Failure{FailureKind::Bmc, node1}));
         QCOMPARE(pointed(desk.middleOf(scene.nodeItem(NodeName(u"quorum"_s)))),
                  (Failure{FailureKind::QuorumDisk, {}}));
+        QCOMPARE(pointed({card.right() + 20, card.bottom() - Grid::fencingRise}),
+                 (Failure{FailureKind::Bmc, node1}));
         QCOMPARE(pointed({card.right() + 20, card.top() + Grid::pipeTop}),
                  (Failure{FailureKind::ReplicationLink, {}}));
         QCOMPARE(pointed({card.right() + 20, card.top() + Grid::linkTop}),

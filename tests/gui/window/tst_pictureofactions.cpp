@@ -62,7 +62,7 @@ private slots:
     {
         const ChipFacts chip = cardOf(1, moving100()).chips.first();
         QCOMPARE(chip.id, 100);
-        QCOMPARE(chip.note, u"moving to node2 · 43 %"_s);
+        QCOMPARE(chip.note, u"migrating to node2 · 43 %"_s);
         QCOMPARE(chip.tone, Tone::Ok);
         for (const ChipFacts &other : cardOf(2, moving100()).chips)
             QVERIFY(other.id != 100);
@@ -77,13 +77,12 @@ private slots:
             Core::Patch{
                 node2, Core::Workstation(), {Core::OrderFact{Core::PowerOrder{true, at, true}}}});
         CardFacts card = cardOf(2, s);
-        QCOMPARE(card.word, u"off"_s);
+        QCOMPARE(card.word, u"Powered off"_s);
         QCOMPARE(card.tone, Tone::Warning);
-        QCOMPARE(card.lines.first(),
-                 u"powered off by you, "_s + at.toLocalTime().toString(u"HH:mm"_s));
+        QCOMPARE(card.lines.first(), u"Requested here: "_s + at.toLocalTime().toString(u"HH:mm"_s));
         s.machines[SampleCluster::node(2)].order->off = false;
         card = cardOf(2, s);
-        QCOMPARE(card.word, u"booting"_s);
+        QCOMPARE(card.word, u"Booting"_s);
     }
 
     void anIncidentStandsAboveTheVerdictsWithWhatHelps()

@@ -102,14 +102,14 @@ private slots:
             !paints.after([&] { desk.source.publish(SampleCluster::fencedNode2()); }).isEmpty());
     }
 
-    void anAgePaintsItsPartOfTheCardOnly()
+    void aGaugePaintsItsPartOfTheCardOnly()
     {
         Desk desk(SampleCluster::healthy());
         Paints paints;
         paints.after([&] { desk.node(2)->update(); }); // painted once as a whole
-        CardFacts older = desk.node(2)->facts();
-        older.bmc += QStringLiteral(" · 12 s ago");
-        QVERIFY(!paints.after([&] { desk.node(2)->setFacts(older); }).isEmpty());
+        CardFacts busier = desk.node(2)->facts();
+        busier.gauges.first().fraction = 0.5;
+        QVERIFY(!paints.after([&] { desk.node(2)->setFacts(busier); }).isEmpty());
         const QRectF card = desk.node(2)->boundingRect();
         QVERIFY2(paints.tallest() < card.height() / 2,
                  qPrintable(QString::number(paints.tallest())));

@@ -49,7 +49,7 @@ private slots:
         const TopologyScene &scene = desk.window.topology().scene();
         QCOMPARE(scene.cards().size(), 3);
         QCOMPARE(scene.links().size(), 7);
-        QCOMPARE(scene.items().size(), 10);
+        QCOMPARE(scene.linkItems().size(), 6); // the two paths to the BMCs are one link
     }
 
     void aSilentNodeSaysSinceWhenAndKeepsWhatItSaidLast()
@@ -59,7 +59,7 @@ private slots:
         const CardFacts &facts = desk.node(2)->facts();
         QCOMPARE(facts.tone, Tone::Unknown);
         QVERIFY(facts.stale);
-        QVERIFY2(facts.lines.first().startsWith(QStringLiteral("not answering since")),
+        QVERIFY2(facts.lines.first().startsWith(QStringLiteral("Last seen")),
                  qPrintable(facts.lines.first()));
         QCOMPARE(facts.chips.size(), 1);
         QCOMPARE(facts.chips.first().tone, Tone::Unknown);
@@ -117,19 +117,21 @@ private slots:
         QCOMPARE(manual->chapter(), QStringLiteral("replication"));
     }
 
-    void aCardNamesWhoAskedTheBmcOnlyWhenTheyDisagree()
+    void aCardShowsThatBmcReadingsDiffer()
     {
         Core::ClusterSnapshot snapshot = SampleCluster::healthy();
         const Core::NodeName one = SampleCluster::node(1);
         const Core::NodeName two = SampleCluster::node(2);
         snapshot.machines[two].bmc[one] = snapshot.machines[two].bmc.value(Core::Workstation());
         Desk desk(snapshot);
-        QVERIFY2(!desk.node(2)->facts().bmc.contains(one.text()),
-                 qPrintable(desk.node(2)->facts().bmc));
+        QCOMPARE(desk.node(2)->facts().bmc, QStringLiteral("Powered on"));
         snapshot.machines[two].bmc[one].value->power = Core::PowerState::Off;
         desk.source.publish(snapshot);
-        QVERIFY(desk.node(2)->facts().bmc.contains(one.text()));
-        QCOMPARE(desk.node(2)->facts().bmcTone, Tone::Bad);
+        QCOMPARE(desk.node(2)->facts().bmc, QStringLiteral("BMC readings differ"));
+        QCOMPARE(desk.node(2)->facts().bmcTone, Tone::Warning);
+        const QStringList readings = powerReadings(snapshot.machines[two], desk.source);
+        QCOMPARE(readings.size(), 2);
+        QCOMPARE(readings.filter(one.text()).size(), 1);
     }
 
     void theInspectorQuotesTheLinesOfTheSelectedResource()
@@ -218,7 +220,7 @@ private slots:
         QApplication::sendEvent(&desk.window, &change);
         QCOMPARE(desk.window.page().pages().page(QStringLiteral("events"))->windowTitle(),
                  QStringLiteral("Événements"));
-        QVERIFY(desk.node(2)->facts().lines.first().startsWith(QStringLiteral("sans réponse")));
+        QVERIFY(desk.node(2)->facts().lines.first().startsWith(QStringLiteral("Dernier contact")));
         QApplication::removeTranslator(&french);
     }
 
@@ -308,8 +310,7 @@ private slots:
         Desk desk(SampleCluster::unreachable());
         const CardFacts &facts = desk.node(2)->facts();
         QCOMPARE(facts.reason, QStringLiteral("No answer from 192.168.100.112, port 22"));
-        const QRectF room(0, 0, desk.node(2)->boundingRect().width() - 2 * Grid::padding,
-                          reasonHeight(facts));
+        const QRectF room = desk.node(2)->layout().notes.last().rect;
         const QFontMetricsF metrics(desk.theme.font(TextSize::Small));
         const QRectF wanted = metrics.boundingRect(room, Qt::TextWordWrap, facts.reason);
         QVERIFY(wanted.height() <= room.height());

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/inspector/cardfacts.h"
+
+namespace Gui
+{
+// Puts the guests of a node in Pacemaker's order, names their groups, and adds a chip for each
+// clone. Returns the chips unchanged on other stacks.
+QList<ChipFacts> withGroupsAndClones(const QList<ChipFacts> &guests, const Core::NodeName &node,
+                                     const Core::ClusterSnapshot &snapshot);
+// The node that runs the group of a stopped resource. Empty: there is none.
+Core::NodeName nodeOfGroup(int guest, const Core::ClusterSnapshot &snapshot);
+} // namespace Gui

@@ -1,0 +1,202 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/topology/cardlayout.h"
+#include "gui/topology/nodegauges.h"
+#include "tests/gui/samplecluster.h"
+#include "tests/testmain.h"
+#include "tests/unit/pacemakerpair.h"
+
+#include <QTest>
+
+#include <algorithm>
+
+using namespace Gui;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+const QSizeF narrowCard(224, 320);
+const QString dash = u"–"_s;
+
+// A node with four CPUs that uses 13 of 32 GiB.
+class LoadedNode : public SampleCluster::Source
+{
+public:
+    LoadedNode() : Source(SampleCluster::healthy())
+    {
+        machine.capacity = SampleCluster::told(
+            machine.name, "capacity",
+            Core::Capacity{Core::Bytes{19LL << 30}, {}, Core::Bytes{13LL << 30}});
+    }
+    Core::ProbeResult evidence(const Core::EvidenceRef &ref) const override
+    {
+        Core::ProbeResult result;
+        result.output = ref.probe.text() == u"uptime" ? uptime : capacity;
+        return result;
+    }
+    GaugeFacts cpuAfter(const QByteArray &newUptime)
+    {
+        uptime = newUptime;
+        return gauges.update(machine, *this).first();
+    }
+    Core::Machine machine = SampleCluster::machine(1);
+    QByteArray uptime;
+    QByteArray capacity = "MemFree: 1024 kB\nmodel name\t: One\n0-2,5\n";
+    NodeGauges gauges;
+};
+
+CardFacts cardOn(const Core::NodeName &node, const Core::ClusterSnapshot &snapshot)
+{
+    const SampleCluster::Source source(snapshot);
+    return cardFacts(snapshot.machines[node], viewOf(source.snapshot()), source);
+}
+
+ChipFacts chipNamed(const QString &name, const CardFacts &card)
+{
+    const auto chip = std::ranges::find(card.chips, name, &ChipFacts::text);
+    return chip == card.chips.end() ? ChipFacts() : *chip;
+}
+
+CardFacts cardWithGuests(int count)
+{
+    CardFacts card;
+    card.gauges = {{u"CPU"_s, dash}, {u"RAM"_s, dash}};
+    for (int id = 100; id < 100 + count; ++id)
+        card.chips << ChipFacts{.id = id, .text = QString::number(id), .tone = Tone::Ok};
+    return card;
+}
+} // namespace
+
+class TstTopologyCards : public QObject
+{
+    Q_OBJECT
+private slots:
+    void cpuIsTheBusyTimeBetweenTwoPolls()
+    {
+        LoadedNode node;
+        QCOMPARE(node.cpuAfter("1000.00 3000.00\n").text, dash);
+        QCOMPARE(node.cpuAfter("1010.00 3031.20\n").text, u"22 %"_s);
+        QCOMPARE(node.cpuAfter("1010.00 3031.20\n").text, u"22 %"_s); // no new poll yet
+        QCOMPARE(node.cpuAfter("1020.00 3031.20\n").text, u"100 %"_s);
+    }
+
+    void cpuIsUnknownAfterARebootOrALongGap()
+    {
+        LoadedNode node;
+        node.cpuAfter("1000.00 3000.00\n");
+        QCOMPARE(node.cpuAfter("20.00 30.00\n").text, dash);
+        QCOMPARE(node.cpuAfter("4000.00 9000.00\n").text, dash);
+    }
+
+    // As in a recording of an earlier release.
+    void cpuIsUnknownWithoutTheListOfCpus()
+    {
+        LoadedNode node;
+        node.capacity = "MemFree: 1024 kB\n";
+        node.cpuAfter("1000.00 3000.00\n");
+        QCOMPARE(node.cpuAfter("1010.00 3031.20\n").text, dash);
+    }
+
+    void anUnreachableNodeShowsDashes()
+    {
+        LoadedNode node;
+        node.cpuAfter("1000.00 3000.00\n");
+        QVERIFY(node.cpuAfter("1010.00 3031.20\n").fraction);
+        QCOMPARE(node.gauges.update(node.machine, node).last().text, u"13 / 32 GiB"_s);
+        node.machine.contact.state = Core::ContactState::Silent;
+        QCOMPARE(node.gauges.update(node.machine, node), cardWithGuests(0).gauges);
+    }
+
+    void guestsKeepTheirOrderWhileAllFit()
+    {
+        CardFacts card = cardWithGuests(3);
+        card.chips.last().tone = Tone::Bad;
+        const QList<CardRow> rows = cardLayout(card, {224, cardHeight(card)}).rows;
+        QCOMPARE(rows.size(), 3);
+        QCOMPARE(rows.last().chip.id, 102);
+    }
+
+    void manyGuestsCollapseWithProblemsFirst()
+    {
+        CardFacts card = cardWithGuests(100);
+        card.chips[50].migrating = true;
+        card.chips[70].tone = Tone::Warning;
+        card.chips[90].tone = Tone::Bad;
+        const CardLayout layout = cardLayout(card, narrowCard);
+        QCOMPARE(layout.rows[0].chip.id, 190);
+        QCOMPARE(layout.rows[1].chip.id, 170);
+        QCOMPARE(layout.rows[2].chip.id, 150);
+        const CardRow &count = layout.rows.last();
+        QCOMPARE(count.kind, CardRow::Kind::Summary);
+        QCOMPARE(count.chip.text, u"%1 more"_s.arg(100 - layout.rows.size() + 1));
+        QVERIFY(count.rect.bottom() <= layout.foot.top());
+    }
+
+    void theCountShowsHiddenProblems()
+    {
+        CardFacts card = cardWithGuests(100);
+        for (ChipFacts &chip : card.chips)
+            chip.tone = chip.id < 120 ? Tone::Bad : Tone::Ok;
+        const QList<CardRow> rows = cardLayout(card, narrowCard).rows;
+        QCOMPARE(rows.last().chip.tone, Tone::Bad);
+        QCOMPARE(rows.last().chip.note, u"%1 to check"_s.arg(20 - rows.size() + 1));
+    }
+
+    void aLowCardDropsItsGaugesBeforeItsGuests()
+    {
+        const CardLayout layout = cardLayout(cardWithGuests(2), {224, 160});
+        QVERIFY(layout.gauges.isEmpty());
+        QCOMPARE(layout.rows.last().chip.id, 101);
+    }
+
+    void aGroupIsOneBoxInStartOrder()
+    {
+        const CardFacts card = cardOn(PacemakerPair::n1, PacemakerPair::Outputs().snapshot());
+        const QList<CardRow> rows = cardLayout(card, {320, cardHeight(card)}).rows;
+        const auto box = std::ranges::find(rows, CardRow::Kind::Group, &CardRow::kind);
+        QVERIFY(box != rows.end());
+        QCOMPARE(box->chip.text, u"Group nfs"_s);
+        QStringList members;
+        for (const CardRow &row : rows) {
+            if (row.kind == CardRow::Kind::Chip && box->rect.contains(row.rect))
+                members << row.chip.text;
+        }
+        QCOMPARE(members, (QStringList{u"nfs-fs"_s, u"nfs-ip"_s}));
+    }
+
+    void aGroupThatDoesNotFitKeepsItsWorstState()
+    {
+        CardFacts card = cardWithGuests(20);
+        for (ChipFacts &chip : card.chips)
+            chip.group = u"big"_s;
+        card.chips.last().tone = Tone::Bad;
+        const QList<CardRow> rows = cardLayout(card, narrowCard).rows;
+        QCOMPARE(rows.size(), 1);
+        QCOMPARE(rows.first().chip.text, u"big (20)"_s);
+        QCOMPARE(rows.first().chip.tone, Tone::Bad);
+    }
+
+    void aCloneIsOnEachNodeWithItsRole()
+    {
+        const Core::ClusterSnapshot snapshot = PacemakerPair::Outputs().snapshot();
+        const ChipFacts promoted = chipNamed(u"db-clone"_s, cardOn(PacemakerPair::n1, snapshot));
+        const ChipFacts other = chipNamed(u"db-clone"_s, cardOn(PacemakerPair::n2, snapshot));
+        QCOMPARE(promoted.role, u"Promoted"_s);
+        QCOMPARE(promoted.id, Core::numberOfName(u"db-clone"_s));
+        QCOMPARE(other.role, u"Unpromoted"_s);
+        QCOMPARE(other.tone, Tone::Ok);
+        QCOMPARE(other.id, 0);
+    }
+
+    void aCloneOnAnUnreachableNodeIsUnknown()
+    {
+        Core::ClusterSnapshot snapshot = PacemakerPair::Outputs().snapshot();
+        snapshot.machines[PacemakerPair::n2].contact.state = Core::ContactState::Silent;
+        const ChipFacts chip = chipNamed(u"db-clone"_s, cardOn(PacemakerPair::n2, snapshot));
+        QCOMPARE(chip.text, u"db-clone"_s);
+        QCOMPARE(chip.tone, Tone::Unknown);
+    }
+};
+
+BINOME_TEST(TstTopologyCards)
+#include "tst_topologycards.moc"
