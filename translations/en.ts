@@ -300,24 +300,48 @@
 <context>
     <name>Gui::CardFacts</name>
     <message numerus="yes">
-        <source>%n vote(s)</source>
+        <source>Quorate, %1 of %n vote(s)</source>
         <translation>
-            <numerusform>%n vote</numerusform>
-            <numerusform>%n votes</numerusform>
+            <numerusform>Quorate, %1 of %n vote</numerusform>
+            <numerusform>Quorate, %1 of %n votes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>quorate, %1 of %n vote(s)</source>
+        <source>No quorum, %1 of %n vote(s)</source>
         <translation>
-            <numerusform>quorate, %1 of %n vote</numerusform>
-            <numerusform>quorate, %1 of %n votes</numerusform>
+            <numerusform>No quorum, %1 of %n vote</numerusform>
+            <numerusform>No quorum, %1 of %n votes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::CardLayout</name>
+    <message numerus="yes">
+        <source>%n unknown</source>
+        <translation>
+            <numerusform>%n unknown</numerusform>
+            <numerusform>%n unknown</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>no quorum, %1 of %n vote(s)</source>
+        <source>%n to check</source>
         <translation>
-            <numerusform>no quorum, %1 of %n vote</numerusform>
-            <numerusform>no quorum, %1 of %n votes</numerusform>
+            <numerusform>%n to check</numerusform>
+            <numerusform>%n to check</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s)</source>
+        <translation>
+            <numerusform>%n guest</numerusform>
+            <numerusform>%n guests</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
         </translation>
     </message>
 </context>
@@ -406,6 +430,16 @@
         <translation>
             <numerusform>and %n more event</numerusform>
             <numerusform>and %n more events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::DrawnLinks</name>
+    <message numerus="yes">
+        <source>%n volume(s) in sync</source>
+        <translation>
+            <numerusform>%n volume in sync</numerusform>
+            <numerusform>%n volumes in sync</numerusform>
         </translation>
     </message>
 </context>

@@ -11077,11 +11077,11 @@
     </message>
     <message>
         <source>%1: since %2, still down</source>
-        <translation>%1 : depuis %2, encore à l’arrêt</translation>
+        <translation>%1&#xa0;: depuis %2, encore à l’arrêt</translation>
     </message>
     <message>
         <source>%1: from %2 to %3 (%4)</source>
-        <translation>%1 : de %2 à %3 (%4)</translation>
+        <translation>%1&#xa0;: de %2 à %3 (%4)</translation>
     </message>
     <message>
         <source>Incident on the cluster %1</source>
@@ -11097,11 +11097,11 @@
     </message>
     <message>
         <source>Guests down:</source>
-        <translation>VM à l’arrêt :</translation>
+        <translation>VM à l’arrêt&#xa0;:</translation>
     </message>
     <message>
         <source>Events:</source>
-        <translation>Événements :</translation>
+        <translation>Événements&#xa0;:</translation>
     </message>
 </context>
 <context>
@@ -11330,26 +11330,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ActionMenus</name>
     <message>
-        <source>%1 on %2</source>
-        <translation>%1 sur&#xa0;%2</translation>
-    </message>
-    <message>
-        <source>Cluster services</source>
-        <translation>Services du cluster</translation>
-    </message>
-    <message>
-        <source>Whole cluster</source>
-        <translation>Tout le cluster</translation>
-    </message>
-    <message>
-        <source>Power (BMC)</source>
-        <translation>Alimentation (carte IPMI)</translation>
-    </message>
-    <message>
-        <source>Console, &amp;logs, terminal</source>
-        <translation>Console, &amp;journaux, terminal</translation>
-    </message>
-    <message>
         <source>%1…</source>
         <translation>%1…</translation>
     </message>
@@ -11370,8 +11350,20 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Sélectionner d’abord un nœud.</translation>
     </message>
     <message>
-        <source>Every resource whose state is known is connected.</source>
-        <translation>Chaque ressource dont l’état est connu est connectée.</translation>
+        <source>Training cluster</source>
+        <translation>Cluster d’entraînement</translation>
+    </message>
+    <message>
+        <source>Console and &amp;logs</source>
+        <translation>Console et &amp;journaux</translation>
+    </message>
+    <message>
+        <source>Action unavailable</source>
+        <translation>Action indisponible</translation>
+    </message>
+    <message>
+        <source>No DRBD resource is known to be disconnected.</source>
+        <translation>Aucune ressource DRBD n’est signalée comme déconnectée.</translation>
     </message>
 </context>
 <context>
@@ -11658,146 +11650,173 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 </context>
 <context>
     <name>Gui::CardFacts</name>
-    <message numerus="yes">
-        <source>%n vote(s)</source>
-        <translation>
-            <numerusform>%n&#xa0;vote</numerusform>
-            <numerusform>%n&#xa0;votes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no quorum</source>
-        <translation>sans quorum</translation>
-    </message>
-    <message>
-        <source>not answering since %1</source>
-        <translation>sans réponse depuis %1</translation>
-    </message>
-    <message>
-        <source>up %1</source>
-        <translation>allumé depuis %1</translation>
-    </message>
-    <message>
-        <source>%1 says: %2</source>
-        <translation>vu de %1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>tko %1 × %2 s</source>
-        <translation>tko %1 × %2&#xa0;s</translation>
-    </message>
-    <message numerus="yes">
-        <source>quorate, %1 of %n vote(s)</source>
-        <translation>
-            <numerusform>quorum atteint, %1&#xa0;vote sur&#xa0;%n</numerusform>
-            <numerusform>quorum atteint, %1 des&#xa0;%n votes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>no quorum, %1 of %n vote(s)</source>
-        <translation>
-            <numerusform>sans quorum, %1&#xa0;vote sur&#xa0;%n</numerusform>
-            <numerusform>sans quorum, %1 des&#xa0;%n votes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>runs twice</source>
-        <translation>en double</translation>
-    </message>
-    <message>
-        <source>owner lost</source>
-        <translation>hôte perdu</translation>
-    </message>
     <message>
         <source>frozen</source>
         <translation>gelé</translation>
-    </message>
-    <message>
-        <source>since %1</source>
-        <translation>depuis %1</translation>
-    </message>
-    <message>
-        <source>runs twice: %1</source>
-        <translation>en marche deux fois&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>runs on %1</source>
-        <translation>en marche sur %1</translation>
-    </message>
-    <message>
-        <source>not known, its owner does not answer</source>
-        <translation>inconnu, son hôte ne répond pas</translation>
     </message>
     <message>
         <source>Quorum server</source>
         <translation>Serveur de quorum</translation>
     </message>
     <message>
-        <source>online</source>
-        <translation>en ligne</translation>
+        <source>Shutting down</source>
+        <translation>Arrêt en cours</translation>
     </message>
     <message>
-        <source>shutting down</source>
-        <translation>s’arrête</translation>
+        <source>Powered off</source>
+        <translation>Hors tension</translation>
     </message>
     <message>
-        <source>off</source>
-        <translation>éteint</translation>
+        <source>Booting</source>
+        <translation>Démarrage</translation>
     </message>
     <message>
-        <source>booting</source>
-        <translation>démarre</translation>
+        <source>Unreachable</source>
+        <translation>Injoignable</translation>
     </message>
     <message>
-        <source>shut down by you, %1</source>
-        <translation>arrêté par vous, %1</translation>
+        <source>Online</source>
+        <translation>En ligne</translation>
     </message>
     <message>
-        <source>powered off by you, %1</source>
-        <translation>éteint par vous, %1</translation>
+        <source>No %1 status</source>
+        <translation>État %1 inconnu</translation>
     </message>
     <message>
-        <source>started by you, %1</source>
-        <translation>allumé par vous, %1</translation>
+        <source>No quorum</source>
+        <translation>Sans quorum</translation>
     </message>
     <message>
-        <source>moving to %1</source>
-        <translation>migre vers %1</translation>
+        <source>Requested here: %1</source>
+        <translation>Demandé d’ici&#xa0;: %1</translation>
     </message>
     <message>
-        <source>away from home</source>
-        <translation>hors de son nœud</translation>
+        <source>Last seen: %1</source>
+        <translation>Dernier contact&#xa0;: %1</translation>
     </message>
     <message>
-        <source>away</source>
-        <translation>ailleurs</translation>
+        <source>In maintenance</source>
+        <translation>En maintenance</translation>
     </message>
     <message>
-        <source>Power %1 (BMC, %2)</source>
-        <translation>%1 (carte IPMI, %2)</translation>
-    </message>
-    <message>
-        <source>BMC: %1</source>
-        <translation>Carte IPMI&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>%1 does not answer</source>
+        <source>%1 is not responding</source>
         <translation>%1 ne répond pas</translation>
     </message>
     <message>
-        <source>no %1</source>
-        <translation>pas de %1</translation>
+        <source>%1 reports: %2</source>
+        <translation>Selon %1&#xa0;: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Quorate, %1 of %n vote(s)</source>
+        <translation>
+            <numerusform>Quorum atteint, %1 vote sur %n</numerusform>
+            <numerusform>Quorum atteint, %1 votes sur %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No quorum, %1 of %n vote(s)</source>
+        <translation>
+            <numerusform>Sans quorum, %1 vote sur %n</numerusform>
+            <numerusform>Sans quorum, %1 sur %n votes</numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 v%2</source>
-        <translation>%1 v%2</translation>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>in maintenance</source>
-        <translation>en maintenance</translation>
+        <source>Powered on</source>
+        <translation>Sous tension</translation>
+    </message>
+    <message>
+        <source>No BMC reading</source>
+        <translation>BMC non lu</translation>
+    </message>
+    <message>
+        <source>Power state unknown</source>
+        <translation>Alimentation inconnue</translation>
+    </message>
+    <message>
+        <source>running twice</source>
+        <translation>active en double</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>depuis %1</translation>
+    </message>
+    <message>
+        <source>migrating to %1</source>
+        <translation>migration vers %1</translation>
+    </message>
+    <message>
+        <source>running twice: %1</source>
+        <translation>active en double&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>running on %1</source>
+        <translation>en marche sur %1</translation>
+    </message>
+    <message>
+        <source>unknown: its node is unreachable</source>
+        <translation>inconnu&#xa0;: son nœud est injoignable</translation>
+    </message>
+    <message>
+        <source>BMC readings differ</source>
+        <translation>Relevés BMC divergents</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::CardLayout</name>
+    <message numerus="yes">
+        <source>%n unknown</source>
+        <translation>
+            <numerusform>%n inconnue</numerusform>
+            <numerusform>%n inconnues</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to check</source>
+        <translation>
+            <numerusform>%n à vérifier</numerusform>
+            <numerusform>%n à vérifier</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Group %1</source>
+        <translation>Groupe %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s)</source>
+        <translation>
+            <numerusform>%n VM</numerusform>
+            <numerusform>%n VM</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n autre</numerusform>
+            <numerusform>%n autres</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::CardPainter</name>
+    <message>
+        <source>HA</source>
+        <translation>HA</translation>
+    </message>
+    <message>
+        <source>Power state unknown</source>
+        <translation>Alimentation inconnue</translation>
+    </message>
+    <message>
+        <source>Powered on</source>
+        <translation>Sous tension</translation>
     </message>
 </context>
 <context>
@@ -12842,7 +12861,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
     <message>
         <source>History: %1 of %2 used</source>
-        <translation>Historique : %1 sur %2</translation>
+        <translation>Historique&#xa0;: %1 sur %2</translation>
     </message>
     <message>
         <source>Left to copy</source>
@@ -13053,6 +13072,36 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
 </context>
 <context>
+    <name>Gui::DrawnLinks</name>
+    <message>
+        <source>Fencing paths OK</source>
+        <translation>Accès fencing OK</translation>
+    </message>
+    <message>
+        <source>Fencing paths down</source>
+        <translation>Accès fencing coupés</translation>
+    </message>
+    <message>
+        <source>BMCs reachable</source>
+        <translation>BMC joignables</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) in sync</source>
+        <translation>
+            <numerusform>%n volume à jour</numerusform>
+            <numerusform>%n volumes à jour</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (+%2)</source>
+        <translation>%1 (+%2)</translation>
+    </message>
+</context>
+<context>
     <name>Gui::DrbdModel</name>
     <message>
         <source>Resource</source>
@@ -13116,11 +13165,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
     <message>
         <source>Last contact: %1</source>
-        <translation>Dernier contact : %1</translation>
+        <translation>Dernier contact&#xa0;: %1</translation>
     </message>
     <message>
         <source>Last known state: %1</source>
-        <translation>Dernier état connu : %1</translation>
+        <translation>Dernier état connu&#xa0;: %1</translation>
     </message>
     <message>
         <source>None</source>
@@ -13135,7 +13184,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
     <message>
         <source>Last resync: %1</source>
-        <translation>Dernière resynchronisation : %1</translation>
+        <translation>Dernière resynchronisation&#xa0;: %1</translation>
     </message>
     <message>
         <source>First node</source>
@@ -13487,10 +13536,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::FactTree</name>
     <message>
-        <source>Thing</source>
-        <translation>Élément</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>État</translation>
     </message>
@@ -13503,16 +13548,20 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>HA</translation>
     </message>
     <message>
-        <source>guest %1</source>
-        <translation>VM %1</translation>
-    </message>
-    <message>
         <source>%1 to %2</source>
         <translation>de %1 à %2</translation>
     </message>
     <message>
         <source>Links</source>
         <translation>Liens</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Élément</translation>
+    </message>
+    <message>
+        <source>Group %1</source>
+        <translation>Groupe %1</translation>
     </message>
 </context>
 <context>
@@ -13642,7 +13691,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Check ID: %1</source>
-        <translation>Identifiant du contrôle : %1</translation>
+        <translation>Identifiant du contrôle&#xa0;: %1</translation>
     </message>
     <message>
         <source>Check result</source>
@@ -14349,6 +14398,14 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>Failover</source>
         <translation>Tolérance à la panne</translation>
     </message>
+    <message>
+        <source>Quorum disk</source>
+        <translation>Disque de quorum</translation>
+    </message>
+    <message>
+        <source>Disk timeout</source>
+        <translation>Délai du disque</translation>
+    </message>
 </context>
 <context>
     <name>Gui::InspectorCard</name>
@@ -14393,7 +14450,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Unknown: %1</source>
-        <translation>Inconnu : %1</translation>
+        <translation>Inconnu&#xa0;: %1</translation>
     </message>
     <message>
         <source>Guest</source>
@@ -14619,40 +14676,108 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>relié</translation>
     </message>
     <message>
-        <source>cut</source>
-        <translation>coupé</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <translation>inconnu</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>stalled</source>
-        <translation>bloquée</translation>
     </message>
     <message>
         <source>%1 left</source>
         <translation>reste %1</translation>
     </message>
     <message>
-        <source>vote counted</source>
-        <translation>vote compté</translation>
-    </message>
-    <message>
-        <source>no vote</source>
-        <translation>aucun vote</translation>
-    </message>
-    <message>
         <source>%1 is off</source>
         <translation>%1 est éteint</translation>
     </message>
     <message>
-        <source>off</source>
-        <translation>éteint</translation>
+        <source>down</source>
+        <translation>coupé</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
+    </message>
+    <message>
+        <source>Cluster link up</source>
+        <translation>Lien cluster actif</translation>
+    </message>
+    <message>
+        <source>Nodes disagree</source>
+        <translation>Nœuds en désaccord</translation>
+    </message>
+    <message>
+        <source>Cluster link down</source>
+        <translation>Lien cluster coupé</translation>
+    </message>
+    <message>
+        <source>Cluster link unknown</source>
+        <translation>Lien cluster inconnu</translation>
+    </message>
+    <message>
+        <source>%1 stalled at %2</source>
+        <translation>%1 bloqué à %2</translation>
+    </message>
+    <message>
+        <source>%1 resync %2</source>
+        <translation>%1 resync. %2</translation>
+    </message>
+    <message>
+        <source>%1 verify %2</source>
+        <translation>%1 vérification %2</translation>
+    </message>
+    <message>
+        <source>%1 unknown</source>
+        <translation>%1&#xa0;: état inconnu</translation>
+    </message>
+    <message>
+        <source>%1 in sync</source>
+        <translation>%1 synchronisé</translation>
+    </message>
+    <message>
+        <source>%1 degraded</source>
+        <translation>%1 dégradé</translation>
+    </message>
+    <message>
+        <source>%1 split brain</source>
+        <translation>%1 en split-brain</translation>
+    </message>
+    <message>
+        <source>%1 not replicating</source>
+        <translation>%1 non répliqué</translation>
+    </message>
+    <message>
+        <source>powered off</source>
+        <translation>hors tension</translation>
+    </message>
+    <message>
+        <source>%1 BMC reachable</source>
+        <translation>BMC %1 joignable</translation>
+    </message>
+    <message>
+        <source>%1 BMC not tested</source>
+        <translation>BMC %1 non testé</translation>
+    </message>
+    <message>
+        <source>%1 BMC denies access</source>
+        <translation>BMC %1&#xa0;: refus</translation>
+    </message>
+    <message>
+        <source>%1 BMC unreachable</source>
+        <translation>BMC %1 injoignable</translation>
+    </message>
+    <message>
+        <source>Vote counted</source>
+        <translation>Vote compté</translation>
+    </message>
+    <message>
+        <source>No vote</source>
+        <translation>Pas de vote</translation>
+    </message>
+    <message>
+        <source>Vote unknown</source>
+        <translation>Vote inconnu</translation>
+    </message>
+    <message>
+        <source>From %1</source>
+        <translation>Depuis %1</translation>
     </message>
 </context>
 <context>
@@ -14881,6 +15006,50 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Enter closes this terminal.</source>
         <translation>Entrée ferme ce terminal.</translation>
+    </message>
+    <message>
+        <source>System log</source>
+        <translation>Journal système</translation>
+    </message>
+    <message>
+        <source>Kernel log</source>
+        <translation>Journal du noyau</translation>
+    </message>
+    <message>
+        <source>Cluster log</source>
+        <translation>Journal du cluster</translation>
+    </message>
+    <message>
+        <source>Copy the ssh command</source>
+        <translation>Copier la commande ssh</translation>
+    </message>
+    <message>
+        <source>Sensors and event log (BMC)</source>
+        <translation>Capteurs et événements (BMC)</translation>
+    </message>
+    <message>
+        <source>Web interface of Proxmox VE</source>
+        <translation>Interface web de Proxmox VE</translation>
+    </message>
+    <message>
+        <source>Web interface of the BMC (%1)</source>
+        <translation>Interface web de la carte IPMI (%1)</translation>
+    </message>
+    <message>
+        <source>Console</source>
+        <translation>Console</translation>
+    </message>
+    <message>
+        <source>Console on %1</source>
+        <translation>Console sur %1</translation>
+    </message>
+    <message>
+        <source>Serial console (BMC %1)</source>
+        <translation>Console série (BMC %1)</translation>
+    </message>
+    <message>
+        <source>Serial console (BMC)</source>
+        <translation>Console série (BMC)</translation>
     </message>
 </context>
 <context>
@@ -15189,10 +15358,293 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
 </context>
 <context>
-    <name>Gui::NodeItem</name>
+    <name>Gui::MenuEntries</name>
     <message>
-        <source>HA</source>
-        <translation>HA</translation>
+        <source>Fence</source>
+        <translation>Fencer</translation>
+    </message>
+    <message>
+        <source>Power on</source>
+        <translation>Allumer</translation>
+    </message>
+    <message>
+        <source>Power off</source>
+        <translation>Couper l’alimentation</translation>
+    </message>
+    <message>
+        <source>Power cycle</source>
+        <translation>Éteindre et rallumer</translation>
+    </message>
+    <message>
+        <source>Hard reset</source>
+        <translation>Réinitialiser</translation>
+    </message>
+    <message>
+        <source>Shut down through the BMC</source>
+        <translation>Arrêter via la carte IPMI</translation>
+    </message>
+    <message>
+        <source>Blink the identification LED</source>
+        <translation>Allumer le voyant d’identification</translation>
+    </message>
+    <message>
+        <source>Migrate</source>
+        <translation>Migrer</translation>
+    </message>
+    <message>
+        <source>Migrate all guests</source>
+        <translation>Migrer toutes les VM</translation>
+    </message>
+    <message>
+        <source>Enter maintenance</source>
+        <translation>Mettre en maintenance</translation>
+    </message>
+    <message>
+        <source>Leave maintenance</source>
+        <translation>Sortir de maintenance</translation>
+    </message>
+    <message>
+        <source>Stop the HA manager</source>
+        <translation>Arrêter le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Start the HA manager</source>
+        <translation>Démarrer le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Leave the cluster</source>
+        <translation>Quitter le cluster</translation>
+    </message>
+    <message>
+        <source>Join the cluster</source>
+        <translation>Rejoindre le cluster</translation>
+    </message>
+    <message>
+        <source>Reboot</source>
+        <translation>Redémarrer</translation>
+    </message>
+    <message>
+        <source>Shut down</source>
+        <translation>Arrêter</translation>
+    </message>
+    <message>
+        <source>Stop, this node first</source>
+        <translation>Arrêter, ce nœud en premier</translation>
+    </message>
+    <message>
+        <source>Start, this node first</source>
+        <translation>Démarrer, ce nœud en premier</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Démarrer</translation>
+    </message>
+    <message>
+        <source>Force stop</source>
+        <translation>Forcer l’arrêt</translation>
+    </message>
+    <message>
+        <source>Relocate (with restart)</source>
+        <translation>Déplacer (avec redémarrage)</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Redémarrer</translation>
+    </message>
+    <message>
+        <source>Freeze</source>
+        <translation>Geler</translation>
+    </message>
+    <message>
+        <source>Unfreeze</source>
+        <translation>Dégeler</translation>
+    </message>
+    <message>
+        <source>Recover from failure</source>
+        <translation>Rétablir après un échec</translation>
+    </message>
+    <message>
+        <source>Acknowledge fencing</source>
+        <translation>Acquitter le fencing</translation>
+    </message>
+    <message>
+        <source>Force quorum</source>
+        <translation>Forcer le quorum</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Connecter</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>Déconnecter</translation>
+    </message>
+    <message>
+        <source>Pause the resync</source>
+        <translation>Suspendre la resynchronisation</translation>
+    </message>
+    <message>
+        <source>Resume the resync</source>
+        <translation>Reprendre la resynchronisation</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>Vérifier</translation>
+    </message>
+    <message>
+        <source>Resync differing blocks</source>
+        <translation>Resynchroniser les blocs différents</translation>
+    </message>
+    <message>
+        <source>Invalidate</source>
+        <translation>Invalider</translation>
+    </message>
+    <message>
+        <source>Make Primary</source>
+        <translation>Passer en Primary</translation>
+    </message>
+    <message>
+        <source>Make Secondary</source>
+        <translation>Passer en Secondary</translation>
+    </message>
+    <message>
+        <source>Attach the disk</source>
+        <translation>Attacher le disque</translation>
+    </message>
+    <message>
+        <source>Detach the disk</source>
+        <translation>Détacher le disque</translation>
+    </message>
+    <message>
+        <source>Apply the configuration</source>
+        <translation>Appliquer la configuration</translation>
+    </message>
+    <message>
+        <source>Configured rate</source>
+        <translation>Débit configuré</translation>
+    </message>
+    <message>
+        <source>Add to HA</source>
+        <translation>Ajouter à la HA</translation>
+    </message>
+    <message>
+        <source>Remove from HA</source>
+        <translation>Retirer de la HA</translation>
+    </message>
+    <message>
+        <source>Disarm HA</source>
+        <translation>Désarmer la HA</translation>
+    </message>
+    <message>
+        <source>Arm HA</source>
+        <translation>Réarmer la HA</translation>
+    </message>
+    <message>
+        <source>Clear constraints</source>
+        <translation>Lever les contraintes</translation>
+    </message>
+    <message>
+        <source>Test a power loss</source>
+        <translation>Tester une coupure de courant</translation>
+    </message>
+    <message>
+        <source>Test a network loss</source>
+        <translation>Tester une coupure réseau</translation>
+    </message>
+    <message>
+        <source>Move all resources</source>
+        <translation>Déplacer toutes les ressources</translation>
+    </message>
+    <message>
+        <source>Enter standby</source>
+        <translation>Mettre en standby</translation>
+    </message>
+    <message>
+        <source>Leave standby</source>
+        <translation>Sortir du standby</translation>
+    </message>
+    <message>
+        <source>Enter maintenance mode</source>
+        <translation>Activer le mode maintenance</translation>
+    </message>
+    <message>
+        <source>Leave maintenance mode</source>
+        <translation>Quitter le mode maintenance</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Déplacer</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>Activer</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>Désactiver</translation>
+    </message>
+    <message>
+        <source>Unmanage</source>
+        <translation>Ne plus gérer</translation>
+    </message>
+    <message>
+        <source>Manage</source>
+        <translation>Gérer</translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation>Effacer les échecs</translation>
+    </message>
+    <message>
+        <source>On %1</source>
+        <translation>Sur %1</translation>
+    </message>
+    <message>
+        <source>Resync rate</source>
+        <translation>Débit de resynchronisation</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>Avancé</translation>
+    </message>
+    <message>
+        <source>Cluster services</source>
+        <translation>Services du cluster</translation>
+    </message>
+    <message>
+        <source>Whole cluster</source>
+        <translation>Tout le cluster</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Plus</translation>
+    </message>
+    <message>
+        <source>Power</source>
+        <translation>Alimentation</translation>
+    </message>
+    <message>
+        <source>High availability</source>
+        <translation>Haute disponibilité</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>Réplication</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::NodeGauges</name>
+    <message>
+        <source>RAM</source>
+        <translation>RAM</translation>
+    </message>
+    <message>
+        <source>%1 / %2 GiB</source>
+        <translation>%1 / %2 Gio</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
     </message>
 </context>
 <context>
@@ -15916,7 +16368,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Time left: %1</source>
-        <translation>Temps restant : %1</translation>
+        <translation>Temps restant&#xa0;: %1</translation>
     </message>
     <message>
         <source>Done at about %1</source>
@@ -16572,7 +17024,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>No split brain: the copies hold unrelated data</source>
-        <translation>Pas de split-brain : les copies contiennent des données sans rapport</translation>
+        <translation>Pas de split-brain&#xa0;: les copies contiennent des données sans rapport</translation>
     </message>
     <message>
         <source>Time of disconnection unknown</source>
@@ -16592,7 +17044,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>unknown: LVM cannot read a Secondary</source>
-        <translation>inconnu : LVM ne peut pas lire un Secondary</translation>
+        <translation>inconnu&#xa0;: LVM ne peut pas lire un Secondary</translation>
     </message>
     <message>
         <source>%1, guest %2</source>
@@ -16600,7 +17052,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>No recommendation: %1</source>
-        <translation>Aucune recommandation : %1</translation>
+        <translation>Aucune recommandation&#xa0;: %1</translation>
     </message>
     <message>
         <source>Recommended: %1.</source>
@@ -16608,7 +17060,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Recommended: %1. Reason: %2</source>
-        <translation>Recommandé : %1. Raison : %2</translation>
+        <translation>Recommandé&#xa0;: %1. Raison&#xa0;: %2</translation>
     </message>
     <message>
         <source>Keep %1, discard %2</source>
@@ -16687,7 +17139,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>No row matches “%1”.
 Change the filter, or press Esc to clear it.</source>
-        <translation>Aucune ligne ne correspond à « %1 ».
+        <translation>Aucune ligne ne correspond à «&#xa0;%1&#xa0;».
 Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
 </context>
@@ -16708,36 +17160,32 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
 <context>
     <name>Gui::TopologyPanel</name>
     <message>
-        <source>Topology</source>
-        <translation>Topologie</translation>
-    </message>
-    <message>
-        <source>Picture</source>
-        <translation>Image</translation>
-    </message>
-    <message>
         <source>Tree</source>
         <translation>Arbre</translation>
     </message>
     <message>
-        <source>The same facts as a tree or as a picture (Ctrl+T)</source>
-        <translation>Les mêmes faits en arbre ou en image (Ctrl+T)</translation>
+        <source>Simulate…</source>
+        <translation>Simuler…</translation>
     </message>
     <message>
-        <source>Fit the picture (Ctrl+0)</source>
-        <translation>Ajuster l’image (Ctrl+0)</translation>
+        <source>Simulate a failure (Ctrl+I)</source>
+        <translation>Simuler une panne (Ctrl+I)</translation>
     </message>
     <message>
-        <source>Topology; the tree tells the same (Ctrl+T)</source>
-        <translation>Topologie&#xa0;; l’arbre dit la même chose (Ctrl+T)</translation>
+        <source>Diagram</source>
+        <translation>Schéma</translation>
     </message>
     <message>
-        <source>What if…</source>
-        <translation>Et si…</translation>
+        <source>Switch between diagram and tree (Ctrl+T)</source>
+        <translation>Afficher le schéma ou l’arborescence (Ctrl+T)</translation>
     </message>
     <message>
-        <source>What would happen if something failed now (Ctrl+I)</source>
-        <translation>Ce qui se passerait en cas de panne maintenant (Ctrl+I)</translation>
+        <source>Reset the zoom (Ctrl+0)</source>
+        <translation>Revenir à la taille réelle (Ctrl+0)</translation>
+    </message>
+    <message>
+        <source>Topology diagram. Press Ctrl+T for the tree view.</source>
+        <translation>Schéma de la topologie. Ctrl+T affiche l’arborescence.</translation>
     </message>
 </context>
 <context>
@@ -16763,6 +17211,65 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>The live training cluster is not installed (binome-lab was not found). A recording of it plays instead: node1 loses its power, node2 fences it and starts its guests.</source>
         <translation>Le cluster d’entraînement vivant n’est pas installé (binome-lab est introuvable). Un enregistrement en est joué à la place&#xa0;: node1 perd son alimentation, node2 le fence et démarre ses VM.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::TrainingFaults</name>
+    <message>
+        <source>Cut the cluster link</source>
+        <translation>Couper le lien du cluster</translation>
+    </message>
+    <message>
+        <source>Reconnect the cluster link</source>
+        <translation>Rétablir le lien du cluster</translation>
+    </message>
+    <message>
+        <source>Cut the replication link</source>
+        <translation>Couper le lien de réplication</translation>
+    </message>
+    <message>
+        <source>Reconnect the replication link</source>
+        <translation>Rétablir le lien de réplication</translation>
+    </message>
+    <message>
+        <source>Cut the links to the BMCs</source>
+        <translation>Couper l’accès aux cartes IPMI</translation>
+    </message>
+    <message>
+        <source>Reconnect the links to the BMCs</source>
+        <translation>Rétablir l’accès aux cartes IPMI</translation>
+    </message>
+    <message>
+        <source>Cut the quorum link of %1</source>
+        <translation>Couper le lien de quorum de %1</translation>
+    </message>
+    <message>
+        <source>Reconnect the quorum link of %1</source>
+        <translation>Rétablir le lien de quorum de %1</translation>
+    </message>
+    <message>
+        <source>Pull the plug</source>
+        <translation>Débrancher</translation>
+    </message>
+    <message>
+        <source>Pull the plug of %1</source>
+        <translation>Débrancher %1</translation>
+    </message>
+    <message>
+        <source>Plug in</source>
+        <translation>Rebrancher</translation>
+    </message>
+    <message>
+        <source>Plug in %1</source>
+        <translation>Rebrancher %1</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>Rétablir</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>Couper</translation>
     </message>
 </context>
 <context>

@@ -9,7 +9,9 @@
 #include "gui/settings/settingsdialog.h"
 #include "gui/tour/tour.h"
 #include "gui/training/exercisepanel.h"
+#include "gui/training/trainingfaults.h"
 #include "gui/training/trial.h"
+#include "gui/window/actionmenus.h"
 #include "gui/window/welcomepage.h"
 
 #include <QApplication>
@@ -168,6 +170,15 @@ void Application::connectTraining()
     connect(&exercises, &ExercisePanel::watchWanted, &m_lab, &LabControl::watch);
     connect(&m_lab, &LabControl::told, &exercises, &ExercisePanel::take);
     connect(&m_lab, &LabControl::refused, &exercises, &ExercisePanel::say);
+
+    // Faults have their own control, because run() would drop the pending steps of an exercise.
+    TrainingFaults &faults = m_window.menus().faults();
+    auto *faultControl = new LabControl(Training::program(), this);
+    connect(&faults, &TrainingFaults::stepsRequested, faultControl, &LabControl::run);
+    connect(&faults, &TrainingFaults::statusRequested, faultControl, &LabControl::ask);
+    connect(faultControl, &LabControl::refused, &faults, &TrainingFaults::failed);
+    for (const LabControl *control : {&m_lab, faultControl})
+        connect(control, &LabControl::told, &faults, &TrainingFaults::setStatus);
 }
 
 // ---- a walk through the window, without a person

@@ -13,5 +13,6 @@ struct ToolOffer {
     Core::Message title;
     QString whyNot; // empty: it can be opened
     std::function<void()> open;
+    QString shortTitle = {}; // for the menu of its own machine or guest; empty: the title
 };
 } // namespace Gui

@@ -22,6 +22,13 @@ LabControl::LabControl(const QString &program, QObject *parent)
     connect(&m_period, &QTimer::timeout, this, &LabControl::ask);
     connect(&m_pause, &QTimer::timeout, this, &LabControl::next);
     connect(&m_question, &QProcess::finished, this, &LabControl::answered);
+    connect(
+        &m_question, &QProcess::finished, this,
+        [this] {
+            if (m_askAgain)
+                ask();
+        },
+        Qt::QueuedConnection);
     connect(&m_event, &QProcess::finished, this, &LabControl::ran);
 }
 
@@ -39,7 +46,8 @@ void LabControl::watch(bool watched)
 
 void LabControl::ask()
 {
-    if (m_question.state() == QProcess::NotRunning && !m_program.isEmpty())
+    m_askAgain = m_question.state() != QProcess::NotRunning;
+    if (!m_askAgain && !m_program.isEmpty())
         m_question.start(m_program, {QStringLiteral("status"), QStringLiteral("--json")});
 }
 

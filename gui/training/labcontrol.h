@@ -16,6 +16,7 @@ class LabControl : public QObject
     Q_OBJECT
 public:
     explicit LabControl(const QString &program, QObject *parent = nullptr);
+    void ask(); // for the status, once
     void watch(bool watched);
     void run(const QList<LabStep> &steps); // in place of what is still to come
 
@@ -24,7 +25,6 @@ signals:
     void refused(const QString &sentence); // an event or the question; nothing further is run
 
 private:
-    void ask();
     void next();
     void answered(int exitCode, QProcess::ExitStatus status);
     void ran(int exitCode, QProcess::ExitStatus status);
@@ -35,5 +35,6 @@ private:
     QTimer m_period;
     QTimer m_pause; // before the next step
     QList<LabStep> m_steps;
+    bool m_askAgain = false; // the running query may predate an event
 };
 } // namespace Gui

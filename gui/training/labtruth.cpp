@@ -23,6 +23,7 @@ LabMachine machineOf(const QJsonObject &told)
     machine.quorumDisk = told["quorumDisk"_L1].toBool();
     machine.address = told["address"_L1].toString();
     machine.port = told["port"_L1].toInt();
+    machine.plugged = told["mains"_L1].toBool(true);
     return machine;
 }
 

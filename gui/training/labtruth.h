@@ -18,6 +18,7 @@ struct LabMachine {
     bool quorumDisk = false; // it counts the vote of the quorum disk
     QString address;
     int port = 0; // of its sshd
+    bool plugged = true; // it has mains power
 };
 struct LabCopy { // a side of a DRBD resource
     bool primary = false;

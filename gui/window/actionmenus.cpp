@@ -3,12 +3,19 @@
 #include "gui/window/actionmenus.h"
 
 #include "core/model/clusterkind.h"
+#include "core/model/powerproof.h"
+#include "core/stack/stacks.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/journalmodel.h"
 #include "gui/actions/mainoffers.h"
 #include "gui/replication/splitbraindialog.h"
+#include "gui/topology/topologyscene.h"
+#include "gui/training/trainingfaults.h"
+#include "gui/window/menuentries.h"
 
 #include <QMenu>
+
+#include <algorithm>
 
 namespace Gui
 {
@@ -16,38 +23,39 @@ using Core::VerbKind;
 
 namespace
 {
-// They change cluster.conf, which clusters of today do not have.
+// Recipes edit cluster.conf, which only Proxmox VE 3 has.
 bool hasRecipes(const ClusterView &view)
 {
     return Core::kindOf(*view.snapshot).words().configuration == u"cluster.conf";
 }
 
-// About the copies: a resource, or the verdict on all of them.
+// A DRBD resource or the Data verdict.
 bool isData(const Subject &subject)
 {
     return subject.kind == SubjectKind::Resource
         || subject == Subject{SubjectKind::Verdict, QStringLiteral("data")};
 }
 
-// The submenu that the verb stands in; empty: none.
-QString partOf(const Core::Verb &verb)
+bool hasSeparatorAbove(const ActionOffer &offer)
 {
-    using enum Core::VerbPlace;
-    const Core::VerbPlace place = Core::entryOf(verb.kind).place;
-    return place == DrbdSide
-        ? ActionMenus::tr("%1 on %2").arg(verb.resource.text(), verb.node.text())
-        : place == NodeServices ? ActionMenus::tr("Cluster services")
-        : place == WholeCluster ? ActionMenus::tr("Whole cluster")
-        : place == Power        ? ActionMenus::tr("Power (BMC)")
-                                : QString();
+    return Core::entryOf(offer.verb.kind).beginsGroup && offer.verb.kind != VerbKind::SetRate;
 }
 
-// A line stands above it: another kind of action begins.
-bool beginsGroup(const ActionOffer &offer)
+// The action on a node's card. It is chosen without planning: the plan shows the blockers.
+std::optional<VerbKind> cardVerb(const Core::Machine &node, const Core::ClusterSnapshot &snapshot)
 {
-    return Core::entryOf(offer.verb.kind).beginsGroup
-        && offer.verb.rate == Core::Rate{} // the first of several
-    && offer.plan.verb; // an override stands behind its verb
+    if (node.kind != Core::MachineKind::Node)
+        return std::nullopt;
+    QList<VerbKind> candidates{VerbKind::Fence};
+    if (Core::isKnownOff(node, snapshot))
+        candidates = {VerbKind::PowerOn};
+    else if (Core::answers(node))
+        candidates << VerbKind::ShutDownNode; // on a stack that only fences by watchdog
+    for (const VerbKind kind : std::as_const(candidates)) {
+        if (Core::hasVerb(kind, snapshot))
+            return kind;
+    }
+    return std::nullopt;
 }
 
 VerbKind verbOf(Core::Remedy remedy)
@@ -63,8 +71,11 @@ ActionMenus::ActionMenus(const Theme &theme, const OpenClusters &clusters, Actio
                          MachineAccess &machines, const JournalModel &journal,
                          WindowActions &actions, QWidget &window)
     : QObject(&window), m_theme(theme), m_clusters(clusters), m_center(center),
-      m_machines(machines), m_journal(journal), m_actions(actions), m_window(window)
+      m_machines(machines), m_journal(journal), m_actions(actions), m_window(window),
+      m_faults(new TrainingFaults(this))
 {
+    connect(m_faults, &TrainingFaults::failed, this,
+            [this](const QString &reason) { emit refused(tr("Training cluster"), reason); });
 }
 
 // ---- menus
@@ -72,11 +83,9 @@ ActionMenus::ActionMenus(const Theme &theme, const OpenClusters &clusters, Actio
 void ActionMenus::fill(QMenu &menu, const Subject &subject)
 {
     menu.clear();
-    qDeleteAll(
-        menu.findChildren<QMenu *>(QString(), Qt::FindDirectChildrenOnly)); // of the last time
-    if (const OpenCluster *cluster = m_clusters.current())
-        addActions(menu, subject, cluster->view);
-    addTools(menu, subject);
+    qDeleteAll(menu.findChildren<QMenu *>(QString(), Qt::FindDirectChildrenOnly));
+    addEntries(menu, subject);
+    MenuEntries::enforceLimit(menu);
 }
 
 void ActionMenus::open(const Subject &subject, const QPoint &at, const QList<ActionId> &more)
@@ -84,43 +93,71 @@ void ActionMenus::open(const Subject &subject, const QPoint &at, const QList<Act
     auto *menu = new QMenu(&m_window);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
-    fill(*menu, subject);
-    menu->addAction(m_actions.action(ActionId::Reconnect));
-    menu->addAction(m_actions.action(ActionId::CopyFacts));
+    addEntries(*menu, subject);
     menu->addSeparator();
+    if (subject.kind == SubjectKind::Machine)
+        menu->addAction(m_actions.action(ActionId::Reconnect));
+    if (subject.kind != SubjectKind::Nothing)
+        menu->addAction(m_actions.action(ActionId::CopyFacts));
     for (const ActionId id : more)
         menu->addAction(m_actions.action(id));
+    MenuEntries::enforceLimit(*menu);
     menu->popup(at);
 }
 
-// What is done to the thing itself, then submenus: a node's services and power, and one a side of a
-// resource, since every verb of DRBD is of one side.
+void ActionMenus::addEntries(QMenu &menu, const Subject &subject)
+{
+    if (const OpenCluster *cluster = m_clusters.current()) {
+        addActions(menu, subject, cluster->view);
+        addFault(menu, subject);
+    }
+    addTools(menu, subject);
+}
+
 void ActionMenus::addActions(QMenu &menu, const Subject &subject, const ClusterView &view)
 {
-    QMap<QString, QMenu *> parts{{QString(), &menu}};
-    bool ofResource = false;
-    for (const ActionOffer &offer : offersFor(subject, view)) {
-        const QString part = partOf(offer.verb);
-        ofResource = ofResource || !offer.verb.resource.isEmpty();
-        if (!parts.contains(part)) {
-            if (parts.size() == 1)
-                menu.addSeparator();
-            parts.insert(part, menu.addMenu(part));
-            parts[part]->setToolTipsVisible(true);
-        }
-        if (beginsGroup(offer))
-            parts[part]->addSeparator();
-        parts[part]->addAction(actionOf(offer, parts[part]));
+    QList<ActionOffer> offers = offersFor(subject, view);
+    std::ranges::stable_sort(offers, {}, [&subject](const ActionOffer &offer) {
+        return MenuEntries::path(offer.verb, subject).size(); // submenus come last
+    });
+    for (const ActionOffer &offer : std::as_const(offers)) {
+        QMenu &parent = MenuEntries::submenu(menu, MenuEntries::path(offer.verb, subject));
+        if (hasSeparatorAbove(offer))
+            parent.addSeparator();
+        QAction *action = actionOf(offer, &parent);
+        action->setText(MenuEntries::name(offer.verb, view));
+        parent.addAction(action);
     }
     const Core::GuestView *guest
         = subject.kind == SubjectKind::Guest ? guestOf(view, subject.id.toInt()) : nullptr;
     if (guest && hasRecipes(view)) {
-        menu.addSeparator();
-        menu.addAction(recipeOf(*guest, &menu));
+        QMenu &parent = MenuEntries::submenu(menu, {MenuEntries::haTitle()});
+        QAction *action = recipeOf(*guest, &parent);
+        const VerbKind kind
+            = guest->highlyAvailable ? VerbKind::ReleaseGuest : VerbKind::ManageGuest;
+        action->setText(MenuEntries::name({.kind = kind}, view));
+        parent.addAction(action);
     }
-    if (ofResource || isData(subject))
-        menu.addAction(m_actions.action(ActionId::SplitBrain));
-    menu.addSeparator();
+    QAction *repair = m_actions.action(ActionId::SplitBrain);
+    if (isData(subject))
+        menu.addAction(repair);
+    else if (!offers.isEmpty() && !offers.last().verb.resource.isEmpty())
+        MenuEntries::submenu(menu, {MenuEntries::replicationTitle()}).addAction(repair);
+}
+
+void ActionMenus::addFault(QMenu &menu, const Subject &subject)
+{
+    for (const FaultOffer &offer : faultOffers()) {
+        if (offer.subject != subject)
+            continue;
+        QMenu &parent = subject.kind == SubjectKind::Machine
+            ? MenuEntries::submenu(menu, {MenuEntries::powerTitle()})
+            : menu;
+        QAction *action = actionOf(offer, &parent);
+        action->setText(offer.text);
+        parent.addSeparator();
+        parent.addAction(action);
+    }
 }
 
 void ActionMenus::addTools(QMenu &menu, const Subject &subject)
@@ -128,12 +165,14 @@ void ActionMenus::addTools(QMenu &menu, const Subject &subject)
     const QList<ToolOffer> offers = m_machines.offersFor(subject);
     if (offers.isEmpty())
         return;
-    QMenu *here = menu.addMenu(tr("Console, &logs, terminal"));
-    here->setObjectName(QStringLiteral("machineTools"));
-    here->setToolTipsVisible(true);
-    for (const ToolOffer &offer : offers)
-        here->addAction(actionOf(offer, here));
-    menu.addSeparator();
+    QMenu &tools = MenuEntries::submenu(menu, {tr("Console and &logs")});
+    tools.setObjectName(QStringLiteral("machineTools"));
+    for (const ToolOffer &offer : offers) {
+        QAction *action = actionOf(offer, &tools);
+        if (!offer.shortTitle.isEmpty())
+            action->setText(offer.shortTitle);
+        tools.addAction(action);
+    }
 }
 
 QAction *ActionMenus::actionOf(const QString &text, const QString &whyNot, QObject *parent,
@@ -157,7 +196,13 @@ QAction *ActionMenus::actionOf(const ToolOffer &offer, QObject *parent)
     return actionOf(Core::rendered(offer.title), offer.whyNot, parent, offer.open);
 }
 
-// What is asked of a guest is a change of cluster.conf: its recipe, with what it changes.
+QAction *ActionMenus::actionOf(const FaultOffer &offer, QObject *parent)
+{
+    return actionOf(offer.title, m_center.whyNever(m_clusters.currentName()), parent,
+                    [this, steps = offer.steps] { emit m_faults->stepsRequested(steps); });
+}
+
+// On Proxmox VE 3, adding a guest to HA is an edit of cluster.conf.
 QAction *ActionMenus::recipeOf(const Core::GuestView &guest, QObject *parent)
 {
     const bool readable = m_clusters.current()->source->confReader();
@@ -167,7 +212,58 @@ QAction *ActionMenus::recipeOf(const Core::GuestView &guest, QObject *parent)
         [this, id = guest.id, under = !guest.highlyAvailable] { emit recipeWanted(id, under); });
 }
 
-// ---- the same as buttons and in the palette
+// ---- buttons and the command palette
+
+QList<FaultOffer> ActionMenus::faultOffers() const
+{
+    const OpenCluster *cluster = m_clusters.current();
+    return cluster && m_clusters.isTraining() ? m_faults->offers(*cluster->view.snapshot)
+                                              : QList<FaultOffer>();
+}
+
+void ActionMenus::fill(TopologyScene &scene)
+{
+    const OpenCluster *cluster = m_clusters.current();
+    if (!cluster)
+        return scene.setButtons({});
+    const Core::ClusterSnapshot &snapshot = *cluster->view.snapshot;
+    if (m_clusters.isTraining())
+        m_faults->follow(snapshot);
+    const QString never = m_center.whyNever(cluster->name);
+    QList<TopologyButton> buttons;
+    for (const Core::Machine &machine : snapshot.machines) {
+        if (const std::optional<VerbKind> kind = cardVerb(machine, snapshot))
+            buttons << TopologyButton{
+                machineSubject(machine.name),
+                ButtonRole::Action,
+                {MenuEntries::name({.kind = *kind}, cluster->view), never, never.isEmpty()}};
+    }
+    for (const FaultOffer &offer : faultOffers())
+        buttons << TopologyButton{
+            offer.subject,
+            ButtonRole::Fault,
+            {offer.text, never.isEmpty() ? offer.title : never, never.isEmpty()}};
+    scene.setButtons(buttons);
+}
+
+void ActionMenus::clickButton(const Subject &subject, ButtonRole role)
+{
+    const OpenCluster *cluster = m_clusters.current();
+    if (!cluster)
+        return;
+    if (const QString never = m_center.whyNever(cluster->name); !never.isEmpty())
+        return emit refused(tr("Action unavailable"), never);
+    if (role == ButtonRole::Fault) {
+        for (const FaultOffer &offer : faultOffers()) {
+            if (offer.subject == subject)
+                emit m_faults->stepsRequested(offer.steps);
+        }
+        return;
+    }
+    const Core::ClusterSnapshot &snapshot = *cluster->view.snapshot;
+    if (const auto kind = cardVerb(Core::machineOf(snapshot, Core::NodeName(subject.id)), snapshot))
+        ask(*kind, subject);
+}
 
 void ActionMenus::fill(Inspector &inspector, const Subject &subject)
 {
@@ -177,7 +273,7 @@ void ActionMenus::fill(Inspector &inspector, const Subject &subject)
                              || subject.kind == SubjectKind::Guest);
 }
 
-// Planned on each picture, and not each second.
+// Planned once per snapshot, not every second.
 QList<InspectorAction> ActionMenus::buttonsOf(const Subject &subject, const OpenCluster &cluster)
 {
     QList<InspectorAction> buttons;
@@ -204,6 +300,12 @@ QList<PaletteEntry> ActionMenus::paletteEntries(QObject *parent)
         entries << PaletteEntry{recipeOf(guest, parent), namesInAllLanguages(haWishOf(guest))};
     for (const ToolOffer &offer : m_machines.allOffers())
         entries << PaletteEntry{actionOf(offer, parent), namesInAllLanguages(offer.title)};
+    QStringList faults; // several links share a cable
+    for (const FaultOffer &offer : faultOffers()) {
+        if (!faults.contains(offer.title))
+            entries << PaletteEntry{actionOf(offer, parent), {offer.title}};
+        faults << offer.title;
+    }
     return entries;
 }
 
@@ -261,7 +363,7 @@ QString ActionMenus::whyNoSplitBrain()
     m_repairs.take(m_journal.entries());
     return cluster->view.apart.isEmpty() && !needsAssistant(cluster->view)
             && m_repairs.unfinished(cluster->name, *cluster->view.snapshot).isEmpty()
-        ? tr("Every resource whose state is known is connected.")
+        ? tr("No DRBD resource is known to be disconnected.")
         : QString();
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "gui/actions/actionoffers.h"
+#include "gui/inspector/buttonfacts.h"
 #include "gui/inspector/inspector.h"
 #include "gui/replication/splitbrainmemory.h"
 #include "gui/window/machineaccess.h"
@@ -11,9 +12,12 @@
 namespace Gui
 {
 class JournalModel;
+class TopologyScene;
+class TrainingFaults;
+struct FaultOffer;
 
-// What can be done to each thing of the current cluster, or looked at there: as menus, buttons and
-// entries of the command palette. What cannot be done says why; what is chosen shows its plan.
+// Offers the actions and tools of the current cluster as menus, buttons and entries of the command
+// palette. A disabled action shows the reason; an enabled one opens its plan.
 class ActionMenus : public QObject
 {
     Q_OBJECT
@@ -24,7 +28,10 @@ public:
 
     void fill(QMenu &menu, const Subject &subject); // anew
     void fill(Inspector &inspector, const Subject &subject); // its buttons
-    // At a place on the screen, with these actions at its end.
+    void fill(TopologyScene &scene); // the buttons on its cards and links
+    void clickButton(const Subject &subject, ButtonRole role); // one of the scene's
+    TrainingFaults &faults() const { return *m_faults; }
+    // Opens a context menu at a screen position, with `more` at its end.
     void open(const Subject &subject, const QPoint &at, const QList<ActionId> &more = {});
     QList<PaletteEntry> paletteEntries(QObject *parent);
 
@@ -39,6 +46,7 @@ public:
 
 signals:
     void recipeWanted(int guest, bool underHa); // put it there, or take it out
+    void refused(const QString &title, const QString &reason);
 
 private:
     QString whyNot(const ActionOffer &offer) const;
@@ -46,8 +54,12 @@ private:
                       const std::function<void()> &run);
     QAction *actionOf(const ActionOffer &offer, QObject *parent);
     QAction *actionOf(const ToolOffer &offer, QObject *parent);
+    QAction *actionOf(const FaultOffer &offer, QObject *parent);
+    QList<FaultOffer> faultOffers() const; // empty unless the training cluster is shown
     QAction *recipeOf(const Core::GuestView &guest, QObject *parent);
     QList<InspectorAction> buttonsOf(const Subject &subject, const OpenCluster &cluster);
+    void addEntries(QMenu &menu, const Subject &subject);
+    void addFault(QMenu &menu, const Subject &subject);
     void addActions(QMenu &menu, const Subject &subject, const ClusterView &view);
     void addTools(QMenu &menu, const Subject &subject);
     void ask(const Core::Planner &planner);
@@ -59,6 +71,7 @@ private:
     const JournalModel &m_journal;
     WindowActions &m_actions;
     QWidget &m_window;
+    TrainingFaults *m_faults;
     SplitBrainMemory m_repairs; // as the journal tells them
     QPointer<QDialog> m_splitBrain; // while it is open
 };

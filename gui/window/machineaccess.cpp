@@ -41,6 +41,14 @@ QList<Core::NodeLog> logsOf(const Core::Machine &machine)
     return {Core::NodeLog::System, Core::NodeLog::Kernel}; // no cluster runs there
 }
 
+QString shortLogTitle(Core::NodeLog log)
+{
+    if (log == Core::NodeLog::System)
+        return MachineAccess::tr("System log");
+    return log == Core::NodeLog::Kernel ? MachineAccess::tr("Kernel log")
+                                        : MachineAccess::tr("Cluster log");
+}
+
 using Core::SerialHints; // lupdate takes a qualified one for the class that translates
 SerialHints serialHints()
 {
@@ -86,14 +94,17 @@ QList<ToolOffer> MachineAccess::offersFor(const Subject &subject)
         return {};
     const Core::Machine machine = cluster->view.snapshot->machines.value(name);
     QList<ToolOffer> offers;
-    for (const Core::GuestView &guest : cluster->view.guests) {
-        if (subject == guestSubject(guest.id))
-            offers += consolesOf(guest);
-    }
     for (const Core::NodeLog log : logsOf(machine))
         offers << ToolOffer{Core::logTitle(log, name), whyNot(name),
-                            [this, name, log] { showLog(name, log); }};
-    return offers + waysTo(machine);
+                            [this, name, log] { showLog(name, log); }, shortLogTitle(log)};
+    offers += waysTo(machine);
+    const Core::GuestView *guest
+        = subject.kind == SubjectKind::Guest ? guestOf(cluster->view, subject.id.toInt()) : nullptr;
+    if (!guest)
+        return offers;
+    for (ToolOffer &offer : offers) // in a guest's menu, these have to name their node
+        offer.shortTitle.clear();
+    return consolesOf(*guest) + offers;
 }
 
 QList<ToolOffer> MachineAccess::allOffers()
@@ -116,22 +127,25 @@ QList<ToolOffer> MachineAccess::waysTo(const Core::Machine &machine)
     const QString noTools = m_clusters.whyNoTools();
     const QString noShell = whyNoShell(noTools);
     QList<ToolOffer> offers{{Core::Message::tr("Terminal on %1", {name.text()}), noShell,
-                             [this, name] { showTerminal(name); }},
+                             [this, name] { showTerminal(name); }, tr("Terminal")},
                             {Core::Message::tr("Copy the ssh command line of %1", {name.text()}),
-                             noShell, [this, name] { copyTerminalLine(name); }}};
+                             noShell, [this, name] { copyTerminalLine(name); },
+                             tr("Copy the ssh command")}};
     if (machine.kind == Core::MachineKind::Node)
         offers << ToolOffer{
             Core::Message::tr("Sensors and event log of the BMC of %1", {name.text()}), noTools,
-            [this, name] { showBmc(name); }};
+            [this, name] { showBmc(name); }, tr("Sensors and event log (BMC)")};
     if (machine.kind == Core::MachineKind::Node)
         offers += serialConsolesOf(name, noShell);
     if (const auto page = Core::pvePage(machine))
         offers << ToolOffer{Core::Message::tr("Web page of Proxmox VE on %1", {name.text()}),
-                            noTools, [url = *page] { QDesktopServices::openUrl(url); }};
+                            noTools, [url = *page] { QDesktopServices::openUrl(url); },
+                            tr("Web interface of Proxmox VE")};
     for (const QUrl &url : Core::bmcPages(name, *m_clusters.current()->view.snapshot))
         offers << ToolOffer{
             Core::Message::tr("Web page of the BMC of %1 (%2)", {name.text(), url.host()}), noTools,
-            [url] { QDesktopServices::openUrl(url); }};
+            [url] { QDesktopServices::openUrl(url); },
+            tr("Web interface of the BMC (%1)").arg(url.host())};
     return offers;
 }
 
@@ -146,14 +160,15 @@ QList<ToolOffer> MachineAccess::consolesOf(const Core::GuestView &guest)
         reason = reason.isEmpty() ? tr("Guest %1 does not run.").arg(id) : reason;
     }
     if (!reason.isEmpty())
-        return {{title, reason, [] {}}};
+        return {{title, reason, [] {}, tr("Console")}};
     QList<ToolOffer> offers;
     for (const Core::NodeName &host : guest.hosts)
-        offers << ToolOffer{guest.hosts.size() == 1
-                                ? title
-                                : Core::Message::tr("Console of guest %1 on %2", {id, host.text()}),
-                            whyNoShell(whyNot(host)),
-                            [this, guest = guest.id, host] { showConsole(guest, host); }};
+        offers << ToolOffer{
+            guest.hosts.size() == 1
+                ? title
+                : Core::Message::tr("Console of guest %1 on %2", {id, host.text()}),
+            whyNoShell(whyNot(host)), [this, guest = guest.id, host] { showConsole(guest, host); },
+            guest.hosts.size() == 1 ? tr("Console") : tr("Console on %1").arg(host.text())};
     return offers;
 }
 
@@ -167,14 +182,15 @@ QList<ToolOffer> MachineAccess::serialConsolesOf(const Core::NodeName &node, con
     for (const Core::FenceDevice &bmc : bmcs)
         offers << ToolOffer{
             Core::Message::tr("Serial console of %1 (BMC %2)", {node.text(), bmc.address}), noWay,
-            [this, bmc, at = asker.value_or(node)] { showSerialConsole(at, bmc); }};
+            [this, bmc, at = asker.value_or(node)] { showSerialConsole(at, bmc); },
+            tr("Serial console (BMC %1)").arg(bmc.address)};
     if (!bmcs.isEmpty())
         return offers;
     return {{Core::Message::tr("Serial console of %1 (BMC)", {node.text()}),
              whyNot.isEmpty()
                  ? tr("No address of a BMC of %1 that speaks IPMI is known.").arg(node.text())
                  : whyNot,
-             [] {}}};
+             [] {}, tr("Serial console (BMC)")}};
 }
 // ---- what opens
 

@@ -10,6 +10,7 @@
 #include "gui/base/widgets.h"
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
+#include "gui/training/trainingfaults.h"
 #include "gui/window/actionmenus.h"
 #include "gui/window/configurations.h"
 #include "gui/window/connectionbar.h"
@@ -136,6 +137,9 @@ void MainWindow::connectSelected()
     connect(&topology(), &TopologyPanel::opened, this,
             [this](const Subject &subject) { showPanel(Panel::of(subject)); });
     connect(&topology().scene(), &TopologyScene::guestDropped, m_menus, &ActionMenus::moveGuest);
+    connect(&topology().scene(), &TopologyScene::buttonClicked, m_menus, &ActionMenus::clickButton);
+    connect(m_menus, &ActionMenus::refused, m_whyNotice, &WhyNotice::tell);
+    connect(&m_menus->faults(), &TrainingFaults::changed, this, &MainWindow::refreshSelected);
     connect(&topology(), &TopologyPanel::whatIfChanged, this, &MainWindow::refreshSelected);
 }
 
@@ -227,6 +231,7 @@ void MainWindow::refreshSelected()
     m_corner->showRole(m_center->role(currentCluster()));
     if (m_clusters.current()) // else nobody sees the inspector
         m_menus->fill(inspector(), m_selection.subject());
+    m_menus->fill(topology().scene());
     m_page->showFacts();
 }
 

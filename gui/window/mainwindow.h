@@ -58,6 +58,7 @@ public:
     ActionCenter &actionCenter() { return *m_center; }
     ClusterPage &page() { return *m_page; }
     TopologyPanel &topology() { return m_page->topology(); }
+    ActionMenus &menus() { return *m_menus; }
     Inspector &inspector() { return m_page->inspector(); }
     ReplicationPanel &replication() { return m_page->replication(); }
     JournalPanel &journal() { return m_page->journal(); }

@@ -132,12 +132,11 @@ void TstMachineTools::everyMachineOffersItsLogs()
     QStringList titles;
     for (const QAction *action : ofNode)
         titles << action->text();
-    for (const QString &title :
-         {u"Cluster log of node2"_s, u"System log of node2"_s, u"Kernel log of node2"_s})
+    for (const QString &title : {u"Cluster log"_s, u"System log"_s, u"Kernel log"_s})
         QVERIFY2(titles.contains(title), qPrintable(titles.join(u'|')));
-    ofNode[titles.indexOf(u"Kernel log of node2"_s)]->trigger();
+    ofNode[titles.indexOf(u"Kernel log"_s)]->trigger();
     QCOMPARE(hand.asked.last(), std::pair(SampleCluster::node(2), NodeLog::Kernel));
-    ofNode[titles.indexOf(u"Cluster log of node2"_s)]->trigger(); // in the same view
+    ofNode[titles.indexOf(u"Cluster log"_s)]->trigger(); // in the same view
     QCOMPARE(hand.open(), 1);
     QCOMPARE(desk.window.findChildren<LogView *>().size(), 1);
     QStringList server;
@@ -153,7 +152,7 @@ void TstMachineTools::aGuestOffersThoseOfItsNode()
     Desk desk(&hand);
     const QList<QAction *> offered = desk.offered(guestSubject(100));
     QVERIFY(offered.size() > 1);
-    QCOMPARE(offered[0]->text(), u"Console of guest 100"_s);
+    QCOMPARE(offered[0]->text(), u"Console"_s);
     QVERIFY(offered[1]->isEnabled());
     QVERIFY(offered[1]->text().contains(u"node"_s));
 }
@@ -264,7 +263,7 @@ void TstMachineTools::pagesOpenInTheBrowser()
     QDesktopServices::setUrlHandler(u"https"_s, this, "openPage");
     int pages = 0;
     for (QAction *action : desk.offered(machineSubject(SampleCluster::node(1)))) {
-        if (!action->text().startsWith(u"Web page"_s))
+        if (!action->text().startsWith(u"Web interface"_s))
             continue;
         action->trigger();
         ++pages;
@@ -292,7 +291,7 @@ void TstMachineTools::theSerialConsoleIsReachedFromTheOtherNode()
     Desk desk(&hand, withBmc(SampleCluster::healthy()));
     QAction *serial = desk.offer(machineSubject(SampleCluster::node(2)), u"Serial console"_s);
     QVERIFY(serial);
-    QCOMPARE(serial->text(), u"Serial console of node2 (BMC 10.10.6.2)"_s);
+    QCOMPARE(serial->text(), u"Serial console (BMC 10.10.6.2)"_s);
     QVERIFY(serial->isEnabled());
     const QByteArray path = qgetenv("PATH");
     qputenv("PATH", "/nowhere"); // no terminal opens here
@@ -311,10 +310,10 @@ void TstMachineTools::anObserverGetsNoShellAndNoKeyboard()
     RoleSource actions;
     Desk desk(&hand, withBmc(SampleCluster::healthy()), &actions);
     const Subject node = machineSubject(SampleCluster::node(2));
-    const QList<std::pair<Subject, QString>> shells{{node, u"Terminal on"_s},
+    const QList<std::pair<Subject, QString>> shells{{node, u"Terminal"_s},
                                                     {node, u"Copy the ssh"_s},
                                                     {node, u"Serial console"_s},
-                                                    {guestSubject(100), u"Console of guest"_s}};
+                                                    {guestSubject(100), u"Console"_s}};
     for (const auto &[subject, begin] : shells) {
         const QAction *offer = desk.offer(subject, begin);
         QVERIFY2(offer && !offer->isEnabled(), qPrintable(begin));

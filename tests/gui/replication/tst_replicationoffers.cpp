@@ -142,11 +142,11 @@ void TstReplicationOffers::inARecordingNoVerbIsOffered()
     QAction *verbs = actionNamed(menu->actions(), u"Selected"_s);
     QVERIFY(verbs && verbs->menu());
     emit verbs->menu()->aboutToShow();
-    const QAction *side = actionNamed(verbs->menu()->actions(), u"r1 on node1"_s);
+    const QAction *side = actionNamed(verbs->menu()->actions(), u"On node1"_s);
     QVERIFY(side && side->menu());
     int listed = 0;
-    for (const QAction *one : side->menu()->actions()) {
-        if (one->isSeparator())
+    for (const QAction *one : side->menu()->findChildren<QAction *>()) {
+        if (one->isSeparator() || one->menu())
             continue;
         ++listed;
         QVERIFY(!one->isEnabled());

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/base/clusterview.h"
+#include "gui/base/subject.h"
+#include "gui/training/exercise.h"
+
+#include <QObject>
+
+namespace Gui
+{
+// Injects a fault on the training cluster, or repairs the one that is there.
+struct FaultOffer {
+    Subject subject;
+    QString text; // "Pull the plug"
+    QString title; // with the object: "Pull the plug of node1"
+    QList<LabStep> steps;
+};
+
+// The faults that the machines and links of the training cluster offer. The lab's own status
+// decides between a fault and its repair, because the cluster takes up to a minute to notice one.
+class TrainingFaults : public QObject
+{
+    Q_OBJECT
+public:
+    using QObject::QObject;
+
+    void setStatus(const LabTruth &status);
+    // Requests the status when a link changes, since faults can also come from the command line.
+    void follow(const Core::ClusterSnapshot &snapshot);
+    QList<FaultOffer> offers(const Core::ClusterSnapshot &snapshot) const; // none without a status
+
+signals:
+    void changed();
+    void statusRequested();
+    void stepsRequested(const QList<Gui::LabStep> &steps);
+    void failed(const QString &reason);
+
+private:
+    FaultOffer offerFor(const Core::Link &link, const Core::ClusterSnapshot &snapshot) const;
+
+    QMap<QString, bool> m_plugged; // by machine; empty: the status is unknown
+    QSet<QString> m_cut;
+    QList<Core::Link> m_links;
+};
+} // namespace Gui
