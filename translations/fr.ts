@@ -17714,7 +17714,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Power &amp;off the selected node…</source>
-        <translation>É&amp;teindre le nœud sélectionné…</translation>
+        <translation>É&amp;teindre de force le nœud sélectionné…</translation>
     </message>
     <message>
         <source>&amp;Legend and shortcuts</source>
