@@ -5,16 +5,20 @@
 # usage: tests/bench/quietnode.sh ON-NODE CONSOLE [SECONDS]
 #   as in: tests/bench/quietnode.sh 'ssh root@n1' 'binome pair.json' 120
 # Measures what a watching console costs an idle node: CPU time and started processes, all daemons included,
-# with the console minus without it. The node needs cgroups version 2.
+# with the console minus without it.
 set -euo pipefail
 
 [ $# -ge 2 ] || { sed -n 's/^# \{0,1\}//; 5,6p' "$0" >&2; exit 2; }
 seconds=${3:-120}
 
-# microseconds of a processor, and the number of the newest process
+# Prints the node's CPU time in microseconds, ended processes included, and its newest process id.
 # shellcheck disable=SC2016,SC2086
-spent() { $1 sh -c "'"'read -r _ time </sys/fs/cgroup/cpu.stat; echo "$time $$"'"'"; }
-# costs ON-NODE: both in a second
+spent()
+{
+    echo 'echo $$; cat /proc/[0-9]*/stat 2>/dev/null; true' | $1 sh | awk 'NR == 1 { newest = $1; next }
+        { sub(/.*\) /, ""); ticks += $12 + $13 + $14 + $15 } END { printf "%d0000 %d\n", ticks, newest }'
+}
+# costs ON-NODE: both per second
 costs()
 {
     local before after
