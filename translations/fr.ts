@@ -13703,7 +13703,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
 </context>
 <context>
-    <name>Gui::ForetoldFacts</name>
+    <name>Gui::PredictionFacts</name>
     <message>
         <source>Accepted: %1</source>
         <translation>Accepté&#xa0;: %1</translation>

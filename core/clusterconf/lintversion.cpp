@@ -28,7 +28,7 @@ std::optional<Fix> raised(const LintSheet &sheet, quint32 above)
         {*edit}};
 }
 
-void tellNoNumber(LintSheet &sheet, const QString &value)
+void reportNoNumber(LintSheet &sheet, const QString &value)
 {
     const bool tooLarge = isPlainVersion(value) && !leadingNumber(value);
     sheet.tell("C02", Severity::Blocker, sheet.place(0, version), "pmxcfs dcdb.c, cman",
@@ -47,7 +47,7 @@ void judgeNumber(LintSheet &sheet)
         return; // the schema tells it
     const std::optional<int> number = leadingNumber(attribute->value);
     if (!number || *number <= 0) {
-        tellNoNumber(sheet, attribute->value);
+        reportNoNumber(sheet, attribute->value);
         return;
     }
     if (!isPlainVersion(attribute->value))

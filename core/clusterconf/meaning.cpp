@@ -63,7 +63,7 @@ public:
             if (pair.before >= 0 && pair.after >= 0)
                 compare(pair);
             else if (!isMereSection(one(pair)))
-                tellPresence(pair);
+                reportPresence(pair);
             if ((pair.before >= 0 && pair.after >= 0) || isMereSection(one(pair)))
                 open += pairsOf(m_before, m_after, pair);
         }
@@ -119,7 +119,7 @@ private:
         return words.mid(0, mostWords).join(QStringLiteral(", "));
     }
 
-    void tellPresence(const Pair &pair)
+    void reportPresence(const Pair &pair)
     {
         ConfChange change;
         const bool added = pair.after >= 0;
@@ -141,20 +141,20 @@ private:
         const ConfElement &before = m_before.elements().at(pair.before);
         const ConfElement &after = m_after.elements().at(pair.after);
         if (pair.before == 0 && before.name != after.name)
-            tellPresence({-1, pair.after});
+            reportPresence({-1, pair.after});
         for (const ConfAttribute &attribute : before.attributes) {
             const ConfAttribute *now = after.attribute(attribute.name);
             if (!now || now->value != attribute.value)
-                tellAttribute(pair, &attribute, now);
+                reportAttribute(pair, &attribute, now);
         }
         for (const ConfAttribute &attribute : after.attributes) {
             if (!before.attribute(attribute.name))
-                tellAttribute(pair, nullptr, &attribute);
+                reportAttribute(pair, nullptr, &attribute);
         }
         compareOrder(pair);
     }
 
-    void tellAttribute(const Pair &pair, const ConfAttribute *before, const ConfAttribute *after)
+    void reportAttribute(const Pair &pair, const ConfAttribute *before, const ConfAttribute *after)
     {
         const QString name = after ? after->name : before->name;
         ConfChange change;

@@ -138,7 +138,7 @@ void refuseForDisk(Draft &draft)
 }
 
 // Behind <cman>, as people know it.
-void addDisk(Draft &draft, const QuorumDiskWish &wish)
+void addDisk(Draft &draft, const QuorumDiskRequest &wish)
 {
     Attributes attributes{{u"votes"_s, u"1"_s},
                           {u"interval"_s, u"1"_s},
@@ -200,7 +200,7 @@ QList<Message> restartsMasterLast()
 }
 
 // Rule 3 of the trade: never by "cman reload", and never without the disk's vote seen.
-QList<Message> stepsOfTheDisk(const Draft &draft, const QuorumDiskWish &wish)
+QList<Message> stepsOfTheDisk(const Draft &draft, const QuorumDiskRequest &wish)
 {
     QList<Message> steps{
         Message::tr("see the label %1 on both nodes, with mkqdisk -L", {wish.label}),
@@ -215,7 +215,7 @@ QList<Message> stepsOfTheDisk(const Draft &draft, const QuorumDiskWish &wish)
 }
 } // namespace
 
-Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskWish &wish,
+Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskRequest &wish,
                                 quint32 highestKnown)
 {
     Draft draft(document);

@@ -31,14 +31,14 @@ struct BmcOfNode {
 Expected<Recipe> fencedByBmc(const Document &document, const QList<BmcOfNode> &bmcs,
                              quint32 highestKnown = 0);
 
-struct QuorumDiskWish {
+struct QuorumDiskRequest {
     QString label; // of mkqdisk
     std::chrono::milliseconds token{54'000}; // raised when the disk needs more
     bool masterWins = true;
 };
 // From two_node to a quorum disk: expected_votes 3, no two_node, quorumd by its label, a token that
 // outlasts it. For two nodes that can be fenced.
-Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskWish &wish,
+Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskRequest &wish,
                                 quint32 highestKnown = 0);
 
 Expected<Recipe> withGuestUnderHa(const Document &document, int vmid, quint32 highestKnown = 0);

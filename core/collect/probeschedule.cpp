@@ -174,7 +174,7 @@ void ProbeSchedule::askAnew()
         tick();
 }
 
-void ProbeSchedule::tellLate(int index)
+void ProbeSchedule::reportLate(int index)
 {
     const Probe &probe = m_setup.probes.at(index);
     emit answered(probe, noAnswer(m_setup.machine, probe, m_clock, tooLate(probe)), false);
@@ -184,7 +184,7 @@ void ProbeSchedule::giveUpAnew()
 {
     m_unsent.clear();
     for (const int index : std::exchange(m_anew, {}))
-        tellLate(index);
+        reportLate(index);
 }
 
 void ProbeSchedule::ping()
@@ -270,7 +270,7 @@ void ProbeSchedule::checkLate()
     const auto tell = [this](ProbeStream &stream) {
         const std::optional<QList<int>> late = stream.newlyOverdue();
         for (const int index : late.value_or(QList<int>()))
-            tellLate(index);
+            reportLate(index);
         if (late)
             giveUpAnew(); // what stands behind it waits as long
         return late.has_value();

@@ -57,7 +57,7 @@ private:
     QList<int> unasked() const; // and not barred
     void ask(ProbeStream &stream, const QList<int> &indexes);
     void take(int index, const ProbeResult &result, bool same);
-    void tellLate(int index);
+    void reportLate(int index);
     void giveUpAnew();
     void askDue();
     void takeMoved(int index);

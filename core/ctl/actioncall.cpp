@@ -60,7 +60,7 @@ public:
         });
         if (m_options.plan)
             return;
-        connect(&actions(), &ActionRunner::lookedUp, this, &ActionCall::tellLeftBehind);
+        connect(&actions(), &ActionRunner::lookedUp, this, &ActionCall::printUnfinished);
         actions().concludeUnfinished();
     }
 
@@ -105,7 +105,7 @@ private:
     std::optional<int> start(const Planner &planner)
     {
         if (m_plan.blocked()) {
-            tellOutcome({OutcomeKind::Refused, -1, {}});
+            printOutcome({OutcomeKind::Refused, -1, {}});
             return NotAllowed;
         }
         if (m_options.yes && m_plan.confirmation.reason && m_options.reason.isEmpty())
@@ -119,7 +119,7 @@ private:
         const Outcome outcome{refused ? OutcomeKind::Refused : OutcomeKind::Cancelled, -1,
                               approval.error()};
         complain(approval.error().what);
-        tellOutcome(outcome);
+        printOutcome(outcome);
         return exitCodeOf(outcome);
     }
 
@@ -182,7 +182,7 @@ private:
         }
         if (m_options.epilogue)
             tell(m_options.epilogue(*snapshot()));
-        tellOutcome(outcome);
+        printOutcome(outcome);
         leave(m_interrupted ? Interrupted : exitCodeOf(outcome));
     }
 
@@ -195,7 +195,7 @@ private:
         QTimer::singleShot(releaseTakes, this, exit);
     }
 
-    void tellLeftBehind(const QList<JournalEntry> &entries)
+    void printUnfinished(const QList<JournalEntry> &entries)
     {
         for (const JournalEntry &entry : entries)
             complain(Message::tr(
@@ -203,7 +203,7 @@ private:
                 {MessageList{entry.title}, MessageList{entry.lines.constLast().message}}));
     }
 
-    void tellOutcome(const Outcome &outcome) const
+    void printOutcome(const Outcome &outcome) const
     {
         if (m_options.json)
             writeTo(stdout, actionDocument(m_name, m_plan, m_endState, m_notes, outcome));

@@ -30,16 +30,16 @@ QByteArray committedIn(const ClusterSnapshot &snapshot)
     return {};
 }
 
-ActivationWish wishFor(const ClusterProfile &profile)
+ActivationRequest wishFor(const ClusterProfile &profile)
 {
-    ActivationWish wish;
+    ActivationRequest wish;
     for (const ProfileMachine &machine : profile.machines)
         wish.rootPrefixes.insert(machine.name, machine.rootPrefix);
     return wish;
 }
 
 // The first picture is what the change began from.
-MakePlanner activating(ActivationWish wish)
+MakePlanner activating(ActivationRequest wish)
 {
     return [wish](Session &session) mutable -> std::variant<Planner, int> {
         wish.openedSha256 = committedIn(*session.store().current());
@@ -83,7 +83,7 @@ struct ConfCall {
 
 MakePlanner activation(const ConfCall &call)
 {
-    ActivationWish wish = wishFor(call.profile);
+    ActivationRequest wish = wishFor(call.profile);
     wish.text = call.text;
     return activating(wish);
 }

@@ -17,7 +17,7 @@ namespace
 {
 using namespace Core;
 
-struct LintWish {
+struct LintRequest {
     QString file;
     QString running;
     bool json = false;
@@ -41,7 +41,7 @@ std::optional<int> takeTarget(const QString &option, const QString &value, LintC
 }
 
 // Takes the arguments apart; the exit code when they are wrong.
-std::optional<int> understand(const QStringList &arguments, LintWish &wish)
+std::optional<int> understand(const QStringList &arguments, LintRequest &wish)
 {
     for (qsizetype i = 0; i < arguments.size(); ++i) {
         const QString &argument = arguments[i];
@@ -153,7 +153,7 @@ void nameExpectedFiles(Finding &finding)
     finding.source = QStringLiteral("binomectl-lint(1)");
 }
 
-int lintFile(const LintWish &wish, const LintContext &context)
+int lintFile(const LintRequest &wish, const LintContext &context)
 {
     const Expected<QByteArray> input = readInput(wish.file);
     if (!input)
@@ -174,7 +174,7 @@ int lintFile(const LintWish &wish, const LintContext &context)
 
 int runLint(const QStringList &arguments)
 {
-    LintWish wish;
+    LintRequest wish;
     if (const std::optional<int> wrong = understand(arguments, wish))
         return *wrong;
     if (wish.running.isEmpty())

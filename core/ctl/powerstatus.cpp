@@ -122,7 +122,7 @@ private:
 // Asks the BMC by this computer's own session and by ipmitool on every other node, and says what
 // each was told. The exit code: 0 when those who were answered agree, 1 when they do not, 69 (77
 // when the login was refused) when nobody was.
-int tellPower(const QString &cluster, const NodeName &node, bool json)
+int printPowerStatus(const QString &cluster, const NodeName &node, bool json)
 {
     const std::variant<ClusterProfile, int> profile = profileOf(cluster, "power");
     if (const int *wrong = std::get_if<int>(&profile))

@@ -6,5 +6,6 @@
 
 namespace Ctl
 {
-int tellPower(const QString &cluster, const Core::NodeName &node, bool json); // "power ... status"
+int printPowerStatus(const QString &cluster, const Core::NodeName &node,
+                     bool json); // "power ... status"
 } // namespace Ctl

@@ -64,7 +64,7 @@ public:
         connect(&monitor, &ClusterMonitor::changed, this,
                 [this, &monitor](const QList<Event> &events) {
                     if (m_complete)
-                        tellChange(*monitor.view().snapshot, events);
+                        printChange(*monitor.view().snapshot, events);
                 });
     }
 
@@ -77,7 +77,7 @@ private:
             QCoreApplication::exit(exitCodeOf(*m_cluster.session().store().current()));
     }
 
-    void tellChange(const ClusterSnapshot &snapshot, const QList<Event> &events)
+    void printChange(const ClusterSnapshot &snapshot, const QList<Event> &events)
     {
         const Health health = healthOf(snapshot);
         if (!events.isEmpty() || !(health == m_told))

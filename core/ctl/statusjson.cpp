@@ -100,21 +100,21 @@ void writeFate(JsonWriter &json, const GuestFate &guest)
                  {"requirements", listOf(guest.requirements, writeRequirement)}});
 }
 
-void writeForetold(JsonWriter &json, const Foretold &foretold)
+void writePrediction(JsonWriter &json, const Prediction &prediction)
 {
     json.beginObject();
-    json.member("failures", listOf(foretold.failures, [](JsonWriter &to, const Failure &failure) {
+    json.member("failures", listOf(prediction.failures, [](JsonWriter &to, const Failure &failure) {
                     to.object({{"kind", word(failure.kind)}, {"node", orNull(failure.node)}});
                 }));
-    if (!foretold.shared.isEmpty())
-        json.member("shared", foretold.shared);
-    json.members({{"verdict", scriptWord(verdictWords, foretold.state)},
-                  {"outcome", orNull(rendered(outcomeOf(foretold)))},
-                  {"timeline", listOf(foretold.timeline, writeConsequence)},
-                  {"vms", listOf(foretold.guests, writeFate)}});
-    if (foretold.designRisk)
-        json.member("designRisk", riskId(foretold.failures));
-    if (foretold.accepted)
+    if (!prediction.shared.isEmpty())
+        json.member("shared", prediction.shared);
+    json.members({{"verdict", scriptWord(verdictWords, prediction.state)},
+                  {"outcome", orNull(rendered(outcomeOf(prediction)))},
+                  {"timeline", listOf(prediction.timeline, writeConsequence)},
+                  {"vms", listOf(prediction.guests, writeFate)}});
+    if (prediction.designRisk)
+        json.member("designRisk", riskId(prediction.failures));
+    if (prediction.accepted)
         json.member("accepted", true);
     json.endObject();
 }
@@ -209,11 +209,11 @@ void writeVerdicts(JsonWriter &json, const Health &health, const ClusterSnapshot
     json.key("nextFailure");
     json.beginObject();
     writeSentences(json, health.nextFailure);
-    json.members({{"foretold", listOf(health.failures, writeForetold)},
-                  {"designRisks", listOf(health.designRisks, writeForetold)},
+    json.members({{"foretold", listOf(health.failures, writePrediction)},
+                  {"designRisks", listOf(health.designRisks, writePrediction)},
                   {"pairs",
                    listOf(hurtingPairs(health.failures, snapshot, replicationOf(snapshot)),
-                          writeForetold)}});
+                          writePrediction)}});
     json.endObject();
     json.endObject();
 }

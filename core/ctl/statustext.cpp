@@ -120,18 +120,18 @@ QStringList machineRow(const Machine &machine, const ClusterSnapshot &snapshot)
 QString failuresText(const Health &health, const ClusterSnapshot &snapshot)
 {
     QList<QStringList> rows;
-    for (const Foretold &foretold : health.failures) {
-        if (foretold.designRisk)
+    for (const Prediction &prediction : health.failures) {
+        if (prediction.designRisk)
             continue;
-        rows << QStringList{rendered(sentenceOf(foretold)), verdictText(foretold.state),
-                            rendered(outcomeOf(foretold))};
-        if (foretold.state == VerdictState::Ok)
+        rows << QStringList{rendered(sentenceOf(prediction)), verdictText(prediction.state),
+                            rendered(outcomeOf(prediction))};
+        if (prediction.state == VerdictState::Ok)
             continue;
-        for (const Consequence &line : foretold.timeline)
+        for (const Consequence &line : prediction.timeline)
             rows << QStringList{QStringLiteral("  ") + rendered(timeOf(line)),
                                 verdictText(line.state), rendered(line.text)};
     }
-    for (const Foretold &pair : hurtingPairs(health.failures, snapshot, replicationOf(snapshot)))
+    for (const Prediction &pair : hurtingPairs(health.failures, snapshot, replicationOf(snapshot)))
         rows << QStringList{rendered(orderOf(pair.failures)), verdictText(pair.state),
                             rendered(outcomeOf(pair))};
     return rows.isEmpty()
@@ -142,7 +142,7 @@ QString failuresText(const Health &health, const ClusterSnapshot &snapshot)
 QString risksText(const Health &health)
 {
     QList<QStringList> rows;
-    for (const Foretold &risk : health.designRisks)
+    for (const Prediction &risk : health.designRisks)
         rows << QStringList{riskId(risk.failures),
                             risk.accepted ? rendered(Message::tr("accepted"))
                                           : verdictText(risk.state),

@@ -75,7 +75,7 @@ int runPower(const QStringList &given)
     QStringList arguments = given;
     const bool json = arguments.removeAll(QStringLiteral("--json")) > 0;
     if (arguments.size() == 3 && arguments.at(2) == QStringLiteral("status"))
-        return tellPower(arguments.at(0), NodeName(arguments.at(1)), json);
+        return printPowerStatus(arguments.at(0), NodeName(arguments.at(1)), json);
     const auto order = [](const QStringList &words) -> Order {
         const std::optional<VerbKind> kind = kindIn("power", words.value(2));
         if (words.size() != 3 || !kind)

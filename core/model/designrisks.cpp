@@ -18,13 +18,13 @@ QList<Failure> powerLossWithBmc(const NodeName &node)
 }
 } // namespace
 
-QList<Foretold> designRisksOf(const QList<Foretold> &single, const ClusterSnapshot &snapshot,
-                              const QList<ReplicationView> &copies)
+QList<Prediction> designRisksOf(const QList<Prediction> &single, const ClusterSnapshot &snapshot,
+                                const QList<ReplicationView> &copies)
 {
     const FailureModel model(snapshot, copies);
-    QList<Foretold> risks;
+    QList<Prediction> risks;
     bool singleLink = false;
-    for (const Foretold &one : single) {
+    for (const Prediction &one : single) {
         if (one.designRisk)
             risks << one;
         const Failure failure = one.failures.value(0);
@@ -36,21 +36,21 @@ QList<Foretold> designRisksOf(const QList<Foretold> &single, const ClusterSnapsh
         // Once the user has described the power supplies, their failures are predicted instead.
         const bool described = !node.on.supplies.isEmpty() || !node.on.bmcSupplies.isEmpty();
         if (kindOf(snapshot).fencesByBmc() && !described)
-            risks << model.foretell(powerLossWithBmc(node.name));
+            risks << model.predict(powerLossWithBmc(node.name));
     }
     if (singleLink && bothKeepQuorumDisk(snapshot))
-        risks << model.foretell({{FailureKind::ClusterLink, {}}});
-    risks.removeIf([](const Foretold &risk) { return risk.state != VerdictState::Warning; });
-    for (Foretold &risk : risks) {
+        risks << model.predict({{FailureKind::ClusterLink, {}}});
+    risks.removeIf([](const Prediction &risk) { return risk.state != VerdictState::Warning; });
+    for (Prediction &risk : risks) {
         risk.designRisk = true;
         risk.accepted = snapshot.acceptedRisks.contains(riskId(risk.failures));
     }
     return risks;
 }
 
-int openRiskCount(const QList<Foretold> &risks)
+int openRiskCount(const QList<Prediction> &risks)
 {
-    return int(std::ranges::count(risks, false, &Foretold::accepted));
+    return int(std::ranges::count(risks, false, &Prediction::accepted));
 }
 
 QString riskId(const QList<Failure> &failures)

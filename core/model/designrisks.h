@@ -9,9 +9,9 @@
 namespace Core
 {
 // `single`: the result of failuresOf().
-QList<Foretold> designRisksOf(const QList<Foretold> &single, const ClusterSnapshot &snapshot,
-                              const QList<ReplicationView> &copies);
-int openRiskCount(const QList<Foretold> &risks);
+QList<Prediction> designRisksOf(const QList<Prediction> &single, const ClusterSnapshot &snapshot,
+                                const QList<ReplicationView> &copies);
+int openRiskCount(const QList<Prediction> &risks);
 
 // The name under which the profile stores an accepted risk: "node-power+bmc:node1".
 QString riskId(const QList<Failure> &failures);

@@ -17,9 +17,9 @@ constexpr std::chrono::milliseconds slack = 5s; // until the picture shows it
 constexpr std::chrono::milliseconds boots = 15s;
 constexpr std::chrono::milliseconds shortest = 30s; // where nothing has a time of its own
 
-// isAsForetold() relies on the codes of these two: reword them with `messagecodes.py reword`.
-constexpr const char *asForetold = QT_TRANSLATE_NOOP("Core", "as foretold, %1");
-constexpr const char *notAsForetold = QT_TRANSLATE_NOOP("Core", "not as foretold, %1");
+// isAsPredicted() relies on the codes of these two: reword them with `messagecodes.py reword`.
+constexpr const char *asPredicted = QT_TRANSLATE_NOOP("Core", "as foretold, %1");
+constexpr const char *notAsPredicted = QT_TRANSLATE_NOOP("Core", "not as foretold, %1");
 
 bool isWithin(const DrillGuest &guest)
 {
@@ -41,7 +41,7 @@ Argument exactly(std::chrono::milliseconds time)
 
 Message cameOf(const DrillGuest &guest, const QDateTime &seen)
 {
-    const QString &name = guest.foretold.name;
+    const QString &name = guest.prediction.name;
     if (!guest.down)
         return Message::tr("%1 was never down", {name});
     const bool ended = guest.down->until.isValid();
@@ -60,12 +60,12 @@ Message wantedOf(const DrillGuest &guest)
     if (guest.expected)
         return Message::tr("%1 to %2",
                            {exactly(guest.expected->least), exactly(guest.expected->most)});
-    return guest.foretold.why.isEmpty() ? Message::tr("goes on") : guest.foretold.why;
+    return guest.prediction.why.isEmpty() ? Message::tr("goes on") : guest.prediction.why;
 }
 } // namespace
 
-Drill::Drill(Foretold foretold, const ClusterSnapshot &now, const QDateTime &at)
-    : m_foretold(std::move(foretold)), m_began(at), m_seen(at)
+Drill::Drill(Prediction prediction, const ClusterSnapshot &now, const QDateTime &at)
+    : m_prediction(std::move(prediction)), m_began(at), m_seen(at)
 {
     m_outages.record(now, at);
 }
@@ -79,7 +79,7 @@ void Drill::record(const ClusterSnapshot &snapshot, const QDateTime &at)
 QDateTime Drill::ends() const
 {
     std::chrono::milliseconds longest = shortest;
-    for (const Consequence &line : m_foretold.timeline)
+    for (const Consequence &line : m_prediction.timeline)
         longest = std::max(longest, line.after ? line.after->most + 2 * slack : shortest);
     return m_began.addMSecs(longest.count());
 }
@@ -87,7 +87,7 @@ QDateTime Drill::ends() const
 QList<DrillGuest> Drill::guests() const
 {
     QList<DrillGuest> guests;
-    for (const GuestFate &fate : m_foretold.guests)
+    for (const GuestFate &fate : m_prediction.guests)
         guests << judged(fate);
     return guests;
 }
@@ -95,7 +95,7 @@ QList<DrillGuest> Drill::guests() const
 DrillGuest Drill::judged(const GuestFate &fate) const
 {
     DrillGuest guest{fate, {}, {}};
-    for (const Consequence &line : m_foretold.timeline) {
+    for (const Consequence &line : m_prediction.timeline) {
         if (line.turn == Turn::Guests && line.guests.contains(fate.id))
             guest.expected = line.after;
     }
@@ -145,7 +145,7 @@ Message resultOf(const Drill &drill)
     MessageList all;
     MessageList unheard;
     for (const DrillGuest &guest : drill.guests()) {
-        if (guest.down || guest.foretold.fate != Fate::GoesOn)
+        if (guest.down || guest.prediction.fate != Fate::GoesOn)
             (guest.heard ? all : unheard) << Message::tr(
                 "%1 (foretold: %2)",
                 {MessageList{cameOf(guest, drill.lastSeen())}, MessageList{wantedOf(guest)}});
@@ -154,10 +154,10 @@ Message resultOf(const Drill &drill)
         all << Message::tr("by the cluster's word %1", {unheard});
     if (all.isEmpty())
         all << Message::tr("no guest was down");
-    return message(drill.state() == VerdictState::Ok ? asForetold : notAsForetold, {all});
+    return message(drill.state() == VerdictState::Ok ? asPredicted : notAsPredicted, {all});
 }
 
-std::optional<bool> isAsForetold(const Message &message)
+std::optional<bool> isAsPredicted(const Message &message)
 {
     const QString code = codeOf(message);
     if (code == u"drill.asPredicted")

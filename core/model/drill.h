@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/model/foretold.h"
 #include "core/model/guestoutages.h"
+#include "core/model/prediction.h"
 
 namespace Core
 {
 struct DrillGuest {
-    GuestFate foretold;
+    GuestFate prediction;
     std::optional<TimeRange> expected; // how long it would be down; none: it never is, or for ever
     std::optional<GuestOutage> down; // none: it was never seen to be
     bool heard = false; // by who called it from outside; else it is the cluster's word
@@ -23,12 +23,12 @@ class Drill
 {
 public:
     // `now`: just before the failure.
-    Drill(Foretold foretold, const ClusterSnapshot &now, const QDateTime &at);
+    Drill(Prediction prediction, const ClusterSnapshot &now, const QDateTime &at);
     void record(const ClusterSnapshot &snapshot, const QDateTime &at);
     void hear(const HeardOutages &outages) { m_heard = outages; }
     void end() { m_ended = true; } // all has come, or is no longer waited for
 
-    const Foretold &foretold() const { return m_foretold; }
+    const Prediction &prediction() const { return m_prediction; }
     const QDateTime &began() const { return m_began; }
     const QDateTime &lastSeen() const { return m_seen; }
     QDateTime ends() const; // all that was foretold has come by then, or will not
@@ -39,7 +39,7 @@ public:
 private:
     DrillGuest judged(const GuestFate &fate) const;
 
-    Foretold m_foretold;
+    Prediction m_prediction;
     QDateTime m_began;
     QDateTime m_seen;
     GuestOutages m_outages;
@@ -49,5 +49,5 @@ private:
 // "as foretold, 100 did not answer this computer for 71 s (foretold: 70 s to 120 s)", of one that
 // is over.
 Message resultOf(const Drill &drill);
-std::optional<bool> isAsForetold(const Message &message); // none: it is no such result
+std::optional<bool> isAsPredicted(const Message &message); // none: it is no such result
 } // namespace Core

@@ -26,7 +26,7 @@ FailureModel::FailureModel(const ClusterSnapshot &snapshot, const QList<Replicat
     m_guests.removeIf([](const GuestView &guest) { return guest.hosts.isEmpty(); });
 }
 
-void FailureModel::decide(Foretold &told, const Decide &one) const
+void FailureModel::decide(Prediction &told, const Decide &one) const
 {
     for (qsizetype i = 0; i < m_guests.size(); ++i)
         one(m_guests[i], told.guests[i]);
@@ -80,10 +80,10 @@ LostParts FailureModel::lossOf(const QList<Failure> &failures) const
     return loss;
 }
 
-Foretold FailureModel::foretell(const QList<Failure> &failures) const
+Prediction FailureModel::predict(const QList<Failure> &failures) const
 {
     const LostParts loss = lossOf(failures);
-    Foretold told;
+    Prediction told;
     told.failures = failures;
     const bool two = nodesOf(m_snapshot).size() == 2;
     for (const GuestView &guest : two ? m_guests : QList<GuestView>())
@@ -107,7 +107,7 @@ Foretold FailureModel::foretell(const QList<Failure> &failures) const
 
 // ---- both nodes go on
 
-void FailureModel::keepNodes(Foretold &told, const LostParts &loss) const
+void FailureModel::keepNodes(Prediction &told, const LostParts &loss) const
 {
     if (loss.disk || !loss.cutOff.isEmpty())
         countAlone(told, !loss.cutOff.isEmpty());
@@ -124,7 +124,7 @@ void FailureModel::keepNodes(Foretold &told, const LostParts &loss) const
     appendGuestOutcomes(told, {});
 }
 
-void FailureModel::cutClusterLink(Foretold &told) const
+void FailureModel::cutClusterLink(Prediction &told) const
 {
     if (bothKeepQuorumDisk(m_snapshot)) {
         fenceEachOther(told);
@@ -142,7 +142,7 @@ void FailureModel::cutClusterLink(Foretold &told) const
 }
 
 // The nodes stay members, because corosync has another link between them.
-void FailureModel::loseUsersNetwork(Foretold &told, const QList<NodeName> &nodes) const
+void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nodes) const
 {
     for (const NodeName &node : nodes)
         told.timeline << quorumAfter(node, {.disk = true}, m_snapshot);
@@ -181,7 +181,7 @@ void FailureModel::loseUsersNetwork(Foretold &told, const QList<NodeName> &nodes
 }
 
 // Each node without the quorum disk; `apart`: without the other one, too.
-void FailureModel::countAlone(Foretold &told, bool apart) const
+void FailureModel::countAlone(Prediction &told, bool apart) const
 {
     QList<NodeName> quorate;
     for (const NodeName &node : nodesOf(m_snapshot)) {

@@ -19,17 +19,17 @@ public:
                  QList<GuestView> guests);
 
     QList<Failure> single() const; // what can fail alone, and has not failed yet
-    Foretold foretell(const QList<Failure> &failures) const; // all at once
+    Prediction predict(const QList<Failure> &failures) const; // all at once
 
 private:
     LostParts lossOf(const QList<Failure> &failures) const;
     // What becomes of each guest that runs, from its fate so far.
     using Decide = std::function<void(const GuestView &guest, GuestFate &fate)>;
-    void decide(Foretold &told, const Decide &one) const;
-    void cutClusterLink(Foretold &told) const;
-    void loseUsersNetwork(Foretold &told, const QList<NodeName> &nodes) const;
-    void keepNodes(Foretold &told, const LostParts &loss) const;
-    void countAlone(Foretold &told, bool apart) const;
+    void decide(Prediction &told, const Decide &one) const;
+    void cutClusterLink(Prediction &told) const;
+    void loseUsersNetwork(Prediction &told, const QList<NodeName> &nodes) const;
+    void keepNodes(Prediction &told, const LostParts &loss) const;
+    void countAlone(Prediction &told, bool apart) const;
 
     const ClusterSnapshot &m_snapshot;
     const ClusterKind &m_kind;

@@ -280,8 +280,8 @@ Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)
 {
     const QList<ReplicationView> replication = replicationOf(snapshot);
     const QList<Verdict> weaknesses = weaknessesOf(snapshot);
-    const QList<Foretold> failures = failuresOf(snapshot, replication);
-    const QList<Foretold> risks = designRisksOf(failures, snapshot, replication);
+    const QList<Prediction> failures = failuresOf(snapshot, replication);
+    const QList<Prediction> risks = designRisksOf(failures, snapshot, replication);
     Health health{.service = serviceVerdict(snapshot, replication),
                   .data = replicationVerdict(snapshot, replication),
                   .nextFailure = nextFailureVerdict(failures, age, openRiskCount(risks)),

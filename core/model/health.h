@@ -4,9 +4,9 @@
 
 #include "core/model/clustersnapshot.h"
 #include "core/model/finding.h"
-#include "core/model/foretold.h"
 #include "core/model/freshfacts.h"
 #include "core/model/guests.h"
+#include "core/model/prediction.h"
 #include "core/model/replication.h"
 #include "core/model/statejudgement.h"
 
@@ -18,9 +18,9 @@ struct Health {
     Verdict service;
     Verdict data;
     Verdict nextFailure;
-    QList<Foretold> failures; // what `nextFailure` is made of: each that may come next
+    QList<Prediction> failures; // what `nextFailure` is made of: each that may come next
     QList<Finding> findings; // worst first
-    QList<Foretold> designRisks = {}; // open and accepted; they do not change a verdict's state
+    QList<Prediction> designRisks = {}; // open and accepted; they do not change a verdict's state
     friend bool operator==(const Health &, const Health &) = default;
 };
 // Without ages no proof is fresh, so that `nextFailure` is never good.

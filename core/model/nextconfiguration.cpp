@@ -68,16 +68,16 @@ QList<FenceDevice> fencedWith(const ClusterConfig &config, const NodeName &name)
 }
 
 // Nodes that are lost in one way or another end alike for the one that stays: told once.
-bool isTold(const QList<Foretold> &told, const Foretold &one)
+bool isTold(const QList<Prediction> &told, const Prediction &one)
 {
     const NodeName node = one.failures.value(0).node;
-    return std::ranges::any_of(told, [&](const Foretold &other) {
+    return std::ranges::any_of(told, [&](const Prediction &other) {
         return !node.isEmpty() && other.failures.value(0).node == node && other.state == one.state;
     });
 }
 
 // Greater than nothing: a guest ends worse than today. Less: one ends better, and none worse.
-int compared(const Foretold &then, const Foretold &now)
+int compared(const Prediction &then, const Prediction &now)
 {
     int change = rank(then.state) - rank(now.state);
     for (const GuestFate &guest : then.guests) {
@@ -112,11 +112,11 @@ ClusterSnapshot underConfiguration(const ClusterConfig &next, ClusterSnapshot sn
 QList<Finding> nextFailureUnder(const ClusterConfig &next, const ClusterSnapshot &snapshot)
 {
     const ClusterSnapshot changed = underConfiguration(next, snapshot);
-    const QList<Foretold> today = failuresOf(snapshot, replicationOf(snapshot));
-    QList<Foretold> told;
+    const QList<Prediction> today = failuresOf(snapshot, replicationOf(snapshot));
+    QList<Prediction> told;
     QList<Finding> findings;
-    for (const Foretold &then : failuresOf(changed, replicationOf(changed))) {
-        const Foretold *now = firstOf(today, [&then](const Foretold &one) {
+    for (const Prediction &then : failuresOf(changed, replicationOf(changed))) {
+        const Prediction *now = firstOf(today, [&then](const Prediction &one) {
             return one.failures == then.failures && one.shared == then.shared;
         });
         const int change = now ? compared(then, *now) : 0;

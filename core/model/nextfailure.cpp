@@ -62,31 +62,31 @@ QList<Verdict> weaknessesOf(const ClusterSnapshot &snapshot)
     return found;
 }
 
-QList<Foretold> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies)
+QList<Prediction> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies)
 {
     return failuresOf(snapshot, copies, guestsOf(snapshot));
 }
 
-QList<Foretold> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies,
-                           const QList<GuestView> &guests)
+QList<Prediction> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies,
+                             const QList<GuestView> &guests)
 {
     const FailureModel model(snapshot, copies, guests);
-    QList<Foretold> all;
+    QList<Prediction> all;
     for (const Failure &failure : model.single())
-        all << model.foretell({failure});
+        all << model.predict({failure});
     for (const SharedPart &part : sharedParts(snapshot, kindOf(snapshot))) {
-        all << model.foretell(part.failures);
+        all << model.predict(part.failures);
         all.last().shared = part.part.name;
     }
     return all;
 }
 
-QList<Foretold> hurtingPairs(const QList<Foretold> &single, const ClusterSnapshot &snapshot,
-                             const QList<ReplicationView> &copies)
+QList<Prediction> hurtingPairs(const QList<Prediction> &single, const ClusterSnapshot &snapshot,
+                               const QList<ReplicationView> &copies)
 {
     QList<Failure> silent; // what fails without anybody noticing
     QList<Failure> nodes;
-    for (const Foretold &one : single) {
+    for (const Prediction &one : single) {
         if (!one.shared.isEmpty())
             continue;
         const Failure failure = one.failures.value(0);
@@ -94,16 +94,17 @@ QList<Foretold> hurtingPairs(const QList<Foretold> &single, const ClusterSnapsho
             (failure.kind == FailureKind::Hang ? nodes : silent) << failure;
     }
     const FailureModel model(snapshot, copies);
-    QList<Foretold> pairs;
+    QList<Prediction> pairs;
     for (qsizetype i = 0; i < silent.size(); ++i) {
         for (const Failure &second : silent.mid(i + 1) + nodes) {
-            const Foretold both = model.foretell({silent[i], second});
+            const Prediction both = model.predict({silent[i], second});
             if (rank(both.state) > rank(VerdictState::Unknown))
                 pairs << both;
         }
     }
-    std::ranges::stable_sort(
-        pairs, [](const Foretold &a, const Foretold &b) { return rank(a.state) > rank(b.state); });
+    std::ranges::stable_sort(pairs, [](const Prediction &a, const Prediction &b) {
+        return rank(a.state) > rank(b.state);
+    });
     return pairs;
 }
 
@@ -113,11 +114,11 @@ constexpr std::chrono::milliseconds pathIsFresh = 15min; // rule 20; it is tried
 constexpr std::chrono::milliseconds factIsFresh = 3min; // the slowest is asked once a minute
 
 // Each answer once, however many of its lines were leaned on.
-QList<EvidenceRef> proofsOf(const QList<Foretold> &failures)
+QList<EvidenceRef> proofsOf(const QList<Prediction> &failures)
 {
     QList<EvidenceRef> proofs;
-    for (const Foretold &foretold : failures) {
-        for (const Consequence &line : foretold.timeline) {
+    for (const Prediction &prediction : failures) {
+        for (const Consequence &line : prediction.timeline) {
             for (const EvidenceRef &ref : line.evidence)
                 addEvidence(proofs, {{ref.machine, ref.probe}});
         }
@@ -134,11 +135,11 @@ Message missing(const EvidenceRef &proof, std::chrono::milliseconds age)
 }
 
 // Guests outside HA go down with their node, whichever that is (rule 20).
-Message unprotectedOf(const QList<Foretold> &failures)
+Message unprotectedOf(const QList<Prediction> &failures)
 {
     QMap<int, GuestFate> guests;
-    for (const Foretold &foretold : failures) {
-        for (const GuestFate &guest : foretold.guests) {
+    for (const Prediction &prediction : failures) {
+        for (const GuestFate &guest : prediction.guests) {
             if (guest.fate == Fate::Unprotected)
                 guests.insert(guest.id, guest);
         }
@@ -147,10 +148,10 @@ Message unprotectedOf(const QList<Foretold> &failures)
 }
 
 // With what nobody told and which therefore was not looked at.
-Message oldestProof(const QList<Foretold> &failures, std::chrono::milliseconds oldest)
+Message oldestProof(const QList<Prediction> &failures, std::chrono::milliseconds oldest)
 {
     const auto looked = [&failures](FailureKind kind) {
-        return std::ranges::any_of(failures, [kind](const Foretold &one) {
+        return std::ranges::any_of(failures, [kind](const Prediction &one) {
             return !one.shared.isEmpty() && firstWith(one.failures, &Failure::kind, kind);
         });
     };
@@ -166,7 +167,7 @@ Message oldestProof(const QList<Foretold> &failures, std::chrono::milliseconds o
 }
 
 // Nothing speaks against it: it is as good as the oldest of its proofs.
-Verdict survives(const QList<Foretold> &failures, const AgeOf &age, int openRisks)
+Verdict survives(const QList<Prediction> &failures, const AgeOf &age, int openRisks)
 {
     const QList<EvidenceRef> proofs = proofsOf(failures);
     std::chrono::milliseconds oldest{0};
@@ -188,10 +189,10 @@ Verdict survives(const QList<Foretold> &failures, const AgeOf &age, int openRisk
     return {VerdictState::Ok, headline, oldestProof(failures, oldest), proofs};
 }
 
-bool protectsNoGuest(const QList<Foretold> &failures)
+bool protectsNoGuest(const QList<Prediction> &failures)
 {
     const auto any = [&failures](Fate fate) {
-        return std::ranges::any_of(failures, [fate](const Foretold &one) {
+        return std::ranges::any_of(failures, [fate](const Prediction &one) {
             return firstWith(one.guests, &GuestFate::fate, fate);
         });
     };
@@ -199,11 +200,11 @@ bool protectsNoGuest(const QList<Foretold> &failures)
 }
 } // namespace
 
-Verdict nextFailureVerdict(QList<Foretold> failures, const AgeOf &age, int openRisks)
+Verdict nextFailureVerdict(QList<Prediction> failures, const AgeOf &age, int openRisks)
 {
-    failures.removeIf([](const Foretold &one) { return one.designRisk; });
+    failures.removeIf([](const Prediction &one) { return one.designRisk; });
     const auto worst = std::ranges::max_element(
-        failures, {}, [](const Foretold &one) { return rank(one.state); });
+        failures, {}, [](const Prediction &one) { return rank(one.state); });
     if (worst == failures.end())
         return notKnown(Message::tr("no node answers"));
     if (worst->state == VerdictState::Ok && protectsNoGuest(failures))

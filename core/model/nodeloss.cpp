@@ -57,7 +57,7 @@ Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
 }
 
 // Nothing decides between two nodes that both have quorum and reach the other one's BMC.
-void fenceEachOther(Foretold &told)
+void fenceEachOther(Prediction &told)
 {
     told.designRisk = true;
     told.timeline << timelineEntry(
@@ -123,7 +123,7 @@ SurvivorChecks NodeLoss::checkSurvivor(const LostParts &loss, const NodeName &st
     return checks;
 }
 
-void NodeLoss::loseNode(Foretold &told, const LostParts &loss) const
+void NodeLoss::loseNode(Prediction &told, const LostParts &loss) const
 {
     const NodeName lost = loss.nodes.first();
     const NodeName stays = peerOf(m_snapshot, lost);
@@ -149,7 +149,8 @@ void NodeLoss::loseNode(Foretold &told, const LostParts &loss) const
     failOver(told, checks, stays);
 }
 
-void NodeLoss::withoutSurvivor(Foretold &told, const LostParts &loss, const Consequence &why) const
+void NodeLoss::withoutSurvivor(Prediction &told, const LostParts &loss,
+                               const Consequence &why) const
 {
     told.timeline << why;
     decide(told, [&](const GuestView &guest, GuestFate &fate) {
@@ -163,7 +164,7 @@ void NodeLoss::withoutSurvivor(Foretold &told, const LostParts &loss, const Cons
         appendGuestOutcomes(told, {});
 }
 
-void NodeLoss::raceToFence(Foretold &told, const LostParts &loss) const
+void NodeLoss::raceToFence(Prediction &told, const LostParts &loss) const
 {
     const NodeName winner = m_kind.fenceRaceWinner(m_snapshot);
     if (winner.isEmpty()) {
@@ -186,7 +187,7 @@ void NodeLoss::raceToFence(Foretold &told, const LostParts &loss) const
               .link = loss.link});
 }
 
-void NodeLoss::loseQuorum(Foretold &told, const NodeName &lost, const NodeName &stays) const
+void NodeLoss::loseQuorum(Prediction &told, const NodeName &lost, const NodeName &stays) const
 {
     told.timeline << m_kind.withoutQuorum(stays);
     decide(told, [&](const GuestView &guest, GuestFate &fate) {
@@ -200,7 +201,7 @@ void NodeLoss::loseQuorum(Foretold &told, const NodeName &lost, const NodeName &
     appendGuestOutcomes(told, {});
 }
 
-void NodeLoss::failOver(Foretold &told, const SurvivorChecks &checks, const NodeName &stays) const
+void NodeLoss::failOver(Prediction &told, const SurvivorChecks &checks, const NodeName &stays) const
 {
     told.timeline << checks.fencing;
     const auto restarts = [](const GuestFate &guest) { return !guest.to.isEmpty(); };

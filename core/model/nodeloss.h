@@ -22,7 +22,7 @@ struct LostParts {
 Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
                         const ClusterSnapshot &snapshot);
 // Both nodes keep quorum, and nothing decides which one survives.
-void fenceEachOther(Foretold &told);
+void fenceEachOther(Prediction &told);
 
 // Predicts the loss of a node. Everything passed to the constructor must outlive it.
 class NodeLoss
@@ -35,19 +35,19 @@ public:
     }
 
     // `told` has one fate for each guest, in the same order.
-    void loseNode(Foretold &told, const LostParts &loss) const;
+    void loseNode(Prediction &told, const LostParts &loss) const;
 
 private:
-    template <typename Decide> void decide(Foretold &told, const Decide &one) const
+    template <typename Decide> void decide(Prediction &told, const Decide &one) const
     {
         for (qsizetype i = 0; i < m_guests.size(); ++i)
             one(m_guests[i], told.guests[i]);
     }
-    void loseQuorum(Foretold &told, const NodeName &lost, const NodeName &stays) const;
+    void loseQuorum(Prediction &told, const NodeName &lost, const NodeName &stays) const;
     SurvivorChecks checkSurvivor(const LostParts &loss, const NodeName &stays) const;
-    void withoutSurvivor(Foretold &told, const LostParts &loss, const Consequence &why) const;
-    void raceToFence(Foretold &told, const LostParts &loss) const;
-    void failOver(Foretold &told, const SurvivorChecks &checks, const NodeName &stays) const;
+    void withoutSurvivor(Prediction &told, const LostParts &loss, const Consequence &why) const;
+    void raceToFence(Prediction &told, const LostParts &loss) const;
+    void failOver(Prediction &told, const SurvivorChecks &checks, const NodeName &stays) const;
     Consequence survivor(const NodeName &lost, const NodeName &stays) const;
 
     const ClusterSnapshot &m_snapshot;

@@ -12,7 +12,7 @@ namespace Core
 {
 namespace
 {
-Message wouldHappen(const Foretold &loss)
+Message wouldHappen(const Prediction &loss)
 {
     const Message outcome = outcomeOf(loss);
     const Message cause = sentenceOf(*causeOf(loss));
@@ -28,7 +28,7 @@ std::optional<Event> Outlook::record(const ClusterSnapshot &snapshot)
 {
     // How old a proof is has no part in it: that changes without any event.
     const AgeOf fresh = [](const EvidenceRef &) { return std::chrono::milliseconds(0); };
-    const QList<Foretold> failures = failuresOf(snapshot, replicationOf(snapshot));
+    const QList<Prediction> failures = failuresOf(snapshot, replicationOf(snapshot));
     const Verdict verdict = nextFailureVerdict(failures, fresh);
     if (verdict.state == VerdictState::Unknown || verdict.state == m_judged)
         return std::nullopt;
@@ -36,7 +36,7 @@ std::optional<Event> Outlook::record(const ClusterSnapshot &snapshot)
     const bool good = verdict.state == VerdictState::Ok;
     if (before == VerdictState::Unknown || (!good && rank(verdict.state) < rank(before)))
         return std::nullopt;
-    const Foretold *worst = firstOf(failures, [&verdict](const Foretold &one) {
+    const Prediction *worst = firstOf(failures, [&verdict](const Prediction &one) {
         return one.state == verdict.state && !one.designRisk;
     });
     Message text = verdict.headline;

@@ -30,7 +30,7 @@ void adopt(GuestFate &guest, const GuestFate &answer)
     addEvidence(guest.evidence, answer.evidence);
 }
 
-void appendGuestOutcomes(Foretold &told, const std::optional<TimeRange> &restarted)
+void appendGuestOutcomes(Prediction &told, const std::optional<TimeRange> &restarted)
 {
     QList<GuestFate> left = told.guests;
     left.removeIf([](const GuestFate &guest) { return guest.fate == Fate::GoesOn; });

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/model/foretold.h"
+#include "core/model/prediction.h"
 
 // Building blocks of a prediction's timeline.
 namespace Core
@@ -15,5 +15,5 @@ void setFate(GuestFate &guest, Fate fate, const char *rule, const char *why,
 // Takes the outcome from a stack's answer, which does not name the guest.
 void adopt(GuestFate &guest, const GuestFate &answer);
 // One entry for each group of guests that share a fate and its reason.
-void appendGuestOutcomes(Foretold &told, const std::optional<TimeRange> &restarted);
+void appendGuestOutcomes(Prediction &told, const std::optional<TimeRange> &restarted);
 } // namespace Core

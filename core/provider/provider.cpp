@@ -3,12 +3,12 @@
 #include "core/provider/provider.h"
 
 #include "core/provider/answers.h"
-#include "core/provider/drbd8questions.h"
-#include "core/provider/drbd9questions.h"
-#include "core/provider/iscsiquestions.h"
-#include "core/provider/lvmquestions.h"
-#include "core/provider/netquestions.h"
-#include "core/provider/qmquestions.h"
+#include "core/provider/drbd8probes.h"
+#include "core/provider/drbd9probes.h"
+#include "core/provider/iscsiprobes.h"
+#include "core/provider/lvmprobes.h"
+#include "core/provider/netprobes.h"
+#include "core/provider/qmprobes.h"
 
 #include <algorithm>
 
@@ -46,13 +46,13 @@ QList<Probe> Provider::probes(const MachineContext &context) const
 QList<Provider> machineProviders()
 {
     return {
-        {u"net"_s, {}, {u"/sys/class/net"_s}, {}, netQuestions, {}},
+        {u"net"_s, {}, {u"/sys/class/net"_s}, {}, netProbes, {}},
         // The module may be loaded later, and by another tool than drbdadm.
-        {u"drbd8"_s, {u"drbdadm"_s}, {u"/proc/drbd"_s}, {}, drbd8Questions},
-        {u"drbd9"_s, {u"drbdsetup"_s}, {}, {}, drbd9Questions},
-        {u"lvm"_s, {u"vgs"_s}, {}, {}, lvmQuestions},
-        {u"iscsi"_s, {u"iscsiadm"_s, u"tgt-admin"_s, u"tgtadm"_s}, {}, {}, iscsiQuestions, {}},
-        {u"qm"_s, {u"qm"_s}, {u"/etc/pve/.vmlist"_s}, {}, qmQuestions},
+        {u"drbd8"_s, {u"drbdadm"_s}, {u"/proc/drbd"_s}, {}, drbd8Probes},
+        {u"drbd9"_s, {u"drbdsetup"_s}, {}, {}, drbd9Probes},
+        {u"lvm"_s, {u"vgs"_s}, {}, {}, lvmProbes},
+        {u"iscsi"_s, {u"iscsiadm"_s, u"tgt-admin"_s, u"tgtadm"_s}, {}, {}, iscsiProbes, {}},
+        {u"qm"_s, {u"qm"_s}, {u"/etc/pve/.vmlist"_s}, {}, qmProbes},
     };
 }
 } // namespace Core

@@ -32,8 +32,7 @@ bool allLost(const ClusterSnapshot &snapshot)
 }
 } // namespace
 
-BmcLogins::BmcLogins(QString cluster, BmcWatch &bmcs, SecretStore &secrets,
-                     LoginQuestions &questions)
+BmcLogins::BmcLogins(QString cluster, BmcWatch &bmcs, SecretStore &secrets, LoginPrompts &questions)
     : m_cluster(std::move(cluster)), m_bmcs(bmcs), m_secrets(secrets), m_questions(questions)
 {
     connect(&m_bmcs, &BmcWatch::learnt, this,

@@ -5,7 +5,7 @@
 #include "core/base/whendone.h"
 #include "core/config/sshconfig.h"
 #include "core/session/endpoints.h"
-#include "core/session/loginquestions.h"
+#include "core/session/loginprompts.h"
 
 namespace Core
 {
@@ -35,7 +35,7 @@ struct ClusterFinder::Search {
     const ProfileMachine first;
     KeychainStore keychain;
     SshSession session;
-    LoginQuestions questions;
+    LoginPrompts questions;
     bool answered = false; // since the last connection was begun
 };
 
@@ -51,9 +51,8 @@ void ClusterFinder::start(const ProfileMachine &first)
     cancel();
     m_search
         = std::make_unique<Search>(reachedAsBySsh(first, first.address, sshConfigFile()), m_given);
-    connect(&m_search->questions, &LoginQuestions::hostKeyAsked, this,
-            &ClusterFinder::hostKeyAsked);
-    connect(&m_search->questions, &LoginQuestions::secretAsked, this, &ClusterFinder::secretAsked);
+    connect(&m_search->questions, &LoginPrompts::hostKeyAsked, this, &ClusterFinder::hostKeyAsked);
+    connect(&m_search->questions, &LoginPrompts::secretAsked, this, &ClusterFinder::secretAsked);
     // Queued: the search may end, and its session with it, because of this very signal.
     connect(
         &m_search->session, &Transport::stateChanged, this,

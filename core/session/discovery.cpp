@@ -53,7 +53,7 @@ Command discoveryCommand(const ProfileMachine &first)
     const QByteArray end = "; printf '" + QByteArray(answerEnd).replace("\n", "\\n") + '\'';
     script += "; uname -n" + end + "; printf %s \"$L\"" + end;
     for (const Stack *stack : allStacks()) {
-        QByteArrayList questions = stack->peerQuestions();
+        QByteArrayList questions = stack->peerQueries();
         questions.first() = "{ " + questions.first() + "; } || exit";
         script += "; " + questions.join(end + "; ") + end;
     }
@@ -70,7 +70,7 @@ Expected<NodeKnowledge> readDiscovery(const CommandOutput &output)
     const Stack *found = nullptr;
     QByteArrayList own;
     for (const Stack *stack : allStacks()) {
-        const qsizetype count = stack->peerQuestions().size();
+        const qsizetype count = stack->peerQueries().size();
         if (!found && !answers.value(next).trimmed().isEmpty()) {
             found = stack;
             own = answers.mid(next, count);

@@ -95,8 +95,8 @@ Session::Session(ClusterProfile profile, SharedSecrets given)
                 m_collector.fencePaths().know(node, login, nodesOf(*m_store.current()));
             });
     connect(&m_actions, &ActionRunner::began, this, &Session::follow);
-    connect(&m_questions, &LoginQuestions::hostKeyAsked, this, &Session::hostKeyAsked);
-    connect(&m_questions, &LoginQuestions::secretAsked, this, &Session::secretAsked);
+    connect(&m_questions, &LoginPrompts::hostKeyAsked, this, &Session::hostKeyAsked);
+    connect(&m_questions, &LoginPrompts::secretAsked, this, &Session::secretAsked);
     connect(&m_store, &SnapshotStore::published, this, [this](const SnapshotPtr &snapshot) {
         if (m_collector.settled())
             m_actions.lookUp(*snapshot);

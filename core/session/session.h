@@ -99,7 +99,7 @@ private:
     Forecasts m_forecasts{m_store, m_clock};
     ClusterMonitor m_monitor{m_store, m_clock};
     Collector m_collector;
-    LoginQuestions m_questions;
+    LoginPrompts m_questions;
     BmcLogins m_bmcLogins{m_profile.name, m_collector.bmcs(), m_keychain, m_questions};
     std::unique_ptr<Recorder> m_recorder;
     std::unique_ptr<HistoryKeeper> m_historyKeeper;

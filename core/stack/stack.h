@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/configuration/activationwish.h"
+#include "core/action/configuration/activationrequest.h"
 #include "core/action/steps/verbtable.h"
 #include "core/model/clusterkind.h"
 #include "core/provider/provider.h"
@@ -33,16 +33,16 @@ public:
     // Commands of a POSIX shell that only read; "$R" stands before absolute paths. The first one
     // prints the configuration: nothing on a machine of another kind, and it fails where the file
     // is there and cannot be read.
-    virtual QByteArrayList peerQuestions() const = 0;
+    virtual QByteArrayList peerQueries() const = 0;
     virtual Expected<Peers> peersIn(const QByteArrayList &answers) const = 0;
 
     // Each step of a plan has its command and what has to be seen afterwards. Null: this kind has
     // no such action.
     virtual PlanOfVerb planOf(VerbKind verb) const = 0;
     // A new file of the configuration, made the running one.
-    virtual ActionPlan planActivation(const ActivationWish &wish,
+    virtual ActionPlan planActivation(const ActivationRequest &wish,
                                       const ClusterSnapshot &snapshot) const = 0;
     // The same where that way is closed for want of quorum; null: it is not, or there is no other.
-    virtual Planner rescue(const ActivationWish &, const ClusterSnapshot &) const { return {}; }
+    virtual Planner rescue(const ActivationRequest &, const ClusterSnapshot &) const { return {}; }
 };
 } // namespace Core

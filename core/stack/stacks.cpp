@@ -80,7 +80,7 @@ bool hasVerb(VerbKind kind, const ClusterSnapshot &snapshot)
     return stackOf(snapshot).planOf(kind);
 }
 
-ActionPlan planActivation(const ActivationWish &wish, const ClusterSnapshot &snapshot)
+ActionPlan planActivation(const ActivationRequest &wish, const ClusterSnapshot &snapshot)
 {
     return stackOf(snapshot).planActivation(wish, snapshot);
 }
@@ -95,13 +95,13 @@ struct ConfigurationPlanner {
 };
 } // namespace
 
-Planner activationOf(const ActivationWish &wish)
+Planner activationOf(const ActivationRequest &wish)
 {
     return ConfigurationPlanner{
         wish.text, [wish](const ClusterSnapshot &now) { return planActivation(wish, now); }};
 }
 
-std::optional<Planner> rescueOf(const ActivationWish &wish, const ClusterSnapshot &snapshot)
+std::optional<Planner> rescueOf(const ActivationRequest &wish, const ClusterSnapshot &snapshot)
 {
     const Planner rescue = stackOf(snapshot).rescue(wish, snapshot);
     return rescue ? std::optional<Planner>(ConfigurationPlanner{wish.text, rescue}) : std::nullopt;

@@ -22,10 +22,10 @@ ActionPlan planVerb(const Verb &verb, const ClusterSnapshot &snapshot);
 // Whether that kind of cluster has such an action at all; where not, none is offered.
 bool hasVerb(VerbKind kind, const ClusterSnapshot &snapshot);
 
-ActionPlan planActivation(const ActivationWish &wish, const ClusterSnapshot &snapshot);
-Planner activationOf(const ActivationWish &wish);
+ActionPlan planActivation(const ActivationRequest &wish, const ClusterSnapshot &snapshot);
+Planner activationOf(const ActivationRequest &wish);
 // None: a node has quorum, nobody answers, or this kind gives quorum to one node instead.
-std::optional<Planner> rescueOf(const ActivationWish &wish, const ClusterSnapshot &snapshot);
+std::optional<Planner> rescueOf(const ActivationRequest &wish, const ClusterSnapshot &snapshot);
 // The file that one of these planners writes; null: it is another action.
 const QByteArray *configurationIn(const Planner &planner);
 } // namespace Core

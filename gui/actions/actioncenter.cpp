@@ -154,13 +154,13 @@ void ActionCenter::compare(const QString &cluster)
     }
     for (const Entry &entry : m_entries) {
         if (entry.record->cluster() == cluster)
-            tellStopped(entry);
+            showStopped(entry);
     }
 }
 
 // A guest that was to be stopped for a moment stays so when a later step fails. A repair leaves
 // guests stopped on purpose, and leads on to their restores.
-void ActionCenter::tellStopped(const Entry &entry) const
+void ActionCenter::showStopped(const Entry &entry) const
 {
     const auto &outcome = entry.record->outcome();
     if (!entry.dialog || entry.dialog->record() != entry.record.get() || !outcome)
@@ -182,7 +182,7 @@ void ActionCenter::tellStopped(const Entry &entry) const
                                                   : Core::VerbKind::StartGuest,
                             guestSubject(guest.id), view);
     }
-    entry.dialog->tellStopped(stopped, start);
+    entry.dialog->showStopped(stopped, start);
 }
 
 ActionDialog *ActionCenter::open(const ActionRecord &record)
@@ -199,7 +199,7 @@ ActionDialog *ActionCenter::open(const ActionRecord &record)
     }
     it->dialog = dialog({record.cluster(), it->planner, {}}, record.plan());
     it->dialog->follow(*it->record);
-    tellStopped(*it);
+    showStopped(*it);
     return it->dialog;
 }
 

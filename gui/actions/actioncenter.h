@@ -68,7 +68,7 @@ private:
     void compare(const QString &cluster);
     void offer(const Asking &asking, const Core::ActionPlan &plan);
     const ActionRecord *runningOn(const QString &cluster) const; // empty: anywhere; null: none
-    void tellStopped(const Entry &entry) const;
+    void showStopped(const Entry &entry) const;
 
     const Theme &m_theme;
     const Core::Clock &m_clock;

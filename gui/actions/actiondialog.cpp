@@ -70,7 +70,7 @@ void ActionDialog::offer(const Core::ActionPlan &now)
     update();
 }
 
-void ActionDialog::tellStopped(const QStringList &guests, const std::optional<ActionOffer> &start)
+void ActionDialog::showStopped(const QStringList &guests, const std::optional<ActionOffer> &start)
 {
     m_stopped = guests;
     m_startOffer = start;

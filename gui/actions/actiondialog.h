@@ -43,7 +43,7 @@ public:
     void complete(const Core::ActionPlan &plan) { ask(plan); }
     // It ended otherwise than wished: guests that ran when it began and stand still now, by name,
     // and what starts the first of them.
-    void tellStopped(const QStringList &guests, const std::optional<ActionOffer> &start);
+    void showStopped(const QStringList &guests, const std::optional<ActionOffer> &start);
     // From now on what this run tells; one that has ended is shown as it ended. It may go first.
     void follow(ActionRecord &record);
 

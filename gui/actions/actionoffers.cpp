@@ -114,7 +114,7 @@ ActionOffer moveOffer(int guest, const Core::NodeName &target, const ClusterView
     return offerOf(Core::Verb{VerbKind::Migrate, {}, target, guest, {}, {}}, view);
 }
 
-Core::Message haWishOf(const Core::GuestView &guest)
+Core::Message haRequestOf(const Core::GuestView &guest)
 {
     return Core::message(guest.highlyAvailable
                              ? QT_TRANSLATE_NOOP("Core", "Take guest %1 out of HA")

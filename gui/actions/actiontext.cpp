@@ -232,10 +232,10 @@ QString duration(StepState state, std::chrono::milliseconds elapsed, std::chrono
 
 Judged judged(const Core::Outcome &outcome)
 {
-    const bool asForetold = Core::isAsForetold(outcome.result).value_or(true);
+    const bool asPredicted = Core::isAsPredicted(outcome.result).value_or(true);
     switch (outcome.kind) {
     case Core::OutcomeKind::Done:
-        return {Text::tr("done"), asForetold ? Tone::Ok : Tone::Warning};
+        return {Text::tr("done"), asPredicted ? Tone::Ok : Tone::Warning};
     case Core::OutcomeKind::NotConfirmed:
         return {Text::tr("not confirmed"), Tone::Warning};
     case Core::OutcomeKind::Failed:

@@ -17,7 +17,7 @@ JournalNotice::JournalNotice(const Theme &theme, QWidget *parent)
 {
     setLayout(inRow({{m_notice, 1}, m_again, m_open, m_dismiss}, 8, {12, 12, 12, 0}));
     connect(m_again, &QPushButton::clicked, this, [this] {
-        if (const auto wish = newestWish())
+        if (const auto wish = newestRequest())
             emit planWanted(m_entries.last().cluster, *wish);
     });
     connect(m_open, &QPushButton::clicked, this, [this] {
@@ -43,7 +43,7 @@ void JournalNotice::dismiss()
     retranslate();
 }
 
-std::optional<Core::Verb> JournalNotice::newestWish() const
+std::optional<Core::Verb> JournalNotice::newestRequest() const
 {
     const std::optional<Core::Verb> wish
         = m_entries.isEmpty() ? std::nullopt : Core::wishFrom(m_entries.last().wish);
@@ -54,7 +54,7 @@ void JournalNotice::retranslate()
 {
     m_again->setText(tr("Plan it again…"));
     m_again->setToolTip(tr("Shows what is left to do; nothing is sent before it was confirmed"));
-    m_again->setVisible(newestWish().has_value());
+    m_again->setVisible(newestRequest().has_value());
     m_open->setText(tr("Read the journal"));
     m_dismiss->setText(tr("Understood"));
     setVisible(!m_entries.isEmpty());

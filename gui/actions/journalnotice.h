@@ -30,7 +30,7 @@ signals:
 
 private:
     void dismiss();
-    std::optional<Core::Verb> newestWish() const; // none: it cannot be planned by its verb
+    std::optional<Core::Verb> newestRequest() const; // none: it cannot be planned by its verb
 
     QList<Core::JournalEntry> m_entries;
     ActionNotice *m_notice;

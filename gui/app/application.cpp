@@ -102,7 +102,7 @@ void Application::start()
     m_window.show();
     if (!m_options.tour.isEmpty())
         startTour();
-    tellTroubles();
+    showStartupProblems();
     if (!m_options.ownWindow()) // a walk or a recording asks nobody
         m_updates.lookAtStart();
     openFirst();
@@ -134,7 +134,7 @@ void Application::openFirst()
     }
 }
 
-void Application::tellTroubles()
+void Application::showStartupProblems()
 {
     if (m_settings.trouble())
         m_notices.say(*m_settings.trouble());

@@ -30,7 +30,7 @@ private:
     void followSettings();
     void openFirst();
     void comeToFront();
-    void tellTroubles(); // of the settings, and of a program that died
+    void showStartupProblems(); // of the settings, and of a program that died
     void startTour();
     void walk();
     void endTour(); // there is nothing to walk

@@ -18,7 +18,7 @@ ConfActivation::ConfActivation(const Theme &theme, const OpenedConf &conf, QWidg
 Core::Planner ConfActivation::planner() const
 {
     const Core::ConfFiles &files = m_conf.files();
-    Core::ActivationWish wish;
+    Core::ActivationRequest wish;
     wish.text = m_conf.text();
     wish.openedSha256 = Core::sha256Of(files.opened());
     wish.running = files.local.value_or(files.opened());

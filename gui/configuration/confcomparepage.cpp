@@ -226,7 +226,7 @@ void ConfComparePage::take(const QStringList &titles, const Answer &answer)
     m_busy = false;
     m_lines->setRows(answer.rows, titles);
     m_meaning->setChanges(answer.changes.value_or(QList<Core::ConfChange>()));
-    tellSummary();
+    showSummary();
     emit compared();
 }
 
@@ -243,7 +243,7 @@ QString ConfComparePage::summary() const
 
 // ---- words
 
-void ConfComparePage::tellSummary()
+void ConfComparePage::showSummary()
 {
     if (!m_answered) {
         m_summary->setText(tr("Nothing to compare yet."));
@@ -281,6 +281,6 @@ void ConfComparePage::retranslate()
     m_modes->setTexts({tr("Side by side"), tr("One text"), tr("Meaning"), tr("Mine and theirs")});
     m_modes->setOffered(int(Mode::ThreeWays), m_concurrent.has_value());
     m_lines->setAccessibleName(tr("Differences by line"));
-    tellSummary();
+    showSummary();
 }
 } // namespace Gui

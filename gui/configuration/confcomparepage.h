@@ -76,7 +76,7 @@ private:
     void work(const QStringList &titles, const QList<QByteArray> &texts);
     void take(const QStringList &titles, const Answer &answer);
     void fail(const Core::Error &error);
-    void tellSummary();
+    void showSummary();
     void retranslate();
     const ConfSide *chosen(const QComboBox *box) const;
 

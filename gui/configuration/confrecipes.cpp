@@ -42,7 +42,7 @@ QStringList nodesOf(const ClusterConfig &config)
     return names;
 }
 
-struct BmcQuestions {
+struct BmcQueries {
     NodeName node;
     QLineEdit *address;
     QLineEdit *login;
@@ -51,19 +51,19 @@ struct BmcQuestions {
 
 void fenceByBmc(const Kitchen &kitchen)
 {
-    QList<BmcQuestions> asked;
+    QList<BmcQueries> asked;
     for (const ConfiguredNode &node : kitchen.config.nodes) {
         if (!node.methods.isEmpty())
             continue;
         const QString name = node.name.text();
-        asked << BmcQuestions{node.name,
-                              kitchen.dialog.addText(Said::tr("BMC of %1: address").arg(name)),
-                              kitchen.dialog.addText(Said::tr("login")),
-                              kitchen.dialog.addText(Said::tr("password"), {}, true)};
+        asked << BmcQueries{node.name,
+                            kitchen.dialog.addText(Said::tr("BMC of %1: address").arg(name)),
+                            kitchen.dialog.addText(Said::tr("login")),
+                            kitchen.dialog.addText(Said::tr("password"), {}, true)};
     }
     kitchen.dialog.setMake([asked, kitchen] {
         QList<BmcOfNode> bmcs;
-        for (const BmcQuestions &one : asked) {
+        for (const BmcQueries &one : asked) {
             if (!one.address->text().trimmed().isEmpty())
                 bmcs << BmcOfNode{one.node, one.address->text().trimmed(), one.login->text(),
                                   one.password->text()};

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/configuration/openedconf.h"
 
-#include "core/action/configuration/activationwish.h"
+#include "core/action/configuration/activationrequest.h"
 #include "core/action/configuration/nodeconffile.h"
 #include "core/base/whendone.h"
 #include "core/clusterconf/confreader.h"

@@ -65,7 +65,7 @@ void FailoverControl::startDrill(const QList<Core::Failure> &failures)
     const std::optional<Core::Verb> verb = Core::drillOf(failures);
     if (m_training) {
         const Core::FailureModel model(*m_view.snapshot, m_view.replication);
-        m_trial->begin(model.foretell(failures), *m_view.snapshot, m_source->now());
+        m_trial->begin(model.predict(failures), *m_view.snapshot, m_source->now());
         m_trialShown = true;
         updateOffers();
     }
@@ -91,7 +91,7 @@ std::optional<Fact> FailoverControl::lastDrill(const QList<Core::Failure> &failu
     return Fact{
         .value
         = tr("Last drill, %1: %2").arg(Words::moment(last->at), Core::rendered(last->result)),
-        .tone = last->asForetold ? Tone::Ok : Tone::Warning};
+        .tone = last->asPredicted ? Tone::Ok : Tone::Warning};
 }
 
 DrillStatus FailoverControl::drillStatus(const QList<Core::Failure> &failures) const
@@ -114,7 +114,7 @@ DrillStatus FailoverControl::trialStatus(const QList<Core::Failure> &failures) c
         return {
             .text
             = tr("A drill is running. Result expected at %1.").arg(Words::clock(drill->ends()))};
-    if (!drill || drill->foretold().failures != failures)
+    if (!drill || drill->prediction().failures != failures)
         return {DrillStatus::Offer::Trial};
     return {DrillStatus::Offer::Trial,
             tr("Last drill, %1: %2")
@@ -131,7 +131,7 @@ InspectorFacts FailoverControl::facts() const
     if (!m_topology.isWhatIf())
         return m_trial->facts();
     InspectorFacts facts = m_topology.whatIf().facts();
-    if (const std::optional<Fact> last = lastDrill(m_topology.whatIf().foretold().failures))
+    if (const std::optional<Fact> last = lastDrill(m_topology.whatIf().prediction().failures))
         facts.facts << *last;
     return facts;
 }

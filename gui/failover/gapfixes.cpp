@@ -271,7 +271,7 @@ private:
     }
 
     const Scenario &m_scenario;
-    const Core::Foretold &m_prediction;
+    const Core::Prediction &m_prediction;
     const QString &m_filter;
     const ClusterView &m_view;
     const Core::ClusterSnapshot &m_snapshot;

@@ -18,13 +18,13 @@ struct ImpactText {
     Q_DECLARE_TR_FUNCTIONS(Gui::GuestImpact)
 };
 
-bool losesNode(const Core::Foretold &prediction)
+bool losesNode(const Core::Prediction &prediction)
 {
     return includes(prediction, Core::FailureKind::Hang)
         || includes(prediction, Core::FailureKind::PowerLoss);
 }
 
-bool isQuorumUnknown(const Core::Foretold &prediction)
+bool isQuorumUnknown(const Core::Prediction &prediction)
 {
     return std::ranges::any_of(prediction.timeline, [](const Core::Consequence &step) {
         const bool countsVotes = step.rule == u"rule 2" || step.rule == u"rule 22";
@@ -70,7 +70,7 @@ GuestImpact restartImpact(const Core::GuestFate &guest)
     return GuestImpact::Restarts;
 }
 
-GuestImpact impactOfFate(const Core::Foretold &prediction, const Core::GuestFate &fate,
+GuestImpact impactOfFate(const Core::Prediction &prediction, const Core::GuestFate &fate,
                          const Core::GuestView &guest)
 {
     const bool offline = prediction.failures.contains(
@@ -104,12 +104,12 @@ GuestImpact impactOfFate(const Core::Foretold &prediction, const Core::GuestFate
 }
 } // namespace
 
-bool includes(const Core::Foretold &prediction, Core::FailureKind kind)
+bool includes(const Core::Prediction &prediction, Core::FailureKind kind)
 {
     return Core::firstWith(prediction.failures, &Core::Failure::kind, kind) != nullptr;
 }
 
-QList<GuestImpact> guestImpacts(const Core::Foretold &prediction, const ClusterView &view)
+QList<GuestImpact> guestImpacts(const Core::Prediction &prediction, const ClusterView &view)
 {
     QHash<int, GuestImpact> afterCut;
     if (includes(prediction, Core::FailureKind::ReplicationLink) && !losesNode(prediction)

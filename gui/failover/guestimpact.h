@@ -24,9 +24,9 @@ enum class GuestImpact : quint8 {
 };
 
 // One entry for each of prediction.guests. Pure; any thread.
-QList<GuestImpact> guestImpacts(const Core::Foretold &prediction, const ClusterView &view);
+QList<GuestImpact> guestImpacts(const Core::Prediction &prediction, const ClusterView &view);
 Tone impactTone(GuestImpact impact);
 QString impactText(GuestImpact impact, const std::optional<Core::TimeRange> &outage = {});
 QString rangeText(const Core::TimeRange &range); // "70–120 s"
-bool includes(const Core::Foretold &prediction, Core::FailureKind kind);
+bool includes(const Core::Prediction &prediction, Core::FailureKind kind);
 } // namespace Gui

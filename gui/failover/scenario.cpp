@@ -20,7 +20,7 @@ struct ScenarioText {
     Q_DECLARE_TR_FUNCTIONS(Gui::Scenario)
 };
 
-qsizetype displayOrder(const Core::Foretold &prediction)
+qsizetype displayOrder(const Core::Prediction &prediction)
 {
     using enum Core::FailureKind;
     constexpr std::array order{Hang,       PowerLoss, Network, ClusterLink, ReplicationLink,
@@ -30,10 +30,10 @@ qsizetype displayOrder(const Core::Foretold &prediction)
     return std::ranges::find(order, kind) - order.cbegin();
 }
 
-QList<Core::Foretold> singleFailures(const ClusterView &view)
+QList<Core::Prediction> singleFailures(const ClusterView &view)
 {
-    QList<Core::Foretold> all = view.health.failures;
-    all.removeIf([](const Core::Foretold &one) {
+    QList<Core::Prediction> all = view.health.failures;
+    all.removeIf([](const Core::Prediction &one) {
         // The model predicts the same for a crash and a power loss, so they share a row.
         const bool powerLoss = one.shared.isEmpty() && includes(one, Core::FailureKind::PowerLoss);
         return powerLoss || one.designRisk; // designRisks also says which ones are accepted
@@ -45,7 +45,7 @@ QList<Core::Foretold> singleFailures(const ClusterView &view)
 
 // A failure that stops no guest and can go unnoticed, followed by any other. Unlike
 // Core::hurtingPairs(), this keeps the pairs that are harmless or cannot be checked.
-QList<Core::Foretold> doubleFailures(const ClusterView &view)
+QList<Core::Prediction> doubleFailures(const ClusterView &view)
 {
     using enum Core::FailureKind;
     const Core::FailureModel model(*view.snapshot, view.replication);
@@ -57,13 +57,13 @@ QList<Core::Foretold> doubleFailures(const ClusterView &view)
         else if (failure.kind != PowerLoss && failure.kind != Network)
             latent << failure;
     }
-    QList<Core::Foretold> pairs;
+    QList<Core::Prediction> pairs;
     for (qsizetype i = 0; i < latent.size(); ++i) {
         for (const Core::Failure &second : nodes + latent.mid(i + 1))
-            pairs << model.foretell({latent[i], second});
+            pairs << model.predict({latent[i], second});
     }
     std::ranges::stable_sort(pairs, std::greater(),
-                             [](const Core::Foretold &pair) { return Core::rank(pair.state); });
+                             [](const Core::Prediction &pair) { return Core::rank(pair.state); });
     return pairs;
 }
 
@@ -154,7 +154,7 @@ bool Scenario::isSameFailure(const Scenario &other) const
 QList<Scenario> scenariosOf(const ClusterView &view, FailureDepth depth)
 {
     QList<Scenario> scenarios;
-    for (const Core::Foretold &prediction :
+    for (const Core::Prediction &prediction :
          depth == FailureDepth::Single ? singleFailures(view) : doubleFailures(view))
         scenarios << Scenario{prediction, guestImpacts(prediction, view)};
     return scenarios;
@@ -163,9 +163,9 @@ QList<Scenario> scenariosOf(const ClusterView &view, FailureDepth depth)
 void checkEvidenceAge(Scenario &scenario, const Core::AgeOf &age)
 {
     // The verdict checks ages only for a prediction that is otherwise good.
-    const Core::Foretold asIfGood{.failures = scenario.prediction.failures,
-                                  .state = Core::VerdictState::Ok,
-                                  .timeline = scenario.prediction.timeline};
+    const Core::Prediction asIfGood{.failures = scenario.prediction.failures,
+                                    .state = Core::VerdictState::Ok,
+                                    .timeline = scenario.prediction.timeline};
     const Core::Verdict verdict = Core::nextFailureVerdict({asIfGood}, age);
     scenario.staleEvidence.reset();
     if (verdict.state == Core::VerdictState::Unknown)

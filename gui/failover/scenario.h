@@ -10,7 +10,7 @@ enum class FailureDepth : quint8 { Single, Double };
 
 // A failure, or a pair of failures, with its predicted effects: a row of the failover matrix.
 struct Scenario {
-    Core::Foretold prediction;
+    Core::Prediction prediction;
     QList<GuestImpact> impacts; // one for each of prediction.guests
     std::optional<Core::EvidenceRef> staleEvidence = {}; // too old to prove a good outcome
 

@@ -7,9 +7,9 @@
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
 #include "gui/inspector/evidence.h"
-#include "gui/inspector/foretoldfacts.h"
 #include "gui/inspector/linkfacts.h"
 #include "gui/inspector/linkstatsfacts.h"
+#include "gui/inspector/predictionfacts.h"
 #include "gui/inspector/replicationfacts.h"
 
 #include <QCoreApplication>
@@ -353,7 +353,7 @@ InspectorFacts verdictFacts(const QString &id, const ClusterView &view, const Cl
     if (id == QStringLiteral("data"))
         return inspectVerdict(InspectorText::tr("Data"), view.health.data, source);
     return inspectVerdict(InspectorText::tr("Failover"), view.health.nextFailure, source,
-                          foretoldFacts(view));
+                          predictionFacts(view));
 }
 } // namespace
 

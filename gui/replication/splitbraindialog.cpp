@@ -108,7 +108,7 @@ void SplitBrainDialog::take()
 {
     const QList<Core::SplitBrain> before = std::exchange(m_splits, told());
     const RepairFollowUp::Items items = std::exchange(m_followUp, followUp());
-    tellProgress();
+    reportProgress();
     if (m_followUp != items && page() != Choice)
         return refill();
     if (m_splits == before || (page() == Choice && showChoices()))
@@ -131,7 +131,7 @@ bool SplitBrainDialog::showChoices()
     return fit;
 }
 
-void SplitBrainDialog::tellProgress()
+void SplitBrainDialog::reportProgress()
 {
     for (auto label = m_progress.cbegin(); label != m_progress.cend(); ++label)
         (*label)->setText(progressOf(label.key()));

@@ -56,7 +56,7 @@ private:
     void addRepair(QVBoxLayout &box, const Core::RepairRequest &request);
     void addFollowUp(QVBoxLayout &box);
     void showSaving(const SplitBrainCard &card);
-    void tellProgress();
+    void reportProgress();
     void keepChoices();
     void updateButtons();
     QString missing() const; // what the page still needs; empty: nothing

@@ -66,14 +66,14 @@ void UpdateDialog::retranslate()
     if (!m_outcome)
         m_notice->show(Tone::Neutral, tr("Asking %1…").arg(m_host), QString());
     else if (*m_outcome)
-        tellVersion(**m_outcome);
+        showVersion(**m_outcome);
     else
         m_notice->show(Tone::Unknown, tr("Whether there is a newer version is not known."),
                        Core::rendered(m_outcome->error().what, locale()));
     adjustSize();
 }
 
-void UpdateDialog::tellVersion(const Core::ReleaseNotice &offered)
+void UpdateDialog::showVersion(const Core::ReleaseNotice &offered)
 {
     const QString version = offered.version.toString();
     const QString own = QCoreApplication::applicationVersion();

@@ -28,7 +28,7 @@ public:
 
 private:
     void retranslate();
-    void tellVersion(const Core::ReleaseNotice &offered);
+    void showVersion(const Core::ReleaseNotice &offered);
 
     QString m_host;
     std::optional<Core::Expected<Core::ReleaseNotice>> m_outcome;

@@ -89,7 +89,7 @@ public:
         });
     }
 
-    void turn(const Core::Consequence &line, const Core::Foretold &foretold)
+    void turn(const Core::Consequence &line, const Core::Prediction &prediction)
     {
         switch (line.turn) {
         case Core::Turn::None:
@@ -103,7 +103,7 @@ public:
         case Core::Turn::Guests:
             break;
         }
-        for (const Core::GuestFate &guest : foretold.guests) {
+        for (const Core::GuestFate &guest : prediction.guests) {
             if (line.guests.contains(guest.id))
                 befall(guest);
         }
@@ -204,7 +204,7 @@ private:
 };
 } // namespace
 
-SimulatedTopology simulatedTopology(const Core::Foretold &foretold, qsizetype lines,
+SimulatedTopology simulatedTopology(const Core::Prediction &prediction, qsizetype lines,
                                     const ClusterView &view, const ClusterSource &source)
 {
     SimulatedTopology picture;
@@ -213,10 +213,10 @@ SimulatedTopology simulatedTopology(const Core::Foretold &foretold, qsizetype li
     for (const LinkFacts &link : allLinks(view))
         picture.links << withoutToday(link);
     Painter painter(picture);
-    for (const Core::Failure &failure : foretold.failures)
+    for (const Core::Failure &failure : prediction.failures)
         painter.fail(failure);
-    for (qsizetype i = 0; i < std::min(lines, foretold.timeline.size()); ++i)
-        painter.turn(foretold.timeline[i], foretold);
+    for (qsizetype i = 0; i < std::min(lines, prediction.timeline.size()); ++i)
+        painter.turn(prediction.timeline[i], prediction);
     return picture;
 }
 

@@ -13,7 +13,7 @@ struct SimulatedTopology {
     QList<LinkFacts> links;
 };
 // After the first `lines` of the prediction; 0: at the moment of the failure.
-SimulatedTopology simulatedTopology(const Core::Foretold &foretold, qsizetype lines,
+SimulatedTopology simulatedTopology(const Core::Prediction &prediction, qsizetype lines,
                                     const ClusterView &view, const ClusterSource &source);
 
 // The failure simulated by a click on the half of a link near `end`. None: it is not modelled.

@@ -7,7 +7,7 @@
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
 #include "gui/base/words.h"
-#include "gui/inspector/foretoldfacts.h"
+#include "gui/inspector/predictionfacts.h"
 #include "gui/topology/simulatedtopology.h"
 
 #include <QLabel>
@@ -118,7 +118,7 @@ void WhatIf::begin(const QMap<Core::NodeName, QPointF> &moved)
     m_seen = {};
     m_parts->begin();
     m_scene->setMoved(moved);
-    foretell();
+    predict();
     play();
 }
 
@@ -131,23 +131,23 @@ void WhatIf::end()
 void WhatIf::show(const ClusterView &view, const ClusterSource &source)
 {
     const bool news = view.snapshot != m_seen.snapshot;
-    const bool atEnd = m_step == m_foretold.timeline.size();
+    const bool atEnd = m_step == m_prediction.timeline.size();
     m_seen = view;
     m_source = &source;
     if (!news)
         return refresh();
     lookAtParts();
-    foretell();
-    const int last = int(m_foretold.timeline.size());
+    predict();
+    const int last = int(m_prediction.timeline.size());
     m_step = atEnd ? last : std::min(m_step, last);
     refresh();
 }
 
-void WhatIf::foretell()
+void WhatIf::predict()
 {
-    m_foretold = m_simulated.isEmpty() || !m_seen.snapshot
-        ? Core::Foretold()
-        : Core::FailureModel(*m_seen.snapshot, m_seen.replication).foretell(m_simulated);
+    m_prediction = m_simulated.isEmpty() || !m_seen.snapshot
+        ? Core::Prediction()
+        : Core::FailureModel(*m_seen.snapshot, m_seen.replication).predict(m_simulated);
 }
 
 void WhatIf::toggle(const Core::Failure &failure)
@@ -161,7 +161,7 @@ void WhatIf::toggle(const Core::Failure &failure)
 void WhatIf::simulate(const QList<Core::Failure> &failures)
 {
     m_simulated = failures;
-    foretell();
+    predict();
     play();
     emit touched();
 }
@@ -195,7 +195,7 @@ void WhatIf::takeParts(const Core::Part &touched)
     emit partsDrawn(told);
 }
 
-PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Foretold &loss) const
+PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Prediction &loss) const
 {
     PartFacts facts;
     facts.part = part;
@@ -226,8 +226,8 @@ void WhatIf::lookAtParts()
         all << factsOf(
             part,
             loss.isEmpty()
-                ? Core::Foretold()
-                : Core::FailureModel(*m_seen.snapshot, m_seen.replication).foretell(loss));
+                ? Core::Prediction()
+                : Core::FailureModel(*m_seen.snapshot, m_seen.replication).predict(loss));
     }
     PartFacts adds;
     adds.note = tr("Add a power supply or switch…");
@@ -239,14 +239,14 @@ void WhatIf::lookAtParts()
 void WhatIf::play()
 {
     const bool still = m_theme.reduceMotion();
-    setStep(still ? int(m_foretold.timeline.size()) : 0);
-    if (!still && !m_foretold.timeline.isEmpty())
+    setStep(still ? int(m_prediction.timeline.size()) : 0);
+    if (!still && !m_prediction.timeline.isEmpty())
         m_film.start();
 }
 
 void WhatIf::setStep(int step)
 {
-    const int last = int(m_foretold.timeline.size());
+    const int last = int(m_prediction.timeline.size());
     m_step = std::clamp(step, 0, last);
     if (m_step == last)
         m_film.stop();
@@ -256,7 +256,7 @@ void WhatIf::setStep(int step)
 void WhatIf::refresh()
 {
     const QSignalBlocker told(m_time);
-    const int last = int(m_foretold.timeline.size());
+    const int last = int(m_prediction.timeline.size());
     m_time->setRange(0, last);
     m_time->setValue(m_step);
     m_time->setEnabled(last > 0);
@@ -267,7 +267,7 @@ void WhatIf::refresh()
     m_line->setText(sentence());
     if (!m_source || !m_seen.snapshot)
         return;
-    const SimulatedTopology picture = simulatedTopology(m_foretold, m_step, m_seen, *m_source);
+    const SimulatedTopology picture = simulatedTopology(m_prediction, m_step, m_seen, *m_source);
     m_scene->show(picture.cards, picture.links);
 }
 
@@ -277,7 +277,7 @@ QString WhatIf::sentence() const
         return tr("Click a node, a BMC, a link or the quorum server to simulate its failure.");
     if (m_step == 0)
         return tr("Failure: %1").arg(Core::rendered(Core::sentenceOf(m_simulated)));
-    const Core::Consequence &line = m_foretold.timeline[m_step - 1];
+    const Core::Consequence &line = m_prediction.timeline[m_step - 1];
     const QString time = Core::rendered(Core::timeOf(line));
     const QString words = Core::rendered(Core::sentenceOf(line));
     return time.isEmpty() ? words : tr("After %1: %2").arg(time, words);
@@ -291,12 +291,12 @@ InspectorFacts WhatIf::facts() const
         facts.note = tr("Select a failure to see the predicted events.");
         return facts;
     }
-    facts.tone = toneOf(m_foretold.state);
+    facts.tone = toneOf(m_prediction.state);
     facts.badge = toneWord(facts.tone);
-    facts.note = outcomeLine(m_foretold);
-    facts.facts = timelineFacts(m_foretold);
+    facts.note = outcomeLine(m_prediction);
+    facts.facts = timelineFacts(m_prediction);
     for (int i = 0; i < facts.facts.size(); ++i)
-        facts.facts[i].tone = toneOf(m_foretold.timeline[i].state);
+        facts.facts[i].tone = toneOf(m_prediction.timeline[i].state);
     return facts;
 }
 
@@ -321,7 +321,7 @@ void WhatIf::fillFailures(QMenu &menu)
         return;
     for (const Core::SharedPart &one :
          Core::sharedParts(*m_seen.snapshot, Core::kindOf(*m_seen.snapshot))) {
-        const Core::Foretold loss{one.failures, {}, {}, {}, one.part.name};
+        const Core::Prediction loss{one.failures, {}, {}, {}, one.part.name};
         menu.addAction(menuText(Core::rendered(Core::sentenceOf(loss))), this,
                        [this, failures = one.failures] { simulate(failures); });
     }

@@ -34,7 +34,7 @@ public:
     void openPartsMenu(); // of power supplies and switches
     void setStep(int step); // the number of predicted events that have happened
     int step() const { return m_step; }
-    const Core::Foretold &foretold() const { return m_foretold; }
+    const Core::Prediction &prediction() const { return m_prediction; }
     InspectorFacts facts() const; // the whole timeline
     TopologyScene &scene() { return *m_scene; }
     SimulationView &view() { return *m_view; }
@@ -58,9 +58,9 @@ private:
     void connectParts();
     void takeParts(const Core::Part &touched); // applies the edit and simulates its loss
     void lookAtParts(); // predicts the loss of each part
-    PartFacts factsOf(const Core::Part &part, const Core::Foretold &loss) const;
+    PartFacts factsOf(const Core::Part &part, const Core::Prediction &loss) const;
     QList<Core::Failure> lossOf(const Core::Part &part) const;
-    void foretell();
+    void predict();
     void play();
     void refresh();
     QString sentence() const; // of the step
@@ -81,7 +81,7 @@ private:
     ClusterView m_seen;
     QPointer<const ClusterSource> m_source;
     QList<Core::Failure> m_simulated;
-    Core::Foretold m_foretold;
+    Core::Prediction m_prediction;
     int m_step = 0;
 };
 } // namespace Gui

@@ -156,7 +156,7 @@ void Tour::planWindow()
         WhatIf &whatIf = m_window.topology().whatIf();
         whatIf.scene().setCaching(false);
         whatIf.toggle({Core::FailureKind::Hang, node1});
-        whatIf.setStep(int(whatIf.foretold().timeline.size()));
+        whatIf.setStep(int(whatIf.prediction().timeline.size()));
     });
     addWindow(QStringLiteral("tree"), [this] {
         m_window.topology().setWhatIf(false);

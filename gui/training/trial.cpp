@@ -38,10 +38,10 @@ Events eventsOf(const Core::Failure &failure)
     return {};
 }
 
-QList<LabStep> stepsOf(const Core::Foretold &foretold, QStringList Events::*which)
+QList<LabStep> stepsOf(const Core::Prediction &prediction, QStringList Events::*which)
 {
     QList<LabStep> steps;
-    for (const Core::Failure &failure : foretold.failures) {
+    for (const Core::Failure &failure : prediction.failures) {
         const QStringList event = eventsOf(failure).*which;
         if (!event.isEmpty())
             steps << LabStep{event};
@@ -49,10 +49,10 @@ QList<LabStep> stepsOf(const Core::Foretold &foretold, QStringList Events::*whic
     return steps;
 }
 
-QString foretoldWords(const Core::DrillGuest &guest)
+QString predictionWords(const Core::DrillGuest &guest)
 {
     using Core::Fate;
-    switch (guest.foretold.fate) {
+    switch (guest.prediction.fate) {
     case Fate::GoesOn:
         return Trial::tr("Predicted: no outage");
     case Fate::Restarts:
@@ -84,11 +84,11 @@ QString seenWords(const Core::DrillGuest &guest, const Core::Drill &drill)
 }
 } // namespace
 
-void Trial::begin(const Core::Foretold &foretold, const Core::ClusterSnapshot &now,
+void Trial::begin(const Core::Prediction &prediction, const Core::ClusterSnapshot &now,
                   const QDateTime &at)
 {
-    m_drill.emplace(foretold, now, at);
-    emit stepsWanted(stepsOf(foretold, &Events::breaks));
+    m_drill.emplace(prediction, now, at);
+    emit stepsWanted(stepsOf(prediction, &Events::breaks));
 }
 
 void Trial::follow(const Core::ClusterSnapshot &snapshot, const QDateTime &at)
@@ -97,7 +97,7 @@ void Trial::follow(const Core::ClusterSnapshot &snapshot, const QDateTime &at)
         return;
     m_drill->record(snapshot, at);
     if (m_drill->isOver())
-        emit stepsWanted(stepsOf(m_drill->foretold(), &Events::repairs));
+        emit stepsWanted(stepsOf(m_drill->prediction(), &Events::repairs));
 }
 
 InspectorFacts Trial::facts() const
@@ -112,12 +112,12 @@ InspectorFacts Trial::facts() const
     facts.badge = !over                        ? tr("Running")
         : state == Core::VerdictState::Warning ? tr("Not as predicted")
                                                : tr("As predicted");
-    const QString what = Core::rendered(Core::sentenceOf(m_drill->foretold().failures));
+    const QString what = Core::rendered(Core::sentenceOf(m_drill->prediction().failures));
     facts.note = over ? tr("%1. The drill has ended.").arg(what)
                       : tr("%1. Result expected at %2.").arg(what, Words::clock(m_drill->ends()));
     for (const Core::DrillGuest &guest : m_drill->guests())
-        facts.facts << Fact{guest.foretold.name,
-                            Words::joined({foretoldWords(guest), seenWords(guest, *m_drill)}),
+        facts.facts << Fact{guest.prediction.name,
+                            Words::joined({predictionWords(guest), seenWords(guest, *m_drill)}),
                             over ? std::optional(toneOf(guest.state)) : std::nullopt};
     return facts;
 }

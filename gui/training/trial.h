@@ -19,7 +19,7 @@ class Trial : public QObject
     Q_OBJECT
 public:
     using QObject::QObject;
-    void begin(const Core::Foretold &foretold, const Core::ClusterSnapshot &now,
+    void begin(const Core::Prediction &prediction, const Core::ClusterSnapshot &now,
                const QDateTime &at);
     void follow(const Core::ClusterSnapshot &snapshot, const QDateTime &at);
     bool isKnown() const { return m_drill.has_value(); } // one has been started

@@ -207,7 +207,7 @@ QAction *ActionMenus::recipeOf(const Core::GuestView &guest, QObject *parent)
 {
     const bool readable = m_clusters.current()->source->confReader();
     return actionOf(
-        tr("%1…").arg(Core::rendered(haWishOf(guest))),
+        tr("%1…").arg(Core::rendered(haRequestOf(guest))),
         readable ? QString() : OpenClusters::whyRecorded(), parent,
         [this, id = guest.id, under = !guest.highlyAvailable] { emit recipeWanted(id, under); });
 }
@@ -297,7 +297,7 @@ QList<PaletteEntry> ActionMenus::paletteEntries(QObject *parent)
         entries << PaletteEntry{actionOf(offer, parent), namesInAllLanguages(offer.plan.title)};
     for (const Core::GuestView &guest :
          hasRecipes(cluster->view) ? cluster->view.guests : QList<Core::GuestView>())
-        entries << PaletteEntry{recipeOf(guest, parent), namesInAllLanguages(haWishOf(guest))};
+        entries << PaletteEntry{recipeOf(guest, parent), namesInAllLanguages(haRequestOf(guest))};
     for (const ToolOffer &offer : m_machines.allOffers())
         entries << PaletteEntry{actionOf(offer, parent), namesInAllLanguages(offer.title)};
     QStringList faults; // several links share a cable

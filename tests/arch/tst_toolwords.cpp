@@ -66,7 +66,7 @@ private slots:
         row("a comment", "gui/tables/x.h", "// as cman counts", true);
         row("a file beside a room", "core/stack/pve/x.cpp", "// unlike rgmanager", true);
         row("a room", "core/stack/pve3/x.cpp", "run(\"clusvcadm\");", false);
-        row("a source that is one", "core/stack/corosync/corosyncquestions.cpp", "// cman counts",
+        row("a source that is one", "core/stack/corosync/corosyncprobes.cpp", "// cman counts",
             false);
         row("a finding of before", "core/action/node/x.cpp", "block(\"votes.cman\");", false);
         row("more than that finding", "core/action/node/x.cpp", "\"votes.cman\" // cman", true);

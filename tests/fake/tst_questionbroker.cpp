@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/session/loginquestions.h"
+#include "core/session/loginprompts.h"
 #include "tests/fake/sshserver.h"
 #include "tests/testmain.h"
 #include "tests/unit/memorysecrets.h"
@@ -47,7 +47,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
     QString m_knownHosts;
     std::unique_ptr<MemorySecrets> m_secrets;
-    std::unique_ptr<LoginQuestions> m_broker;
+    std::unique_ptr<LoginPrompts> m_broker;
     std::vector<std::unique_ptr<SshSession>> m_sessions;
     QList<SecretQuestion> m_asked;
     QList<HostKeyQuestion> m_hostKeys;
@@ -64,10 +64,10 @@ void TstQuestionBroker::init()
     m_hostKeys.clear();
     m_answers.clear();
     m_secrets = std::make_unique<MemorySecrets>();
-    m_broker = std::make_unique<LoginQuestions>(*m_secrets);
-    connect(m_broker.get(), &LoginQuestions::hostKeyAsked, this,
+    m_broker = std::make_unique<LoginPrompts>(*m_secrets);
+    connect(m_broker.get(), &LoginPrompts::hostKeyAsked, this,
             [this](const HostKeyQuestion &question) { m_hostKeys << question; });
-    connect(m_broker.get(), &LoginQuestions::secretAsked, this,
+    connect(m_broker.get(), &LoginPrompts::secretAsked, this,
             [this](const SecretQuestion &question) {
                 m_asked << question;
                 if (!m_answers.isEmpty())
@@ -274,7 +274,7 @@ void TstQuestionBroker::whatTheFirstNodeWasToldServesItsCluster()
     m_broker->answerSecret(m_asked.first().id, QStringLiteral("right"), true);
     QTRY_COMPARE_WITH_TIMEOUT(first.state(), TransportState::Ready, deadline);
 
-    m_broker = std::make_unique<LoginQuestions>(*m_secrets);
+    m_broker = std::make_unique<LoginPrompts>(*m_secrets);
     const SshSession &later = connectTo(node, QStringLiteral("node1"));
     QTRY_COMPARE_WITH_TIMEOUT(later.state(), TransportState::Ready, deadline);
     QCOMPARE(m_asked.size(), 1);

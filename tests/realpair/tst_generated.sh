@@ -14,7 +14,7 @@ fi
 # shellcheck source=desk.sh
 source "${0%/*}/desk.sh"
 # shellcheck source=foretold.sh
-source "${0%/*}/foretold.sh"
+source "${0%/*}/predicted.sh"
 # shellcheck source=generated.sh
 source "${0%/*}/generated.sh"
 

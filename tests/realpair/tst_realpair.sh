@@ -14,7 +14,7 @@ fi
 # shellcheck source=desk.sh
 source "${0%/*}/desk.sh"
 # shellcheck source=foretold.sh
-source "${0%/*}/foretold.sh"
+source "${0%/*}/predicted.sh"
 corosync_says() { wait_for "$patience" like "$1" on n2 corosync-quorumtool -s; }
 
 behaviour "the cluster starts"

@@ -105,11 +105,11 @@ void judgeStaleRestart(DrbdDraft &draft)
                            "restart guest %1 on the old one without a word",
                            {numbersOf(restarted), kindOf(draft.snapshot).words().haManager}),
                "rule 13");
-    tellHowToKeepOff(draft.plan, draft.snapshot);
+    reportHowToKeepOff(draft.plan, draft.snapshot);
 }
 
 // drbd_sync_handshake of release 9 clears the bitmaps of two copies of the same generation.
-void tellForgotten(DrbdDraft &draft)
+void reportForgotten(DrbdDraft &draft)
 {
     const Bytes differs = outOfSync(draft.pair.volumes).value_or(Bytes());
     const bool connected = draft.pair.own.connection() == DrbdConnection::Connected;
@@ -148,7 +148,7 @@ void planDisconnect(DrbdDraft &draft)
                    Message::tr("The resync stops in the middle: the copy that is being written "
                                "stays Inconsistent, and useless"));
     judgeStaleRestart(draft);
-    tellForgotten(draft);
+    reportForgotten(draft);
     draft.askName(draft.name().text());
     draft.order(QT_TRANSLATE_NOOP("Core", "Disconnect on %1"), "disconnect",
                 seesStandAlone(draft.node(), draft.name()), draft.link());

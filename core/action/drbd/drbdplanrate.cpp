@@ -87,7 +87,7 @@ Rate asRate(const std::optional<Bytes> &bytes)
 }
 
 // What the rate would mean, before it is applied.
-void tellForecast(DrbdDraft &draft, Rate wished)
+void reportForecast(DrbdDraft &draft, Rate wished)
 {
     const DrbdSide &side = draft.pair.own;
     const DrbdPeer peer = side.state->peers.isEmpty() ? DrbdPeer() : side.state->peers.first();
@@ -139,7 +139,7 @@ void planOn(DrbdDraft &draft, const DrbdSide &side, bool risky)
         draft.add(dryAdjustStep(draft, side.node));
     draft.add(rateStep(draft, side, wanted));
     if (&side == &draft.pair.own && wanted)
-        tellForecast(draft, *wanted);
+        reportForecast(draft, *wanted);
 }
 } // namespace
 

@@ -36,7 +36,7 @@ void judgeManager(DrbdDraft &draft)
 }
 
 // From DRBD 9 on, unless auto-promote is off.
-void tellPromotion(DrbdDraft &draft)
+void reportPromotion(DrbdDraft &draft)
 {
     QString promotes = QStringLiteral("yes");
     draft.configured("options/auto-promote", "options/auto-promote", &promotes);
@@ -201,7 +201,7 @@ void judgeVictim(DrbdDraft &draft)
             "rule 8");
 }
 
-void tellSize(DrbdDraft &draft)
+void reportSize(DrbdDraft &draft)
 {
     for (const Machine &machine : draft.snapshot.machines) {
         for (const PhysicalVolume &volume :
@@ -246,7 +246,7 @@ void planPrimary(DrbdDraft &draft)
     if (draft.pair.own.role() == Role::Primary)
         draft.blockNothing(word(Role::Primary));
     judgeManager(draft);
-    tellPromotion(draft);
+    reportPromotion(draft);
     judgeOwnDisk(draft);
     if (!connectedNow(draft))
         judgeAlone(draft);
@@ -265,7 +265,7 @@ void planSecondary(DrbdDraft &draft)
     if (draft.pair.own.role() == Role::Secondary)
         draft.blockNothing(word(Role::Secondary));
     judgeManager(draft);
-    tellPromotion(draft);
+    reportPromotion(draft);
     judgeGuests(draft);
     judgeVolumes(draft);
     judgeDiscarding(draft);
@@ -278,7 +278,7 @@ void planInvalidate(DrbdDraft &draft)
     judgeVictim(draft);
     if (draft.pair.own.role() == Role::Primary)
         judgeGuests(draft);
-    tellSize(draft);
+    reportSize(draft);
     draft.askName(draft.node().text());
     draft.add(invalidateStep(draft));
     draft.add(syncStep(Message::tr("Follow the copying until both are the same"), draft.pair));

@@ -88,7 +88,7 @@ void judgeAlgorithm(DrbdDraft &draft)
                 {draft.name().text()}));
 }
 
-void tellLastRun(DrbdDraft &draft)
+void reportLastRun(DrbdDraft &draft)
 {
     const VerifyHistory last = verifyHistory(draft.snapshot, draft.name(), draft.pair.minor);
     if (!last.last)
@@ -129,8 +129,8 @@ Expected<void> awaitResult(Shell &shell, const ResourceName &resource, int minor
 }
 
 // DRBD 9 counts what it found in its status.
-Expected<void> tellDifference(Shell &shell, const ClusterSnapshot &seen, const NodeName &node,
-                              const ResourceName &resource)
+Expected<void> reportDifference(Shell &shell, const ClusterSnapshot &seen, const NodeName &node,
+                                const ResourceName &resource)
 {
     const std::optional<Bytes> differs = outOfSync(volumesOf(seen, node, resource));
     if (!differs)
@@ -171,7 +171,7 @@ Step resultStep(const DrbdDraft &draft)
          last = before.last ? before.last->ended : QDateTime(),
          counted = draft.isDrbd9()](Shell &shell) {
             return followVerify(shell, node, resource).and_then([&](const SnapshotPtr &seen) {
-                return counted ? tellDifference(shell, *seen, node, resource)
+                return counted ? reportDifference(shell, *seen, node, resource)
                                : awaitResult(shell, resource, minor, last);
             });
         });
@@ -271,7 +271,7 @@ void planVerify(DrbdDraft &draft)
 {
     judgeCopies(draft);
     judgeAlgorithm(draft);
-    tellLastRun(draft);
+    reportLastRun(draft);
     draft.noteSlowdown();
     draft.note("drbd.onlyreports",
                Message::tr("It only reports and repairs nothing, and it reads both disks whole: "
@@ -292,7 +292,7 @@ void planRepair(DrbdDraft &draft)
     judgeCopies(draft);
     judgeRepairRoles(draft);
     judgeDifference(draft);
-    tellLastRun(draft);
+    reportLastRun(draft);
     draft.askName(draft.node().text());
     draft.order(QT_TRANSLATE_NOOP("Core", "Disconnect on %1"), "disconnect",
                 seesStandAlone(draft.node(), draft.name()));

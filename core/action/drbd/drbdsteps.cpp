@@ -38,7 +38,7 @@ const SyncProgress *syncOf(const std::optional<DrbdResource> &side)
                                                                       : nullptr;
 }
 
-void tellSync(Shell &shell, const Sides &sides)
+void reportSync(Shell &shell, const Sides &sides)
 {
     const SyncProgress *sync = syncOf(sides.a) ? syncOf(sides.a) : syncOf(sides.b);
     if (sync)
@@ -74,7 +74,7 @@ Expected<void> followSync(Shell &shell, const ResourceName &resource, const Node
             shell.tell({Message::tr("Both copies are the same"), 1.0});
             return {};
         }
-        tellSync(shell, sides);
+        reportSync(shell, sides);
         if (!shell.sleepFor(1s))
             return seesWhole(a, resource)(*now).and_then(
                 [&] { return seesWhole(b, resource)(*now); });

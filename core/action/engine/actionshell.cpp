@@ -219,7 +219,7 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
     note(!dispatch->takeBack(), result.has_value());
     result = unlessStopped(std::move(result), m_stop);
     if (!result)
-        tellWhatRuns(on, *dispatch, result.error());
+        reportRunningCommand(on, *dispatch, result.error());
     QMetaObject::invokeMethod(
         &m_main, [lines] { lines->end(); }, Qt::QueuedConnection);
     if (m_told.ran)
@@ -229,7 +229,7 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
 }
 
 // A command that was given up is told to end there; one that does not is worth a word.
-void ActionShell::tellWhatRuns(const NodeName &on, Dispatch &dispatch, Error &error)
+void ActionShell::reportRunningCommand(const NodeName &on, Dispatch &dispatch, Error &error)
 {
     const bool givenUp = error.kind == ErrorKind::Timeout || error.kind == ErrorKind::Cancelled;
     if (givenUp && dispatch.awaitEnd(steady_clock::now() + endsWithin, m_told.closed) == false)

@@ -70,7 +70,7 @@ private:
     template <typename Tell> Expected<void> told(const BmcWay &of, Tell tell);
     Expected<void> maySend() const;
     void note(bool left, bool answered);
-    void tellWhatRuns(const NodeName &on, Dispatch &dispatch, Error &error);
+    void reportRunningCommand(const NodeName &on, Dispatch &dispatch, Error &error);
     SnapshotPtr picture(QFuture<SnapshotPtr> (*ask)(ActionReach &));
     Error giveUp();
 

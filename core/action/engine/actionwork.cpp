@@ -77,7 +77,7 @@ bool ActionWork::recalled(int step)
     return true;
 }
 
-void ActionWork::tellRun(int step, const CommandTrace &trace)
+void ActionWork::reportRun(int step, const CommandTrace &trace)
 {
     m_record.ran(step, trace);
     if (trace.result)
@@ -87,7 +87,7 @@ void ActionWork::tellRun(int step, const CommandTrace &trace)
     });
 }
 
-void ActionWork::tellProgress(int step, const StepProgress &progress)
+void ActionWork::reportProgress(int step, const StepProgress &progress)
 {
     if (progress.fraction == 1.0) {
         const std::lock_guard lock(m_summaryMutex);
@@ -327,8 +327,8 @@ ActionShell ActionWork::shellOf(int index, std::stop_token stop,
     return {m_main,
             m_reach,
             std::move(stop),
-            {[this, index](const CommandTrace &trace) { tellRun(index, trace); },
-             [this, index](const StepProgress &now) { tellProgress(index, now); },
+            {[this, index](const CommandTrace &trace) { reportRun(index, trace); },
+             [this, index](const StepProgress &now) { reportProgress(index, now); },
              [to = m_link, index](const QString &line) {
                  if (to && !to->outcome())
                      emit to->output(index, line);

@@ -33,8 +33,8 @@ private:
     Outcome approvedOutcome(const ActionPlan &plan);
     void note(const Finding &finding);
     bool recalled(int step); // noted the first time
-    void tellRun(int step, const CommandTrace &trace);
-    void tellProgress(int step, const StepProgress &progress);
+    void reportRun(int step, const CommandTrace &trace);
+    void reportProgress(int step, const StepProgress &progress);
     Message result(const ActionPlan &plan); // of one that is done
     std::optional<Error> refusal(const ActionPlan &now);
     Outcome runSteps(const ActionPlan &plan);

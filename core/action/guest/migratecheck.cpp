@@ -234,7 +234,7 @@ bool goesAlong(const GuestDisk &disk, const Storage *storage)
     return storage && !isShared(*storage) && !disk.volume.startsWith(QStringLiteral("iso/"));
 }
 
-void tellCopied(const Draft &draft, const QList<GuestDisk> &disks)
+void reportCopied(const Draft &draft, const QList<GuestDisk> &disks)
 {
     QStringList names;
     QList<EvidenceRef> evidence;
@@ -292,7 +292,7 @@ void checkDisks(const Draft &draft)
             checkElsewhere(draft, disk, storage);
         }
     }
-    tellCopied(draft, copied);
+    reportCopied(draft, copied);
     for (const GuestDisk &disk : files->kept) {
         if (disk.guest == draft.move.vmid && keepsItHere(draft, disk, *files))
             blockKept(draft, disk);

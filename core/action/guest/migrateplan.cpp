@@ -38,7 +38,7 @@ void checkPair(ActionPlan &plan, const NodeName &source, const NodeName &target,
 }
 
 // Beyond the point of no return there is no cancel, but most migrations can be called back.
-void tellRecall(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot)
+void reportRecall(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot)
 {
     const auto managed = [](const Move &move) { return move.manager != nullptr; };
     const QList<Argument> ends{moves.constFirst().target.text(), moves.constFirst().source.text(),
@@ -68,7 +68,7 @@ void addSteps(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot 
         note(plan, "migrate.between",
              Message::tr("A cancel between two guests keeps the next one where it is; those that "
                          "moved stay there"));
-    tellRecall(plan, moves, snapshot);
+    reportRecall(plan, moves, snapshot);
     plan.steps.push_back(roomStep(moves));
     for (const Move &move : moves)
         plan.steps.push_back(moveStep(move));

@@ -91,7 +91,7 @@ Expected<void> afterTrouble(Shell &shell, const Move &move, const CommandOutput 
         QString::fromUtf8(output.err)});
 }
 
-void tellTooLate(Shell &shell, const Move &move)
+void reportTooLate(Shell &shell, const Move &move)
 {
     shell.tell(
         {Message::tr("It was too late to call %1 back: it had gone through, and %1 runs on %2",
@@ -110,7 +110,7 @@ Expected<void> afterRecall(Shell &shell, const Move &move)
             Message::tr("%1 was called back: it runs on %2 and only there, and is not locked",
                         {move.name, move.source.text()}));
     if (awaitSoon(shell, seesMoved(move), 2s)) {
-        tellTooLate(shell, move);
+        reportTooLate(shell, move);
         return {};
     }
     return failure(ErrorKind::Timeout,
@@ -155,7 +155,7 @@ Expected<void> migrate(Shell &shell, const Move &move)
     if (summary)
         shell.tell(*summary);
     if (recalled)
-        tellTooLate(shell, move);
+        reportTooLate(shell, move);
     return {};
 }
 } // namespace

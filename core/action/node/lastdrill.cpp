@@ -16,7 +16,7 @@ std::optional<LastDrill> lastDrill(const QList<JournalEntry> &entries, const QSt
             || verb->node != drill.node)
             continue;
         for (const JournalLine &line : entry.lines) {
-            if (const std::optional<bool> came = isAsForetold(line.message))
+            if (const std::optional<bool> came = isAsPredicted(line.message))
                 return LastDrill{entry.at, line.message, *came};
         }
     }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/model/foretold.h"
+#include "core/model/prediction.h"
 #include "core/plan/plan.h"
 #include "core/store/journalentry.h"
 
@@ -11,7 +11,7 @@ namespace Core
 struct LastDrill {
     QDateTime at; // UTC, workstation's clock
     Message result; // what came beside what was foretold
-    bool asForetold = false;
+    bool asPredicted = false;
 };
 // The newest test of that kind and node that came to a result, whatever became of the node's
 // return; by the journal's entries, the newest first.

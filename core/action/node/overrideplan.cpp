@@ -79,7 +79,7 @@ ActionPlan planLowerVotes(const Verb &verb, const ClusterSnapshot &snapshot)
     if (plan.blocked())
         return plan;
     checkAlone(plan, snapshot.machines.value(verb.node), snapshot);
-    tellRecovery(plan, verb.node, snapshot);
+    reportRecovery(plan, verb.node, snapshot);
     for (const Machine &machine : snapshot.machines) {
         if (machine.kind != MachineKind::Node || machine.name == verb.node)
             continue;

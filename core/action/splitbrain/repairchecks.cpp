@@ -39,7 +39,7 @@ template <typename Guest> QString idsOf(const QList<Guest> &guests)
 void checkService(ActionPlan &plan, const Repair &repair, const SplitGuest &guest,
                   const ClusterSnapshot &snapshot)
 {
-    tellKilled(plan, snapshot);
+    reportKilled(plan, snapshot);
     const QString id = QString::number(guest.id);
     const HaStatus *ha = haView(snapshot);
     if (!ha || !ha->quorate || !ha->managerAnswers)

@@ -39,9 +39,9 @@ void checkFencing(ActionPlan &plan, const Machine &machine)
 }
 } // namespace
 
-void tellGuests(ActionPlan &plan, Severity severity, const char *id, const char *text,
-                const QList<GuestView> &guests, const NodeName &node, const char *rule,
-                const QList<EvidenceRef> &evidence)
+void addGuestFinding(ActionPlan &plan, Severity severity, const char *id, const char *text,
+                     const QList<GuestView> &guests, const NodeName &node, const char *rule,
+                     const QList<EvidenceRef> &evidence)
 {
     addFinding(plan, severity, id,
                message(text, {node.text(), namesOf(guests)}, int(guests.size())), rule, evidence);

@@ -23,9 +23,9 @@ Message managerUnseen(const NodeName &node, const ClusterSnapshot &snapshot); //
 // It is so by the word of the HA manager, which is waited for.
 Condition managerTells(const std::function<bool(const ClusterSnapshot &)> &isSo);
 // Of several guests: %1 of the marked text is the node, %2 their names.
-void tellGuests(ActionPlan &plan, Severity severity, const char *id, const char *text,
-                const QList<GuestView> &guests, const NodeName &node, const char *rule,
-                const QList<EvidenceRef> &evidence = {});
+void addGuestFinding(ActionPlan &plan, Severity severity, const char *id, const char *text,
+                     const QList<GuestView> &guests, const NodeName &node, const char *rule,
+                     const QList<EvidenceRef> &evidence = {});
 
 // Blocker unless the node is sound, and while any node is being fenced.
 void checkNode(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);

@@ -23,7 +23,7 @@ QStringList servicesOwnedBy(const NodeName &node, const ClusterSnapshot &snapsho
     return names;
 }
 
-bool tellLost(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+bool reportLostGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
 {
     QList<GuestView> lost = guestsOf(snapshot);
     lost.removeIf([&](const GuestView &guest) {
@@ -31,7 +31,7 @@ bool tellLost(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sna
     });
     if (lost.isEmpty())
         return false;
-    tellGuests(
+    addGuestFinding(
         plan, Severity::Warning, "guests.shutdown",
         QT_TRANSLATE_N_NOOP("Core", "%n guest(s) of %1 stop with it and start nowhere else: %2"),
         lost, node, "rule 20");

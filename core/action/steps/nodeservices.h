@@ -11,5 +11,5 @@ namespace Core
 bool isOwned(const HaService &service, const NodeName &node);
 QStringList servicesOwnedBy(const NodeName &node, const ClusterSnapshot &snapshot); // by name
 // Guests outside HA that run there and stop with the node: a warning, and then true.
-bool tellLost(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
+bool reportLostGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -126,8 +126,8 @@ struct Start {
 };
 
 // What speaks against a start from the copy of `here`, of all guests that found the same there.
-void tellFound(ActionPlan &plan, Found found, const QStringList &guests, const Start &start,
-               const ClusterSnapshot &snapshot)
+void reportFound(ActionPlan &plan, Found found, const QStringList &guests, const Start &start,
+                 const ClusterSnapshot &snapshot)
 {
     const QString names = guests.join(QStringLiteral(", "));
     const QString resource = start.view.name.text();
@@ -241,7 +241,7 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
                     && start.there.state && start.there.state->role == Role::Primary);
         }
         for (auto one = found.cbegin(); one != found.cend(); ++one)
-            tellFound(plan, one.key(), one.value(), start, snapshot);
+            reportFound(plan, one.key(), one.value(), start, snapshot);
         if (!unplaced.isEmpty() && inUse)
             addFinding(plan, Severity::Error, "copy.place",
                        Message::tr("%2 is in use on %3, and %4 lacks what is written to it. If %1 "
@@ -302,8 +302,8 @@ void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const Replic
         warnIf(peer, {returning});
 }
 
-void tellApart(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
-               const ClusterSnapshot &snapshot)
+void reportDisconnected(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
+                        const ClusterSnapshot &snapshot)
 {
     if (diedConnected(node, view, snapshot))
         return;
@@ -324,6 +324,6 @@ void tellApart(ActionPlan &plan, const NodeName &node, const ReplicationView &vi
                            words),
          rule, view.evidence);
     if (!restarted.isEmpty())
-        tellHowToKeepOff(plan, snapshot);
+        reportHowToKeepOff(plan, snapshot);
 }
 } // namespace Core

@@ -25,6 +25,6 @@ void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const Replic
 
 // `node` goes while the sides of the resource are apart: a warning that names its HA guests, which
 // would start again elsewhere. Nothing when it died with its copy connected.
-void tellApart(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
-               const ClusterSnapshot &snapshot);
+void reportDisconnected(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
+                        const ClusterSnapshot &snapshot);
 } // namespace Core

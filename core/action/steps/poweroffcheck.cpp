@@ -58,7 +58,7 @@ Step lowerVotesStep(const NodeName &node, bool hasPvecm)
         node, command, seesThat(isQuorate, Message::tr("%1 has no quorum yet", {node.text()})));
 }
 
-void tellRecovery(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+void reportRecovery(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
 {
     warn(plan, "rescue.recovers",
          kindOf(snapshot).fencesByBmc()

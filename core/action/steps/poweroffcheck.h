@@ -15,5 +15,5 @@ Step provenOffStep(const BmcWay &way);
 // does the same.
 Step lowerVotesStep(const NodeName &node, bool hasPvecm = true);
 // What a node does by itself once it has quorum again.
-void tellRecovery(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
+void reportRecovery(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -52,7 +52,7 @@ BmcWay bmcWayTo(const NodeName &node, const ClusterSnapshot &snapshot)
     return {node, good.isEmpty() ? askerOf(node, View::None, snapshot) : good};
 }
 
-void tellWay(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot)
+void reportBmcPath(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot)
 {
     const Observed<BmcState> own = snapshot.machines.value(way.of).bmc.value(Workstation());
     const Message why = own.error ? own.error->what : Message();

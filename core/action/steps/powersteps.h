@@ -13,7 +13,7 @@ namespace Core
 BmcWay bmcWayTo(const NodeName &node, const ClusterSnapshot &snapshot);
 // A warning when the BMC did not answer the last time on that way, and a note when the way goes
 // through a node.
-void tellWay(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot);
+void reportBmcPath(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot);
 
 // Twice, since a BMC that was just told may answer with what it knew before.
 Expected<void> readTwice(Shell &shell, const BmcWay &way, PowerState wanted);

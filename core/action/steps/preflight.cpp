@@ -134,7 +134,7 @@ void checkCopies(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
                 "rule 8", view.evidence);
             break;
         case Copy::Apart:
-            tellApart(plan, node, view, snapshot);
+            reportDisconnected(plan, node, view, snapshot);
             break;
         case Copy::NotKnown:
             addFinding(plan, severity, "copy.unknown",
@@ -155,14 +155,14 @@ bool isRecovered(const GuestView &guest)
         && guest.service->state != ServiceState::Failed;
 }
 
-void tellStopping(ActionPlan &plan, const char *id, const char *text, const NodeName &node,
-                  const QList<GuestView> &guests)
+void reportStopping(ActionPlan &plan, const char *id, const char *text, const NodeName &node,
+                    const QList<GuestView> &guests)
 {
     QList<EvidenceRef> evidence;
     for (const GuestView &guest : guests)
         evidence += guest.evidence;
     if (!guests.isEmpty())
-        tellGuests(plan, Severity::Warning, id, text, guests, node, "rule 20", evidence);
+        addGuestFinding(plan, Severity::Warning, id, text, guests, node, "rule 20", evidence);
 }
 } // namespace
 
@@ -183,13 +183,14 @@ void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
     expectRestart(plan, recovered, survivor);
     expectSideEffects(plan, survivor, snapshot);
     expectLoss(plan, lost);
-    tellStopping(plan, "guests.lost",
-                 QT_TRANSLATE_N_NOOP(
-                     "Core", "%n guest(s) of %1 are down at once and start nowhere else: %2"),
-                 node, lost);
-    tellStopping(plan, "guests.stop",
-                 QT_TRANSLATE_N_NOOP(
-                     "Core", "%n HA guest(s) of %1 are down at once and start again elsewhere: %2"),
-                 node, recovered);
+    reportStopping(plan, "guests.lost",
+                   QT_TRANSLATE_N_NOOP(
+                       "Core", "%n guest(s) of %1 are down at once and start nowhere else: %2"),
+                   node, lost);
+    reportStopping(
+        plan, "guests.stop",
+        QT_TRANSLATE_N_NOOP("Core",
+                            "%n HA guest(s) of %1 are down at once and start again elsewhere: %2"),
+        node, recovered);
 }
 } // namespace Core

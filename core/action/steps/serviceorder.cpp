@@ -40,12 +40,12 @@ Step orderStep(Message title, const NodeName &on, const HaTool &tool, const Comm
     return step;
 }
 
-void tellKilled(ActionPlan &plan, const ClusterSnapshot &snapshot)
+void reportKilled(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
     noteOnce(plan, "service.killed", kindOf(snapshot).hardStop());
 }
 
-void tellHowToKeepOff(ActionPlan &plan, const ClusterSnapshot &snapshot)
+void reportHowToKeepOff(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
     noteOnce(plan, "services.disable",
              {VerdictState::Ok, kindOf(snapshot).howToKeepOff(), QStringLiteral("rule 13"), {}});

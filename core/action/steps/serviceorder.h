@@ -13,7 +13,7 @@ Step orderStep(Message title, const NodeName &on, const HaTool &tool, const Comm
                Condition condition);
 
 // A guest that is stopped by it and does not react is killed in the end: a note, once a plan.
-void tellKilled(ActionPlan &plan, const ClusterSnapshot &snapshot);
+void reportKilled(ActionPlan &plan, const ClusterSnapshot &snapshot);
 // How a guest is kept from being started, and for how long: a note, once a plan.
-void tellHowToKeepOff(ActionPlan &plan, const ClusterSnapshot &snapshot);
+void reportHowToKeepOff(ActionPlan &plan, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -252,7 +252,7 @@ Message activationTitle(const CorosyncDraft &draft)
 }
 } // namespace
 
-ActionPlan planCorosyncActivation(const ActivationWish &wish, const ClusterSnapshot &snapshot)
+ActionPlan planCorosyncActivation(const ActivationRequest &wish, const ClusterSnapshot &snapshot)
 {
     const Verb verb{VerbKind::ActivateConfig};
     LintContext facts = lintFacts(snapshot);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/configuration/activationwish.h"
+#include "core/action/configuration/activationrequest.h"
 
 namespace Core
 {
@@ -10,5 +10,5 @@ namespace Core
 // and lets corosync read it again; with Pacemaker each node has a file of its own, and all are
 // written before one of them lets all read theirs. Tested by corosync itself first: a file that it
 // refuses is found at the next start otherwise. Pure; any thread.
-ActionPlan planCorosyncActivation(const ActivationWish &wish, const ClusterSnapshot &snapshot);
+ActionPlan planCorosyncActivation(const ActivationRequest &wish, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/configuration/activationwish.h"
+#include "core/action/configuration/activationrequest.h"
 #include "core/action/steps/plandraft.h"
 #include "core/clusterconf/corosyncmeaning.h"
 #include "core/model/clusterkind.h"
@@ -11,7 +11,7 @@
 namespace Core
 {
 struct CorosyncDraft : PlanDraft {
-    const ActivationWish &wish;
+    const ActivationRequest &wish;
     const LintContext facts;
     const CorosyncText conf{QString::fromUtf8(wish.text)};
     const CorosyncText running{QString::fromUtf8(wish.running)};

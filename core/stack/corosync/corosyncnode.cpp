@@ -28,7 +28,7 @@ struct NodeOrder : NodeDraft {
 void checkBmc(NodeOrder &order)
 {
     if (!order.snapshot.machines.value(order.node()).bmc.isEmpty())
-        return tellWay(order.plan, order.way, order.snapshot);
+        return reportBmcPath(order.plan, order.way, order.snapshot);
     order.tell(Severity::Blocker, "power.nobmc",
                QT_TRANSLATE_NOOP("Core",
                                  "No BMC of %1 is known: write its login and address into the list "
@@ -171,11 +171,11 @@ void checkLeaving(NodeOrder &order)
     else
         checkVotes(order.plan, order.node(), order.snapshot);
     checkCopies(order.plan, order.node(), order.snapshot, Severity::Blocker);
-    tellLost(order.plan, order.node(), order.snapshot);
+    reportLostGuests(order.plan, order.node(), order.snapshot);
 }
 
 // What the cluster's manager does with its guests.
-void tellManaged(NodeOrder &order)
+void reportManaged(NodeOrder &order)
 {
     QList<GuestView> managed = guestsOn(order.node(), order.snapshot);
     QList<GuestView> stranded;
@@ -210,7 +210,7 @@ void planFromWithin(NodeOrder &order)
     if (order.managedGuests)
         afterwards = order.managedGuests(order.plan, order.verb, order.snapshot);
     else
-        tellManaged(order);
+        reportManaged(order);
     const bool reboots = order.verb.kind == VerbKind::RebootNode;
     if (!reboots)
         checkBmc(order); // nothing else tells that it is off

@@ -95,7 +95,7 @@ QList<Finding> CorosyncStack::findings(const ClusterSnapshot &snapshot) const
     return findings;
 }
 
-ActionPlan CorosyncStack::planActivation(const ActivationWish &wish,
+ActionPlan CorosyncStack::planActivation(const ActivationRequest &wish,
                                          const ClusterSnapshot &snapshot) const
 {
     return planCorosyncActivation(wish, snapshot);

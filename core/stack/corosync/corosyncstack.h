@@ -15,7 +15,7 @@ public:
     // A third vote that a node does not get, a link that is cut while another one carries the
     // cluster, a file that is not what runs.
     QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
-    ActionPlan planActivation(const ActivationWish &wish,
+    ActionPlan planActivation(const ActivationRequest &wish,
                               const ClusterSnapshot &snapshot) const override;
 
 protected:

@@ -24,7 +24,7 @@ std::optional<bool> isArmed(const ClusterSnapshot &snapshot)
     return ha && ha->managerAnswers ? std::optional(!ha->disarmed) : std::nullopt;
 }
 
-void tellDisarmed(ActionPlan &plan)
+void blockWhileDisarmed(ActionPlan &plan)
 {
     block(plan, "service.disarmed",
           Message::tr("HA is disarmed and moves nothing: arm the HA of the cluster first"),

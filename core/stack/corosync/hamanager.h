@@ -23,5 +23,6 @@ void checkArrival(ActionPlan &plan, const QList<GuestView> &guests, const NodeNa
 ActionPlan planArmed(const Verb &verb, const ClusterSnapshot &snapshot, const char *missing);
 Condition seesArmed(bool wanted);
 std::optional<bool> isArmed(const ClusterSnapshot &snapshot); // none: no manager tells
-void tellDisarmed(ActionPlan &plan); // a blocker: the manager would take the order and do nothing
+void blockWhileDisarmed(
+    ActionPlan &plan); // a blocker: the manager would take the order and do nothing
 } // namespace Core

@@ -346,7 +346,7 @@ ActionPlan planResource(const Verb &verb, const ClusterSnapshot &snapshot)
             block(plan, "guest.none",
                   Message::tr("Pacemaker has no resource, group or clone of that name"));
         else
-            tellNoPacemaker(plan);
+            blockWithoutPacemaker(plan);
         return plan;
     }
     ResourceDraft draft{{verb,
@@ -362,7 +362,7 @@ ActionPlan planResource(const Verb &verb, const ClusterSnapshot &snapshot)
     const bool needsManager
         = verb.kind != VerbKind::ThawService && verb.kind != VerbKind::RecoverService;
     if (!isArmed(snapshot).value_or(true))
-        tellDisarmed(draft.plan);
+        blockWhileDisarmed(draft.plan);
     else if (needsManager && draft.any(isUnmanaged))
         draft.block("service.frozen",
                     Message::tr("%1 is not managed: Pacemaker leaves it alone", {name}), "P22");

@@ -78,12 +78,12 @@ void planEmptied(NodeDraft &draft)
     expectRestart(draft.plan, moving, peer);
     draft.expect(NodeChange::StopsServing);
     if (!told)
-        tellNoPacemaker(draft.plan);
+        blockWithoutPacemaker(draft.plan);
     else if (told->standby)
         draft.block("node.maintenance",
                     Message::tr("%1 is already in standby", {draft.node().text()}));
     else if (!isArmed(draft.snapshot).value_or(true))
-        tellDisarmed(draft.plan);
+        blockWhileDisarmed(draft.plan);
     draft.warn("node.alone",
                Message::tr("Until it ends, %1 must not fail: nothing starts on %2",
                            {peer.text(), draft.node().text()}),
@@ -107,7 +107,7 @@ void planUsedAgain(NodeDraft &draft)
     draft.askOneClick();
     draft.expect(NodeChange::ServesAgain);
     if (!told)
-        return tellNoPacemaker(draft.plan);
+        return blockWithoutPacemaker(draft.plan);
     const NodeName by = pacemakerNode(draft.snapshot);
     const QList<Argument> name{draft.node().text()};
     const QStringList deleted{QStringLiteral("--node"), draft.node().text(),
@@ -139,7 +139,7 @@ ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
     const NodeName by = pacemakerNode(snapshot);
     const PacemakerStatus *told = pacemakerOn(by, snapshot);
     if (!told)
-        tellNoPacemaker(plan);
+        blockWithoutPacemaker(plan);
     else if (arms)
         checkAbsentNodes(plan, *told, snapshot);
     plan.changes.othersUnpredicted = arms; // it catches up with what changed meanwhile

@@ -4,13 +4,13 @@
 
 #include "core/model/firstof.h"
 #include "core/model/takeover.h"
-#include "core/stack/corosync/corosyncquestions.h"
+#include "core/stack/corosync/corosyncprobes.h"
 #include "core/stack/corosync/corosyncstack.h"
 #include "core/stack/pacemaker/pacemakerfencing.h"
 #include "core/stack/pacemaker/pacemakerfindings.h"
 #include "core/stack/pacemaker/pacemakerplacement.h"
 #include "core/stack/pacemaker/pacemakerplan.h"
-#include "core/stack/pacemaker/pacemakerquestions.h"
+#include "core/stack/pacemaker/pacemakerprobes.h"
 #include "core/stack/pacemaker/pacemakerservice.h"
 
 namespace Core
@@ -101,14 +101,14 @@ public:
     QList<Provider> providers() const override
     {
         return withCorosync(
-            {QStringLiteral("pacemaker"), {QStringLiteral("crm_mon")}, {}, {}, pacemakerQuestions});
+            {QStringLiteral("pacemaker"), {QStringLiteral("crm_mon")}, {}, {}, pacemakerProbes});
     }
     // Also corosync alone: what is missing on it is Pacemaker.
     bool runsWith(const QStringList &providers) const override
     {
         return providers.contains(u"pacemaker") || providers.contains(u"corosync");
     }
-    QByteArrayList peerQuestions() const override;
+    QByteArrayList peerQueries() const override;
     Expected<Peers> peersIn(const QByteArrayList &answers) const override;
     PlanOfVerb planOf(VerbKind verb) const override { return planOnPacemaker(verb); }
 };
@@ -284,7 +284,7 @@ Message PacemakerStack::keepsDrbdRole(const NodeName &node, const ClusterSnapsho
     return {};
 }
 
-QByteArrayList PacemakerStack::peerQuestions() const
+QByteArrayList PacemakerStack::peerQueries() const
 {
     return {confQuestion, "timeout 5 crm_node -l 2>/dev/null"};
 }

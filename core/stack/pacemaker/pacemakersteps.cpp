@@ -17,7 +17,7 @@ NodeName pacemakerNode(const ClusterSnapshot &snapshot, const NodeName &but)
     return {};
 }
 
-void tellNoPacemaker(ActionPlan &plan)
+void blockWithoutPacemaker(ActionPlan &plan)
 {
     block(plan, "service.manager", Message::tr("No node with quorum tells that Pacemaker works"),
           "rule 1");

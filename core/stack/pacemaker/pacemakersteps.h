@@ -11,7 +11,7 @@ namespace Core
 NodeName pacemakerNode(const ClusterSnapshot &snapshot, const NodeName &but = {});
 // What Pacemaker says of it; none: nobody tells, or it is unknown there.
 std::optional<PacemakerNode> nodeTold(const NodeName &node, const ClusterSnapshot &snapshot);
-void tellNoPacemaker(ActionPlan &plan); // a blocker
+void blockWithoutPacemaker(ActionPlan &plan); // a blocker
 Step pacemakerStep(const NodeName &on, Message title, const QString &program,
                    const QStringList &words, Condition condition, std::chrono::seconds takes);
 inline constexpr std::chrono::seconds pacemakerTakes{600}; // to stop and start what a node runs

@@ -199,7 +199,7 @@ ActionPlan planManaged(const Verb &verb, const ClusterSnapshot &snapshot)
     if (draft.plan.blocked())
         return draft.plan;
     if (draft.by.isEmpty())
-        tellNoHaManager(draft.plan);
+        blockWithoutHaManager(draft.plan);
     else if (!draft.guest.service)
         draft.block("service.none", Message::tr("%1 is not under HA", {draft.name()}), "P22");
     else if (draft.guest.service->frozen)

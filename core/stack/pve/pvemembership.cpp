@@ -114,7 +114,7 @@ ActionPlan planMembership(const Verb &verb, const ClusterSnapshot &snapshot)
         return draft.plan;
     const PveHaStatus *status = freshFact(snapshot, by, &Machine::pveHa);
     if (!status)
-        tellNoHaManager(draft.plan);
+        blockWithoutHaManager(draft.plan);
     else if (!checkArmed(draft.plan, snapshot))
         (joins ? planJoining : planLeaving)(draft, by, *status);
     return draft.made();

@@ -287,7 +287,7 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
     const NodeName by = haManagerNode(snapshot);
     const PveHaStatus *status = freshFact(snapshot, by, &Machine::pveHa);
     if (!status)
-        tellNoHaManager(plan);
+        blockWithoutHaManager(plan);
     else if (!haNodeOf(verb.node, snapshot))
         block(plan, "node.untold",
               Message::tr("The HA manager does not tell of %1: it knows a node from the first "

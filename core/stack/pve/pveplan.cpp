@@ -87,7 +87,7 @@ ActionPlan planHaSwitched(const Verb &verb, const ClusterSnapshot &snapshot)
                           "No node resets itself then, and no guest is started elsewhere, until HA "
                           "is armed again. Proxmox VE before pve-ha-manager 5.1.3 refuses it"));
     if (by.isEmpty())
-        tellNoHaManager(plan);
+        blockWithoutHaManager(plan);
     const HaGoal goal = goalOfSwitch(plan, arms, snapshot);
     if (plan.blocked())
         return plan;

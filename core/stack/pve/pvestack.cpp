@@ -4,12 +4,12 @@
 
 #include "core/model/takeover.h"
 #include "core/parse/proxmoxve.h"
-#include "core/stack/corosync/corosyncquestions.h"
+#include "core/stack/corosync/corosyncprobes.h"
 #include "core/stack/corosync/corosyncstack.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/pveplan.h"
-#include "core/stack/pve/pvequestions.h"
+#include "core/stack/pve/pveprobes.h"
 
 namespace Core
 {
@@ -132,13 +132,13 @@ public:
     QList<Provider> providers() const override
     {
         return withCorosync(
-            {QStringLiteral("proxmoxve"), {QStringLiteral("ha-manager")}, {}, {}, pveQuestions});
+            {QStringLiteral("proxmoxve"), {QStringLiteral("ha-manager")}, {}, {}, pveProbes});
     }
     bool runsWith(const QStringList &providers) const override
     {
         return providers.contains(u"proxmoxve");
     }
-    QByteArrayList peerQuestions() const override;
+    QByteArrayList peerQueries() const override;
     Expected<Peers> peersIn(const QByteArrayList &answers) const override;
     PlanOfVerb planOf(VerbKind verb) const override { return planOnPve(verb); }
 };
@@ -245,7 +245,7 @@ bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snap
     return isInHaMaintenance(node, snapshot);
 }
 
-QByteArrayList PveStack::peerQuestions() const
+QByteArrayList PveStack::peerQueries() const
 {
     return {R"sh([ ! -f "$R/etc/pve/.members" ] || { )sh" + QByteArray(confQuestion) + "; }",
             pveMembersQuestion};

@@ -22,7 +22,7 @@ NodeName haManagerNode(const ClusterSnapshot &snapshot)
     return {};
 }
 
-void tellNoHaManager(ActionPlan &plan)
+void blockWithoutHaManager(ActionPlan &plan)
 {
     block(plan, "service.manager",
           Message::tr("The HA manager is not active. It needs quorum and a running pve-ha-crm"),
@@ -34,7 +34,7 @@ bool checkArmed(ActionPlan &plan, const ClusterSnapshot &snapshot)
     const PveHaStatus *status = currentHaStatus(snapshot);
     const bool isDisarmed = status && (status->disarmed || status->disarming);
     if (isDisarmed)
-        tellDisarmed(plan);
+        blockWhileDisarmed(plan);
     return isDisarmed;
 }
 

@@ -12,7 +12,7 @@ namespace Core
 // Where the HA manager is told: it reads an order wherever it was written, on any node with quorum.
 // Empty: no node tells that it works.
 NodeName haManagerNode(const ClusterSnapshot &snapshot);
-void tellNoHaManager(ActionPlan &plan); // a blocker
+void blockWithoutHaManager(ActionPlan &plan); // a blocker
 // Blockers: the manager would drop the command, or no daemon would carry it out. True: blocked.
 bool checkArmed(ActionPlan &plan, const ClusterSnapshot &snapshot);
 bool checkLrm(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);

@@ -16,7 +16,7 @@ namespace Core
 namespace
 {
 struct ConfDraft : PlanDraft {
-    const ActivationWish &wish;
+    const ActivationRequest &wish;
     NodeName node = {}; // where it is written
     QList<NodeName> members = {}; // that answer now
 };
@@ -123,7 +123,7 @@ quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnap
     return read->version.value_or(0);
 }
 
-ActionPlan planClusterConf(const ActivationWish &wish, const ClusterSnapshot &snapshot)
+ActionPlan planClusterConf(const ActivationRequest &wish, const ClusterSnapshot &snapshot)
 {
     const Verb verb{VerbKind::ActivateConfig};
     ConfDraft draft{{verb, snapshot, planFor(verb, snapshot)}, wish};

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/configuration/activationwish.h"
+#include "core/action/configuration/activationrequest.h"
 
 // For the planner of activations alone.
 namespace Core
 {
 struct ActivationTarget {
-    const ActivationWish &wish;
+    const ActivationRequest &wish;
     NodeName node; // where it is written
     QList<NodeName> members; // that answer now
     quint32 version = 0;

@@ -34,7 +34,7 @@ void takeGuest(BothDraft &draft, const GuestView &guest)
     if (!managed && guest.hosts.isEmpty())
         return;
     if (managed && !guest.hosts.isEmpty())
-        tellKilled(draft.plan, draft.snapshot);
+        reportKilled(draft.plan, draft.snapshot);
     const VerbKind kind = managed ? VerbKind::DisableService : VerbKind::ShutdownGuest;
     const ActionPlan stopping
         = (managed ? planService : planGuest)(Verb{kind, {}, {}, guest.id}, draft.snapshot);
@@ -120,7 +120,7 @@ void checkDown(BothDraft &draft)
     checkVotes(draft.plan, draft.first(), draft.snapshot);
     // The last one to stop must be able to start alone.
     checkCopies(draft.plan, draft.first(), draft.snapshot, Severity::Blocker);
-    tellWay(draft.plan, bmcWayTo(draft.first(), draft.snapshot), draft.snapshot);
+    reportBmcPath(draft.plan, bmcWayTo(draft.first(), draft.snapshot), draft.snapshot);
     if (!bmcWayTo(draft.other, draft.snapshot).through.isEmpty())
         draft.warn("power.unseen",
                    Message::tr("This computer does not get through to the BMC of %1: that it went "
@@ -145,7 +145,7 @@ void planStopBoth(BothDraft &draft)
                                            "the start, remember that %2 stops last"),
                        {namesOf(stopping), draft.other.text()}, int(stopping.size())),
                "rule 4");
-    tellForgotten(draft.plan, draft.snapshot);
+    reportForgotten(draft.plan, draft.snapshot);
     expectStop(draft.plan, stopping, StoppedUntil::ClusterStarts);
     if (draft.plan.blocked())
         return;
@@ -205,7 +205,7 @@ void planColdStart(BothDraft &draft)
         Message::tr("The node that stopped last has the newest data and is switched on first; the "
                     "other follows at once, or it would be fenced while it boots"),
         "rule 4");
-    tellForgotten(draft.plan, draft.snapshot);
+    reportForgotten(draft.plan, draft.snapshot);
     draft.askName(draft.first().text());
     draft.add(powerStep(draft.first(), PowerState::On));
     draft.add(powerStep(draft.other, PowerState::On));

@@ -37,9 +37,9 @@ void checkWhole(ActionPlan &plan, const ClusterSnapshot &snapshot)
     }
 }
 
-void checkForetold(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot)
+void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const Foretold told = foretoldOf(verb, snapshot);
+    const Prediction told = predictionOf(verb, snapshot);
     const Consequence *cause = causeOf(told);
     if (told.state != VerdictState::Ok && cause)
         block(plan, "drill.foretold",
@@ -59,10 +59,10 @@ void checkWay(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapsh
                           {way.of.text()}),
               "rule 9", {view.evidence});
     else
-        tellWay(plan, way, snapshot);
+        reportBmcPath(plan, way, snapshot);
 }
 
-void tellCut(ActionPlan &plan, const Expected<NetworkCut> &cut)
+void reportCut(ActionPlan &plan, const Expected<NetworkCut> &cut)
 {
     if (!cut)
         return addFinding(plan, Severity::Blocker, "drill.network", cut.error().what);
@@ -91,11 +91,11 @@ ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot)
     }
     checkVotes(plan, verb.node, snapshot);
     checkWhole(plan, snapshot);
-    checkForetold(plan, verb, snapshot);
+    checkPrediction(plan, verb, snapshot);
     checkWay(plan, way, snapshot);
     const Expected<NetworkCut> cut = networkCutOf(verb.node, snapshot);
     if (network)
-        tellCut(plan, cut);
+        reportCut(plan, cut);
     checkGuests(plan, verb.node, snapshot);
     expectFailoverOutage(plan, verb.node, snapshot);
     if (plan.blocked())

@@ -27,8 +27,8 @@ constexpr auto between = 200ms; // of what the console sees anyway
 constexpr auto guestBoots = 2min; // at most, before nobody waits for its answer
 
 // What the steps know of each other.
-struct Test : DrillWish {
-    explicit Test(const DrillWish &wish) : DrillWish(wish) { }
+struct Test : DrillRequest {
+    explicit Test(const DrillRequest &wish) : DrillRequest(wish) { }
     bool isOfNetwork() const { return verb.kind == VerbKind::DrillNetworkLoss; }
     NetworkTimer timer;
     std::unique_ptr<GuestCalls> calls;
@@ -67,7 +67,7 @@ Condition isStillSafe(const TestPtr &test)
         const ActionPlan again = planDrill(test->verb, now);
         if (again.blocked())
             return failure(ErrorKind::Refused, again.findings.constFirst().text);
-        test->drill.emplace(foretoldOf(test->verb, now), now, SystemClock().now());
+        test->drill.emplace(predictionOf(test->verb, now), now, SystemClock().now());
         return {};
     };
 }
@@ -143,7 +143,7 @@ Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
     const RunningGuests *running = freshFact(now, test.survivor, &Machine::running);
     if (!running)
         return unseen(Message::tr("%1 does not tell what runs on it", {test.survivor.text()}));
-    for (const GuestFate &guest : test.drill->foretold().guests) {
+    for (const GuestFate &guest : test.drill->prediction().guests) {
         if (guest.to == test.survivor && !running->ids.contains(guest.id))
             return unseen(
                 Message::tr("Guest %1 does not run on %2 yet", {guest.name, test.survivor.text()}));
@@ -155,7 +155,7 @@ Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
 bool isSilent(const Test &test)
 {
     const HeardOutages heard = test.calls->heard();
-    return std::ranges::any_of(test.drill->foretold().guests, [&](const GuestFate &guest) {
+    return std::ranges::any_of(test.drill->prediction().guests, [&](const GuestFate &guest) {
         const std::optional<GuestOutage> outage = heard.value(guest.id);
         return guest.to == test.survivor && outage && !outage->until.isValid();
     });
@@ -184,7 +184,7 @@ Expected<void> followFailover(Shell &shell, Test &test)
     }
 }
 
-void tellResult(Shell &shell, const Test &test)
+void reportResult(Shell &shell, const Test &test)
 {
     shell.tell({resultOf(*test.drill), 1.0});
 }
@@ -199,14 +199,14 @@ Step failoverStep(const TestPtr &test)
                          test->drill->hear(test->calls->heard());
                          test->drill->end();
                          test->calls.reset();
-                         tellResult(shell, *test);
+                         reportResult(shell, *test);
                          return seen;
                      });
 }
 
 // What else went wrong matters less than this. A node that lost its network has its power still,
 // unless its fencing took it.
-Expected<void> tellStaysOff(const Test &test, const Expected<void> &isOn)
+Expected<void> reportStaysOff(const Test &test, const Expected<void> &isOn)
 {
     if (isOn)
         return isOn;
@@ -234,10 +234,10 @@ Step wayBackStep(const TestPtr &test)
         const Expected<PowerState> power = shell.power(test->way);
         if (power && *power == PowerState::On)
             return {};
-        return tellStaysOff(*test, shell.setPower(test->way, PowerState::On));
+        return reportStaysOff(*test, shell.setPower(test->way, PowerState::On));
     };
     step.verify = [test, isOn = step.verify](Shell &shell) {
-        return test->cut ? tellStaysOff(*test, isOn(shell)) : Expected<void>();
+        return test->cut ? reportStaysOff(*test, isOn(shell)) : Expected<void>();
     };
     return step;
 }
@@ -247,21 +247,21 @@ Step lastStep(const TestPtr &test)
     Step step = copiesStep(test->verb.node, test->survivor);
     step.verify = [test, areTogether = step.verify](Shell &shell) {
         const Expected<void> seen = areTogether(shell);
-        tellResult(shell, *test);
+        reportResult(shell, *test);
         return seen;
     };
     return step;
 }
 } // namespace
 
-Foretold foretoldOf(const Verb &drill, const ClusterSnapshot &snapshot)
+Prediction predictionOf(const Verb &drill, const ClusterSnapshot &snapshot)
 {
     const FailureKind kind
         = drill.kind == VerbKind::DrillNetworkLoss ? FailureKind::Network : FailureKind::PowerLoss;
-    return FailureModel(snapshot, replicationOf(snapshot)).foretell({{kind, drill.node}});
+    return FailureModel(snapshot, replicationOf(snapshot)).predict({{kind, drill.node}});
 }
 
-std::vector<Step> drillSteps(const DrillWish &wish)
+std::vector<Step> drillSteps(const DrillRequest &wish)
 {
     const auto test = std::make_shared<Test>(wish);
     std::vector<Step> steps{callStep(test)};

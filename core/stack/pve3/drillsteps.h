@@ -3,20 +3,20 @@
 #pragma once
 
 #include "core/action/node/drillnetwork.h"
-#include "core/model/foretold.h"
+#include "core/model/prediction.h"
 
 namespace Core
 {
-struct DrillWish {
+struct DrillRequest {
     Verb verb;
     BmcWay way; // by which its power is cut, and comes back
     NodeName survivor;
     Member victim; // as the survivor lists it before
     NetworkCut network; // where that is what is lost
 };
-Foretold foretoldOf(const Verb &drill, const ClusterSnapshot &snapshot);
+Prediction predictionOf(const Verb &drill, const ClusterSnapshot &snapshot);
 
 // The cut, the failover, the way back, the node's return; what came beside what was foretold is the
 // last word.
-std::vector<Step> drillSteps(const DrillWish &wish);
+std::vector<Step> drillSteps(const DrillRequest &wish);
 } // namespace Core

@@ -43,7 +43,7 @@ void checkRestarts(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
 {
     checkStartsOn(plan, guests, stays, snapshot);
     if (firstWith(plan.findings, &Finding::id, QStringLiteral("copy.older")))
-        tellHowToKeepOff(plan, snapshot);
+        reportHowToKeepOff(plan, snapshot);
 }
 
 // Of what may start, or not.
@@ -71,8 +71,8 @@ bool lacksRgmanager(const NodeName &node, const ClusterSnapshot &snapshot)
     return starts && hasHaManager(node, snapshot) != true;
 }
 
-bool tellStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
-               const ClusterSnapshot &snapshot)
+bool reportStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
+                 const ClusterSnapshot &snapshot)
 {
     const QList<GuestView> stopping = guestsThat(
         [&](const GuestView &guest) { return guest.service && isOwned(*guest.service, node); },
@@ -80,33 +80,34 @@ bool tellStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
     if (stopping.isEmpty())
         return false;
     if (hasHaManager(stays, snapshot) != true) {
-        tellGuests(plan, Severity::Warning, "services.stop",
-                   QT_TRANSLATE_N_NOOP("Core",
-                                       "%n HA guest(s) of %1 stop and start nowhere, as rgmanager "
-                                       "is not seen running on another node: %2"),
-                   stopping, node, "rule 11");
-        tellKilled(plan, snapshot);
+        addGuestFinding(
+            plan, Severity::Warning, "services.stop",
+            QT_TRANSLATE_N_NOOP("Core",
+                                "%n HA guest(s) of %1 stop and start nowhere, as rgmanager "
+                                "is not seen running on another node: %2"),
+            stopping, node, "rule 11");
+        reportKilled(plan, snapshot);
         expectStop(plan, stopping, StoppedUntil::NodeReturns);
         return true;
     }
-    tellGuests(plan, Severity::Warning, "services.move",
-               QT_TRANSLATE_N_NOOP("Core",
-                                   "%n HA guest(s) stop and start again on %1, an outage: %2. "
-                                   "Emptying the node first has none"),
-               stopping, stays, "rule 11");
+    addGuestFinding(plan, Severity::Warning, "services.move",
+                    QT_TRANSLATE_N_NOOP("Core",
+                                        "%n HA guest(s) stop and start again on %1, an outage: %2. "
+                                        "Emptying the node first has none"),
+                    stopping, stays, "rule 11");
     expectRestart(plan, stopping, stays);
-    tellRestart(plan, snapshot);
+    reportRestart(plan, snapshot);
     checkRestarts(plan, stopping, stays, snapshot);
     return true;
 }
 
-void tellRestart(ActionPlan &plan, const ClusterSnapshot &snapshot)
+void reportRestart(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
     expectOutage(plan, shutdown + boot);
-    tellKilled(plan, snapshot);
+    reportKilled(plan, snapshot);
 }
 
-void tellStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
 {
     // rgmanager runs nowhere: its memory of who was disabled is gone.
     const HaStatus *ha = haView(snapshot);
@@ -119,9 +120,9 @@ void tellStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
         },
         snapshot);
     if (!starting.isEmpty())
-        tellGuests(plan, Severity::Note, "services.start",
-                   QT_TRANSLATE_N_NOOP("Core", "%n HA guest(s) may start on %1 then: %2"), starting,
-                   node, "rule 11");
+        addGuestFinding(plan, Severity::Note, "services.start",
+                        QT_TRANSLATE_N_NOOP("Core", "%n HA guest(s) may start on %1 then: %2"),
+                        starting, node, "rule 11");
     warnOfCopies(plan, starting, node, snapshot);
     expectAnything(plan, starting);
     const QList<GuestView> ended = guestsThat(
@@ -133,7 +134,7 @@ void tellStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
     if (ended.isEmpty())
         return;
     expectStop(plan, ended);
-    tellGuests(
+    addGuestFinding(
         plan, Severity::Warning, "services.ended",
         QT_TRANSLATE_N_NOOP(
             "Core",
@@ -141,7 +142,7 @@ void tellStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
         ended, node, "rule 11");
 }
 
-void tellForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot)
+void reportForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
     const QList<GuestView> disabled = guestsThat(
         [&](const GuestView &guest) {

@@ -13,13 +13,13 @@ bool isWithoutServices(const ClusterSnapshot &snapshot);
 bool lacksRgmanager(const NodeName &node, const ClusterSnapshot &snapshot);
 
 // HA guests that stop with rgmanager and start on `stays`, or nowhere: a warning, and then true.
-bool tellStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
-               const ClusterSnapshot &snapshot);
+bool reportStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
+                 const ClusterSnapshot &snapshot);
 // Shut down in order, and started again.
-void tellRestart(ActionPlan &plan, const ClusterSnapshot &snapshot);
+void reportRestart(ActionPlan &plan, const ClusterSnapshot &snapshot);
 // HA guests that nobody runs and that a starting rgmanager starts: a note; and those whose process
 // it ends because another node has the service: a warning.
-void tellStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
+void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 // The last rgmanager ends, and with it what it knows of who was disabled: the next one starts them.
-void tellForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot);
+void reportForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -125,8 +125,8 @@ void planDisable(ServiceDraft &draft)
                            "the cluster has lost its quorum and got it back",
                            {draft.name()}),
                "rule 13");
-    tellKilled(draft.plan, draft.snapshot);
-    tellHowToKeepOff(draft.plan, draft.snapshot);
+    reportKilled(draft.plan, draft.snapshot);
+    reportHowToKeepOff(draft.plan, draft.snapshot);
     draft.askNumber();
     draft.add(disableStep(draft));
 }
@@ -149,7 +149,7 @@ void planRelocate(ServiceDraft &draft)
         Message::tr("%1 is shut down here and started there: an outage. A live migration has none",
                     {draft.name()}),
         "rule 11");
-    tellRestart(draft.plan, draft.snapshot);
+    reportRestart(draft.plan, draft.snapshot);
     draft.askNumber();
     expectRestart(draft.plan, {draft.guest}, target);
     checkStart(draft, target);
@@ -167,7 +167,7 @@ void planRestart(ServiceDraft &draft)
         draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2: only what is started is restarted"));
     draft.warn("service.outage",
                Message::tr("%1 is shut down and started again: an outage", {draft.name()}));
-    tellRestart(draft.plan, draft.snapshot);
+    reportRestart(draft.plan, draft.snapshot);
     draft.askNumber();
     expectRestart(draft.plan, {draft.guest}, draft.owner());
     draft.add(

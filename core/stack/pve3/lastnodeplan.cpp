@@ -60,10 +60,10 @@ void addDown(NodeDraft &draft)
 
 void planLastDown(NodeDraft &draft)
 {
-    tellStops(draft.plan, draft.node(), {}, draft.snapshot);
-    tellLost(draft.plan, draft.node(), draft.snapshot);
+    reportStops(draft.plan, draft.node(), {}, draft.snapshot);
+    reportLostGuests(draft.plan, draft.node(), draft.snapshot);
     if (draft.verb.kind == VerbKind::RebootNode) {
-        tellRecovery(draft.plan, draft.node(), draft.snapshot);
+        reportRecovery(draft.plan, draft.node(), draft.snapshot);
     } else {
         if (!draft.snapshot.machines.value(draft.node()).bmc.value(Workstation()).known())
             draft.warn("power.unseen",
@@ -100,9 +100,9 @@ void planLastUp(NodeDraft &draft)
         = seesInDomain(draft.node(), draft.node(), true)(draft.snapshot).has_value();
     draft.expect(NodeChange::Joins);
     checkQuorum(draft);
-    tellRecovery(draft.plan, draft.node(), draft.snapshot);
+    reportRecovery(draft.plan, draft.node(), draft.snapshot);
     if (whole) // and on which copy
-        tellStarts(draft.plan, draft.node(), draft.snapshot);
+        reportStarts(draft.plan, draft.node(), draft.snapshot);
     if (runsCman(draft) && inDomain && !(whole && lacksRgmanager(draft.node(), draft.snapshot)))
         draft.block(
             "node.member",

@@ -114,7 +114,7 @@ void dropRepeated(ActionPlan &plan)
 }
 
 // What else must not fail meanwhile.
-void tellMargin(ServicesDraft &draft)
+void reportMargin(ServicesDraft &draft)
 {
     const auto votes = votesLeft(draft.stays, {draft.node(), true}, draft.snapshot);
     if (votes && votes->left < votes->needed)
@@ -142,7 +142,7 @@ void planMaintenance(ServicesDraft &draft)
             "Until its maintenance ends %1 protects no guest, and those of %2 have nowhere to go",
             {draft.node().text(), draft.stays.text()}),
         "rule 6");
-    tellMargin(draft);
+    reportMargin(draft);
     addLeaving(draft, true);
 }
 
@@ -151,7 +151,7 @@ void planEndMaintenance(ServicesDraft &draft)
 {
     draft.expect(NodeChange::Joins);
     checkBoth(draft);
-    tellStarts(draft.plan, draft.node(), draft.snapshot);
+    reportStarts(draft.plan, draft.node(), draft.snapshot);
     draft.askOneClick();
     if (draft.isMember() && draft.inDomain() && !draft.lacksGroups())
         draft.block("node.member",
@@ -180,7 +180,7 @@ void planStopRgmanager(ServicesDraft &draft)
     if (!hasHaManager(draft.node(), draft.snapshot).value_or(draft.isMember()))
         draft.find(Severity::Blocker, "rgmanager.stopped",
                    managerUnseen(draft.node(), draft.snapshot), "rule 11");
-    if (tellStops(draft.plan, draft.node(), draft.stays, draft.snapshot))
+    if (reportStops(draft.plan, draft.node(), draft.stays, draft.snapshot))
         draft.askName(draft.node().text());
     else
         draft.askOneClick();
@@ -198,7 +198,7 @@ void planStartRgmanager(ServicesDraft &draft)
         draft.block("rgmanager.unwanted",
                     Message::tr("cluster.conf has no <rm>, and without one rgmanager does not "
                                 "start: put a guest under HA first"));
-    tellStarts(draft.plan, draft.node(), draft.snapshot);
+    reportStarts(draft.plan, draft.node(), draft.snapshot);
     draft.askOneClick();
     draft.add(startRgmanagerStep(draft.node()));
 }
@@ -207,7 +207,7 @@ void planStopCman(ServicesDraft &draft)
 {
     checkLeaving(draft);
     checkIsMember(draft);
-    tellStops(draft.plan, draft.node(), draft.stays, draft.snapshot);
+    reportStops(draft.plan, draft.node(), draft.stays, draft.snapshot);
     draft.askName(draft.node().text());
     addLeaving(draft, false);
 }
@@ -234,10 +234,10 @@ void planDown(ServicesDraft &draft)
     const bool reboots = draft.verb.kind == VerbKind::RebootNode;
     checkLeaving(draft);
     checkCopies(draft.plan, draft.node(), draft.snapshot, Severity::Blocker);
-    tellStops(draft.plan, draft.node(), draft.stays, draft.snapshot);
-    tellLost(draft.plan, draft.node(), draft.snapshot);
+    reportStops(draft.plan, draft.node(), draft.stays, draft.snapshot);
+    reportLostGuests(draft.plan, draft.node(), draft.snapshot);
     if (!reboots)
-        tellWay(draft.plan, draft.way, draft.snapshot);
+        reportBmcPath(draft.plan, draft.way, draft.snapshot);
     addLeaving(draft, false);
     draft.add(reboots ? rebootStep(draft.node()) : haltStep(draft.way));
     if (reboots)

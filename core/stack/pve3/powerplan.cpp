@@ -206,7 +206,7 @@ ActionPlan planPower(const Verb &verb, const ClusterSnapshot &snapshot)
     NodeDraft draft{{verb, snapshot, nodePlan(verb, snapshot, row.title)}};
     if (draft.plan.blocked())
         return draft.plan;
-    tellWay(draft.plan, draft.way, snapshot);
+    reportBmcPath(draft.plan, draft.way, snapshot);
     row.plan(draft);
     return draft.made();
 }

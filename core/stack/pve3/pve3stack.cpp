@@ -11,7 +11,7 @@
 #include "core/stack/pve3/activateplan.h"
 #include "core/stack/pve3/clusvcadm.h"
 #include "core/stack/pve3/pve3plan.h"
-#include "core/stack/pve3/pve3questions.h"
+#include "core/stack/pve3/pve3probes.h"
 #include "core/stack/pve3/rescueplan.h"
 
 namespace Core
@@ -161,15 +161,15 @@ public:
     {
         return providers.contains(u"cman");
     }
-    QByteArrayList peerQuestions() const override;
+    QByteArrayList peerQueries() const override;
     Expected<Peers> peersIn(const QByteArrayList &answers) const override;
     PlanOfVerb planOf(VerbKind verb) const override { return planOnPve3(verb); }
-    ActionPlan planActivation(const ActivationWish &wish,
+    ActionPlan planActivation(const ActivationRequest &wish,
                               const ClusterSnapshot &snapshot) const override
     {
         return planClusterConf(wish, snapshot);
     }
-    Planner rescue(const ActivationWish &wish, const ClusterSnapshot &snapshot) const override;
+    Planner rescue(const ActivationRequest &wish, const ClusterSnapshot &snapshot) const override;
 };
 } // namespace
 
@@ -292,7 +292,7 @@ GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
     return is(Fate::Restarts, "");
 }
 
-QByteArrayList Pve3Stack::peerQuestions() const
+QByteArrayList Pve3Stack::peerQueries() const
 {
     return {R"sh(f=$R/etc/pve/cluster.conf; [ ! -f "$f" ] || cat "$f")sh", pveMembersQuestion,
             "timeout 10 iscsiadm -m session 2>/dev/null"};
@@ -314,10 +314,10 @@ Expected<Peers> Pve3Stack::peersIn(const QByteArrayList &answers) const
     });
 }
 
-Planner Pve3Stack::rescue(const ActivationWish &wish, const ClusterSnapshot &snapshot) const
+Planner Pve3Stack::rescue(const ActivationRequest &wish, const ClusterSnapshot &snapshot) const
 {
     const std::optional<RescueWay> way = rescueFor(snapshot);
-    const RescueWish rescue{rescueNode(snapshot), wish.text, wish.rootPrefixes};
+    const RescueRequest rescue{rescueNode(snapshot), wish.text, wish.rootPrefixes};
     if (!way)
         return {};
     return [way, rescue](const ClusterSnapshot &now) { return planRescue(*way, rescue, now); };

@@ -59,7 +59,7 @@ void checkPeersOff(ActionPlan &plan, const RescueTarget &target, const ClusterSn
                           {machine.name.text()}),
               "rule 5");
     }
-    tellRecovery(plan, target.wish.node, snapshot);
+    reportRecovery(plan, target.wish.node, snapshot);
 }
 
 void checkLocalMode(ActionPlan &plan, const RescueTarget &target, const ClusterSnapshot &snapshot)
@@ -88,7 +88,7 @@ void checkLocalMode(ActionPlan &plan, const RescueTarget &target, const ClusterS
          rule);
 }
 
-RescueTarget targetOf(const RescueWish &wish, const ClusterSnapshot &snapshot)
+RescueTarget targetOf(const RescueRequest &wish, const ClusterSnapshot &snapshot)
 {
     RescueTarget target{wish, {}, {}, {}, 0, false};
     for (const Machine &machine : snapshot.machines) {
@@ -128,7 +128,7 @@ std::optional<RescueWay> rescueFor(const ClusterSnapshot &snapshot)
     return cmanOf(snapshot.machines.value(node)) ? RescueWay::PeersOff : RescueWay::LocalMode;
 }
 
-ActionPlan planRescue(RescueWay way, const RescueWish &wish, const ClusterSnapshot &snapshot)
+ActionPlan planRescue(RescueWay way, const RescueRequest &wish, const ClusterSnapshot &snapshot)
 {
     RescueTarget target = targetOf(wish, snapshot);
     ActionPlan plan = planFor(Verb{VerbKind::ActivateConfig}, snapshot);

@@ -18,7 +18,7 @@ enum class RescueWay : quint8 {
     LocalMode,
 };
 
-struct RescueWish {
+struct RescueRequest {
     NodeName node; // where it is done
     QByteArray text; // the whole file, its version above every one that is known
     QHash<NodeName, QString> rootPrefixes; // of the profile's nodes; absent: none
@@ -26,7 +26,7 @@ struct RescueWish {
 
 // Refused while any node has quorum: then the normal way works, and is safer. Refused too while
 // what a way needs is not proven; who is not proven off is not off. Pure; any thread.
-ActionPlan planRescue(RescueWay way, const RescueWish &wish, const ClusterSnapshot &snapshot);
+ActionPlan planRescue(RescueWay way, const RescueRequest &wish, const ClusterSnapshot &snapshot);
 // The way that this picture calls for, to be offered when an activation is refused for want of
 // quorum; none: some node has quorum, or nobody answers.
 std::optional<RescueWay> rescueFor(const ClusterSnapshot &snapshot);

@@ -143,7 +143,7 @@ std::vector<Step> peersOffSteps(const RescueTarget &target)
     for (const NodeName &node : target.off)
         steps.push_back(provenOffStep(node));
     steps.push_back(lowerVotesStep(target.wish.node));
-    ActivationWish wish;
+    ActivationRequest wish;
     wish.text = target.wish.text;
     wish.openedSha256 = target.openedSha256;
     wish.rootPrefixes = target.wish.rootPrefixes;

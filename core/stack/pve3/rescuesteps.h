@@ -8,7 +8,7 @@
 namespace Core
 {
 struct RescueTarget {
-    RescueWish wish;
+    RescueRequest wish;
     QList<NodeName> reached; // nodes that answer, the wish's own first
     QList<NodeName> off; // the others
     QByteArray openedSha256; // of /etc/pve/cluster.conf on the wish's node

@@ -508,7 +508,7 @@ void TstConfPanel::aGuestsMenuOpensItsRecipe()
     emit desk.window.inspector().menuWanted(menu);
     QAction *wish = nullptr;
     for (QAction *action : menu.actions()) {
-        if (action->text() == rendered(haWishOf(guest)) + u'…')
+        if (action->text() == rendered(haRequestOf(guest)) + u'…')
             wish = action;
     }
     QVERIFY(wish && wish->isEnabled());

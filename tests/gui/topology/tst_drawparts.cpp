@@ -111,7 +111,7 @@ private slots:
         desk.choose(u"Add a power supply"_s)->trigger();
         QVERIFY(desk.item(supplyA));
         desk.drag(desk.titleOf(node1), desk.titleOf(supplyA));
-        QCOMPARE(desk.whatIf().foretold().failures,
+        QCOMPARE(desk.whatIf().prediction().failures,
                  (QList<Failure>{{FailureKind::PowerLoss, node1}, {FailureKind::Bmc, node1}}));
         QCOMPARE(desk.item(supplyA)->facts().tone, Tone::Warning);
         QCOMPARE(desk.item(supplyA)->facts().hangers[0].text, u"node1 and its BMC"_s);
@@ -210,16 +210,16 @@ private slots:
         desk.choose(u"Add a power supply"_s)->trigger();
         desk.choose(supplyA, u"quorum"_s)->trigger();
         const QList<Failure> loss{{FailureKind::QuorumDisk, {}}};
-        QCOMPARE(desk.whatIf().foretold().failures, loss);
+        QCOMPARE(desk.whatIf().prediction().failures, loss);
         SimulationView &view = desk.whatIf().view();
         const QPoint at = view.mapFromScene(desk.titleOf(supplyA));
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, at);
-        QVERIFY(desk.whatIf().foretold().failures.isEmpty());
+        QVERIFY(desk.whatIf().prediction().failures.isEmpty());
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, at);
-        QCOMPARE(desk.whatIf().foretold().failures, loss);
+        QCOMPARE(desk.whatIf().prediction().failures, loss);
         // Missed at its start, a drag that ends on a node lets nothing fail.
         desk.drag(desk.whatIf().scene().sceneRect().topLeft() + QPointF(4, 4), desk.titleOf(node1));
-        QCOMPARE(desk.whatIf().foretold().failures, loss);
+        QCOMPARE(desk.whatIf().prediction().failures, loss);
     }
 };
 

@@ -29,7 +29,7 @@ private slots:
     void causesTheFailureAndRestoresTheCluster()
     {
         using Core::FailureKind;
-        Core::Foretold told;
+        Core::Prediction told;
         told.failures = {{FailureKind::QuorumDisk, {}}, {FailureKind::Network, node(1)}};
         told.guests = {{100, u"100 web"_s, Core::Fate::GoesOn, {}, {}, {}}};
         Trial trial;

@@ -94,14 +94,14 @@ private slots:
         QVERIFY(desk.window.topology().isWhatIf());
         QCOMPARE(desk.guestsOn(node1), u"100, 101"_s);
         desk.click(desk.whatIf().scene().nodeItem(node1)->pos() + QPointF(30, 20));
-        QCOMPARE(desk.whatIf().foretold().failures, QList{node1Hangs});
+        QCOMPARE(desk.whatIf().prediction().failures, QList{node1Hangs});
         QCOMPARE(desk.card(node1).word, u"fenced"_s);
         QCOMPARE(desk.guestsOn(node1), QString());
         QCOMPARE(desk.guestsOn(node2), u"102, 100 · restarted, 101 · restarted"_s);
         // The cluster itself is as it was.
         QCOMPARE(desk.window.topology().scene().nodeItem(node1)->facts().chips.size(), 2);
         desk.click(desk.whatIf().scene().nodeItem(node1)->pos() + QPointF(30, 20));
-        QVERIFY(desk.whatIf().foretold().failures.isEmpty());
+        QVERIFY(desk.whatIf().prediction().failures.isEmpty());
         QCOMPARE(desk.guestsOn(node1), u"100, 101"_s);
     }
 
@@ -119,7 +119,7 @@ private slots:
         Desk desk;
         desk.whatIf().toggle(node1Hangs);
         auto *time = desk.whatIf().findChild<QSlider *>();
-        QCOMPARE(time->value(), int(desk.whatIf().foretold().timeline.size()));
+        QCOMPARE(time->value(), int(desk.whatIf().prediction().timeline.size()));
         time->setValue(0);
         QCOMPARE(desk.card(node1).word, u"crashed"_s);
         QCOMPARE(desk.guestsOn(node1), u"100 · down, 101 · down"_s);
@@ -136,7 +136,7 @@ private slots:
         Desk desk;
         TopologyScene &scene = desk.whatIf().scene();
         const NodeItem *first = scene.nodeItem(node1);
-        const auto failing = [&] { return desk.whatIf().foretold().failures.value(0); };
+        const auto failing = [&] { return desk.whatIf().prediction().failures.value(0); };
         const auto pointed = [&](const QPointF &position) {
             desk.click(position);
             const Failure failure = failing();
@@ -220,7 +220,7 @@ private slots:
         Desk desk;
         desk.openFailoverPage().findChild<QPushButton *>(u"simulate"_s)->click();
         QVERIFY(desk.whatIf().isVisible());
-        QCOMPARE(desk.whatIf().foretold().failures, QList{node1Hangs});
+        QCOMPARE(desk.whatIf().prediction().failures, QList{node1Hangs});
         QCOMPARE(desk.guestsOn(node1), QString());
     }
 
@@ -294,7 +294,7 @@ private slots:
         QCOMPARE(all.size(), 11); // with the submenu of supplies
         QCOMPARE(all.first()->text(), u"node1 hangs"_s);
         all.first()->trigger();
-        QCOMPARE(desk.whatIf().foretold().failures, QList{node1Hangs});
+        QCOMPARE(desk.whatIf().prediction().failures, QList{node1Hangs});
         QTest::keyClick(desk.whatIf().findChild<QSlider *>(), Qt::Key_Escape);
         QVERIFY(!desk.window.topology().isWhatIf());
         QVERIFY(!desk.window.actions().action(ActionId::WhatIf)->isChecked());

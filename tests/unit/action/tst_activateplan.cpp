@@ -60,9 +60,9 @@ ClusterSnapshot cluster(int version)
     return snapshot;
 }
 
-ActivationWish wish(int from, const QByteArray &text)
+ActivationRequest wish(int from, const QByteArray &text)
 {
-    ActivationWish wish;
+    ActivationRequest wish;
     wish.text = text;
     wish.openedSha256 = sumOf(conf(from));
     return wish;

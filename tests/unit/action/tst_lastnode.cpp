@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-void tellPower(ClusterSnapshot &s, int id, PowerState power)
+void printPowerStatus(ClusterSnapshot &s, int id, PowerState power)
 {
     s.machines[node(id)].bmc.insert(Workstation(), {BmcState{power}, std::nullopt, {}});
 }
@@ -27,7 +27,7 @@ void tellPower(ClusterSnapshot &s, int id, PowerState power)
 void lose(ClusterSnapshot &s, int id, PowerState power)
 {
     silence(s, id);
-    tellPower(s, id, power);
+    printPowerStatus(s, id, power);
     for (const int minor : {1, 2})
         part(s, minor, DrbdConnection::WFConnection, DrbdConnection::WFConnection);
 }
@@ -42,7 +42,7 @@ ClusterSnapshot ready()
         for (const int by : {1, 2})
             s.machines[node(by)].ha.value->nodes << one;
         s.machines[node(id)].uptime = told(node(id), "uptime", Uptime{std::chrono::hours(9)});
-        tellPower(s, id, PowerState::On);
+        printPowerStatus(s, id, PowerState::On);
     }
     return s;
 }
@@ -151,7 +151,7 @@ void TstLastNode::beyondThatCutTheOtherGetsQuorumAlone()
     QVERIFY(has(planFence(verb(VerbKind::Fence, 2), s), Severity::Note, "fence.byhand"));
     FakeShell shell(s);
     QVERIFY(runPlan(power(VerbKind::PowerOff, s), shell).done());
-    tellPower(s, 2, shell.powers.value(node(2)));
+    printPowerStatus(s, 2, shell.powers.value(node(2)));
     const ActionPlan plan = planLowerVotes(wish, s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
 }
@@ -242,7 +242,7 @@ void TstLastNode::whatKeepsTheLastNodeUp_data()
         QTest::newRow(name) << change << QString::fromLatin1(finding);
     };
     row("the other is on", "node.alone",
-        [](ClusterSnapshot &s) { tellPower(s, 2, PowerState::On); });
+        [](ClusterSnapshot &s) { printPowerStatus(s, 2, PowerState::On); });
     row("the other answers", "node.alone", [](ClusterSnapshot &s) {
         s.machines[node(2)].contact.state = ContactState::Connected;
         s.machines[node(2)].quorum.error = Error{ErrorKind::CommandFailed, message("no cman"), {}};
@@ -287,7 +287,7 @@ void TstLastNode::maintenanceEndsWithoutTheOtherNode()
 void TstLastNode::withoutQuorumNothingIsBroughtBack()
 {
     ClusterSnapshot s = hanging(); // cman runs; what it needs first is quorum
-    tellPower(s, 2, PowerState::Off);
+    printPowerStatus(s, 2, PowerState::Off);
     const ActionPlan plan = planNode(verb(VerbKind::EndMaintenance, 1), s);
     QVERIFY2(has(plan, Severity::Blocker, "votes.alone"), words(plan).constData());
     QVERIFY(!planNode(verb(VerbKind::ShutDownNode, 1), s).blocked());
@@ -360,7 +360,7 @@ void TstLastNode::startingOneOfTwoDownPointsToBoth()
     QVERIFY2(has(first, Severity::Warning, "power.alone"), words(first).constData());
     QVERIFY(!first.blocked());
     QCOMPARE(int(first.steps.size()), 1); // its boot is not waited for: the other one is next
-    tellPower(s, 1, PowerState::On); // it boots
+    printPowerStatus(s, 1, PowerState::On); // it boots
     QVERIFY(!has(power(VerbKind::PowerOn, s), Severity::Warning, "power.alone"));
 }
 

@@ -18,7 +18,7 @@ namespace
 {
 const Observer byWorkstation{Workstation()};
 
-void tellPower(ClusterSnapshot &s, PowerState power, const Observer &by = byWorkstation)
+void printPowerStatus(ClusterSnapshot &s, PowerState power, const Observer &by = byWorkstation)
 {
     s.machines[node(2)].bmc.insert(by, {BmcState{power}, std::nullopt, {}});
 }
@@ -42,7 +42,7 @@ ClusterSnapshot alone()
     ClusterSnapshot s = fencing();
     s.machines[node(1)].quorum.value->quorate = false;
     s.machines[node(1)].quorum.value->totalVotes = 1;
-    tellPower(s, PowerState::Off);
+    printPowerStatus(s, PowerState::Off);
     return s;
 }
 
@@ -93,7 +93,7 @@ void TstOverridePlan::aDeadBmcNeedsTheWordOfAnAdministrator()
 void TstOverridePlan::aBmcThatSaysOffIsReadTwiceFirst()
 {
     ClusterSnapshot s = fencing();
-    tellPower(s, PowerState::Off);
+    printPowerStatus(s, PowerState::Off);
     const ActionPlan plan = ack(s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     QVERIFY(has(plan, Severity::Note, "dead.off"));
@@ -119,10 +119,11 @@ void TstOverridePlan::whatSpeaksAgainstTheAcknowledgement_data()
     row("fenced waits for quorum", "ack.quorum", [](ClusterSnapshot &s) {
         s.machines[node(1)].fenceDomain.value->wait = FenceWait::Quorum;
     });
-    row("its BMC says on", "dead.on", [](ClusterSnapshot &s) { tellPower(s, PowerState::On); });
+    row("its BMC says on", "dead.on",
+        [](ClusterSnapshot &s) { printPowerStatus(s, PowerState::On); });
     row("one says off, one on", "dead.on", [](ClusterSnapshot &s) {
-        tellPower(s, PowerState::Off);
-        tellPower(s, PowerState::On, node(1));
+        printPowerStatus(s, PowerState::Off);
+        printPowerStatus(s, PowerState::On, node(1));
     });
     row("it answers", "dead.answers",
         [](ClusterSnapshot &s) { s.machines[node(2)].contact.state = ContactState::Connected; });
@@ -143,7 +144,7 @@ void TstOverridePlan::whatSpeaksAgainstTheAcknowledgement()
 void TstOverridePlan::anOldWordOfADeadNodeProvesNothing()
 {
     ClusterSnapshot s = fencing();
-    tellPower(s, PowerState::Off, node(2));
+    printPowerStatus(s, PowerState::Off, node(2));
     QVERIFY(has(ack(s), Severity::Error, "dead.attested"));
     s.machines[node(2)].bmc[byWorkstation]
         = {BmcState{PowerState::Off}, Error{ErrorKind::Timeout, message("late"), {}}, {}};
@@ -173,7 +174,7 @@ void TstOverridePlan::fencedThatDoesNotListenIsAFailure()
 void TstOverridePlan::aNodeThatIsOnAfterAllEndsIt()
 {
     ClusterSnapshot s = fencing();
-    tellPower(s, PowerState::Off);
+    printPowerStatus(s, PowerState::Off);
     FakeShell shell(s);
     shell.powers[node(2)] = PowerState::On;
     const FakeRun run = runPlan(ack(s), shell);
@@ -184,7 +185,7 @@ void TstOverridePlan::aNodeThatIsOnAfterAllEndsIt()
 void TstOverridePlan::acknowledgedIsSeenByTheDomain()
 {
     ClusterSnapshot s = fencing();
-    tellPower(s, PowerState::Off);
+    printPowerStatus(s, PowerState::Off);
     FakeShell shell(s);
     shell.powers[node(2)] = PowerState::Off;
     shell.answers[u"timeout 120 fence_ack_manual node2"_s] = CommandOutput{0, "Done\n", {}, {}};
@@ -227,7 +228,8 @@ void TstOverridePlan::whatSpeaksAgainstLoweringTheVotes_data()
     row("cman does not run", "votes.cman",
         [](ClusterSnapshot &s) { s.machines[node(1)].quorum = {}; });
     row("it is silent itself", "votes.cman", [](ClusterSnapshot &s) { silence(s, 1); });
-    row("the other is on", "dead.on", [](ClusterSnapshot &s) { tellPower(s, PowerState::On); });
+    row("the other is on", "dead.on",
+        [](ClusterSnapshot &s) { printPowerStatus(s, PowerState::On); });
     row("the other answers", "dead.answers",
         [](ClusterSnapshot &s) { s.machines[node(2)].contact.state = ContactState::Connected; });
 }

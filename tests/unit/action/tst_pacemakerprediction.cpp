@@ -11,13 +11,13 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-Foretold predicted(const ClusterSnapshot &snapshot,
-                   const QList<Failure> &failures = {{FailureKind::Hang, n1}})
+Prediction predicted(const ClusterSnapshot &snapshot,
+                     const QList<Failure> &failures = {{FailureKind::Hang, n1}})
 {
-    return FailureModel(snapshot, {}).foretell(failures);
+    return FailureModel(snapshot, {}).predict(failures);
 }
 
-GuestFate fateOf(const QString &name, const Foretold &prediction)
+GuestFate fateOf(const QString &name, const Prediction &prediction)
 {
     const GuestFate *found = firstWith(prediction.guests, &GuestFate::name, name);
     return found ? *found : GuestFate{.fate = Fate::Unknown};
@@ -97,7 +97,7 @@ private slots:
 
     void theSchedulerDecidesWhatStaysDown()
     {
-        const Foretold loss = predicted(Outputs(u"restricted"_s).snapshot());
+        const Prediction loss = predicted(Outputs(u"restricted"_s).snapshot());
         QCOMPARE(loss.state, VerdictState::Warning);
         for (const QString &name :
              {u"nfs-fs"_s, u"nfs-ip"_s, u"db-clone"_s, u"db-ip"_s, u"app"_s, u"web"_s})
@@ -114,7 +114,7 @@ private slots:
 
         Outputs outdated;
         outdated.byNode[n2][u"crm-mon"_s] = captured(u"restricted.crm-mon"_s);
-        const Foretold loss = predicted(outdated.snapshot());
+        const Prediction loss = predicted(outdated.snapshot());
         QCOMPARE(fateOf(u"app"_s, loss).fate, Fate::Unknown);
         QCOMPARE(fateOf(u"nfs-fs"_s, loss).fate, Fate::StaysDown); // its ban is visible anyway
     }
@@ -129,7 +129,7 @@ private slots:
                               "   LINK: 1 udp (10.1.0.1->10.1.0.2) enabled connected mtu: 1397\n");
         links.machine = n1;
         snapshot = applied(snapshot, Testing::patchOf(links));
-        const Foretold loss = predicted(snapshot, {{FailureKind::Network, n1}});
+        const Prediction loss = predicted(snapshot, {{FailureKind::Network, n1}});
         QCOMPARE(fateOf(u"nfs-ip"_s, loss).to, n2);
         QCOMPARE(fateOf(u"app"_s, loss).fate, Fate::GoesOn);
         QVERIFY(loss.designRisk); // app is out of reach
@@ -239,7 +239,7 @@ private slots:
         QVERIFY(predicted(outputs.snapshot(), cut).designRisk);
         outputs.replace(hostListOfN1,
                         "<nvpair name=\"pcmk_delay_base\" value=\"15s\"/>\n" + hostListOfN1);
-        const Foretold decided = predicted(outputs.snapshot(), cut);
+        const Prediction decided = predicted(outputs.snapshot(), cut);
         QCOMPARE(decided.state, VerdictState::Ok);
         QCOMPARE(fateOf(u"web"_s, decided).to, n1);
         QCOMPARE(fateOf(u"app"_s, decided).fate, Fate::GoesOn);

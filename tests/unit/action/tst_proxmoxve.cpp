@@ -147,7 +147,7 @@ void TstProxmoxVe::guestsOnLocalDisksComeBackWithTheirLastCopy()
     const auto fateOf = [&pair](const NodeName &lost, qsizetype guest) {
         const ClusterSnapshot now = pair.snapshot();
         const FailureModel model(now, {});
-        return model.foretell({{FailureKind::Hang, lost}}).guests[guest].fate;
+        return model.predict({{FailureKind::Hang, lost}}).guests[guest].fate;
     };
     QCOMPARE(fateOf(pve1, 0), Fate::StaysDown); // 100 is on pve1 alone
     QCOMPARE(fateOf(pve2, 1), Fate::Unknown);
@@ -192,7 +192,7 @@ void TstProxmoxVe::whatHoldsAGuestToItsNodeKeepsItDown()
     PvePair pair;
     pair.haRules = rules;
     const ClusterSnapshot now = pair.snapshot();
-    const Foretold told = FailureModel(now, {}).foretell({{FailureKind::PowerLoss, pve1}});
+    const Prediction told = FailureModel(now, {}).predict({{FailureKind::PowerLoss, pve1}});
     QCOMPARE(told.guests[0].fate, down ? Fate::StaysDown : Fate::Restarts);
     QCOMPARE(healthOf(now).nextFailure.state == VerdictState::Warning, down);
 }
@@ -204,18 +204,18 @@ void TstProxmoxVe::withASecondLinkACutCableMovesNothing()
         pair.secondLink = second;
         const ClusterSnapshot now = pair.snapshot();
         const FailureModel model(now, {});
-        const Foretold cut = model.foretell({{FailureKind::Network, pve1}});
+        const Prediction cut = model.predict({{FailureKind::Network, pve1}});
         QCOMPARE(cut.guests[0].fate, second ? Fate::GoesOn : Fate::Restarts);
         QCOMPARE(cut.state, second ? VerdictState::Warning : VerdictState::Ok);
         QCOMPARE(cut.designRisk, second); // the guest runs, out of reach
         // Their switch may carry the second one, too.
-        const Foretold both
-            = model.foretell({{FailureKind::Network, pve1}, {FailureKind::Network, pve2}});
+        const Prediction both
+            = model.predict({{FailureKind::Network, pve1}, {FailureKind::Network, pve2}});
         QCOMPARE(both.state, second ? VerdictState::Unknown : VerdictState::Warning);
         QCOMPARE(both.guests[0].fate, second ? Fate::Unknown : Fate::StaysDown);
         // Who is cut off from the quorum server may not lose the other node, too.
-        const Foretold alone
-            = model.foretell({{FailureKind::Network, pve1}, {FailureKind::Hang, pve2}});
+        const Prediction alone
+            = model.predict({{FailureKind::Network, pve1}, {FailureKind::Hang, pve2}});
         QCOMPARE(alone.state, VerdictState::Warning);
     }
 }

@@ -70,7 +70,7 @@ ClusterSnapshot stopped()
     return snapshot;
 }
 
-RescueWish wish(int version = 6)
+RescueRequest wish(int version = 6)
 {
     return {node1, conf(version), {}};
 }
@@ -225,7 +225,7 @@ private slots:
 
 void TstRescueplan::activationWithoutQuorumIsRefusedAndARescueOffered()
 {
-    ActivationWish normal;
+    ActivationRequest normal;
     normal.text = conf(6);
     normal.openedSha256 = sumOf(conf(5));
     for (const ClusterSnapshot &picture : {survivor(), stopped()}) {
@@ -288,7 +288,7 @@ void TstRescueplan::peerThatIsNotProvenOffForbidsIt()
 
 void TstRescueplan::brokenFileIsNotRestored()
 {
-    RescueWish broken = wish();
+    RescueRequest broken = wish();
     broken.text = "<cluster";
     QVERIFY(
         blockersOf(planRescue(RescueWay::PeersOff, broken, survivor())).contains(u"conf.broken"_s));
@@ -316,7 +316,7 @@ void TstRescueplan::votesAreLoweredAndTheFileActivated()
 // cman reads expected_votes with the new version, and the node would be without quorum again.
 void TstRescueplan::votesOfTheNewFileAreLoweredAgain()
 {
-    RescueWish wanted = wish();
+    RescueRequest wanted = wish();
     wanted.text.replace("two_node='1' expected_votes='1'", "expected_votes='2'");
     RescueShell shell;
     shell.readsVotes = true;

@@ -21,7 +21,7 @@ const QByteArray runningOnPair
 
 ActionPlan activationWith(const QByteArray &from, const QByteArray &to, const ClusterSnapshot &now)
 {
-    ActivationWish wish;
+    ActivationRequest wish;
     wish.running = runningOnPair;
     wish.text = QByteArray(runningOnPair).replace("version: 3", "version: 4").replace(from, to);
     wish.openedSha256 = now.machines[pve1].configFile.value->sha256;

@@ -70,9 +70,9 @@ QString idsOf(const LintResult &result)
     return ids.join(u' ');
 }
 
-ActivationWish wishFor(const QByteArray &text, const ClusterSnapshot &now)
+ActivationRequest wishFor(const QByteArray &text, const ClusterSnapshot &now)
 {
-    ActivationWish wish;
+    ActivationRequest wish;
     wish.text = text;
     wish.openedSha256 = now.machines[pve1].configFile.value->sha256;
     wish.running = whole;
@@ -304,7 +304,7 @@ void TstCorosyncConf::activatedOnceForBothNodesOfProxmoxVe()
                           u"corosync-cmapctl runtime.members"_s, u"corosync-quorumtool -s"_s}));
     QVERIFY(PvePair::told(plan).contains("conf.watchdog"));
     QVERIFY(planActivation(wishFor(whole, now), now).blocked()); // its version is that of today
-    ActivationWish stale = wishFor(next, now);
+    ActivationRequest stale = wishFor(next, now);
     stale.openedSha256 = "other";
     QVERIFY(planActivation(stale, now).blocked());
 }

@@ -23,7 +23,7 @@ Health freshHealthOf(const ClusterSnapshot &snapshot)
 QStringList riskIds(const ClusterSnapshot &snapshot)
 {
     QStringList ids;
-    for (const Foretold &risk : freshHealthOf(snapshot).designRisks)
+    for (const Prediction &risk : freshHealthOf(snapshot).designRisks)
         ids << riskId(risk.failures);
     return ids;
 }

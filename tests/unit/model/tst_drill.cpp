@@ -14,9 +14,9 @@ namespace
 {
 const QDateTime lostAt = QDateTime::fromSecsSinceEpoch(1'400'000'000, Qt::UTC); // see silence()
 
-Foretold foretold(Fate fate, const std::optional<TimeRange> &after)
+Prediction prediction(Fate fate, const std::optional<TimeRange> &after)
 {
-    Foretold told;
+    Prediction told;
     told.failures = {{FailureKind::PowerLoss, node(1)}};
     told.guests = {{100, QStringLiteral("100"), fate, {}, {}, {}}};
     Consequence line;
@@ -45,7 +45,7 @@ ClusterSnapshot recovered()
 }
 
 // The guest of node1 is back after that time, or never.
-Drill run(const Foretold &told, int seconds, bool comesBack)
+Drill run(const Prediction &told, int seconds, bool comesBack)
 {
     Drill drill(told, healthy(), lostAt);
     drill.record(lost(), lostAt.addSecs(10));
@@ -82,7 +82,7 @@ private slots:
         QFETCH(VerdictState, wanted);
         const std::chrono::seconds end(most);
         const Drill drill
-            = run(foretold(fate, most ? std::optional(TimeRange{end / 2, end}) : std::nullopt),
+            = run(prediction(fate, most ? std::optional(TimeRange{end / 2, end}) : std::nullopt),
                   most ? 80 : 20, comesBack);
         QVERIFY(drill.isOver());
         QCOMPARE(drill.guests().first().state, wanted);
@@ -94,10 +94,10 @@ private slots:
     void theResultIsRecognizedAfterItWasStored()
     {
         const std::chrono::seconds end(90);
-        Drill drill = run(foretold(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
-        QCOMPARE(isAsForetold(messageFrom(toJson(resultOf(drill)))), true);
+        Drill drill = run(prediction(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
+        QCOMPARE(isAsPredicted(messageFrom(toJson(resultOf(drill)))), true);
         drill.hear({{100, GuestOutage{100, lostAt, lostAt.addSecs(96)}}});
-        QCOMPARE(isAsForetold(messageFrom(toJson(resultOf(drill)))), false);
+        QCOMPARE(isAsPredicted(messageFrom(toJson(resultOf(drill)))), false);
     }
 
     void aResultStoredWithoutCodeIsRecognized()
@@ -105,15 +105,15 @@ private slots:
         const auto stored = [](const char *sentence) {
             return messageFrom({{QStringLiteral("source"), QString::fromLatin1(sentence)}});
         };
-        QCOMPARE(isAsForetold(stored("as foretold, %1")), true);
-        QCOMPARE(isAsForetold(stored("not as foretold, %1")), false);
-        QCOMPARE(isAsForetold(stored("no guest was down")), std::nullopt);
+        QCOMPARE(isAsPredicted(stored("as foretold, %1")), true);
+        QCOMPARE(isAsPredicted(stored("not as foretold, %1")), false);
+        QCOMPARE(isAsPredicted(stored("no guest was down")), std::nullopt);
     }
 
     void whatIsHeardFromOutsideOutranksTheCluster()
     {
         const std::chrono::seconds end(90);
-        Drill drill = run(foretold(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
+        Drill drill = run(prediction(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
         QCOMPARE(logText(resultOf(drill)),
                  QStringLiteral("as foretold, by the cluster's word 100 was down for 80 s "
                                 "(foretold: 45 s to 90 s)"));
@@ -130,7 +130,7 @@ private slots:
     void whatTookTooLongIsSeenInTheFigures()
     {
         const TimeRange wanted{std::chrono::seconds(70), std::chrono::seconds(120)};
-        QCOMPARE(logText(resultOf(run(foretold(Fate::Restarts, wanted), 145, true))),
+        QCOMPARE(logText(resultOf(run(prediction(Fate::Restarts, wanted), 145, true))),
                  QStringLiteral("not as foretold, by the cluster's word 100 was down for 145 s "
                                 "(foretold: 70 s to 120 s)"));
     }
@@ -138,7 +138,7 @@ private slots:
     void nothingIsDecidedBeforeItIsOver()
     {
         const std::chrono::seconds end(90);
-        Drill drill(foretold(Fate::Restarts, TimeRange{end, end}), healthy(), lostAt);
+        Drill drill(prediction(Fate::Restarts, TimeRange{end, end}), healthy(), lostAt);
         drill.record(lost(), lostAt.addSecs(60));
         QVERIFY(!drill.isOver());
         QCOMPARE(drill.state(), VerdictState::Unknown);
@@ -147,7 +147,7 @@ private slots:
 
     void aNodeThatOnlyWeDoNotReachTakesNoGuestDown()
     {
-        Drill drill(foretold(Fate::GoesOn, {}), healthy(), lostAt);
+        Drill drill(prediction(Fate::GoesOn, {}), healthy(), lostAt);
         ClusterSnapshot unseen = healthy();
         silence(unseen, 1);
         drill.record(applied(unseen, QList<Patch>()), lostAt.addSecs(5));

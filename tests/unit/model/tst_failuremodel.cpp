@@ -42,13 +42,13 @@ QString reason(const ClusterSnapshot &s)
     return rendered(verdictOf(s).reason, QLocale::c());
 }
 
-Foretold foretold(const ClusterSnapshot &s, const QList<Failure> &failures)
+Prediction prediction(const ClusterSnapshot &s, const QList<Failure> &failures)
 {
     const QList<ReplicationView> copies = replicationOf(s);
-    return FailureModel(s, copies).foretell(failures);
+    return FailureModel(s, copies).predict(failures);
 }
 
-QMap<int, Fate> fates(const Foretold &told)
+QMap<int, Fate> fates(const Prediction &told)
 {
     QMap<int, Fate> fates;
     for (const GuestFate &guest : told.guests)
@@ -270,7 +270,7 @@ private slots:
 
     void aFailoverIsToldStepByStep()
     {
-        const Foretold told = foretold(proven(), {node1Hangs});
+        const Prediction told = prediction(proven(), {node1Hangs});
         QCOMPARE(told.state, VerdictState::Ok);
         QCOMPARE(
             fates(told),
@@ -285,23 +285,23 @@ private slots:
 
     void aNodeThatTakesItsBmcAlongIsFencedByNobody()
     {
-        const Foretold told = foretold(proven(), {node1Dark, bmc1Dies});
+        const Prediction told = prediction(proven(), {node1Dark, bmc1Dies});
         QCOMPARE(told.state, VerdictState::Warning);
         QCOMPARE(fates(told)[100], Fate::StaysDown);
         QCOMPARE(fates(told)[102], Fate::GoesOn);
-        QCOMPARE(foretold(proven(), {bmc1Dies}).state, VerdictState::Ok);
+        QCOMPARE(prediction(proven(), {bmc1Dies}).state, VerdictState::Ok);
     }
 
     void aNodeWithoutItsNetworkIsFenced()
     {
-        const Foretold told = foretold(proven(), {node1CutOff});
+        const Prediction told = prediction(proven(), {node1CutOff});
         QCOMPARE(told.state, VerdictState::Ok);
-        QCOMPARE(fates(told), fates(foretold(proven(), {node1Hangs})));
+        QCOMPARE(fates(told), fates(prediction(proven(), {node1Hangs})));
     }
 
     void withoutTheirSwitchBothNodesStopTheirHaGuests()
     {
-        const Foretold told = foretold(proven(), {node1CutOff, node2CutOff});
+        const Prediction told = prediction(proven(), {node1CutOff, node2CutOff});
         QCOMPARE(told.state, VerdictState::Warning);
         QCOMPARE(fates(told),
                  (QMap<int, Fate>{
@@ -315,10 +315,10 @@ private slots:
         loseThirdVote(s);
         for (const int id : {1, 2})
             s.machines[node(id)].quorum.value->quorum = 1;
-        const Foretold told = foretold(s, {node1CutOff});
+        const Prediction told = prediction(s, {node1CutOff});
         QCOMPARE(told.state, VerdictState::Warning);
         QCOMPARE(fates(told)[100], Fate::Unknown);
-        QCOMPARE(foretold(s, {node1Hangs}).state, VerdictState::Ok);
+        QCOMPARE(prediction(s, {node1Hangs}).state, VerdictState::Ok);
     }
 
     void clusterConfCanKeepAGuestFromTheOtherNode_data()
@@ -343,7 +343,7 @@ private slots:
         guests.removeIf([&](const HaGuest &one) { return one.vmid == guest.vmid; });
         guests << guest;
         s = applied(s, QList<Patch>());
-        const Foretold told = foretold(s, {node1Hangs});
+        const Prediction told = prediction(s, {node1Hangs});
         QCOMPARE(fates(told)[100], why.isEmpty() ? Fate::Restarts : Fate::StaysDown);
         QVERIFY2(why.isEmpty() || rendered(told.guests.first().why, QLocale::c()).startsWith(why),
                  qPrintable(rendered(told.guests.first().why, QLocale::c())));
@@ -356,7 +356,7 @@ private slots:
             const QList<ReplicationView> copies = replicationOf(now);
             return hurtingPairs(failuresOf(now, copies), now, copies);
         };
-        for (const Foretold &pair : pairsOf(proven()))
+        for (const Prediction &pair : pairsOf(proven()))
             told << rendered(orderOf(pair.failures), QLocale::c()) + u": "_s
                     + rendered(outcomeOf(pair), QLocale::c());
         QCOMPARE(
@@ -376,8 +376,8 @@ private slots:
 
     void theQuorumDiskMayGoAndThenNothingElse()
     {
-        QCOMPARE(foretold(proven(), {diskLost}).state, VerdictState::Ok);
-        const Foretold both = foretold(proven(), {diskLost, node1Hangs});
+        QCOMPARE(prediction(proven(), {diskLost}).state, VerdictState::Ok);
+        const Prediction both = prediction(proven(), {diskLost, node1Hangs});
         QCOMPARE(both.state, VerdictState::Warning);
         QCOMPARE(fates(both)[102], Fate::StaysDown);
     }
@@ -385,10 +385,10 @@ private slots:
     void aCutLinkCostsDataOnlyWhereBothNodesWrite()
     {
         ClusterSnapshot s = proven();
-        QCOMPARE(foretold(s, {linkCut}).state, VerdictState::Ok);
+        QCOMPARE(prediction(s, {linkCut}).state, VerdictState::Ok);
         s.machines[node(1)].running.value->ids = {100};
         s.machines[node(2)].running.value->ids = {101, 102}; // 101 is not at home
-        QCOMPARE(foretold(s, {linkCut}).state, VerdictState::Warning);
+        QCOMPARE(prediction(s, {linkCut}).state, VerdictState::Warning);
     }
 
     void whatFailedAlreadyIsNoNextFailure()

@@ -34,7 +34,7 @@ PvePair replicated(qint64 age, const QByteArray &job = {}, const QByteArray &sta
 GuestFate fateOf101(const PvePair &pair)
 {
     const ClusterSnapshot now = pair.snapshot();
-    return FailureModel(now, {}).foretell({{FailureKind::Hang, pve2}}).guests.last();
+    return FailureModel(now, {}).predict({{FailureKind::Hang, pve2}}).guests.last();
 }
 } // namespace
 

@@ -20,10 +20,10 @@ ClusterSnapshot fedBy(const QStringList &first, const QStringList &second)
     return s;
 }
 
-const Foretold *lossOf(const Health &health, const QString &part)
+const Prediction *lossOf(const Health &health, const QString &part)
 {
     const auto found = std::find_if(health.failures.cbegin(), health.failures.cend(),
-                                    [&](const Foretold &one) { return one.shared == part; });
+                                    [&](const Prediction &one) { return one.shared == part; });
     return found == health.failures.cend() ? nullptr : &*found;
 }
 } // namespace
@@ -70,7 +70,7 @@ private slots:
     void bothNodesOnOneSupplyAreNotSurvived()
     {
         const Health health = healthOf(fedBy({u"UPS A"_s}, {u"UPS A"_s}));
-        const Foretold *loss = lossOf(health, u"UPS A"_s);
+        const Prediction *loss = lossOf(health, u"UPS A"_s);
         QVERIFY(loss);
         QVERIFY(loss->state != VerdictState::Ok);
         QVERIFY(logText(sentenceOf(*loss)).startsWith(u"UPS A fails: node1 without power"_s));

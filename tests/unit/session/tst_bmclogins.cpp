@@ -47,7 +47,7 @@ struct Console {
                 clock),
           logins(u"pair"_s, watch, secrets, questions)
     {
-        QObject::connect(&questions, &LoginQuestions::secretAsked, &logins,
+        QObject::connect(&questions, &LoginPrompts::secretAsked, &logins,
                          [this](const SecretQuestion &question) { asked << question; });
     }
 
@@ -73,7 +73,7 @@ struct Console {
 
     FakeClock clock;
     ConfHistory history;
-    LoginQuestions questions;
+    LoginPrompts questions;
     BmcWatch watch;
     BmcLogins logins;
     QList<SecretQuestion> asked;

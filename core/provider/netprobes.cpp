@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/provider/netquestions.h"
+#include "core/provider/netprobes.h"
 
 #include "core/parse/net.h"
 #include "core/provider/answers.h"
@@ -35,7 +35,7 @@ if command -v ip >/dev/null; then exec ip -o addr; fi
 )";
 } // namespace
 
-QList<Probe> netQuestions(const MachineContext &context)
+QList<Probe> netProbes(const MachineContext &context)
 {
     const QString sysfs = u"/sys/class/net"_s;
     Probe interfaces;

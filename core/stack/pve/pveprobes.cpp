@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/pve/pvequestions.h"
+#include "core/stack/pve/pveprobes.h"
 
 #include "core/parse/proxmoxve.h"
 #include "core/parse/proxmoxveha.h"
@@ -93,7 +93,7 @@ QList<Fact> copiesFacts(const ProbeResult &result, const std::optional<Error> &f
 }
 } // namespace
 
-QList<Probe> pveQuestions(const MachineContext &context)
+QList<Probe> pveProbes(const MachineContext &context)
 {
     Probe members;
     members.id = ProbeId(u"pve-members"_s);

@@ -15,12 +15,12 @@ namespace Core
 // those behind one jump host do, is asked once and the answer given to all; a secret that was
 // answered serves later connections too, until it is refused. A secret is looked up in the keychain
 // before a person is asked, and put there after the login it opened. Main thread.
-class LoginQuestions : public QObject
+class LoginPrompts : public QObject
 {
     Q_OBJECT
 public:
-    explicit LoginQuestions(SecretStore &secrets,
-                            SharedSecrets given = std::make_shared<SecretCache>());
+    explicit LoginPrompts(SecretStore &secrets,
+                          SharedSecrets given = std::make_shared<SecretCache>());
 
     void listenTo(SshSession &session);
     // Of what no connection asks for; answered once, or never.

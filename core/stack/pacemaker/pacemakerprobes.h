@@ -7,5 +7,5 @@
 namespace Core
 {
 // Pacemaker 2 and 3: nodes, resources, fencing and what somebody forgot, in one answer.
-QList<Probe> pacemakerQuestions(const MachineContext &context);
+QList<Probe> pacemakerProbes(const MachineContext &context);
 } // namespace Core

@@ -7,5 +7,5 @@
 namespace Core
 {
 // The path of a quorum disk: sessions on a node (open-iscsi), targets on a quorum server (tgt).
-QList<Probe> iscsiQuestions(const MachineContext &context);
+QList<Probe> iscsiProbes(const MachineContext &context);
 } // namespace Core

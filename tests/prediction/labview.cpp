@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/foretold/labview.h"
+#include "tests/prediction/labview.h"
 
 #include "core/model/freshfacts.h"
 #include "core/model/powerprobe.h"
@@ -10,7 +10,7 @@
 #include "scenario/script.h"
 #include "scenario/virtualstage.h"
 
-namespace Foretelling
+namespace Predicting
 {
 using namespace Core;
 using namespace Qt::StringLiterals;
@@ -169,4 +169,4 @@ ClusterSnapshot seen(Lab::VirtualStage &stage)
     }
     return applied(snapshot, patches);
 }
-} // namespace Foretelling
+} // namespace Predicting

@@ -9,9 +9,9 @@ namespace Lab
 class VirtualStage;
 }
 
-namespace Foretelling
+namespace Predicting
 {
 // The laboratory on virtual time as the console would see it now: its commands' and files' own
 // texts, read by the providers. Asking a BMC takes some of that time.
 Core::ClusterSnapshot seen(Lab::VirtualStage &stage);
-} // namespace Foretelling
+} // namespace Predicting

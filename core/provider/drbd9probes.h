@@ -7,5 +7,5 @@
 namespace Core
 {
 // DRBD 9, whose /proc/drbd tells nothing but its version.
-QList<Probe> drbd9Questions(const MachineContext &context);
+QList<Probe> drbd9Probes(const MachineContext &context);
 } // namespace Core

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/configuration/activationwish.h"
+#include "core/action/configuration/activationrequest.h"
 
 #include "core/action/steps/steps.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/provider/iscsiquestions.h"
+#include "core/provider/iscsiprobes.h"
 
 #include "core/parse/iscsi.h"
 #include "core/provider/answers.h"
@@ -26,7 +26,7 @@ QList<Fact> sessionsFacts(const ProbeResult &result, const std::optional<Error> 
 }
 } // namespace
 
-QList<Probe> iscsiQuestions(const MachineContext &context)
+QList<Probe> iscsiProbes(const MachineContext &context)
 {
     const bool server = context.kind == MachineKind::QuorumServer;
     Probe probe;

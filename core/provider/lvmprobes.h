@@ -8,5 +8,5 @@ namespace Core
 {
 // Volume groups, physical and logical volumes. LVM opens every device and hangs where one does (a
 // stuck clvmd, a suspended DRBD), so it is asked rarely and on the channel that may hang.
-QList<Probe> lvmQuestions(const MachineContext &context);
+QList<Probe> lvmProbes(const MachineContext &context);
 } // namespace Core

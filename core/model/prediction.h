@@ -82,7 +82,7 @@ struct GuestFate {
     friend bool operator==(const GuestFate &, const GuestFate &) = default;
 };
 
-struct Foretold {
+struct Prediction {
     QList<Failure> failures; // at once
     VerdictState state = VerdictState::Unknown; // the worst of its lines
     QList<Consequence> timeline;
@@ -91,15 +91,15 @@ struct Foretold {
     // The outage follows from how the cluster is built, not from a fault in it.
     bool designRisk = false;
     bool accepted = false; // the user has accepted this design risk
-    friend bool operator==(const Foretold &, const Foretold &) = default;
+    friend bool operator==(const Prediction &, const Prediction &) = default;
 };
-Message sentenceOf(const Foretold &foretold); // "UPS A fails: node1 without power"
-Message nameOf(const Foretold &foretold); // "UPS A", "node1": the first that fails
-Message notSurvived(const Foretold &foretold); // "Not node1: 100 and 101 would stay down"
+Message sentenceOf(const Prediction &prediction); // "UPS A fails: node1 without power"
+Message nameOf(const Prediction &prediction); // "UPS A", "node1": the first that fails
+Message notSurvived(const Prediction &prediction); // "Not node1: 100 and 101 would stay down"
 // What comes of it in a few words: "100 and 101 would stay down".
-Message outcomeOf(const Foretold &foretold);
+Message outcomeOf(const Prediction &prediction);
 // Why: the first of the lines that are as bad as the whole; null: there is no line.
-const Consequence *causeOf(const Foretold &foretold);
+const Consequence *causeOf(const Prediction &prediction);
 // "100 and 101", or how many there are where that would be long.
-Message numbersOf(const Foretold &foretold, Fate fate);
+Message numbersOf(const Prediction &prediction, Fate fate);
 } // namespace Core

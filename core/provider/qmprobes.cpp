@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/provider/qmquestions.h"
+#include "core/provider/qmprobes.h"
 
 #include "core/parse/guestfiles.h"
 #include "core/parse/gueststorage.h"
@@ -121,7 +121,7 @@ exec grep -h -m 5 -E '^(MemTotal|MemFree|MemAvailable|Buffers|Cached|model name|
 }
 } // namespace
 
-QList<Probe> qmQuestions(const MachineContext &context)
+QList<Probe> qmProbes(const MachineContext &context)
 {
     Probe placements;
     placements.id = ProbeId(u"vmlist"_s);

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/pacemaker/pacemakerquestions.h"
+#include "core/stack/pacemaker/pacemakerprobes.h"
 
 #include "core/parse/pacemaker.h"
 #include "core/parse/pacemakersimulation.h"
 #include "core/provider/answers.h"
-#include "core/provider/qmquestions.h"
+#include "core/provider/qmprobes.h"
 #include "core/stack/pacemaker/pacemakerscripts.h"
 
 namespace Core
@@ -149,7 +149,7 @@ Probe fencerProbe(const MachineContext &context)
 }
 } // namespace
 
-QList<Probe> pacemakerQuestions(const MachineContext &context)
+QList<Probe> pacemakerProbes(const MachineContext &context)
 {
     Probe monitor;
     monitor.id = ProbeId(u"crm-mon"_s);

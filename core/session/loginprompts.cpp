@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/session/loginquestions.h"
+#include "core/session/loginprompts.h"
 
 #include "core/base/log.h"
 #include "core/base/whendone.h"
@@ -25,12 +25,12 @@ QString subjectOf(const SecretQuestion &question)
 }
 } // namespace
 
-LoginQuestions::LoginQuestions(SecretStore &secrets, SharedSecrets given)
+LoginPrompts::LoginPrompts(SecretStore &secrets, SharedSecrets given)
     : m_secrets(secrets), m_given(std::move(given))
 {
 }
 
-void LoginQuestions::listenTo(SshSession &session)
+void LoginPrompts::listenTo(SshSession &session)
 {
     connect(&session, &SshSession::hostKeyAsked, this,
             [this, &session](const HostKeyQuestion &question) { takeHostKey(session, question); });
@@ -40,14 +40,14 @@ void LoginQuestions::listenTo(SshSession &session)
             [this, &session](TransportState state) { follow(session, state); });
 }
 
-void LoginQuestions::ask(SecretQuestion question, const SecretAnswer &answer)
+void LoginPrompts::ask(SecretQuestion question, const SecretAnswer &answer)
 {
     question.id = ++m_lastId;
     m_others.insert(question.id, answer);
     emit secretAsked(question);
 }
 
-bool LoginQuestions::joins(const QString &subject, SshSession &session, quint64 id)
+bool LoginPrompts::joins(const QString &subject, SshSession &session, quint64 id)
 {
     const auto found = std::find_if(m_pending.begin(), m_pending.end(), [&](const Pending &one) {
         return !subject.isEmpty() && one.subject == subject;
@@ -57,13 +57,13 @@ bool LoginQuestions::joins(const QString &subject, SshSession &session, quint64 
     return found != m_pending.end();
 }
 
-quint64 LoginQuestions::newQuestion(const Pending &pending)
+quint64 LoginPrompts::newQuestion(const Pending &pending)
 {
     m_pending.insert(++m_lastId, pending);
     return m_lastId;
 }
 
-void LoginQuestions::takeHostKey(SshSession &session, HostKeyQuestion question)
+void LoginPrompts::takeHostKey(SshSession &session, HostKeyQuestion question)
 {
     const QString subject
         = QStringLiteral("%1 %2 %3").arg(question.host).arg(question.port).arg(question.sha256);
@@ -73,7 +73,7 @@ void LoginQuestions::takeHostKey(SshSession &session, HostKeyQuestion question)
     emit hostKeyAsked(question);
 }
 
-void LoginQuestions::takeSecret(SshSession &session, SecretQuestion question)
+void LoginPrompts::takeSecret(SshSession &session, SecretQuestion question)
 {
     const QString subject = subjectOf(question);
     if (question.attempt == 1)
@@ -93,8 +93,8 @@ void LoginQuestions::takeSecret(SshSession &session, SecretQuestion question)
 
 // A connection that was refused with what is known has it forgotten, unless another one was
 // answered meanwhile.
-bool LoginQuestions::answersAgain(SshSession &session, const SecretQuestion &question,
-                                  const QString &subject)
+bool LoginPrompts::answersAgain(SshSession &session, const SecretQuestion &question,
+                                const QString &subject)
 {
     const std::optional<SecretCache::Given> known = m_given->of(subject);
     if (!known)
@@ -108,7 +108,7 @@ bool LoginQuestions::answersAgain(SshSession &session, const SecretQuestion &que
     return true;
 }
 
-void LoginQuestions::lookUp(quint64 id, const SecretQuestion &question)
+void LoginPrompts::lookUp(quint64 id, const SecretQuestion &question)
 {
     whenDone(m_secrets.read(secretKey(question)), this,
              [this, id, question](const Expected<std::optional<QString>> &known) {
@@ -121,7 +121,7 @@ void LoginQuestions::lookUp(quint64 id, const SecretQuestion &question)
              });
 }
 
-void LoginQuestions::answerHostKey(quint64 question, bool trust)
+void LoginPrompts::answerHostKey(quint64 question, bool trust)
 {
     const Pending pending = m_pending.take(question);
     for (const Asking &one : pending.asking) {
@@ -130,8 +130,8 @@ void LoginQuestions::answerHostKey(quint64 question, bool trust)
     }
 }
 
-void LoginQuestions::answerSecret(quint64 question, const std::optional<QString> &secret,
-                                  bool remember)
+void LoginPrompts::answerSecret(quint64 question, const std::optional<QString> &secret,
+                                bool remember)
 {
     if (const SecretAnswer answer = m_others.take(question))
         return answer(secret, remember);
@@ -148,7 +148,7 @@ void LoginQuestions::answerSecret(quint64 question, const std::optional<QString>
     }
 }
 
-void LoginQuestions::follow(SshSession &session, TransportState state)
+void LoginPrompts::follow(SshSession &session, TransportState state)
 {
     if (state == TransportState::Connecting || state == TransportState::NeedsAnswer)
         return;

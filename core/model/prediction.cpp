@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/model/foretold.h"
+#include "core/model/prediction.h"
 
 #include "core/model/firstof.h"
 #include "core/model/vm.h"
@@ -79,28 +79,28 @@ Message sentenceOf(const QList<Failure> &failures)
     return all;
 }
 
-Message sentenceOf(const Foretold &foretold)
+Message sentenceOf(const Prediction &prediction)
 {
-    const Message failures = sentenceOf(foretold.failures);
-    return foretold.shared.isEmpty()
+    const Message failures = sentenceOf(prediction.failures);
+    return prediction.shared.isEmpty()
         ? failures
-        : Message::tr("%1 fails: %2", {foretold.shared, MessageList{failures}});
+        : Message::tr("%1 fails: %2", {prediction.shared, MessageList{failures}});
 }
 
-Message nameOf(const Foretold &foretold)
+Message nameOf(const Prediction &prediction)
 {
-    return foretold.shared.isEmpty() ? told(foretold.failures.value(0), &FailureWords::name)
-                                     : message("%1", {foretold.shared});
+    return prediction.shared.isEmpty() ? told(prediction.failures.value(0), &FailureWords::name)
+                                       : message("%1", {prediction.shared});
 }
 
-Message notSurvived(const Foretold &foretold)
+Message notSurvived(const Prediction &prediction)
 {
-    const Failure failure = foretold.failures.value(0);
-    const bool alone = foretold.shared.isEmpty();
+    const Failure failure = prediction.failures.value(0);
+    const bool alone = prediction.shared.isEmpty();
     return message(
         alone ? failureWords[size_t(failure.kind)].notSurvived
               : QT_TRANSLATE_NOOP("Core", "Not %2: %1"),
-        {MessageList{outcomeOf(foretold)}, alone ? failure.node.text() : foretold.shared});
+        {MessageList{outcomeOf(prediction)}, alone ? failure.node.text() : prediction.shared});
 }
 
 Message orderOf(const QList<Failure> &failures)
@@ -136,10 +136,10 @@ VerdictState stateOf(Fate fate)
     return fateWords[size_t(fate)].state;
 }
 
-Message numbersOf(const Foretold &foretold, Fate fate)
+Message numbersOf(const Prediction &prediction, Fate fate)
 {
     QStringList numbers;
-    for (const GuestFate &guest : foretold.guests) {
+    for (const GuestFate &guest : prediction.guests) {
         if (guest.fate == fate)
             numbers << shortGuestName(guest.id, VmName(guest.name));
     }
@@ -152,28 +152,28 @@ Message numbersOf(const Foretold &foretold, Fate fate)
                              : Message::tr("%1 and %2", {numbers.join(QStringLiteral(", ")), last});
 }
 
-const Consequence *causeOf(const Foretold &foretold)
+const Consequence *causeOf(const Prediction &prediction)
 {
-    return firstWith(foretold.timeline, &Consequence::state, foretold.state);
+    return firstWith(prediction.timeline, &Consequence::state, prediction.state);
 }
 
-Message outcomeOf(const Foretold &foretold)
+Message outcomeOf(const Prediction &prediction)
 {
     const auto told = [&](Fate fate, const char *words) {
-        const Message numbers = numbersOf(foretold, fate);
+        const Message numbers = numbersOf(prediction, fate);
         return numbers.isEmpty() ? Message() : message(words, {MessageList{numbers}});
     };
     Message outcome;
-    if (foretold.state == VerdictState::Bad)
+    if (prediction.state == VerdictState::Bad)
         outcome = told(Fate::RestartsOnOldData,
                        QT_TRANSLATE_NOOP("Core", "%1 would restart on old data"));
-    else if (foretold.state == VerdictState::Warning)
+    else if (prediction.state == VerdictState::Warning)
         outcome = told(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "%1 would stay down"));
-    else if (foretold.state == VerdictState::Ok)
+    else if (prediction.state == VerdictState::Ok)
         outcome = told(Fate::Restarts, QT_TRANSLATE_NOOP("Core", "%1 would restart"));
     if (!outcome.isEmpty())
         return outcome;
-    const Consequence *cause = causeOf(foretold);
+    const Consequence *cause = causeOf(prediction);
     return cause ? sentenceOf(*cause) : Message();
 }
 } // namespace Core

@@ -5,7 +5,7 @@
 #include "scenario/catalog.h"
 #include "scenario/player.h"
 #include "scenario/virtualstage.h"
-#include "tests/foretold/labview.h"
+#include "tests/prediction/labview.h"
 #include "tests/testmain.h"
 
 #include <QTest>
@@ -16,13 +16,13 @@ using namespace std::string_literals;
 
 // The failure model is asked just before each failure of the laboratory's scenarios, and its answer
 // compared with what the laboratory then does by itself. Neither knows the other.
-class TstForetold : public QObject
+class TstPrediction : public QObject
 {
     Q_OBJECT
 private slots:
     void cleanupTestCase();
-    void comesAsForetold_data();
-    void comesAsForetold();
+    void comesAsPredicted_data();
+    void comesAsPredicted();
 
 private:
     int m_guests = 0;
@@ -112,7 +112,7 @@ bool isRight(Fate fate, const Ping &ping)
 }
 } // namespace
 
-void TstForetold::comesAsForetold_data()
+void TstPrediction::comesAsPredicted_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<int>("step");
@@ -129,7 +129,7 @@ void TstForetold::comesAsForetold_data()
     }
 }
 
-void TstForetold::comesAsForetold()
+void TstPrediction::comesAsPredicted()
 {
     QFETCH(const QByteArray, text);
     QFETCH(const int, step);
@@ -142,9 +142,9 @@ void TstForetold::comesAsForetold()
     if (step > 0)
         stage.pass(stage.now() + settled, [] { return false; });
 
-    const ClusterSnapshot snapshot = Foretelling::seen(stage);
+    const ClusterSnapshot snapshot = Predicting::seen(stage);
     const QList<ReplicationView> copies = replicationOf(snapshot);
-    const Foretold told = FailureModel(snapshot, copies).foretell(failuresOf(event));
+    const Prediction told = FailureModel(snapshot, copies).predict(failuresOf(event));
     QVERIFY(!stage.apply(event));
     QMap<int, Ping> pings;
     const Lab::Time began = stage.now();
@@ -169,10 +169,10 @@ void TstForetold::comesAsForetold()
     QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
 }
 
-void TstForetold::cleanupTestCase()
+void TstPrediction::cleanupTestCase()
 {
     qInfo("%d fates of guests foretold, %d of them unknown", m_guests, m_unknown);
 }
 
-BINOME_TEST(TstForetold)
-#include "tst_foretold.moc"
+BINOME_TEST(TstPrediction)
+#include "tst_prediction.moc"

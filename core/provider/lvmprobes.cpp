@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/provider/lvmquestions.h"
+#include "core/provider/lvmprobes.h"
 
 #include "core/parse/lvm.h"
 #include "core/provider/answers.h"
@@ -25,7 +25,7 @@ template <auto parse> Probe report(const QByteArray &command, const QByteArray &
 }
 } // namespace
 
-QList<Probe> lvmQuestions(const MachineContext &)
+QList<Probe> lvmProbes(const MachineContext &)
 {
     return {report<parseVgs>("vgs", "vg_name,vg_size,vg_free,vg_attr,vg_seqno"),
             report<parsePvs>("pvs", "pv_name,vg_name,pv_size,pv_free,pv_attr"),

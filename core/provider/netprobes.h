@@ -8,5 +8,5 @@ namespace Core
 {
 // The kernel's own facts of any machine: interfaces with carrier, addresses and byte counters
 // (fast, without a process of their own but for `ip`), and the uptime.
-QList<Probe> netQuestions(const MachineContext &context);
+QList<Probe> netProbes(const MachineContext &context);
 } // namespace Core

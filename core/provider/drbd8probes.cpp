@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/provider/drbd8questions.h"
+#include "core/provider/drbd8probes.h"
 
 #include "core/parse/drbdadm.h"
 #include "core/parse/drbdconf.h"
@@ -129,7 +129,7 @@ Probe rareProbe(const QString &id, const QString &source, QByteArray script, con
 }
 } // namespace
 
-QList<Probe> drbd8Questions(const MachineContext &context)
+QList<Probe> drbd8Probes(const MachineContext &context)
 {
     Probe state;
     state.id = ProbeId(u"drbd"_s);

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/pve3/pve3questions.h"
+#include "core/stack/pve3/pve3probes.h"
 
 #include "core/clusterconf/reader.h"
 #include "core/parse/clustat.h"
@@ -25,7 +25,7 @@ Traces daemonLogs(const MachineContext &context)
 }
 
 // Membership and quorum as cman counts them on that machine (cluster 3.0 to 3.2).
-QList<Probe> cmanQuestions(const MachineContext &context)
+QList<Probe> cmanProbes(const MachineContext &context)
 {
     Probe status;
     status.id = ProbeId(u"cman-status"_s);
@@ -46,7 +46,7 @@ QList<Probe> cmanQuestions(const MachineContext &context)
 }
 
 // The fence domain as fenced of that machine sees it.
-QList<Probe> fencedQuestions(const MachineContext &context)
+QList<Probe> fencedProbes(const MachineContext &context)
 {
     Probe domain;
     domain.id = ProbeId(u"fence-domain"_s);
@@ -62,7 +62,7 @@ QList<Probe> fencedQuestions(const MachineContext &context)
 
 // The HA services. `clustat -f` asks rgmanager without its locks and without cluster.conf; even so
 // it waits 10 s for a daemon that does not answer.
-QList<Probe> rgmanagerQuestions(const MachineContext &context)
+QList<Probe> rgmanagerProbes(const MachineContext &context)
 {
     Probe services;
     services.id = ProbeId(u"clustat"_s);
@@ -98,7 +98,7 @@ Expected<ConfigFile> parseSum(QByteArrayView text)
 // cluster.conf as pmxcfs shows it: its checksum often, the whole file now and then, and so the copy
 // that cman reads and the change that waits. An answer that did not change costs a line. The last
 // two are no facts of a picture; the history takes them, see ConfFeed.
-QList<Probe> clusterConfQuestions(const MachineContext &context)
+QList<Probe> clusterConfProbes(const MachineContext &context)
 {
     const QByteArray committed = rooted(context, u"/etc/pve/cluster.conf"_s);
     const QString local = u"/etc/cluster/cluster.conf"_s;
@@ -140,17 +140,17 @@ QList<Probe> clusterConfQuestions(const MachineContext &context)
 QList<Provider> pve3Providers()
 {
     return {
-        {u"cman"_s, {u"cman_tool"_s}, {}, {}, cmanQuestions},
+        {u"cman"_s, {u"cman_tool"_s}, {}, {}, cmanProbes},
         // The quorum disk is a fact of cman, its votes and its row as node 0: `mkqdisk -L` opens
         // every block device of the machine, and prints nothing that the daemon does not tell.
         {u"qdisk"_s, {u"mkqdisk"_s}, {}, {}, {}},
-        {u"fenced"_s, {u"fence_tool"_s}, {}, {}, fencedQuestions},
-        {u"rgmanager"_s, {u"clustat"_s}, {}, {}, rgmanagerQuestions},
+        {u"fenced"_s, {u"fence_tool"_s}, {}, {}, fencedProbes},
+        {u"rgmanager"_s, {u"clustat"_s}, {}, {}, rgmanagerProbes},
         {u"clusterconf"_s,
          {},
          {u"/etc/pve/cluster.conf"_s, u"/etc/cluster/cluster.conf"_s},
          {},
-         clusterConfQuestions},
+         clusterConfProbes},
     };
 }
 } // namespace Core

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/corosync/corosyncquestions.h"
+#include "core/stack/corosync/corosyncprobes.h"
 
 #include "core/parse/corosync.h"
 #include "core/parse/corosyncconf.h"
@@ -110,7 +110,7 @@ QList<Fact> confFacts(const ProbeResult &result, const std::optional<Error> &fai
     return {told, file};
 }
 
-QList<Probe> corosyncQuestions(const MachineContext &context)
+QList<Probe> corosyncProbes(const MachineContext &context)
 {
     Probe quorum;
     quorum.id = ProbeId(u"corosync-quorum"_s);
@@ -158,7 +158,7 @@ QList<Probe> corosyncQuestions(const MachineContext &context)
 // reads the file that an edit begins from
 // The daemon of the quorum server that gives the third vote of corosync, to many clusters if need
 // be. What each node gets of it the nodes tell themselves.
-QList<Probe> qnetdQuestions(const MachineContext &)
+QList<Probe> qnetdProbes(const MachineContext &)
 {
     Probe clusters;
     clusters.id = ProbeId(u"qnetd"_s);
@@ -176,8 +176,8 @@ QList<Provider> withCorosync(Provider manager)
 {
     manager.otherwise = {u"cman_tool"_s}; // has a corosync of its own below it
     return {
-        {u"corosync"_s, {u"corosync-quorumtool"_s}, {}, manager.otherwise, corosyncQuestions},
-        {u"qnetd"_s, {u"corosync-qnetd-tool"_s}, {}, {}, qnetdQuestions, MachineKind::QuorumServer},
+        {u"corosync"_s, {u"corosync-quorumtool"_s}, {}, manager.otherwise, corosyncProbes},
+        {u"qnetd"_s, {u"corosync-qnetd-tool"_s}, {}, {}, qnetdProbes, MachineKind::QuorumServer},
         manager,
     };
 }

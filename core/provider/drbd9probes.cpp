@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/provider/drbd9questions.h"
+#include "core/provider/drbd9probes.h"
 
 #include "core/parse/drbd9.h"
 #include "core/provider/answers.h"
@@ -36,7 +36,7 @@ QList<Fact> statusFacts(const ProbeResult &result, const std::optional<Error> &f
 }
 } // namespace
 
-QList<Probe> drbd9Questions(const MachineContext &context)
+QList<Probe> drbd9Probes(const MachineContext &context)
 {
     Probe status;
     status.id = ProbeId(u"drbd9"_s);

@@ -9,7 +9,7 @@
 // A new file of the cluster's configuration, to be made the running one.
 namespace Core
 {
-struct ActivationWish {
+struct ActivationRequest {
     QByteArray text; // the whole new file
     // SHA-256, lower-case hex, of the committed file the change began from; of the pending one too,
     // empty: there was none. Anything else found there is somebody else's change and stops us.

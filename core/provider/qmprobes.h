@@ -10,7 +10,7 @@ namespace Core
 // pid files), which start with their node, where their disks lie and what moving them depends on
 // (their files; all without Perl, since `qm` takes a second and locks), what the node has for them,
 // what `qm list` says, and whether one of them stands still.
-QList<Probe> qmQuestions(const MachineContext &context);
+QList<Probe> qmProbes(const MachineContext &context);
 // What a node has for guests, whoever manages them.
 Probe capacityProbe(const ProbeId &id, const MachineContext &context);
 } // namespace Core

@@ -8,5 +8,5 @@ namespace Core
 {
 // The members and the HA manager of Proxmox VE 4 to 9, from the files of /etc/pve: its commands
 // start half a second of Perl each, and hang where there is no quorum.
-QList<Probe> pveQuestions(const MachineContext &context);
+QList<Probe> pveProbes(const MachineContext &context);
 } // namespace Core
