@@ -11,13 +11,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %n guest(s) run</source>
-        <translation>
-            <numerusform>%1 of %n guest runs</numerusform>
-            <numerusform>%1 of %n guests run</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n resource(s), both sides UpToDate</source>
         <translation>
             <numerusform>%n resource, both sides UpToDate</numerusform>
@@ -36,34 +29,6 @@
         <translation>
             <numerusform>no quorum, %1 of %n vote</numerusform>
             <numerusform>no quorum, %1 of %n votes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) do not run</source>
-        <translation>
-            <numerusform>%n guest does not run</numerusform>
-            <numerusform>%n guests do not run</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Not known whether %n guest(s) run</source>
-        <translation>
-            <numerusform>Not known whether %n guest runs</numerusform>
-            <numerusform>Not known whether %n guests run</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>the node ids leave a gap: the highest is %1 for %n node(s)</source>
-        <translation>
-            <numerusform>the node ids leave a gap: the highest is %1 for %n node</numerusform>
-            <numerusform>the node ids leave a gap: the highest is %1 for %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>two_node is for exactly two nodes, not for %n node(s)</source>
-        <translation>
-            <numerusform>two_node is for exactly two nodes, not for %n node</numerusform>
-            <numerusform>two_node is for exactly two nodes, not for %n nodes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -88,94 +53,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 differ between the copies, in %n place(s)</source>
-        <translation>
-            <numerusform>%1 differ between the copies, in %n place</numerusform>
-            <numerusform>%1 differ between the copies, in %n places</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) are shut down and nobody goes on: %1. For the start, remember that %2 stops last</source>
-        <translation>
-            <numerusform>%n guest is shut down and nobody goes on: %1. For the start, remember that %2 stops last</numerusform>
-            <numerusform>%n guests are shut down and nobody goes on: %1. For the start, remember that %2 stops last</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n HA guest(s) stop and start again on %1, an outage: %2. Emptying the node first has none</source>
-        <translation>
-            <numerusform>%n HA guest stops and starts again on %1, an outage: %2. Emptying the node first has none</numerusform>
-            <numerusform>%n HA guests stop and start again on %1, an outage: %2. Emptying the node first has none</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n HA guest(s) of %1 stop and start nowhere, as rgmanager is not seen running on another node: %2</source>
-        <translation>
-            <numerusform>%n HA guest of %1 stops and starts nowhere, as rgmanager is not seen running on another node: %2</numerusform>
-            <numerusform>%n HA guests of %1 stop and start nowhere, as rgmanager is not seen running on another node: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) of %1 stop with it and start nowhere else: %2</source>
-        <translation>
-            <numerusform>%n guest of %1 stops with it and starts nowhere else: %2</numerusform>
-            <numerusform>%n guests of %1 stop with it and start nowhere else: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n HA guest(s) may start on %1 then: %2</source>
-        <translation>
-            <numerusform>%n HA guest may start on %1 then: %2</numerusform>
-            <numerusform>%n HA guests may start on %1 then: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>rgmanager stops what it does not own as it starts: %n guest(s) that run on %1, %2</source>
-        <translation>
-            <numerusform>rgmanager stops what it does not own as it starts: %n guest that runs on %1, %2</numerusform>
-            <numerusform>rgmanager stops what it does not own as it starts: %n guests that run on %1, %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n guest(s) are paused</source>
         <translation>
             <numerusform>%n guest is paused</numerusform>
             <numerusform>%n guests are paused</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 cannot fence %2: %n guest(s) stay down (%3) until %2 is known to be off</source>
-        <translation>
-            <numerusform>%1 cannot fence %2: %n guest stays down (%3) until %2 is known to be off</numerusform>
-            <numerusform>%1 cannot fence %2: %n guests stay down (%3) until %2 is known to be off</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%2 is lost and %1 is fencing it: %n guest(s) are down until then (%3)</source>
-        <translation>
-            <numerusform>%2 is lost and %1 is fencing it: %n guest is down until then (%3)</numerusform>
-            <numerusform>%2 is lost and %1 is fencing it: %n guests are down until then (%3)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%2 was fenced: %n guest(s) start on %1 now (%3)</source>
-        <translation>
-            <numerusform>%2 was fenced: %n guest starts on %1 now (%3)</numerusform>
-            <numerusform>%2 was fenced: %n guests start on %1 now (%3)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n HA guest(s) of %1 are down at once and start again elsewhere: %2</source>
-        <translation>
-            <numerusform>%n HA guest of %1 is down at once and starts again elsewhere: %2</numerusform>
-            <numerusform>%n HA guests of %1 are down at once and start again elsewhere: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) of %1 are down at once and start nowhere else: %2</source>
-        <translation>
-            <numerusform>%n guest of %1 is down at once and starts nowhere else: %2</numerusform>
-            <numerusform>%n guests of %1 are down at once and start nowhere else: %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -186,39 +67,11 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 is lost: %n guest(s) are down (%2) until its watchdog has surely reset it</source>
-        <translation>
-            <numerusform>%1 is lost: %n guest is down (%2) until its watchdog has surely reset it</numerusform>
-            <numerusform>%1 is lost: %n guests are down (%2) until its watchdog has surely reset it</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>HA gave up on %n guest(s) (%1): they stay down until their state is reset</source>
-        <translation>
-            <numerusform>HA gave up on %n guest (%1): it stays down until its state is reset</numerusform>
-            <numerusform>HA gave up on %n guests (%1): they stay down until their state is reset</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n guest(s) are not copied any more: %1</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>
             <numerusform>%n guest is not copied any more: %1</numerusform>
             <numerusform>%n guests are not copied any more: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Not known whether %n guest(s) are paused</source>
-        <translation>
-            <numerusform>Not known whether %n guest is paused</numerusform>
-            <numerusform>Not known whether %n guests are paused</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) are disabled, and start all the same when the cluster does: %1. To keep them off, set autostart=&quot;0&quot; for them in cluster.conf before</source>
-        <translation>
-            <numerusform>%n guest is disabled, and starts all the same when the cluster does: %1. To keep it off, set autostart=&quot;0&quot; for it in cluster.conf before</numerusform>
-            <numerusform>%n guests are disabled, and start all the same when the cluster does: %1. To keep them off, set autostart=&quot;0&quot; for them in cluster.conf before</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -284,6 +137,153 @@
         <translation>
             <numerusform>%1 and %n more</numerusform>
             <numerusform>%1 and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n guest(s) running</source>
+        <translation>
+            <numerusform>%1 of %n guest running</numerusform>
+            <numerusform>%1 of %n guests running</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) not running</source>
+        <translation>
+            <numerusform>%n guest not running</numerusform>
+            <numerusform>%n guests not running</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>State of %n guest(s) unknown</source>
+        <translation>
+            <numerusform>State of %n guest unknown</numerusform>
+            <numerusform>State of %n guests unknown</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>node IDs are not consecutive: the highest is %1 for %n node(s)</source>
+        <translation>
+            <numerusform>node IDs are not consecutive: the highest is %1 for %n node</numerusform>
+            <numerusform>node IDs are not consecutive: the highest is %1 for %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>two_node requires exactly two nodes, but the cluster has %n node(s)</source>
+        <translation>
+            <numerusform>two_node requires exactly two nodes, but the cluster has %n node</numerusform>
+            <numerusform>two_node requires exactly two nodes, but the cluster has %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 out of sync in %n range(s)</source>
+        <translation>
+            <numerusform>%1 out of sync in %n range</numerusform>
+            <numerusform>%1 out of sync in %n ranges</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) will be shut down without failover: %1. Note for the next start: %2 stops last</source>
+        <translation>
+            <numerusform>%n guest will be shut down without failover: %1. Note for the next start: %2 stops last</numerusform>
+            <numerusform>%n guests will be shut down without failover: %1. Note for the next start: %2 stops last</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) will restart on %1, with an outage: %2. Evacuate the node first to avoid this</source>
+        <translation>
+            <numerusform>%n HA guest will restart on %1, with an outage: %2. Evacuate the node first to avoid this</numerusform>
+            <numerusform>%n HA guests will restart on %1, with an outage: %2. Evacuate the node first to avoid this</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) on %1 will stop without failover, because no other node reports a running rgmanager: %2</source>
+        <translation>
+            <numerusform>%n HA guest on %1 will stop without failover, because no other node reports a running rgmanager: %2</numerusform>
+            <numerusform>%n HA guests on %1 will stop without failover, because no other node reports a running rgmanager: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) on %1 will stop with the node and will not fail over: %2</source>
+        <translation>
+            <numerusform>%n guest on %1 will stop with the node and will not fail over: %2</numerusform>
+            <numerusform>%n guests on %1 will stop with the node and will not fail over: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) may then start on %1: %2</source>
+        <translation>
+            <numerusform>%n HA guest may then start on %1: %2</numerusform>
+            <numerusform>%n HA guests may then start on %1: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>On startup, rgmanager will stop %n guest(s) running on %1 outside its control: %2</source>
+        <translation>
+            <numerusform>On startup, rgmanager will stop %n guest running on %1 outside its control: %2</numerusform>
+            <numerusform>On startup, rgmanager will stop %n guests running on %1 outside its control: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off</source>
+        <translation>
+            <numerusform>%1 cannot fence %2: %n guest down (%3) until %2 is confirmed off</numerusform>
+            <numerusform>%1 cannot fence %2: %n guests down (%3) until %2 is confirmed off</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 unreachable, %1 is fencing it; %n guest(s) down (%3)</source>
+        <translation>
+            <numerusform>%2 unreachable, %1 is fencing it; %n guest down (%3)</numerusform>
+            <numerusform>%2 unreachable, %1 is fencing it; %n guests down (%3)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 was fenced; %n guest(s) starting on %1 (%3)</source>
+        <translation>
+            <numerusform>%2 was fenced; %n guest starting on %1 (%3)</numerusform>
+            <numerusform>%2 was fenced; %n guests starting on %1 (%3)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) on %1 will stop immediately and restart on another node: %2</source>
+        <translation>
+            <numerusform>%n HA guest on %1 will stop immediately and restart on another node: %2</numerusform>
+            <numerusform>%n HA guests on %1 will stop immediately and restart on another node: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) on %1 will stop immediately and will not fail over: %2</source>
+        <translation>
+            <numerusform>%n guest on %1 will stop immediately and will not fail over: %2</numerusform>
+            <numerusform>%n guests on %1 will stop immediately and will not fail over: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 unreachable; %n guest(s) down (%2) until its watchdog expires</source>
+        <translation>
+            <numerusform>%1 unreachable; %n guest down (%2) until its watchdog expires</numerusform>
+            <numerusform>%1 unreachable; %n guests down (%2) until its watchdog expires</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>HA failed to recover %n guest(s) (%1): down until the HA state is reset</source>
+        <translation>
+            <numerusform>HA failed to recover %n guest (%1): down until the HA state is reset</numerusform>
+            <numerusform>HA failed to recover %n guests (%1): down until the HA state is reset</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) may be paused</source>
+        <translation>
+            <numerusform>%n guest may be paused</numerusform>
+            <numerusform>%n guests may be paused</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n disabled guest(s) will start with the cluster: %1. To prevent this, first set autostart="0" in cluster.conf</source>
+        <translation>
+            <numerusform>%n disabled guest will start with the cluster: %1. To prevent this, first set autostart="0" in cluster.conf</numerusform>
+            <numerusform>%n disabled guests will start with the cluster: %1. To prevent this, first set autostart="0" in cluster.conf</numerusform>
         </translation>
     </message>
 </context>

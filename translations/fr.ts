@@ -71,10 +71,6 @@
         <translation>aucun processus sur aucun nœud</translation>
     </message>
     <message>
-        <source>Guest %1 has a process on both nodes</source>
-        <translation>La VM %1 a un processus sur les deux nœuds</translation>
-    </message>
-    <message>
         <source>Guest %1 is paused</source>
         <translation>La VM %1 est en pause</translation>
     </message>
@@ -83,43 +79,8 @@
         <translation>son disque a signalé une erreur</translation>
     </message>
     <message>
-        <source>it answers nobody</source>
-        <translation>elle ne répond à personne</translation>
-    </message>
-    <message>
-        <source>Guest %1 does not run</source>
-        <translation>La VM %1 ne tourne pas</translation>
-    </message>
-    <message>
-        <source>unknown, owner lost: %1 does not answer</source>
-        <translation>inconnu, hôte perdu&#xa0;: %1 ne répond pas</translation>
-    </message>
-    <message>
-        <source>Not known whether guest %1 runs</source>
-        <translation>VM %1&#xa0;: on ne sait pas si elle tourne</translation>
-    </message>
-    <message>
         <source>Guest %1 is frozen</source>
         <translation>Le service HA de la VM %1 est gelé</translation>
-    </message>
-    <message>
-        <source>it is not recovered if its node dies</source>
-        <translation>elle ne sera pas relancée si son nœud tombe</translation>
-    </message>
-    <message>
-        <source>No guest has to run</source>
-        <translation>Aucune VM ne doit tourner</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n guest(s) run</source>
-        <translation>
-            <numerusform>%1 VM sur %n en marche</numerusform>
-            <numerusform>%1 VM sur %n en marche</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>each on one node</source>
-        <translation>chacune sur un seul nœud</translation>
     </message>
     <message>
         <source>Quorum lost on %1</source>
@@ -130,36 +91,12 @@
         <translation>les VM en HA y sont arrêtées et /etc/pve est en lecture seule</translation>
     </message>
     <message>
-        <source>Not known</source>
-        <translation>Inconnu</translation>
-    </message>
-    <message>
-        <source>no node answers</source>
-        <translation>aucun nœud ne répond</translation>
-    </message>
-    <message>
-        <source>no node tells which guests run</source>
-        <translation>aucun nœud ne dit quelles VM tournent</translation>
-    </message>
-    <message>
-        <source>the resync makes no progress</source>
-        <translation>la resynchronisation n’avance pas</translation>
-    </message>
-    <message>
         <source>%1 left at %2 from %3</source>
         <translation>reste %1 à %2 depuis %3</translation>
     </message>
     <message>
         <source>%1 done</source>
         <translation>%1 effectués</translation>
-    </message>
-    <message>
-        <source>no replicated resource was seen</source>
-        <translation>aucune ressource répliquée n’a été vue</translation>
-    </message>
-    <message>
-        <source>Both copies are the same</source>
-        <translation>Les deux copies sont identiques</translation>
     </message>
     <message numerus="yes">
         <source>%n resource(s), both sides UpToDate</source>
@@ -177,16 +114,12 @@
         <translation>%1 a perdu son disque (%2)</translation>
     </message>
     <message>
-        <source>no good copy: both sides are Inconsistent</source>
-        <translation>aucune bonne copie&#xa0;: les deux côtés sont Inconsistent</translation>
-    </message>
-    <message>
         <source>%1 is %2 behind</source>
         <translation>%1 en retard de %2</translation>
     </message>
     <message>
         <source>diverged: %1 only on %2, %3 only on %4</source>
-        <translation>copies divergentes&#xa0;: %1 sur %2 seul, %3 sur %4 seul</translation>
+        <translation>copies divergentes : %1 uniquement sur %2, %3 uniquement sur %4</translation>
     </message>
     <message>
         <source>%1 is %2 behind, not replicating</source>
@@ -197,60 +130,8 @@
         <translation>réplication arrêtée (%1 sur %2, %3 sur %4)</translation>
     </message>
     <message>
-        <source>the copy of %1 is %2</source>
-        <translation>la copie de %1 est %2</translation>
-    </message>
-    <message>
-        <source>connected, but %1 differ between the copies</source>
-        <translation>connecté, mais %1 diffèrent entre les copies</translation>
-    </message>
-    <message>
-        <source>both copies are the same</source>
-        <translation>copies identiques</translation>
-    </message>
-    <message>
-        <source>%1 says %2, %3 does not answer</source>
-        <translation>%1 dit %2, %3 ne répond pas</translation>
-    </message>
-    <message>
-        <source>the sides disagree: %1 on %2, %3 on %4</source>
-        <translation>désaccord entre les côtés&#xa0;: %1 sur %2, %3 sur %4</translation>
-    </message>
-    <message>
-        <source>no node that holds it answers</source>
-        <translation>aucun nœud qui la porte ne répond</translation>
-    </message>
-    <message>
-        <source>%1 answers</source>
-        <translation>%1 répond</translation>
-    </message>
-    <message>
         <source>%1: login refused</source>
         <translation>%1&#xa0;: connexion refusée</translation>
-    </message>
-    <message>
-        <source>%1 has not answered since %2</source>
-        <translation>%1 ne répond plus depuis %2</translation>
-    </message>
-    <message>
-        <source>%1: its BMC says the power is on</source>
-        <translation>%1&#xa0;: allumé selon sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>%1: its BMC says the power is off</source>
-        <translation>%1&#xa0;: éteint selon sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>%1: its BMC says the power is cycling</source>
-        <translation>%1&#xa0;: extinction puis rallumage en cours selon sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>%1: its BMC does not tell the power state</source>
-        <translation>%1&#xa0;: sa carte IPMI ne dit pas l’état de l’alimentation</translation>
-    </message>
-    <message>
-        <source>the BMC of %1 does not answer any more</source>
-        <translation>la carte IPMI de %1 ne répond plus</translation>
     </message>
     <message>
         <source>quorum lost on %1</source>
@@ -259,14 +140,6 @@
     <message>
         <source>%1 has quorum again</source>
         <translation>%1 a de nouveau le quorum</translation>
-    </message>
-    <message>
-        <source>%1 no longer counts the quorum disk</source>
-        <translation>%1 ne compte plus le disque de quorum</translation>
-    </message>
-    <message>
-        <source>%1 counts the quorum disk</source>
-        <translation>%1 compte le disque de quorum</translation>
     </message>
     <message>
         <source>%1 sees %2 in the cluster</source>
@@ -281,24 +154,8 @@
         <translation>%1 sur %2&#xa0;: %3</translation>
     </message>
     <message>
-        <source>guest %1 has a process on %2</source>
-        <translation>la VM %1 a un processus sur %2</translation>
-    </message>
-    <message>
-        <source>guest %1 runs on %2</source>
-        <translation>la VM %1 tourne sur %2</translation>
-    </message>
-    <message>
-        <source>guest %1 runs nowhere</source>
-        <translation>la VM %1 ne tourne nulle part</translation>
-    </message>
-    <message>
-        <source>it is not known whether guest %1 runs</source>
-        <translation>on ne sait pas si la VM %1 tourne</translation>
-    </message>
-    <message>
         <source>line %1, column %2: expected %3</source>
-        <translation>ligne %1, colonne %2&#xa0;: attendu %3</translation>
+        <translation>ligne %1, colonne %2 : élément attendu : %3</translation>
     </message>
     <message>
         <source>“Quorate” or “Inquorate”</source>
@@ -324,10 +181,6 @@
         <source>fewer rows</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>moins de lignes</translation>
-    </message>
-    <message>
-        <source>the head of clustat</source>
-        <translation>l’en-tête de clustat</translation>
     </message>
     <message>
         <source>the end of &lt;clustat&gt;</source>
@@ -438,16 +291,8 @@
         <translation>une interface</translation>
     </message>
     <message>
-        <source>seconds since the start</source>
-        <translation>des secondes depuis le démarrage</translation>
-    </message>
-    <message>
         <source>the rest of the counters</source>
         <translation>le reste des compteurs</translation>
-    </message>
-    <message>
-        <source>a minor number above the one before</source>
-        <translation>un numéro mineur supérieur au précédent</translation>
     </message>
     <message>
         <source>a device, its counters or its progress</source>
@@ -472,10 +317,6 @@
     <message>
         <source>a size in KiB</source>
         <translation>une taille en Kio</translation>
-    </message>
-    <message>
-        <source>a blank</source>
-        <translation>une espace</translation>
     </message>
     <message>
         <source>a speed in KiB/s</source>
@@ -503,52 +344,20 @@
         <translation>un fichier plus court</translation>
     </message>
     <message>
-        <source>the id of a guest</source>
-        <translation>le numéro d’une VM</translation>
-    </message>
-    <message>
-        <source>the amounts of a migration&apos;s progress</source>
-        <translation>les quantités de l’avancement d’une migration</translation>
-    </message>
-    <message>
         <source>the log of a migration</source>
         <translation>le journal d’une migration</translation>
-    </message>
-    <message>
-        <source>the file ends too early</source>
-        <translation>le fichier finit trop tôt</translation>
-    </message>
-    <message>
-        <source>the file ends while “&lt;%1&gt;” of line %2 is still open</source>
-        <translation>le fichier finit alors que «&#xa0;&lt;%1&gt;&#xa0;», ligne %2, est encore ouvert</translation>
-    </message>
-    <message>
-        <source>this is no XML</source>
-        <translation>ce n’est pas du XML</translation>
     </message>
     <message>
         <source>nothing may follow the end of “&lt;%1&gt;”</source>
         <translation>rien ne peut suivre la fin de «&#xa0;&lt;%1&gt;&#xa0;»</translation>
     </message>
     <message>
-        <source>“&lt;/%1&gt;” closes nothing: the tag of line %2 already ends with “/&gt;”</source>
-        <translation>«&#xa0;&lt;/%1&gt;&#xa0;» ne ferme rien&#xa0;: la balise de la ligne %2 se termine déjà par «&#xa0;/&gt;&#xa0;»</translation>
-    </message>
-    <message>
-        <source>“&lt;/%1&gt;” stands where “&lt;/%2&gt;” of line %3 was expected</source>
-        <translation>«&#xa0;&lt;/%1&gt;&#xa0;» se trouve là où «&#xa0;&lt;/%2&gt;&#xa0;», ouvert ligne %3, était attendu</translation>
-    </message>
-    <message>
         <source>“&amp;” must be written “&amp;amp;” here</source>
         <translation>«&#xa0;&amp;&#xa0;» s’écrit «&#xa0;&amp;amp;&#xa0;» ici</translation>
     </message>
     <message>
-        <source>the attribute “%1” is here already</source>
-        <translation>l’attribut «&#xa0;%1&#xa0;» figure déjà ici</translation>
-    </message>
-    <message>
         <source>“%1” needs a value in quotes</source>
-        <translation>«&#xa0;%1&#xa0;» demande une valeur entre guillemets</translation>
+        <translation>« %1 » exige une valeur entre guillemets</translation>
     </message>
     <message>
         <source>“&lt;” must be written “&amp;lt;” in a value, or a quote is missing before it</source>
@@ -571,18 +380,6 @@
         <translation>cette balise dépasse %1</translation>
     </message>
     <message>
-        <source>no entity may be declared here</source>
-        <translation>aucune entité ne peut être déclarée ici</translation>
-    </message>
-    <message>
-        <source>the first element of cluster.conf is “&lt;cluster&gt;”</source>
-        <translation>le premier élément de cluster.conf est «&#xa0;&lt;cluster&gt;&#xa0;»</translation>
-    </message>
-    <message>
-        <source>The command did not end in time on %1</source>
-        <translation>La commande ne s’est pas terminée à temps sur %1</translation>
-    </message>
-    <message>
         <source>The command is not installed on %1</source>
         <translation>La commande n’est pas installée sur %1</translation>
     </message>
@@ -599,32 +396,12 @@
         <translation>une somme de contrôle SHA-256</translation>
     </message>
     <message>
-        <source>cluster.conf of %1 cannot be read</source>
-        <translation>Le fichier cluster.conf de %1 ne peut pas être lu</translation>
-    </message>
-    <message>
-        <source>cman does not answer on %1</source>
-        <translation>cman ne répond pas sur %1</translation>
-    </message>
-    <message>
         <source>DRBD is not loaded on %1</source>
         <translation>DRBD n’est pas chargé sur %1</translation>
     </message>
     <message>
-        <source>drbdadm cannot tell the resources of %1</source>
-        <translation>drbdadm ne peut pas donner les ressources de %1</translation>
-    </message>
-    <message>
         <source>%1 is not in the fence domain, or fenced is not running</source>
         <translation>%1 n’est pas dans le domaine de fencing, ou fenced ne tourne pas</translation>
-    </message>
-    <message>
-        <source>open-iscsi does not answer on %1</source>
-        <translation>open-iscsi ne répond pas sur %1</translation>
-    </message>
-    <message>
-        <source>tgtd does not answer on %1</source>
-        <translation>tgtd ne répond pas sur %1</translation>
     </message>
     <message>
         <source>LVM cannot read its volumes on %1</source>
@@ -636,87 +413,19 @@
     </message>
     <message>
         <source>/etc/pve/.vmlist cannot be read on %1</source>
-        <translation>/etc/pve/.vmlist ne peut pas être lu sur %1</translation>
-    </message>
-    <message>
-        <source>clustat cannot ask cman on %1</source>
-        <translation>clustat ne peut pas interroger cman sur %1</translation>
+        <translation>Impossible de lire /etc/pve/.vmlist sur %1</translation>
     </message>
     <message>
         <source>The picture could not be written to %1</source>
         <translation>L’image n’a pas pu être écrite dans %1</translation>
     </message>
     <message>
-        <source>No power state was asked for.</source>
-        <translation>Aucun état d’alimentation n’a été demandé.</translation>
-    </message>
-    <message>
         <source>The BMC %1 refused the password.</source>
         <translation>La carte IPMI %1 refuse le mot de passe.</translation>
     </message>
     <message>
-        <source>The BMC %1 does not accept cipher suite 3, the only one this console speaks. Use the path through a node.</source>
-        <translation>La carte IPMI %1 n’accepte pas la suite de chiffrement 3, la seule que cette console connaisse. Passez par un nœud.</translation>
-    </message>
-    <message>
-        <source>The BMC %1 speaks only IPMI 1.5, which this console does not use. Use the path through a node.</source>
-        <translation>La carte IPMI %1 ne parle qu’IPMI 1.5, que cette console n’emploie pas. Passez par un nœud.</translation>
-    </message>
-    <message>
-        <source>The BMC %1 has no free session; it has only a few.</source>
-        <translation>La carte IPMI %1 n’a plus de session libre&#xa0;; elle n’en a que quelques-unes.</translation>
-    </message>
-    <message>
-        <source>The BMC %1 answered with an error.</source>
-        <translation>La carte IPMI %1 a répondu par une erreur.</translation>
-    </message>
-    <message>
-        <source>The BMC %1 does not know this user.</source>
-        <translation>La carte IPMI %1 ne connaît pas cet utilisateur.</translation>
-    </message>
-    <message>
-        <source>The BMC %1 answered something that is not IPMI 2.0.</source>
-        <translation>La réponse de la carte IPMI %1 n’est pas de l’IPMI 2.0.</translation>
-    </message>
-    <message>
-        <source>The BMC %1 cannot do that in the machine&apos;s present state.</source>
-        <translation>La carte IPMI %1 ne peut pas le faire dans l’état actuel de la machine.</translation>
-    </message>
-    <message>
         <source>The BMC %1 is busy.</source>
         <translation>La carte IPMI %1 est occupée.</translation>
-    </message>
-    <message>
-        <source>The BMC %1 does not answer.</source>
-        <translation>La carte IPMI %1 ne répond pas.</translation>
-    </message>
-    <message>
-        <source>The address of the BMC %1 cannot be found.</source>
-        <translation>L’adresse de la carte IPMI %1 est introuvable.</translation>
-    </message>
-    <message>
-        <source>The user is known to the BMC %1 but lacks the privilege: switching power needs OPERATOR, reading it USER.</source>
-        <translation>La carte IPMI %1 connaît l’utilisateur, mais son privilège ne suffit pas&#xa0;: il faut OPERATOR pour commander l’alimentation, USER pour la lire.</translation>
-    </message>
-    <message>
-        <source>The BMC %1 did not answer the power command; whether it obeyed is not known.</source>
-        <translation>La carte IPMI %1 n’a pas répondu à l’ordre d’alimentation&#xa0;; on ne sait pas si elle a obéi.</translation>
-    </message>
-    <message>
-        <source>Stopped. The BMC %1 was given no power command.</source>
-        <translation>Arrêté. La carte IPMI %1 n’a reçu aucun ordre d’alimentation.</translation>
-    </message>
-    <message>
-        <source>Stopped while the BMC %1 had the power command; whether it obeyed is not known.</source>
-        <translation>Arrêté alors que la carte IPMI %1 avait reçu l’ordre d’alimentation&#xa0;; on ne sait pas si elle a obéi.</translation>
-    </message>
-    <message>
-        <source>The login for the BMC %1 is too long: IPMI allows 16 bytes for the user and 20 for the password.</source>
-        <translation>L’identifiant pour la carte IPMI %1 est trop long&#xa0;: IPMI permet 16 octets pour l’utilisateur et 20 pour le mot de passe.</translation>
-    </message>
-    <message>
-        <source>The BMC %1 sent an incomplete answer.</source>
-        <translation>La carte IPMI %1 a envoyé une réponse incomplète.</translation>
     </message>
     <message>
         <source>“%1” is not a machine name.</source>
@@ -727,24 +436,12 @@
         <translation>«&#xa0;%1&#xa0;» n’est ni une adresse ni un nom d’hôte.</translation>
     </message>
     <message>
-        <source>“%1” is not a login.</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas un identifiant.</translation>
-    </message>
-    <message>
         <source>“%1” must be empty or an absolute path.</source>
         <translation>«&#xa0;%1&#xa0;» doit être vide ou un chemin absolu.</translation>
     </message>
     <message>
         <source>“%1” is neither a machine nor user@host:port.</source>
         <translation>«&#xa0;%1&#xa0;» n’est ni une machine ni utilisateur@hôte:port.</translation>
-    </message>
-    <message>
-        <source>“%1” is the name of another machine too.</source>
-        <translation>«&#xa0;%1&#xa0;» est aussi le nom d’une autre machine.</translation>
-    </message>
-    <message>
-        <source>“%1” leads back to the same machine.</source>
-        <translation>«&#xa0;%1&#xa0;» ramène à la même machine.</translation>
     </message>
     <message>
         <source>“%1” is missing or empty.</source>
@@ -755,24 +452,8 @@
         <translation>Ce profil a été écrit par une version plus récente.</translation>
     </message>
     <message>
-        <source>“%1” is longer than 64 characters or has a blank at an end.</source>
-        <translation>«&#xa0;%1&#xa0;» dépasse 64 caractères ou a une espace à une extrémité.</translation>
-    </message>
-    <message>
-        <source>“%1” must be a text on one line.</source>
-        <translation>«&#xa0;%1&#xa0;» doit être un texte d’une seule ligne.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a number it can be.</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas un nombre admis.</translation>
-    </message>
-    <message>
         <source>“%1” must be true or false.</source>
         <translation>«&#xa0;%1&#xa0;» doit valoir true ou false.</translation>
-    </message>
-    <message>
-        <source>“%1” has a value that this release does not know.</source>
-        <translation>«&#xa0;%1&#xa0;» a une valeur que cette version ne connaît pas.</translation>
     </message>
     <message>
         <source>“%1” must be a list.</source>
@@ -791,24 +472,8 @@
         <translation>La ligne %1 n’est pas du JSON valide.</translation>
     </message>
     <message>
-        <source>This system has no keychain that can be used; passwords are asked for each time.</source>
-        <translation>Ce système n’a pas de trousseau utilisable&#xa0;; les mots de passe sont demandés à chaque fois.</translation>
-    </message>
-    <message>
-        <source>The keychain was not opened.</source>
-        <translation>Le trousseau n’a pas été ouvert.</translation>
-    </message>
-    <message>
-        <source>The keychain failed.</source>
-        <translation>Le trousseau a échoué.</translation>
-    </message>
-    <message>
-        <source>The keychain does not answer.</source>
-        <translation>Le trousseau ne répond pas.</translation>
-    </message>
-    <message>
         <source>good</source>
-        <translation>bon</translation>
+        <translation>OK</translation>
     </message>
     <message>
         <source>warning</source>
@@ -816,7 +481,7 @@
     </message>
     <message>
         <source>bad</source>
-        <translation>mauvais</translation>
+        <translation>critique</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -848,36 +513,20 @@
         <translation>Tolérance à la panne</translation>
     </message>
     <message>
-        <source>read a tool&apos;s output and print JSON</source>
-        <translation>lire la sortie d’un outil et l’écrire en JSON</translation>
-    </message>
-    <message>
         <source>Reads FILE, or standard input when FILE is missing or -, and prints it as one JSON document.</source>
         <translation>Lit FILE, ou l’entrée standard si FILE manque ou vaut -, et l’écrit en un document JSON.</translation>
     </message>
     <message>
         <source>Usage:</source>
-        <translation>Usage&#xa0;:</translation>
+        <translation>Utilisation :</translation>
     </message>
     <message>
         <source>FORMAT is one of: %1</source>
-        <translation>FORMAT est l’un de&#xa0;: %1</translation>
+        <translation>Valeurs possibles de FORMAT : %1</translation>
     </message>
     <message>
         <source>see: %1</source>
         <translation>voir&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>The console for two-node clusters, without its window.</source>
-        <translation>La console pour clusters à deux nœuds, sans sa fenêtre.</translation>
-    </message>
-    <message>
-        <source>binomectl COMMAND --help says more.</source>
-        <translation>binomectl COMMAND --help en dit plus.</translation>
-    </message>
-    <message>
-        <source>which COMMAND?</source>
-        <translation>quelle COMMAND&#xa0;?</translation>
     </message>
     <message>
         <source>unknown command %1</source>
@@ -892,16 +541,8 @@
         <translation>l’entrée dépasse %1</translation>
     </message>
     <message>
-        <source>there stands: %1</source>
-        <translation>on y lit&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>standard input</source>
         <translation>entrée standard</translation>
-    </message>
-    <message>
-        <source>which FORMAT?</source>
-        <translation>quel FORMAT&#xa0;?</translation>
     </message>
     <message>
         <source>unknown option %1</source>
@@ -912,24 +553,12 @@
         <translation>format inconnu %1</translation>
     </message>
     <message>
-        <source>one FILE at a time, not %1</source>
-        <translation>un seul FILE à la fois, pas %1</translation>
-    </message>
-    <message>
         <source>a device like %1</source>
         <translation>un périphérique comme %1</translation>
     </message>
     <message>
         <source>flags like %1</source>
         <translation>des indicateurs comme %1</translation>
-    </message>
-    <message>
-        <source>the roles behind %1 or %2</source>
-        <translation>les rôles après %1 ou %2</translation>
-    </message>
-    <message>
-        <source>the disk states behind %1 or %2</source>
-        <translation>les états des disques après %1 ou %2</translation>
     </message>
     <message>
         <source>a counter like %1</source>
@@ -964,34 +593,6 @@
         <translation>La connexion à la machine est perdue</translation>
     </message>
     <message>
-        <source>No answer within %1</source>
-        <translation>Pas de réponse en %1</translation>
-    </message>
-    <message>
-        <source>No answer</source>
-        <translation>Pas de réponse</translation>
-    </message>
-    <message>
-        <source>The machine&apos;s answer cannot be understood; asking it anew</source>
-        <translation>La réponse de la machine est incompréhensible&#xa0;; elle est interrogée à nouveau</translation>
-    </message>
-    <message>
-        <source>The machine cannot be asked: %1</source>
-        <translation>La machine ne peut pas être interrogée&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>The answer to the look-around is cut</source>
-        <translation>La réponse au premier inventaire est tronquée</translation>
-    </message>
-    <message>
-        <source>The machine has no `timeout` command, so nothing is asked that could not be ended</source>
-        <translation>La machine n’a pas de commande `timeout`&#xa0;: rien n’est demandé qui ne pourrait être interrompu</translation>
-    </message>
-    <message>
-        <source>The machine answered something that was not asked</source>
-        <translation>La machine a répondu à une question qui n’était pas posée</translation>
-    </message>
-    <message>
         <source>The output is larger than %1</source>
         <translation>La sortie dépasse %1</translation>
     </message>
@@ -1001,55 +602,11 @@
     </message>
     <message>
         <source>The recording cannot be written: %1</source>
-        <translation>L’enregistrement ne peut pas être écrit&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>This is no recording</source>
-        <translation>Ce n’est pas un enregistrement</translation>
-    </message>
-    <message>
-        <source>This recording is of a newer release</source>
-        <translation>Cet enregistrement vient d’une version plus récente</translation>
-    </message>
-    <message>
-        <source>observe a cluster once and say how it is</source>
-        <translation>observer un cluster une fois et dire comment il va</translation>
-    </message>
-    <message>
-        <source>CLUSTER is the name of a saved cluster or the file of its profile. --watch goes on and prints one JSON line a change. Exit status 0: healthy, 1: not.</source>
-        <translation>CLUSTER est le nom d’un cluster enregistré ou le fichier de son profil. --watch continue et écrit une ligne JSON par changement. Code de sortie 0&#xa0;: sain, 1&#xa0;: non.</translation>
-    </message>
-    <message>
-        <source>one CLUSTER at a time, not %1</source>
-        <translation>un seul CLUSTER à la fois, pas %1</translation>
-    </message>
-    <message>
-        <source>which CLUSTER?</source>
-        <translation>quel CLUSTER&#xa0;?</translation>
-    </message>
-    <message>
-        <source>%1: the host key %2 is not known yet; connect once with the window to compare it</source>
-        <translation>%1&#xa0;: la clé d’hôte %2 n’est pas encore connue&#xa0;; connectez-vous une fois avec la fenêtre pour la comparer</translation>
-    </message>
-    <message>
-        <source>%1: a password is asked for; use a key, an agent, or let the window remember it</source>
-        <translation>%1&#xa0;: un mot de passe est demandé&#xa0;; utilisez une clé, un agent, ou laissez la fenêtre le retenir</translation>
-    </message>
-    <message>
-        <source>no cluster is called %1</source>
-        <translation>aucun cluster ne s’appelle %1</translation>
-    </message>
-    <message>
-        <source>no answer since %1</source>
-        <translation>sans réponse depuis %1</translation>
+        <translation>Impossible d’écrire l’enregistrement : %1</translation>
     </message>
     <message>
         <source>cannot be reached</source>
         <translation>injoignable</translation>
-    </message>
-    <message>
-        <source>waits for an answer</source>
-        <translation>attend une réponse de l’opérateur</translation>
     </message>
     <message>
         <source>power on</source>
@@ -1070,104 +627,44 @@
     <message numerus="yes">
         <source>quorate, %1 of %n vote(s)</source>
         <translation>
-            <numerusform>quorum atteint, %1&#xa0;vote sur&#xa0;%n</numerusform>
-            <numerusform>quorum atteint, %1 des&#xa0;%n votes</numerusform>
+            <numerusform>quorum atteint, %1 vote sur %n</numerusform>
+            <numerusform>quorum atteint, votes : %1 sur %n</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>no quorum, %1 of %n vote(s)</source>
         <translation>
-            <numerusform>sans quorum, %1&#xa0;vote sur&#xa0;%n</numerusform>
-            <numerusform>sans quorum, %1 des&#xa0;%n votes</numerusform>
+            <numerusform>sans quorum, %1 vote sur %n</numerusform>
+            <numerusform>sans quorum, votes : %1 sur %n</numerusform>
         </translation>
     </message>
     <message>
-        <source>There is a quorum disk, but no iSCSI session tells where its server is.</source>
-        <translation>Il y a un disque de quorum, mais aucune session iSCSI ne dit où est son serveur.</translation>
-    </message>
-    <message>
-        <source>cluster.conf names no fence device with an address.</source>
-        <translation>cluster.conf ne nomme aucun équipement de fencing avec une adresse.</translation>
-    </message>
-    <message>
         <source>Fence devices: %1. Their passwords are read from cluster.conf and kept in memory only.</source>
-        <translation>Équipements de fencing&#xa0;: %1. Leurs mots de passe sont lus dans cluster.conf et gardés en mémoire seulement.</translation>
-    </message>
-    <message>
-        <source>Line %1 of the known hosts file cannot be understood</source>
-        <translation>La ligne %1 du fichier des hôtes connus n’est pas compréhensible</translation>
+        <translation>Équipements de fencing : %1. Leurs mots de passe sont lus dans cluster.conf et gardés uniquement en mémoire.</translation>
     </message>
     <message>
         <source>%1 cannot be written</source>
-        <translation>%1 ne peut pas être écrit</translation>
+        <translation>Impossible d’écrire %1</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
-        <translation>%1 ne peut pas être lu</translation>
-    </message>
-    <message>
-        <source>The SSH server declined to start the command</source>
-        <translation>Le serveur SSH a refusé de lancer la commande</translation>
+        <translation>Impossible de lire %1</translation>
     </message>
     <message>
         <source>The connection was closed</source>
         <translation>La connexion a été fermée</translation>
     </message>
     <message>
-        <source>%1 is there but nothing listens on port %2 (connection refused)</source>
-        <translation>%1 est là, mais rien n’écoute sur le port %2 (connexion refusée)</translation>
-    </message>
-    <message>
-        <source>There is no route to %1</source>
-        <translation>Il n’y a pas de route vers %1</translation>
-    </message>
-    <message>
-        <source>No answer from %1, port %2</source>
-        <translation>Pas de réponse de %1, port %2</translation>
-    </message>
-    <message>
         <source>%1, port %2 cannot be reached</source>
         <translation>%1, port %2, est injoignable</translation>
-    </message>
-    <message>
-        <source>The SSH library refused its settings</source>
-        <translation>La bibliothèque SSH a refusé ses réglages</translation>
-    </message>
-    <message>
-        <source>What answers on %1, port %2 is no SSH server</source>
-        <translation>Ce qui répond sur %1, port %2, n’est pas un serveur SSH</translation>
-    </message>
-    <message>
-        <source>The SSH server on %1, port %2 does not answer</source>
-        <translation>Le serveur SSH sur %1, port %2, ne répond pas</translation>
-    </message>
-    <message>
-        <source>%1, port %2 closed the connection before the SSH greeting</source>
-        <translation>%1, port %2, a fermé la connexion avant le salut SSH</translation>
-    </message>
-    <message>
-        <source>%1 offers only old algorithms; to connect all the same, allow old algorithms for this machine</source>
-        <translation>%1 ne propose que d’anciens algorithmes&#xa0;; pour se connecter tout de même, autorisez les anciens algorithmes pour cette machine</translation>
-    </message>
-    <message>
-        <source>%1 and this program have no algorithm in common</source>
-        <translation>%1 et ce programme n’ont aucun algorithme en commun</translation>
     </message>
     <message>
         <source>%1 closed the connection during the key exchange</source>
         <translation>%1 a fermé la connexion pendant l’échange de clés</translation>
     </message>
     <message>
-        <source>The server&apos;s host key cannot be read</source>
-        <translation>La clé d’hôte du serveur ne peut pas être lue</translation>
-    </message>
-    <message>
         <source>The host key of %1 was not accepted</source>
         <translation>La clé d’hôte de %1 n’a pas été acceptée</translation>
-    </message>
-    <message>
-        <source>The login on %1 was given up</source>
-        <translation>La connexion à %1 a été abandonnée</translation>
     </message>
     <message>
         <source>%1 closed the connection during the login</source>
@@ -1178,260 +675,52 @@
         <translation>Non connecté</translation>
     </message>
     <message>
-        <source>The jump host %1 opens no way to %2, port %3</source>
-        <translation>Le rebond %1 n’ouvre pas de chemin vers %2, port %3</translation>
-    </message>
-    <message>
         <source>The name %1 cannot be resolved</source>
-        <translation>Le nom %1 n’est pas résolu</translation>
-    </message>
-    <message>
-        <source>The command did not end within %1</source>
-        <translation>La commande n’a pas fini en %1</translation>
+        <translation>Impossible de résoudre le nom %1</translation>
     </message>
     <message>
         <source>The connection to %1 was lost</source>
         <translation>La connexion à %1 a été perdue</translation>
     </message>
     <message>
-        <source>%1 has not answered for %2</source>
-        <translation>%1 ne répond plus depuis %2</translation>
-    </message>
-    <message>
         <source>Cancelled</source>
         <translation>Annulé</translation>
-    </message>
-    <message>
-        <source>The command printed more than %1</source>
-        <translation>La commande a écrit plus de %1</translation>
-    </message>
-    <message>
-        <source>the file of a guest and a line of it</source>
-        <translation>le fichier d’une VM et une de ses lignes</translation>
-    </message>
-    <message>
-        <source>The guests&apos; files cannot be read on %1</source>
-        <translation>Les fichiers des VM ne peuvent pas être lus sur %1</translation>
     </message>
     <message>
         <source>binome-lab&apos;s answer is not its JSON</source>
         <translation>la réponse de binome-lab n’est pas son JSON</translation>
     </message>
     <message>
-        <source>%1 found that the copies never were one: one side needs a full sync, discarding its changes does not help</source>
-        <translation>%1 constate que les deux copies n’ont aucune origine commune&#xa0;: un côté demande une synchronisation complète, sacrifier ses écritures n’y change rien</translation>
-    </message>
-    <message>
-        <source>%1 refused the peer&apos;s shared secret: compare the configuration of both sides</source>
-        <translation>%1 a refusé le secret partagé de l’autre côté&#xa0;: comparer les configurations des deux côtés</translation>
-    </message>
-    <message>
-        <source>split brain: both sides went on from a common generation of the data</source>
-        <translation>split-brain&#xa0;: les deux côtés ont continué à partir d’une génération commune des données</translation>
-    </message>
-    <message>
-        <source>the sides have no generation of the data in common</source>
-        <translation>les deux côtés n’ont aucune génération de données en commun</translation>
-    </message>
-    <message>
         <source>disconnected on %1 by an administrator</source>
         <translation>déconnectée sur %1 par un administrateur</translation>
-    </message>
-    <message>
-        <source>StandAlone, and nothing tells why: a split brain, a disconnect, a wrong secret or unrelated data</source>
-        <translation>StandAlone, et rien ne dit pourquoi&#xa0;: split-brain, déconnexion, mauvais secret ou données sans lien</translation>
-    </message>
-    <message>
-        <source>the peer is not reached over the replication link</source>
-        <translation>l’autre côté n’est pas joint par le lien de réplication</translation>
-    </message>
-    <message>
-        <source>%1 allows two Primary sides without DRBD&apos;s own fencing: when the replication link fails both go on writing (fencing resource-and-stonith with a tested fence-peer handler stops that)</source>
-        <translation>%1 autorise le double primaire sans fencing DRBD&#xa0;: quand le lien de réplication tombe, les deux continuent d’écrire (fencing resource-and-stonith avec un fence-peer testé l’empêche)</translation>
-    </message>
-    <message>
-        <source>%1 allows two Primary sides with protocol %2: only protocol C keeps both copies equal</source>
-        <translation>%1 permet deux côtés Primary avec le protocole %2&#xa0;: seul le protocole C garde les deux copies identiques</translation>
-    </message>
-    <message>
-        <source>%1 resolves a split brain of two Primary sides by itself (after-sb-2pri %2): writes are lost without a question</source>
-        <translation>%1 résout seule un split-brain de deux côtés Primary (after-sb-2pri %2)&#xa0;: des écritures sont perdues sans question</translation>
-    </message>
-    <message>
-        <source>A node that boots alone waits for the peer of %1 for ever: keep a console that needs no network, such as serial over LAN</source>
-        <translation>Un nœud qui démarre seul attend sans fin l’autre côté de %1&#xa0;: garder une console qui se passe du réseau, telle que Serial over LAN</translation>
-    </message>
-    <message>
-        <source>%1 is the only resource and guests run on both nodes: after a split brain either choice loses writes. Two resources, one a home node, have a clear side each</source>
-        <translation>%1 est la seule ressource et des VM tournent sur les deux nœuds&#xa0;: après un split-brain, chaque choix perd des écritures. Deux ressources, une par nœud d’origine, ont chacune un côté évident</translation>
     </message>
     <message>
         <source>%1 is configured differently on %2 and %3</source>
         <translation>%1 n’a pas la même configuration sur %2 et %3</translation>
     </message>
     <message>
-        <source>protocol A: a write is done once it is on the way; the last ones can be lost with a node</source>
-        <translation>protocole A&#xa0;: une écriture est acquise dès qu’elle est partie&#xa0;; les dernières peuvent être perdues avec un nœud</translation>
-    </message>
-    <message>
-        <source>protocol B: a write is done once the peer has it in memory</source>
-        <translation>protocole B&#xa0;: une écriture est acquise quand l’autre côté l’a en mémoire</translation>
-    </message>
-    <message>
-        <source>protocol C: a write is done once both disks have it</source>
-        <translation>protocole C&#xa0;: une écriture est acquise quand les deux disques l’ont</translation>
-    </message>
-    <message>
-        <source>split brain, no side Primary: they stay apart</source>
-        <translation>split-brain, aucun côté Primary&#xa0;: ils restent séparés</translation>
-    </message>
-    <message>
-        <source>split brain, no side Primary: a side that wrote nothing follows the other; if both wrote they stay apart</source>
-        <translation>split-brain, aucun côté Primary&#xa0;: un côté qui n’a rien écrit suit l’autre&#xa0;; si les deux ont écrit, ils restent séparés</translation>
-    </message>
-    <message>
-        <source>split brain, no side Primary: the side that wrote less loses its writes without a question</source>
-        <translation>split-brain, aucun côté Primary&#xa0;: le côté qui a le moins écrit perd ses écritures sans question</translation>
-    </message>
-    <message>
-        <source>split brain, no side Primary: the side that was Primary last loses its writes without a question</source>
-        <translation>split-brain, aucun côté Primary&#xa0;: le dernier devenu Primary perd ses écritures sans question</translation>
-    </message>
-    <message>
-        <source>split brain, no side Primary: the side that was Primary first loses its writes without a question</source>
-        <translation>split-brain, aucun côté Primary&#xa0;: le premier devenu Primary perd ses écritures sans question</translation>
-    </message>
-    <message>
-        <source>split brain, one side Primary: they stay apart</source>
-        <translation>split-brain, un côté Primary&#xa0;: ils restent séparés</translation>
-    </message>
-    <message>
-        <source>split brain, one side Primary: the Secondary loses its writes if the rule without Primary says so too</source>
-        <translation>split-brain, un côté Primary&#xa0;: le Secondary perd ses écritures si la règle sans Primary le dit aussi</translation>
-    </message>
-    <message>
-        <source>split brain, one side Primary: the Secondary loses its writes without a question</source>
-        <translation>split-brain, un côté Primary&#xa0;: le Secondary perd ses écritures sans question</translation>
-    </message>
-    <message>
-        <source>split brain, one side Primary: the loser&apos;s handler is called, which usually reboots the node</source>
-        <translation>split-brain, un côté Primary&#xa0;: le handler du perdant est appelé, en général il redémarre le nœud</translation>
-    </message>
-    <message>
-        <source>split brain, both sides Primary: they stay apart</source>
-        <translation>split-brain, deux côtés Primary&#xa0;: ils restent séparés</translation>
-    </message>
-    <message>
-        <source>split brain, both sides Primary: the loser&apos;s handler is called, which usually reboots the node</source>
-        <translation>split-brain, deux côtés Primary&#xa0;: le handler du perdant est appelé, en général il redémarre le nœud</translation>
-    </message>
-    <message>
-        <source>no fencing: after a failed link both sides go on writing</source>
-        <translation>pas de fencing&#xa0;: après une panne du lien, les deux côtés continuent d’écrire</translation>
-    </message>
-    <message>
-        <source>fencing: the handler marks the peer&apos;s copy Outdated, the writes go on meanwhile</source>
-        <translation>fencing&#xa0;: le handler marque la copie de l’autre côté Outdated, les écritures continuent pendant ce temps</translation>
-    </message>
-    <message>
         <source>fencing: writes wait until the handler has fenced the peer</source>
-        <translation>fencing&#xa0;: les écritures attendent que le handler ait fencé l’autre nœud</translation>
-    </message>
-    <message>
-        <source>an error of the disk drops it: the node goes on with the peer&apos;s copy</source>
-        <translation>une erreur du disque l’écarte&#xa0;: le nœud continue avec la copie de l’autre côté</translation>
-    </message>
-    <message>
-        <source>an error of the disk is handed on to the guest</source>
-        <translation>une erreur du disque est transmise à la VM</translation>
-    </message>
-    <message>
-        <source>an error of the disk calls the local-io-error handler</source>
-        <translation>une erreur du disque appelle le handler local-io-error</translation>
-    </message>
-    <message>
-        <source>at boot the node waits for its peer for ever</source>
-        <translation>au démarrage, le nœud attend l’autre sans fin</translation>
+        <translation>fencing : les écritures sont suspendues jusqu’à ce que le handler ait fencé le pair</translation>
     </message>
     <message>
         <source>at boot both sides become Primary</source>
-        <translation>au démarrage, les deux côtés passent Primary</translation>
+        <translation>au démarrage, les deux nœuds passent Primary</translation>
     </message>
     <message>
         <source>protocol %1</source>
         <translation>protocole %1</translation>
     </message>
     <message>
-        <source>split brain, no side Primary: %1</source>
-        <translation>split-brain, aucun côté Primary&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>split brain, one side Primary: %1</source>
-        <translation>split-brain, un côté Primary&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>split brain, both sides Primary: %1</source>
-        <translation>split-brain, deux côtés Primary&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>fencing: %1</source>
         <translation>fencing&#xa0;: %1</translation>
     </message>
     <message>
-        <source>an error of the disk: %1</source>
-        <translation>une erreur du disque&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>resync at %1 a second</source>
-        <translation>resynchronisation à %1 par seconde</translation>
-    </message>
-    <message>
-        <source>the rate is controlled, planning %1 tenths of a second ahead (0: fixed)</source>
-        <translation>débit régulé, avec %1 dixièmes de seconde d’avance (0&#xa0;: fixe)</translation>
-    </message>
-    <message>
-        <source>while guests write the resync is held at %1 a second</source>
-        <translation>tant que des VM écrivent, la resynchronisation est tenue à %1 par seconde</translation>
-    </message>
-    <message>
-        <source>resync at %1 a second at most</source>
-        <translation>resynchronisation à %1 par seconde au plus</translation>
-    </message>
-    <message>
         <source>at boot the node waits %1 s for its peer</source>
-        <translation>au démarrage, le nœud attend l’autre %1&#xa0;s</translation>
-    </message>
-    <message>
-        <source>at boot after having been alone it waits %1 s</source>
-        <translation>au démarrage, après avoir été seul, il attend %1&#xa0;s</translation>
+        <translation>au démarrage, le nœud attend son pair pendant %1 s</translation>
     </message>
     <message>
         <source>at boot %1 becomes Primary</source>
         <translation>au démarrage, %1 passe Primary</translation>
-    </message>
-    <message>
-        <source>both sides may be Primary at once</source>
-        <translation>les deux côtés peuvent être Primary en même temps</translation>
-    </message>
-    <message>
-        <source>one side alone may be Primary</source>
-        <translation>un seul côté peut être Primary</translation>
-    </message>
-    <message>
-        <source>%1 more to copy: new writes were added</source>
-        <translation>%1 de plus à copier&#xa0;: de nouvelles écritures se sont ajoutées</translation>
-    </message>
-    <message>
-        <source>later than said by %1: the rate is %2 now</source>
-        <translation>plus tard que prévu de %1&#xa0;: le débit est maintenant de %2</translation>
-    </message>
-    <message>
-        <source>sooner than said by %1: the rate is %2 now</source>
-        <translation>plus tôt que prévu de %1&#xa0;: le débit est maintenant de %2</translation>
-    </message>
-    <message>
-        <source>for a reason that DRBD does not tell</source>
-        <translation>pour une raison que DRBD ne dit pas</translation>
     </message>
     <message>
         <source>the replication link is down</source>
@@ -1443,19 +732,7 @@
     </message>
     <message>
         <source>paused on the other side (pause-sync)</source>
-        <translation>mise en pause de l’autre côté (pause-sync)</translation>
-    </message>
-    <message>
-        <source>another resource goes first (resync-after)</source>
-        <translation>une autre ressource passe d’abord (resync-after)</translation>
-    </message>
-    <message>
-        <source>its input and output are suspended</source>
-        <translation>ses entrées-sorties sont suspendues</translation>
-    </message>
-    <message>
-        <source>held at c-min-rate while the guests write</source>
-        <translation>tenue à c-min-rate tant que les VM écrivent</translation>
+        <translation>mise en pause sur le pair (pause-sync)</translation>
     </message>
     <message>
         <source>the replication link is congested</source>
@@ -1474,10 +751,6 @@
         <translation>une accolade fermante</translation>
     </message>
     <message>
-        <source>a closing quote in the line</source>
-        <translation>un guillemet fermant dans la ligne</translation>
-    </message>
-    <message>
         <source>the name of the section</source>
         <translation>le nom de la section</translation>
     </message>
@@ -1485,10 +758,6 @@
         <source>fewer sections</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>moins de sections</translation>
-    </message>
-    <message>
-        <source>a resource that is not described yet</source>
-        <translation>une ressource qui n’est pas encore décrite</translation>
     </message>
     <message>
         <source>global, common, resource NAME or include</source>
@@ -1529,66 +798,16 @@
         <translation>now EPOCH OFFSET UPTIME</translation>
     </message>
     <message>
-        <source>The configuration of DRBD cannot be read on %1</source>
-        <translation>La configuration de DRBD ne peut pas être lue sur %1</translation>
-    </message>
-    <message>
-        <source>drbdadm cannot tell the data generations of %1</source>
-        <translation>drbdadm ne peut pas dire les générations de données de %1</translation>
-    </message>
-    <message>
         <source>The kernel log of %1 cannot be read</source>
-        <translation>Le journal du noyau de %1 ne peut pas être lu</translation>
+        <translation>Impossible de lire le journal du noyau de %1</translation>
     </message>
     <message>
         <source>%1 cannot be read: %2</source>
-        <translation>%1 ne peut pas être lu&#xa0;: %2</translation>
+        <translation>Impossible de lire %1 : %2</translation>
     </message>
     <message>
         <source>The history is not open</source>
         <translation>L’historique n’est pas ouvert</translation>
-    </message>
-    <message>
-        <source>Another console keeps the history of this cluster</source>
-        <translation>Une autre console tient l’historique de ce cluster</translation>
-    </message>
-    <message>
-        <source>The history cannot be kept: %1</source>
-        <translation>L’historique ne peut pas être tenu&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>The history is of a newer release</source>
-        <translation>L’historique vient d’une version plus récente</translation>
-    </message>
-    <message>
-        <source>split brain: %1 refused the peer, each side has gone its own way</source>
-        <translation>split-brain&#xa0;: %1 a refusé l’autre côté, chacun a continué seul</translation>
-    </message>
-    <message>
-        <source>no process on the nodes that answer</source>
-        <translation>aucun processus sur les nœuds qui répondent</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) do not run</source>
-        <translation>
-            <numerusform>%n&#xa0;VM ne tourne pas</numerusform>
-            <numerusform>%n&#xa0;VM ne tournent pas</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Not known whether %n guest(s) run</source>
-        <translation>
-            <numerusform>On ne sait pas si %n&#xa0;VM tourne</numerusform>
-            <numerusform>On ne sait pas si %n&#xa0;VM tournent</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>not replicating, %1 does not answer</source>
-        <translation>réplication arrêtée, %1 ne répond pas</translation>
-    </message>
-    <message>
-        <source>split brain: %1 only on %2, %3 does not answer</source>
-        <translation>split-brain&#xa0;: %1 seulement sur %2, %3 ne répond pas</translation>
     </message>
     <message>
         <source>a shorter word</source>
@@ -1596,124 +815,12 @@
         <translation>un mot plus court</translation>
     </message>
     <message>
-        <source>Another action runs on this cluster: %1</source>
-        <translation>Une autre action est en cours sur ce cluster&#xa0;:&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>%1 is not connected: nothing was sent to it</source>
-        <translation>%1 n’est pas connecté&#xa0;: rien ne lui a été envoyé</translation>
-    </message>
-    <message>
-        <source>The time allowed for this step is over</source>
-        <translation>Le temps accordé à cette étape est écoulé</translation>
-    </message>
-    <message>
-        <source>What was typed is not “%1”</source>
-        <translation>Ce qui a été saisi n’est pas «&#xa0;%1&#xa0;»</translation>
-    </message>
-    <message>
-        <source>A reason has to be given</source>
-        <translation>Une raison doit être donnée</translation>
-    </message>
-    <message>
-        <source>The machines could not be asked again: nothing was sent</source>
-        <translation>Les machines n’ont pas pu être interrogées à nouveau&#xa0;: rien n’a été envoyé</translation>
-    </message>
-    <message>
-        <source>The cluster changed since the plan was shown: nothing was sent</source>
-        <translation>Le cluster a changé depuis l’affichage du plan&#xa0;: rien n’a été envoyé</translation>
-    </message>
-    <message>
-        <source>The plan is blocked: nothing was sent</source>
-        <translation>Le plan est bloqué&#xa0;: rien n’a été envoyé</translation>
-    </message>
-    <message>
-        <source>The machines could not be asked afterwards</source>
-        <translation>Les machines n’ont pas pu être interrogées ensuite</translation>
-    </message>
-    <message>
-        <source>no higher config_version than %1 is possible</source>
-        <translation>aucun config_version supérieur à %1 n’est possible</translation>
-    </message>
-    <message>
-        <source>%1 is not seen in the quorate cluster: it takes the new file when it joins again</source>
-        <translation>%1 n’est pas vu dans le cluster qui a le quorum&#xa0;: il prendra le nouveau fichier quand il le rejoindra</translation>
-    </message>
-    <message>
-        <source>No node is known to be quorate: /etc/pve is read-only without quorum, nothing can be written. Bring quorum back first; when the file itself stops cman, the rescue is the way</source>
-        <translation>Aucun nœud connu n’a le quorum&#xa0;: sans quorum, /etc/pve est en lecture seule et rien ne peut être écrit. Rétablissez d’abord le quorum&#xa0;; si c’est le fichier lui-même qui arrête cman, la voie est le sauvetage</translation>
-    </message>
-    <message>
-        <source>Not known: which cluster.conf is the committed one now</source>
-        <translation>Inconnu&#xa0;: quel cluster.conf est le fichier validé en ce moment</translation>
-    </message>
-    <message>
-        <source>cluster.conf on %1 is no longer the one that was opened: somebody else changed it</source>
-        <translation>cluster.conf sur %1 n’est plus celui qui a été ouvert&#xa0;: quelqu’un d’autre l’a modifié</translation>
-    </message>
-    <message>
         <source>There is nothing to change</source>
-        <translation>Il n’y a rien à changer</translation>
-    </message>
-    <message>
-        <source>The file is larger than %1, pmxcfs&apos;s limit</source>
-        <translation>Le fichier dépasse %1, la limite de pmxcfs</translation>
-    </message>
-    <message>
-        <source>The file is of the cluster %1, this one is %2: a running cluster cannot be renamed</source>
-        <translation>Le fichier est celui du cluster %1, celui-ci est %2&#xa0;: on ne renomme pas un cluster en marche</translation>
-    </message>
-    <message>
-        <source>Compare the files on %1 with what was opened</source>
-        <translation>Comparer les fichiers de %1 à ce qui a été ouvert</translation>
-    </message>
-    <message>
-        <source>%1 on %2 was changed by somebody else since it was opened: nothing was written</source>
-        <translation>%1 sur %2 a été modifié par quelqu’un d’autre depuis son ouverture&#xa0;: rien n’a été écrit</translation>
-    </message>
-    <message>
-        <source>%1 on %2 holds somebody else&apos;s change that is not activated: nothing was written</source>
-        <translation>%1 sur %2 contient la modification de quelqu’un d’autre, pas encore activée&#xa0;: rien n’a été écrit</translation>
-    </message>
-    <message>
-        <source>%1 on %2 does not hold what was written</source>
-        <translation>%1 sur %2 ne contient pas ce qui a été écrit</translation>
-    </message>
-    <message>
-        <source>Write version %1 beside, as cluster.conf.new</source>
-        <translation>Écrire la version %1 à côté, dans cluster.conf.new</translation>
-    </message>
-    <message>
-        <source>%1 does not accept the file: %2</source>
-        <translation>%1 n’accepte pas le fichier&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>Let %1 validate it</source>
-        <translation>La faire valider par %1</translation>
-    </message>
-    <message>
-        <source>%1 on %2 was replaced meanwhile</source>
-        <translation>%1 sur %2 a été remplacé entre-temps</translation>
+        <translation>Aucune modification à appliquer</translation>
     </message>
     <message>
         <source>Activate version %1</source>
         <translation>Activer la version %1</translation>
-    </message>
-    <message>
-        <source>%1 on %2 is not the new file</source>
-        <translation>%1 sur %2 n’est pas le nouveau fichier</translation>
-    </message>
-    <message>
-        <source>%1 still runs version %2: see its syslog for the reason, then type “cman_tool version -r” there</source>
-        <translation>%1 utilise encore la version %2&#xa0;: voyez la raison dans son syslog, puis tapez-y «&#xa0;cman_tool version -r&#xa0;»</translation>
-    </message>
-    <message>
-        <source>See that %1 has it and runs version %2</source>
-        <translation>Vérifier que %1 l’a et utilise la version %2</translation>
-    </message>
-    <message>
-        <source>%1 on %2 is not the new file: pmxcfs there did not copy it, see its syslog</source>
-        <translation>%1 sur %2 n’est pas le nouveau fichier&#xa0;: pmxcfs ne l’y a pas copié, voyez son syslog</translation>
     </message>
     <message>
         <source>Activate version %1 of cluster.conf</source>
@@ -1748,92 +855,12 @@
         <translation>Échec.</translation>
     </message>
     <message>
-        <source>Not confirmed: it was sent, and what it should do is not seen.</source>
-        <translation>Non confirmé&#xa0;: c’est envoyé, mais l’effet attendu n’est pas constaté.</translation>
-    </message>
-    <message>
-        <source>Not known how it ended.</source>
-        <translation>On ne sait pas comment cela s’est terminé.</translation>
-    </message>
-    <message>
-        <source>Why?</source>
-        <translation>Pourquoi&#xa0;?</translation>
-    </message>
-    <message>
-        <source>Type %1 to do it:</source>
-        <translation>Tapez %1 pour le faire&#xa0;:</translation>
-    </message>
-    <message>
         <source>yes</source>
         <translation>oui</translation>
     </message>
     <message>
-        <source>Type “%1” to do it:</source>
-        <translation>Tapez «&#xa0;%1&#xa0;» pour le faire&#xa0;:</translation>
-    </message>
-    <message>
-        <source>this needs --reason TEXT, for the journal</source>
-        <translation>il faut --reason TEXTE, pour le journal</translation>
-    </message>
-    <message>
-        <source>touches: %1</source>
-        <translation>concerne&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>no way back from here</source>
-        <translation>point de non-retour</translation>
-    </message>
-    <message>
-        <source>one CLUSTER and one FILE are needed</source>
-        <translation>il faut un CLUSTER et un FILE</translation>
-    </message>
-    <message>
-        <source>conf does what?</source>
-        <translation>conf fait quoi&#xa0;?</translation>
-    </message>
-    <message>
-        <source>Binôme ended in the middle of it (found at start): look at the cluster for what it did</source>
-        <translation>Binôme s’est arrêté au milieu (constaté au démarrage)&#xa0;: regardez sur le cluster ce qui a été fait</translation>
-    </message>
-    <message>
-        <source>An observer changes nothing</source>
-        <translation>Un observateur ne change rien</translation>
-    </message>
-    <message>
-        <source>Only an administrator may do this</source>
-        <translation>Seul un administrateur peut faire cela</translation>
-    </message>
-    <message>
-        <source>%1 could not be told that an action runs: another console could act</source>
-        <translation>%1 n’a pas pu être prévenu qu’une action est en cours&#xa0;: une autre console pourrait agir</translation>
-    </message>
-    <message>
-        <source>%1 acts on this cluster since %2, as %3 says: nothing was sent</source>
-        <translation>%1 agit sur ce cluster depuis&#xa0;%2, d’après&#xa0;%3&#xa0;: rien n’a été envoyé</translation>
-    </message>
-    <message>
-        <source>Another Binôme acts on this cluster (process %1 on %2): nothing was sent</source>
-        <translation>Un autre Binôme agit sur ce cluster (processus&#xa0;%1 sur&#xa0;%2)&#xa0;: rien n’a été envoyé</translation>
-    </message>
-    <message>
         <source>The lock file cannot be written: %1</source>
-        <translation>Le fichier de verrou ne peut pas être écrit&#xa0;:&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>The journal cannot be written: %1</source>
-        <translation>Le journal ne peut pas être écrit&#xa0;:&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>The journal is of a newer release</source>
-        <translation>Le journal vient d’une version plus récente</translation>
-    </message>
-    <message>
-        <source>Line %1 of the journal is missing</source>
-        <translation>La ligne&#xa0;%1 du journal manque</translation>
-    </message>
-    <message>
-        <source>Line %1 of the journal was changed</source>
-        <translation>La ligne&#xa0;%1 du journal a été modifiée</translation>
+        <translation>Impossible d’écrire le fichier de verrou : %1</translation>
     </message>
     <message>
         <source>elements are nested more than %1 deep</source>
@@ -1841,19 +868,11 @@
     </message>
     <message>
         <source>set %1 to %2</source>
-        <translation>mettre %1 à %2</translation>
+        <translation>définir %1 à %2</translation>
     </message>
     <message>
         <source>remove %1</source>
         <translation>supprimer %1</translation>
-    </message>
-    <message>
-        <source>no daemon can read such a file; one that is active already stops cman at its next start</source>
-        <translation>aucun démon ne sait lire un tel fichier&#xa0;; déjà actif, il empêche le prochain démarrage de cman</translation>
-    </message>
-    <message>
-        <source>no fence device is called “%1”</source>
-        <translation>aucun équipement de fencing ne s’appelle «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>the method fails, and the configuration does not validate</source>
@@ -1864,124 +883,24 @@
         <translation>la méthode «&#xa0;%1&#xa0;» n’a aucun équipement</translation>
     </message>
     <message>
-        <source>it fails each time it is tried</source>
-        <translation>elle échoue à chaque essai</translation>
-    </message>
-    <message>
-        <source>%1 cannot be fenced: no method names a device that is there</source>
-        <translation>%1 ne peut pas être fencé&#xa0;: aucune méthode ne nomme un équipement existant</translation>
-    </message>
-    <message>
-        <source>when it fails, fenced tries for ever, and no guest is started elsewhere until somebody types fence_ack_manual</source>
-        <translation>s’il tombe, fenced essaie sans fin, et aucune VM ne démarre ailleurs tant que personne ne tape fence_ack_manual</translation>
-    </message>
-    <message>
-        <source>%1 can be fenced in one way only, by %2</source>
-        <translation>%1 ne peut être fencé que d’une façon, par %2</translation>
-    </message>
-    <message>
-        <source>a BMC loses its power with its server: then the fence cannot succeed and the guests stay down; a switched power strip as second method would</source>
-        <translation>une carte IPMI perd son alimentation avec son serveur&#xa0;: le fencing ne peut alors pas réussir et les VM restent arrêtées&#xa0;; avec un PDU en seconde méthode, il réussirait</translation>
-    </message>
-    <message>
-        <source>fence_manual fences nothing</source>
-        <translation>fence_manual ne fence rien</translation>
-    </message>
-    <message>
-        <source>it waits for a person; the agent is gone since cluster 3</source>
-        <translation>il attend une personne&#xa0;; l’agent a disparu depuis cluster 3</translation>
-    </message>
-    <message>
         <source>method “cycle” may report success before the node is off</source>
         <translation>la méthode «&#xa0;cycle&#xa0;» peut annoncer un succès avant que le nœud soit éteint</translation>
-    </message>
-    <message>
-        <source>guests start on the other node while the first still writes; “onoff” looks whether it is off</source>
-        <translation>les VM démarrent sur l’autre nœud alors que le premier écrit encore&#xa0;; «&#xa0;onoff&#xa0;» vérifie qu’il est éteint</translation>
-    </message>
-    <message>
-        <source>protect %1 by a delay of 15 s</source>
-        <translation>protéger %1 par un délai de 15&#xa0;s</translation>
-    </message>
-    <message>
-        <source>%1 and %2 are fenced without a delay between them</source>
-        <translation>%1 et %2 sont fencés sans délai de l’un à l’autre</translation>
-    </message>
-    <message>
-        <source>when only the network between them fails, both may switch each other off in the same second</source>
-        <translation>si seul le réseau entre eux tombe, chacun peut éteindre l’autre dans la même seconde (duel de fencing)</translation>
     </message>
     <message>
         <source>the delay protects %1, but the guests run on %2</source>
         <translation>le délai protège %1, mais les VM tournent sur %2</translation>
     </message>
     <message>
-        <source>after a cut the node with the guests is the one that is switched off</source>
-        <translation>après une coupure, c’est le nœud qui porte les VM qui est éteint</translation>
-    </message>
-    <message>
         <source>%1 and %2 are fenced by the same BMC %3</source>
         <translation>%1 et %2 sont fencés par la même carte IPMI %3</translation>
-    </message>
-    <message>
-        <source>a BMC switches one server: one of both would be cut in the place of the other</source>
-        <translation>une carte IPMI commande un seul serveur&#xa0;: l’un des deux serait éteint à la place de l’autre</translation>
     </message>
     <message>
         <source>no node uses the fence device “%1”</source>
         <translation>aucun nœud n’utilise l’équipement de fencing «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
-        <source>“%1” speaks IPMI 1.5: lanplus is not set</source>
-        <translation>«&#xa0;%1&#xa0;» parle IPMI&#xa0;1.5&#xa0;: lanplus n’est pas activé</translation>
-    </message>
-    <message>
-        <source>the password passes the network with hardly any protection, and many BMCs no longer answer</source>
-        <translation>le mot de passe passe sur le réseau presque sans protection, et bien des cartes IPMI ne répondent plus ainsi</translation>
-    </message>
-    <message>
         <source>%1 has two methods called “%2”</source>
         <translation>%1 a deux méthodes nommées «&#xa0;%2&#xa0;»</translation>
-    </message>
-    <message>
-        <source>fenced finds methods by name: the second would run the devices of the first</source>
-        <translation>fenced cherche les méthodes par leur nom&#xa0;: la seconde utiliserait les équipements de la première</translation>
-    </message>
-    <message>
-        <source>fenced ignores all methods behind the %1th</source>
-        <translation>fenced ignore toute méthode au-delà de la %1e</translation>
-    </message>
-    <message>
-        <source>fenced ignores all devices of a method behind the %1th</source>
-        <translation>fenced ignore tout équipement d’une méthode au-delà du %1e</translation>
-    </message>
-    <message>
-        <source>this method switches on what it never switched off</source>
-        <translation>cette méthode rallume ce qu’elle n’a jamais éteint</translation>
-    </message>
-    <message>
-        <source>it succeeds while the node goes on running</source>
-        <translation>elle réussit alors que le nœud continue de tourner</translation>
-    </message>
-    <message>
-        <source>both supplies are switched off and on one after the other</source>
-        <translation>les deux alimentations sont éteintes et rallumées l’une après l’autre</translation>
-    </message>
-    <message>
-        <source>the server never loses its power: all off first, then all on, in one method</source>
-        <translation>le serveur ne perd jamais le courant&#xa0;: d’abord tout éteindre, puis tout rallumer, dans une même méthode</translation>
-    </message>
-    <message>
-        <source>this method only switches on</source>
-        <translation>cette méthode ne fait qu’allumer</translation>
-    </message>
-    <message>
-        <source>“%1” has no effect here: the fence device says something else</source>
-        <translation>«&#xa0;%1&#xa0;» est sans effet ici&#xa0;: l’équipement de fencing dit autre chose</translation>
-    </message>
-    <message>
-        <source>the agent gets both and keeps the last, which is that of &lt;fencedevice&gt;</source>
-        <translation>l’agent reçoit les deux et garde la dernière valeur, celle de &lt;fencedevice&gt;</translation>
     </message>
     <message>
         <source>the arguments of this device are longer than %1</source>
@@ -1992,175 +911,16 @@
         <translation>fenced refuse de lancer l’agent</translation>
     </message>
     <message>
-        <source>clean_start skips the fencing of nodes that are missing at the start</source>
-        <translation>clean_start dispense du fencing des nœuds absents au démarrage</translation>
-    </message>
-    <message>
-        <source>such a node may still run its guests: both copies would write</source>
-        <translation>un tel nœud fait peut-être encore tourner ses VM&#xa0;: deux exemplaires écriraient</translation>
-    </message>
-    <message>
-        <source>post_fail_delay makes every failover longer by %1 s</source>
-        <translation>post_fail_delay allonge chaque bascule de %1&#xa0;s</translation>
-    </message>
-    <message>
-        <source>after its start a node waits %1 s for its peer before it fences it</source>
-        <translation>à son démarrage, un nœud attend l’autre %1&#xa0;s avant de le fencer</translation>
-    </message>
-    <message>
-        <source>the second node was measured to join %1 s after the first</source>
-        <translation>mesure faite, le second nœud arrive %1&#xa0;s après le premier</translation>
-    </message>
-    <message>
-        <source>servers rarely boot that evenly: the first up switches the other off</source>
-        <translation>des serveurs démarrent rarement aussi ensemble&#xa0;: le premier prêt éteint l’autre</translation>
-    </message>
-    <message>
-        <source>the file has %1, more than the %2 that pmxcfs keeps for sure</source>
-        <translation>le fichier fait %1, plus que les %2 que pmxcfs conserve à coup sûr</translation>
-    </message>
-    <message>
-        <source>/etc/pve may cut it or refuse it</source>
-        <translation>/etc/pve peut le tronquer ou le refuser</translation>
-    </message>
-    <message>
-        <source>the file is written in ISO 8859-1</source>
-        <translation>le fichier est écrit en ISO&#xa0;8859-1</translation>
-    </message>
-    <message>
-        <source>Proxmox VE takes it for UTF-8 and writes it back as such</source>
-        <translation>Proxmox VE le prend pour de l’UTF-8 et le réécrit tel quel</translation>
-    </message>
-    <message>
         <source>the file begins with a byte order mark</source>
         <translation>le fichier commence par une marque d’ordre des octets (BOM)</translation>
-    </message>
-    <message>
-        <source>not every reader of cluster.conf is known to skip it</source>
-        <translation>tous les lecteurs de cluster.conf ne savent pas forcément la sauter</translation>
-    </message>
-    <message>
-        <source>lines end in CR LF, as on Windows</source>
-        <translation>les lignes finissent par CR LF, comme sous Windows</translation>
-    </message>
-    <message>
-        <source>they are kept as they are; XML readers do not mind</source>
-        <translation>elles sont gardées telles quelles&#xa0;; les lecteurs XML s’en accommodent</translation>
-    </message>
-    <message>
-        <source>the file names a document type</source>
-        <translation>le fichier nomme un type de document</translation>
-    </message>
-    <message>
-        <source>no reader of cluster.conf needs one; it is never fetched here, but another program may try</source>
-        <translation>aucun lecteur de cluster.conf n’en a besoin&#xa0;; il n’est jamais téléchargé ici, mais un autre programme peut essayer</translation>
-    </message>
-    <message>
-        <source>comments are lost when Proxmox VE&apos;s own web interface changes this file</source>
-        <translation>les commentaires sont perdus dès que l’interface web de Proxmox VE modifie ce fichier</translation>
-    </message>
-    <message>
-        <source>the value of “%1” holds “&amp;” or “&lt;”</source>
-        <translation>la valeur de «&#xa0;%1&#xa0;» contient «&#xa0;&amp;&#xa0;» ou «&#xa0;&lt;&#xa0;»</translation>
-    </message>
-    <message>
-        <source>a change by Proxmox VE&apos;s own web interface writes it back without its escape, and the file is broken</source>
-        <translation>l’interface web de Proxmox VE la réécrit sans échappement, et le fichier est cassé</translation>
-    </message>
-    <message>
-        <source>an attribute “%1” is dropped by Proxmox VE&apos;s own web interface</source>
-        <translation>un attribut «&#xa0;%1&#xa0;» est supprimé par l’interface web de Proxmox VE</translation>
-    </message>
-    <message>
-        <source>“%1” is readable here</source>
-        <translation>«&#xa0;%1&#xa0;» est lisible ici</translation>
-    </message>
-    <message>
-        <source>it is masked in every diff and export; passwd_script would keep it out of the file</source>
-        <translation>il est masqué dans chaque comparaison et chaque export&#xa0;; passwd_script l’éviterait dans le fichier</translation>
-    </message>
-    <message>
-        <source>transport does not belong to &lt;totem&gt;</source>
-        <translation>transport n’a pas sa place dans &lt;totem&gt;</translation>
-    </message>
-    <message>
-        <source>cman does not start with it; it is an attribute of &lt;cman&gt;</source>
-        <translation>cman ne démarre pas ainsi&#xa0;; c’est un attribut de &lt;cman&gt;</translation>
     </message>
     <message>
         <source>the token “%1” is not a time in milliseconds</source>
         <translation>le token «&#xa0;%1&#xa0;» n’est pas une durée en millisecondes</translation>
     </message>
     <message>
-        <source>corosync has two rings at most</source>
-        <translation>corosync a deux anneaux au plus</translation>
-    </message>
-    <message>
-        <source>cman does not start with it</source>
-        <translation>cman ne démarre pas ainsi</translation>
-    </message>
-    <message>
-        <source>broadcast and the transport %1 exclude each other</source>
-        <translation>broadcast et le transport %1 s’excluent</translation>
-    </message>
-    <message>
-        <source>a ttl is 0 to 255, not %1</source>
-        <translation>un ttl va de 0 à 255, pas %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 carries the cluster&apos;s network in mode %3</source>
-        <translation>%1 de %2 porte le réseau du cluster en mode %3</translation>
-    </message>
-    <message>
-        <source>a card that loses packets with its link up then makes the nodes disagree; active-backup does not</source>
-        <translation>une carte qui perd des paquets, lien actif, met alors les nœuds en désaccord&#xa0;; pas avec active-backup</translation>
-    </message>
-    <message>
-        <source>another node, in line %2, is called %1 too</source>
-        <translation>un autre nœud, ligne %2, s’appelle aussi %1</translation>
-    </message>
-    <message>
-        <source>which of both a daemon takes is chance</source>
-        <translation>lequel des deux un démon retient relève du hasard</translation>
-    </message>
-    <message>
-        <source>%1 is this machine itself for every node</source>
-        <translation>%1 désigne pour chaque nœud la machine elle-même</translation>
-    </message>
-    <message>
-        <source>cman does not start when the name of its node leads to a loopback address</source>
-        <translation>cman ne démarre pas quand le nom de son nœud mène à une adresse de bouclage</translation>
-    </message>
-    <message>
         <source>%1 and %2 both have nodeid %3</source>
         <translation>%1 et %2 ont tous deux le nodeid %3</translation>
-    </message>
-    <message>
-        <source>the second to join is refused</source>
-        <translation>le second à rejoindre est refusé</translation>
-    </message>
-    <message numerus="yes">
-        <source>the node ids leave a gap: the highest is %1 for %n node(s)</source>
-        <translation>
-            <numerusform>les numéros de nœud laissent un trou&#xa0;: le plus grand est %1 pour %n nœud</numerusform>
-            <numerusform>les numéros de nœud laissent un trou&#xa0;: le plus grand est %1 pour %n nœuds</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>that is allowed</source>
-        <translation>c’est permis</translation>
-    </message>
-    <message>
-        <source>nodeid %1 has no place on a quorum disk, which ends at %2</source>
-        <translation>le nodeid %1 n’a pas de place sur un disque de quorum, qui s’arrête à %2</translation>
-    </message>
-    <message>
-        <source>no node is in the cluster</source>
-        <translation>le cluster n’a aucun nœud</translation>
-    </message>
-    <message>
-        <source>no machine finds its own name, so cman starts nowhere</source>
-        <translation>aucune machine ne trouve son nom, donc cman ne démarre nulle part</translation>
     </message>
     <message>
         <source>the quorum disk has neither label nor device</source>
@@ -2171,132 +931,16 @@
         <translation>qdiskd ne démarre pas</translation>
     </message>
     <message>
-        <source>label and device are both given; only the label counts</source>
-        <translation>label et device sont donnés tous les deux&#xa0;; seul le label compte</translation>
-    </message>
-    <message>
-        <source>%1 may be another disk after the next start; a label finds it anywhere</source>
-        <translation>%1 peut être un autre disque au prochain démarrage&#xa0;; un label le retrouve partout</translation>
-    </message>
-    <message>
-        <source>the quorum disk lies on %1, a replicated device</source>
-        <translation>le disque de quorum est sur %1, un périphérique répliqué</translation>
-    </message>
-    <message>
-        <source>after a cut each node votes on its own copy, so both are quorate</source>
-        <translation>après une coupure, chaque nœud vote sur sa propre copie, et les deux ont le quorum</translation>
-    </message>
-    <message>
-        <source>status_file is for looking for a mistake</source>
-        <translation>status_file sert à chercher une erreur</translation>
-    </message>
-    <message>
-        <source>qdiskd writes it in each interval, and a full or slow disk delays it</source>
-        <translation>qdiskd l’écrit à chaque intervalle, et un disque plein ou lent le retarde</translation>
-    </message>
-    <message>
-        <source>reboot is off: a node that loses its score goes on without quorum instead of restarting</source>
-        <translation>reboot est désactivé&#xa0;: un nœud qui perd son score continue sans quorum au lieu de redémarrer</translation>
-    </message>
-    <message>
-        <source>allow_kill is off: a node that stops writing to the disk is left alone while totem still hears it</source>
-        <translation>allow_kill est désactivé&#xa0;: un nœud qui n’écrit plus sur le disque est laissé tranquille tant que totem l’entend</translation>
-    </message>
-    <message>
-        <source>master_wins and heuristics exclude each other</source>
-        <translation>master_wins et les heuristiques s’excluent</translation>
-    </message>
-    <message>
-        <source>master_wins is for two nodes</source>
-        <translation>master_wins est fait pour deux nœuds</translation>
-    </message>
-    <message>
-        <source>qdiskd turns it off, so a cut may end in a race</source>
-        <translation>qdiskd le désactive, et une coupure peut finir en duel de fencing</translation>
-    </message>
-    <message>
-        <source>no heuristic and no master_wins: after a cut both nodes keep the disk&apos;s vote</source>
-        <translation>ni heuristique ni master_wins&#xa0;: après une coupure, les deux nœuds gardent le vote du disque</translation>
-    </message>
-    <message>
-        <source>both stay quorate and fence each other; with master_wins only the master of the disk is</source>
-        <translation>les deux gardent le quorum et se fencent&#xa0;; avec master_wins, seul le maître du disque l’a</translation>
-    </message>
-    <message>
-        <source>this ping has no time limit</source>
-        <translation>ce ping n’a pas de limite de temps</translation>
-    </message>
-    <message>
-        <source>without -w 1 it waits longer than the interval when nobody answers</source>
-        <translation>sans -w&#xa0;1, il attend plus que l’intervalle quand personne ne répond</translation>
-    </message>
-    <message>
-        <source>one lost answer is enough to lose this heuristic</source>
-        <translation>une seule réponse perdue fait échouer cette heuristique</translation>
-    </message>
-    <message>
-        <source>this heuristic gives up after %1 s, later than the disk with its %2 s</source>
-        <translation>cette heuristique renonce après %1&#xa0;s, plus tard que le disque avec ses %2&#xa0;s</translation>
-    </message>
-    <message>
-        <source>a node would be declared dead before it knows that it should give up</source>
-        <translation>un nœud serait déclaré mort avant de savoir qu’il doit renoncer</translation>
-    </message>
-    <message>
-        <source>qdiskd takes %1 heuristics at most</source>
-        <translation>qdiskd accepte %1 heuristiques au plus</translation>
-    </message>
-    <message>
-        <source>min_score %1 can never be reached: all heuristics together give %2</source>
-        <translation>min_score %1 est hors d’atteinte&#xa0;: toutes les heuristiques ensemble donnent %2</translation>
-    </message>
-    <message>
         <source>no node would ever have the disk&apos;s vote</source>
         <translation>aucun nœud n’aurait jamais le vote du disque</translation>
-    </message>
-    <message>
-        <source>a quorum disk serves %1 nodes at most</source>
-        <translation>un disque de quorum sert %1 nœuds au plus</translation>
-    </message>
-    <message>
-        <source>the quorum disk needs its votes written down, since not every node has 1</source>
-        <translation>les votes du disque de quorum doivent être écrits, car tous les nœuds n’en ont pas 1</translation>
-    </message>
-    <message>
-        <source>a label has %1 bytes at most</source>
-        <translation>un label a %1 octets au plus</translation>
-    </message>
-    <message>
-        <source>the token of %1 ms is too short for a quorum disk, which asks for %2 ms</source>
-        <translation>le token de %1&#xa0;ms est trop court pour un disque de quorum, qui demande %2&#xa0;ms</translation>
-    </message>
-    <message>
-        <source>the token of %1 ms is not longer than twice interval × tko, %2 ms</source>
-        <translation>le token de %1&#xa0;ms n’est pas plus long que deux fois interval × tko, %2&#xa0;ms</translation>
-    </message>
-    <message>
-        <source>qdiskd accepts it, Red Hat&apos;s rule of thumb does not: it leaves little for a slow disk</source>
-        <translation>qdiskd l’accepte, pas la règle empirique de Red Hat&#xa0;: il reste peu de marge pour un disque lent</translation>
     </message>
     <message>
         <source>quorum_dev_poll is %1 ms and the token %2 ms: they should be the same</source>
         <translation>quorum_dev_poll vaut %1&#xa0;ms et le token %2&#xa0;ms&#xa0;: ils devraient être égaux</translation>
     </message>
     <message>
-        <source>without it cman takes the token by itself</source>
-        <translation>sans lui, cman prend le token de lui-même</translation>
-    </message>
-    <message>
         <source>“%1” must be a whole number, not “%2”</source>
         <translation>«&#xa0;%1&#xa0;» doit être un nombre entier, pas «&#xa0;%2&#xa0;»</translation>
-    </message>
-    <message>
-        <source>after %1 missed intervals a node is dead: qdiskd itself warns below 4</source>
-        <translation>après %1 intervalles manqués, un nœud est mort&#xa0;: qdiskd lui-même avertit en dessous de 4</translation>
-    </message>
-    <message>
-        <source>a short delay of the disk is enough to lose a node</source>
-        <translation>un bref retard du disque suffit à perdre un nœud</translation>
     </message>
     <message>
         <source>there is no &lt;rm&gt;: rgmanager does not start, and no guest is highly available</source>
@@ -2307,60 +951,8 @@
         <translation>rgmanager est désactivé&#xa0;: aucun service n’est démarré ni déplacé</translation>
     </message>
     <message>
-        <source>“%1” is not the number of a guest</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas le numéro d’une VM</translation>
-    </message>
-    <message>
-        <source>guest %1 is under HA twice, first in line %2</source>
-        <translation>la VM %1 est deux fois en HA, d’abord ligne %2</translation>
-    </message>
-    <message>
-        <source>rgmanager drops one of both</source>
-        <translation>rgmanager abandonne l’un des deux</translation>
-    </message>
-    <message>
         <source>remove the second entry of guest %1</source>
         <translation>supprimer la seconde entrée de la VM %1</translation>
-    </message>
-    <message>
-        <source>no failover domain is called “%1”</source>
-        <translation>aucun domaine de bascule ne s’appelle «&#xa0;%1&#xa0;»</translation>
-    </message>
-    <message>
-        <source>the service runs on any node, in no order</source>
-        <translation>le service tourne sur n’importe quel nœud, sans ordre</translation>
-    </message>
-    <message>
-        <source>the failover domain “%1” names %2, which is no node</source>
-        <translation>le domaine de bascule «&#xa0;%1&#xa0;» nomme %2, qui n’est pas un nœud</translation>
-    </message>
-    <message>
-        <source>the priority “%1” counts as 0: 1 to 100 are possible</source>
-        <translation>la priorité «&#xa0;%1&#xa0;» compte pour 0&#xa0;: de 1 à 100 sont possibles</translation>
-    </message>
-    <message>
-        <source>the order of the nodes is then another than written</source>
-        <translation>l’ordre des nœuds n’est alors pas celui qui est écrit</translation>
-    </message>
-    <message>
-        <source>another failover domain is called “%1” too</source>
-        <translation>un autre domaine de bascule s’appelle aussi «&#xa0;%1&#xa0;»</translation>
-    </message>
-    <message>
-        <source>another service is called %1 too</source>
-        <translation>un autre service s’appelle aussi %1</translation>
-    </message>
-    <message>
-        <source>config_version %1 is beyond %2</source>
-        <translation>config_version %1 dépasse %2</translation>
-    </message>
-    <message>
-        <source>config_version is “%1”, not a number above 0</source>
-        <translation>config_version vaut «&#xa0;%1&#xa0;», pas un nombre supérieur à 0</translation>
-    </message>
-    <message>
-        <source>cman and pmxcfs keep it in 32 bits; what they cannot read counts as 0 and the file is ignored without a word</source>
-        <translation>cman et pmxcfs le gardent sur 32 bits&#xa0;; ce qu’ils ne savent pas lire compte pour 0 et le fichier est ignoré sans un mot</translation>
     </message>
     <message>
         <source>config_version “%1” is read as %2</source>
@@ -2371,95 +963,8 @@
         <translation>config_version %1 doit dépasser %2</translation>
     </message>
     <message>
-        <source>cman goes on with the old version, though the activation says OK</source>
-        <translation>cman garde l’ancienne version, bien que l’activation réponde OK</translation>
-    </message>
-    <message>
-        <source>the cluster&apos;s name “%1” has more than %2 characters</source>
-        <translation>le nom du cluster «&#xa0;%1&#xa0;» a plus de %2 caractères</translation>
-    </message>
-    <message>
         <source>the cluster has no name</source>
         <translation>le cluster n’a pas de nom</translation>
-    </message>
-    <message>
-        <source>the other node has another file</source>
-        <translation>l’autre nœud a un autre fichier</translation>
-    </message>
-    <message>
-        <source>each cman reads its own copy, so both would not agree after the next start</source>
-        <translation>chaque cman lit sa propre copie&#xa0;: ils ne seraient plus d’accord au prochain démarrage</translation>
-    </message>
-    <message>
-        <source>%1 votes for %2: cman takes 0 to %3</source>
-        <translation>%1 votes pour %2&#xa0;: cman accepte de 0 à %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>two_node is for exactly two nodes, not for %n node(s)</source>
-        <translation>
-            <numerusform>two_node est fait pour exactement deux nœuds, pas pour %n nœud</numerusform>
-            <numerusform>two_node est fait pour exactement deux nœuds, pas pour %n nœuds</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>with two_node each node has 1 vote, and %1 has %2</source>
-        <translation>avec two_node chaque nœud a 1 vote, et %1 en a %2</translation>
-    </message>
-    <message>
-        <source>two_node and a quorum disk contradict each other</source>
-        <translation>two_node et un disque de quorum se contredisent</translation>
-    </message>
-    <message>
-        <source>with two_node one vote is enough, so the disk decides nothing and both halves go on after a cut</source>
-        <translation>avec two_node un seul vote suffit&#xa0;: le disque ne décide rien et les deux moitiés continuent après une coupure</translation>
-    </message>
-    <message>
-        <source>expected_votes is %1, but the nodes have %2 votes together</source>
-        <translation>expected_votes vaut %1, mais les nœuds ont ensemble %2 votes</translation>
-    </message>
-    <message>
-        <source>a part of the nodes may call itself the whole before the others have joined</source>
-        <translation>une partie des nœuds peut se croire entière avant l’arrivée des autres</translation>
-    </message>
-    <message>
-        <source>more votes are asked for than there are</source>
-        <translation>il est demandé plus de votes qu’il n’y en a</translation>
-    </message>
-    <message>
-        <source>with this quorum disk expected_votes must be %1: %2 of the nodes and %3 of the disk</source>
-        <translation>avec ce disque de quorum, expected_votes doit valoir %1&#xa0;: %2 pour les nœuds et %3 pour le disque</translation>
-    </message>
-    <message>
-        <source>missing, it counts the nodes alone</source>
-        <translation>absent, il ne compte que les nœuds</translation>
-    </message>
-    <message>
-        <source>quorum is counted from it</source>
-        <translation>le quorum en dépend</translation>
-    </message>
-    <message>
-        <source>the quorum disk of two nodes has 1 vote, not %1</source>
-        <translation>le disque de quorum de deux nœuds a 1 vote, pas %1</translation>
-    </message>
-    <message>
-        <source>a node could be quorate without its peer and the disk, or both would not be without the disk</source>
-        <translation>un nœud pourrait avoir le quorum sans l’autre ni le disque, ou les deux ne l’auraient plus sans le disque</translation>
-    </message>
-    <message>
-        <source>without a vote it decides nothing</source>
-        <translation>sans vote, il ne décide rien</translation>
-    </message>
-    <message>
-        <source>beside a quorum disk each of two nodes has 1 vote, and %1 has %2</source>
-        <translation>à côté d’un disque de quorum, chacun des deux nœuds a 1 vote, et %1 en a %2</translation>
-    </message>
-    <message>
-        <source>two nodes without two_node and without a quorum disk: the loss of either stops the other</source>
-        <translation>deux nœuds sans two_node ni disque de quorum&#xa0;: la perte de l’un arrête l’autre</translation>
-    </message>
-    <message>
-        <source>rgmanager stops every service it has when the quorum is lost</source>
-        <translation>rgmanager arrête tous ses services quand le quorum est perdu</translation>
     </message>
     <message>
         <source>%1 added (%2)</source>
@@ -2479,15 +984,11 @@
     </message>
     <message>
         <source>%1: %2 set to %3</source>
-        <translation>%1&#xa0;: %2 mis à %3</translation>
+        <translation>%1 : %2 défini à %3</translation>
     </message>
     <message>
         <source>%1: %2 removed</source>
         <translation>%1&#xa0;: %2 supprimé</translation>
-    </message>
-    <message>
-        <source>%1: %2 removed, it was %3</source>
-        <translation>%1&#xa0;: %2 supprimé, valait %3</translation>
     </message>
     <message>
         <source>%1: %2 changed</source>
@@ -2495,23 +996,15 @@
     </message>
     <message>
         <source>%1: %2 changed from %3 to %4</source>
-        <translation>%1&#xa0;: %2 change de %3 à %4</translation>
-    </message>
-    <message>
-        <source>%1: fencing goes in another order</source>
-        <translation>%1&#xa0;: l’ordre du fencing a changé</translation>
-    </message>
-    <message>
-        <source>takes effect at once</source>
-        <translation>prend effet aussitôt</translation>
+        <translation>%1 : %2 passe de %3 à %4</translation>
     </message>
     <message>
         <source>needs a restart of qdiskd on each node</source>
-        <translation>demande de redémarrer qdiskd sur chaque nœud</translation>
+        <translation>nécessite un redémarrage de qdiskd sur chaque nœud</translation>
     </message>
     <message>
         <source>needs a restart of cman on all nodes</source>
-        <translation>demande de redémarrer cman sur tous les nœuds</translation>
+        <translation>nécessite un redémarrage de cman sur tous les nœuds</translation>
     </message>
     <message>
         <source>cluster</source>
@@ -2567,7 +1060,7 @@
     </message>
     <message>
         <source>user name</source>
-        <translation>compte</translation>
+        <translation>nom d’utilisateur</translation>
     </message>
     <message>
         <source>votes</source>
@@ -2598,22 +1091,6 @@
         <translation>priorité</translation>
     </message>
     <message>
-        <source>“&lt;%1&gt;” is not known inside of “&lt;%2&gt;”</source>
-        <translation>«&#xa0;&lt;%1&gt;&#xa0;» est inconnu dans «&#xa0;&lt;%2&gt;&#xa0;»</translation>
-    </message>
-    <message>
-        <source>“&lt;%1&gt;” needs the attribute “%2”</source>
-        <translation>il manque à «&#xa0;&lt;%1&gt;&#xa0;» l’attribut «&#xa0;%2&#xa0;»</translation>
-    </message>
-    <message>
-        <source>qdiskd would read it, but the schema of the nodes does not know it and the activation fails</source>
-        <translation>qdiskd le lirait, mais le schéma des nœuds l’ignore et l’activation échoue</translation>
-    </message>
-    <message>
-        <source>no fence agent of Proxmox VE 3 takes it; an agent of your own brings its attributes to the schema of the node where it is installed</source>
-        <translation>aucun agent de fencing de Proxmox VE&#xa0;3 ne l’accepte&#xa0;; un agent maison apporte ses attributs au schéma du nœud où il est installé</translation>
-    </message>
-    <message>
         <source>“&lt;%1&gt;” has no attribute “%2”</source>
         <translation>«&#xa0;&lt;%1&gt;&#xa0;» n’a pas d’attribut «&#xa0;%2&#xa0;»</translation>
     </message>
@@ -2623,31 +1100,7 @@
     </message>
     <message>
         <source>“%1” must be one of %2, not “%3”</source>
-        <translation>«&#xa0;%1&#xa0;» doit être l’un de %2, pas «&#xa0;%3&#xa0;»</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of a fence device</source>
-        <translation>«&#xa0;%1&#xa0;» ne peut pas nommer un équipement de fencing</translation>
-    </message>
-    <message>
-        <source>it must begin with a letter and hold letters, digits, “.”, “-” and “_”</source>
-        <translation>il doit commencer par une lettre et ne contenir que des lettres, des chiffres, «&#xa0;.&#xa0;», «&#xa0;-&#xa0;» et «&#xa0;_&#xa0;»</translation>
-    </message>
-    <message>
-        <source>another fence device, in line %2, is called “%1” too</source>
-        <translation>un autre équipement de fencing, ligne %2, s’appelle aussi «&#xa0;%1&#xa0;»</translation>
-    </message>
-    <message>
-        <source>“&lt;%1&gt;” may stand here only once</source>
-        <translation>«&#xa0;&lt;%1&gt;&#xa0;» ne peut figurer ici qu’une fois</translation>
-    </message>
-    <message>
-        <source>“&lt;%1&gt;” needs “&lt;%2&gt;” inside</source>
-        <translation>«&#xa0;&lt;%1&gt;&#xa0;» doit contenir «&#xa0;&lt;%2&gt;&#xa0;»</translation>
-    </message>
-    <message>
-        <source>“&lt;%1&gt;” holds no text</source>
-        <translation>«&#xa0;&lt;%1&gt;&#xa0;» ne contient pas de texte</translation>
+        <translation>« %1 » doit valoir l’une des valeurs %2, et non « %3 »</translation>
     </message>
     <message>
         <source>check a cluster.conf off line</source>
@@ -2655,20 +1108,8 @@
         <translation>vérifier un cluster.conf hors ligne</translation>
     </message>
     <message>
-        <source>Says what is wrong in a cluster.conf, where and why. RUNNING is the file that runs now: the version must be above its own, and each change is said with when it takes effect. Exit status 1: there is an error.</source>
-        <translation>Dit ce qui ne va pas dans un cluster.conf, où et pourquoi. RUNNING est le fichier en service&#xa0;: la version doit dépasser la sienne, et chaque changement est annoncé avec le moment de sa prise d’effet. Code de sortie 1&#xa0;: il y a une erreur.</translation>
-    </message>
-    <message>
-        <source>Both say the same.</source>
-        <translation>Les deux disent la même chose.</translation>
-    </message>
-    <message>
         <source>* %1 (%2)</source>
         <translation>* %1 (%2)</translation>
-    </message>
-    <message>
-        <source>which FILE?</source>
-        <translation>quel FILE&#xa0;?</translation>
     </message>
     <message numerus="yes">
         <source>%n error(s)</source>
@@ -2692,28 +1133,8 @@
         </translation>
     </message>
     <message>
-        <source>The journal was damaged and is now %1; a new one was begun. Nothing was sent</source>
-        <translation>Le journal était endommagé et se nomme maintenant&#xa0;%1&#xa0;; un nouveau a été commencé. Rien n’a été envoyé</translation>
-    </message>
-    <message>
-        <source>The plan has no step, or one that cannot be verified</source>
-        <translation>Le plan n’a aucune étape, ou en a une qui ne peut pas être vérifiée</translation>
-    </message>
-    <message>
         <source>the section “%1” is never closed</source>
         <translation>la section «&#xa0;%1&#xa0;» n’est jamais fermée</translation>
-    </message>
-    <message>
-        <source>neither a section nor a setting stands here</source>
-        <translation>ce n’est ici ni une section ni un réglage</translation>
-    </message>
-    <message>
-        <source>%1 and a quorum device exclude each other</source>
-        <translation>%1 et un équipement de quorum s’excluent</translation>
-    </message>
-    <message>
-        <source>two_node and the HA of Proxmox VE do not work together</source>
-        <translation>two_node et la HA de Proxmox VE ne vont pas ensemble</translation>
     </message>
     <message>
         <source>its nodes fence themselves when they lose the quorum, and with two_node they never do</source>
@@ -2721,144 +1142,12 @@
         <translation>ses nœuds se fencent eux-mêmes en perdant le quorum, ce qui n’arrive jamais avec two_node</translation>
     </message>
     <message>
-        <source>wait_for_all is off beside two_node</source>
-        <translation>wait_for_all est désactivé à côté de two_node</translation>
-    </message>
-    <message>
-        <source>a node that boots alone fences its peer, which does the same in its turn</source>
-        <translation>un nœud qui démarre seul fence l’autre, qui fait de même à son tour</translation>
-    </message>
-    <message>
-        <source>activate this configuration, and see its version on each node</source>
-        <translation>activer cette configuration, et voir sa version sur chaque nœud</translation>
-    </message>
-    <message>
-        <source>no node is called %1 here</source>
-        <translation>aucun nœud ne s’appelle %1 ici</translation>
-    </message>
-    <message>
-        <source>%1 has a fence method already</source>
-        <translation>%1 a déjà une méthode de fencing</translation>
-    </message>
-    <message>
-        <source>ask the BMC %1 of %2 for the power state from the other node, with fence_ipmilan -o status</source>
-        <translation>demander depuis l’autre nœud l’état de l’alimentation à la carte IPMI %1 de %2, par fence_ipmilan -o status</translation>
-    </message>
-    <message>
-        <source>set FENCE_JOIN=&quot;yes&quot; in /etc/default/redhat-cluster-pve on each node</source>
-        <translation>mettre FENCE_JOIN=&quot;yes&quot; dans /etc/default/redhat-cluster-pve sur chaque nœud</translation>
-    </message>
-    <message>
-        <source>let each node join the fence domain (fence_tool join), and see both in fence_tool ls</source>
-        <translation>faire entrer chaque nœud dans le domaine de fencing (fence_tool join), et voir les deux dans fence_tool ls</translation>
-    </message>
-    <message>
-        <source>fence each node once while it holds no guest, and see it come back</source>
-        <translation>fencer une fois chaque nœud pendant qu’il ne porte aucune VM, et le voir revenir</translation>
-    </message>
-    <message>
-        <source>this is for a cluster of two nodes</source>
-        <translation>c’est pour un cluster de deux nœuds</translation>
-    </message>
-    <message>
-        <source>there is a quorum disk already</source>
-        <translation>il y a déjà un disque de quorum</translation>
-    </message>
-    <message>
-        <source>%1 cannot be fenced yet: add its fencing first</source>
-        <translation>%1 ne peut pas encore être fencé&#xa0;: ajouter d’abord son fencing</translation>
-    </message>
-    <message>
-        <source>see the label %1 on both nodes, with mkqdisk -L</source>
-        <translation>voir le label %1 sur les deux nœuds, par mkqdisk -L</translation>
-    </message>
-    <message>
-        <source>disable the guests under HA (clusvcadm -d): they stop</source>
-        <translation>désactiver les VM en HA (clusvcadm -d)&#xa0;: elles s’arrêtent</translation>
-    </message>
-    <message>
-        <source>see qdiskd run and “Quorum device votes: 1” in cman_tool status on both nodes before anything is restarted</source>
-        <translation>voir qdiskd tourner et, dans cman_tool status, «&#xa0;Quorum device votes&#xa0;» à 1 sur les deux nœuds avant tout redémarrage</translation>
-    </message>
-    <message>
-        <source>on %1 stop rgmanager and cman, start both again (never cman reload), and see 3 votes of 3 on both nodes before the next</source>
-        <translation>sur %1, arrêter rgmanager et cman, les relancer (jamais cman reload), et voir 3 votes sur 3 sur les deux nœuds avant de continuer</translation>
-    </message>
-    <message>
-        <source>see the quorum disk in clustat, then enable the guests again (clusvcadm -e)</source>
-        <translation>voir le disque de quorum dans clustat, puis réactiver les VM (clusvcadm -e)</translation>
-    </message>
-    <message>
-        <source>the quorum disk needs its label</source>
-        <translation>il faut le label du disque de quorum</translation>
-    </message>
-    <message>
-        <source>guest %1 is under HA already</source>
-        <translation>la VM %1 est déjà en HA</translation>
-    </message>
-    <message>
-        <source>see that the disks of guest %1 are on storage of both nodes, and no ISO is attached</source>
-        <translation>vérifier que les disques de la VM %1 sont sur un stockage des deux nœuds, et qu’aucune ISO n’est attachée</translation>
-    </message>
-    <message>
-        <source>see pvevm:%1 started in clustat, with rgmanager on both nodes</source>
-        <translation>voir pvevm:%1 started dans clustat, avec rgmanager sur les deux nœuds</translation>
-    </message>
-    <message>
         <source>guest %1 is not under HA</source>
         <translation>la VM %1 n’est pas en HA</translation>
     </message>
     <message>
-        <source>see whether guest %1 still runs, and start it if not: rgmanager may stop what it lets go</source>
-        <translation>voir si la VM %1 tourne encore, sinon la démarrer&#xa0;: rgmanager peut arrêter ce qu’il abandonne</translation>
-    </message>
-    <message>
-        <source>change it when the guests move: the delay protects %1, wherever they run</source>
-        <translation>le changer quand les VM se déplacent&#xa0;: le délai protège %1, où qu’elles tournent</translation>
-    </message>
-    <message>
-        <source>ask each power strip for the state of each outlet from both nodes, and see that they are those of the right server</source>
-        <translation>demander à chaque PDU, depuis les deux nœuds, l’état de chaque prise, et vérifier que ce sont celles du bon serveur</translation>
-    </message>
-    <message>
-        <source>fence each node once by the second method while it holds no guest: pull the network of its BMC first</source>
-        <translation>fencer une fois chaque nœud par la seconde méthode pendant qu’il ne porte aucune VM&#xa0;: débrancher d’abord le réseau de sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>The journal was damaged while this action ran</source>
-        <translation>Le journal a été endommagé pendant cette action</translation>
-    </message>
-    <message>
-        <source>needs a start of rgmanager on each node</source>
-        <translation>demande de démarrer rgmanager sur chaque nœud</translation>
-    </message>
-    <message>
-        <source>not known: drbdadm on %1 has not told the names of its devices yet</source>
-        <translation>inconnu&#xa0;: drbdadm n’a pas encore donné les noms de ses périphériques sur %1</translation>
-    </message>
-    <message>
         <source>%1 has no resource %2</source>
         <translation>%1 n’a pas de ressource %2</translation>
-    </message>
-    <message>
-        <source>not known: the release of DRBD on %1, and so the words of its commands</source>
-        <translation>inconnu&#xa0;: la version de DRBD sur %1, donc les mots de ses commandes</translation>
-    </message>
-    <message>
-        <source>not known: the state of %1 on %2</source>
-        <translation>inconnu&#xa0;: l’état de %1 sur %2</translation>
-    </message>
-    <message>
-        <source>%1 is no machine of this cluster</source>
-        <translation>%1 n’est pas une machine de ce cluster</translation>
-    </message>
-    <message>
-        <source>not known: %1 does not answer</source>
-        <translation>inconnu&#xa0;: %1 ne répond pas</translation>
-    </message>
-    <message>
-        <source>not known: the state of DRBD on %1</source>
-        <translation>inconnu&#xa0;: l’état de DRBD sur %1</translation>
     </message>
     <message>
         <source>Connect %1 on %2</source>
@@ -2877,16 +1166,8 @@
         <translation>Reprendre la resynchronisation de %1 sur %2</translation>
     </message>
     <message>
-        <source>Verify %1, started on %2</source>
-        <translation>Vérifier %1 en ligne, depuis %2</translation>
-    </message>
-    <message>
         <source>Repair the differing blocks of %1 on %2</source>
         <translation>Réparer les blocs différents de %1 sur %2</translation>
-    </message>
-    <message>
-        <source>Throw away the copy of %1 on %2</source>
-        <translation>Jeter la copie de %1 sur %2</translation>
     </message>
     <message>
         <source>Make %1 Primary on %2</source>
@@ -2905,232 +1186,40 @@
         <translation>Détacher le disque de %1 sur %2</translation>
     </message>
     <message>
-        <source>Adjust %1 on %2 to its files</source>
-        <translation>Appliquer à %1 ses fichiers sur %2</translation>
-    </message>
-    <message>
         <source>Set the resync rate of %1</source>
         <translation>Régler le débit de resynchronisation de %1</translation>
-    </message>
-    <message>
-        <source>This is no action of DRBD</source>
-        <translation>Ce n’est pas une action de DRBD</translation>
-    </message>
-    <message>
-        <source>not known: whether %1 is Primary on %2, too. While both sides are Primary this would make a split brain</source>
-        <translation>inconnu&#xa0;: %1 est-elle Primary sur %2 aussi&#xa0;? Tant que les deux côtés sont Primary, cela ferait un split-brain</translation>
-    </message>
-    <message>
-        <source>Both sides of %1 are Primary: this would make a split brain, even if nothing is written. First move the guests of one side away, deactivate its volumes (vgchange -an) and make that side Secondary</source>
-        <translation>Les deux côtés de %1 sont Primary&#xa0;: cela ferait un split-brain, même si rien n’est écrit. D’abord déplacer les VM d’un côté, désactiver ses volumes (vgchange -an) et passer ce côté Secondary</translation>
-    </message>
-    <message>
-        <source>%1 is not connected to an UpToDate copy on %2: without this disk nothing can be read any more</source>
-        <translation>%1 n’est pas connectée à une copie UpToDate sur %2&#xa0;: sans ce disque, plus rien ne peut être lu</translation>
-    </message>
-    <message>
-        <source>Look what would change on %1</source>
-        <translation>Regarder ce qui changerait sur %1</translation>
-    </message>
-    <message>
-        <source>The files changed the connection or the disk: adjusting would disconnect while both sides are Primary, a split brain</source>
-        <translation>Les fichiers changent la connexion ou le disque&#xa0;: les appliquer déconnecterait alors que les deux côtés sont Primary, donc un split-brain</translation>
     </message>
     <message>
         <source>Nothing to do: %1 on %2 is %3</source>
         <translation>Rien à faire&#xa0;: %1 sur %2 est %3</translation>
     </message>
     <message>
-        <source>What changed meanwhile is copied from the other side</source>
-        <translation>Ce qui a changé entre-temps est copié depuis l’autre côté</translation>
-    </message>
-    <message>
         <source>Attach the disk on %1</source>
         <translation>Attacher le disque sur %1</translation>
-    </message>
-    <message>
-        <source>attached to its disk</source>
-        <translation>attachée à son disque</translation>
-    </message>
-    <message>
-        <source>%1 then works over the network on the only copy: if %2 or the replication link fails, its guests stop</source>
-        <translation>%1 travaille alors par le réseau sur la seule copie&#xa0;: si %2 ou le lien de réplication tombe, ses VM s’arrêtent</translation>
     </message>
     <message>
         <source>Detach the disk on %1</source>
         <translation>Détacher le disque sur %1</translation>
     </message>
     <message>
-        <source>not known: the configuration of %1 on %2</source>
-        <translation>inconnu&#xa0;: la configuration de %1 sur %2</translation>
-    </message>
-    <message>
-        <source>What its files say takes effect on this node: a changed connection is taken down and made again</source>
-        <translation>Ce que disent ses fichiers prend effet sur ce nœud&#xa0;: une connexion modifiée est défaite puis refaite</translation>
-    </message>
-    <message>
-        <source>Both sides may be Primary: it is only done if it does not take the connection down</source>
-        <translation>Les deux côtés peuvent être Primary&#xa0;: ce n’est fait que si la connexion n’est pas défaite</translation>
-    </message>
-    <message>
         <source>Adjust on %1</source>
-        <translation>Appliquer sur %1</translation>
-    </message>
-    <message>
-        <source>The copies of %1 have gone their own ways (%2): repair the split brain, which chooses the side to keep</source>
-        <translation>Les copies de %1 ont divergé (%2)&#xa0;: réparer le split-brain, ce qui choisit le côté à conserver</translation>
-    </message>
-    <message>
-        <source>DRBD would refuse again: %1</source>
-        <translation>DRBD refuserait encore&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Why the sides parted is not known: after a split brain DRBD drops the connection again, or follows after-sb-0pri to after-sb-2pri of its configuration</source>
-        <translation>On ne sait pas pourquoi les côtés se sont séparés&#xa0;: après un split-brain, DRBD coupe de nouveau la connexion, ou suit after-sb-0pri à after-sb-2pri de sa configuration</translation>
-    </message>
-    <message>
-        <source>Both sides may be Primary while they are apart: what each wrote alone is a split brain, and DRBD drops the connection again</source>
-        <translation>Les deux côtés peuvent être Primary alors qu’ils sont séparés&#xa0;: ce que chacun a écrit seul est un split-brain, et DRBD coupe de nouveau la connexion</translation>
-    </message>
-    <message>
-        <source>not known: which guests lie on %1. From now on only one copy is current; a guest restarted on the other node would start on old data</source>
-        <translation>inconnu&#xa0;: quelles VM sont sur %1. Désormais une seule copie est à jour&#xa0;; une VM redémarrée sur l’autre nœud partirait de données anciennes</translation>
+        <translation>Appliquer la configuration sur %1</translation>
     </message>
     <message>
         <source>Connect on %1</source>
         <translation>Connecter sur %1</translation>
     </message>
     <message>
-        <source>The resync stops in the middle: the copy that is being written stays Inconsistent, and useless</source>
-        <translation>La resynchronisation s’arrête au milieu&#xa0;: la copie en cours d’écriture reste Inconsistent, donc inutilisable</translation>
-    </message>
-    <message>
         <source>Disconnect on %1</source>
         <translation>Déconnecter sur %1</translation>
-    </message>
-    <message>
-        <source>%1 shows another resync rate</source>
-        <translation>%1 montre un autre débit de resynchronisation</translation>
-    </message>
-    <message>
-        <source>Return to the configured rate on %1</source>
-        <translation>Revenir au débit configuré sur %1</translation>
     </message>
     <message>
         <source>Set the rate on %1</source>
         <translation>Régler le débit sur %1</translation>
     </message>
     <message>
-        <source>No resync runs: the rate holds for the next one, until somebody adjusts</source>
-        <translation>Aucune resynchronisation en cours&#xa0;: le débit vaut pour la prochaine, jusqu’à un «&#xa0;adjust&#xa0;»</translation>
-    </message>
-    <message>
-        <source>At %1 the remaining %2 take %3, instead of %4 now</source>
-        <translation>À %1, les %2 restants prennent %3, au lieu de %4 maintenant</translation>
-    </message>
-    <message>
-        <source>At %1 the remaining %2 take %3</source>
-        <translation>À %1, les %2 restants prennent %3</translation>
-    </message>
-    <message>
-        <source>No more than %1 has been seen yet: the network or a disk may not allow it</source>
-        <translation>On n’a pas encore vu plus de %1&#xa0;: le réseau ou un disque ne le permet peut-être pas</translation>
-    </message>
-    <message>
-        <source>A rate between %1 and %2</source>
-        <translation>Un débit entre %1 et %2</translation>
-    </message>
-    <message>
-        <source>%1 does not answer: it keeps its rate, and the side that receives sets the pace</source>
-        <translation>%1 ne répond pas&#xa0;: il garde son débit, et c’est le côté qui reçoit qui donne le rythme</translation>
-    </message>
-    <message>
         <source>%1 is Primary on %2, and allow-two-primaries is not configured</source>
         <translation>%1 est Primary sur %2, et allow-two-primaries n’est pas configuré</translation>
-    </message>
-    <message>
-        <source>Two Primaries need protocol C</source>
-        <translation>Le double primaire demande le protocole C</translation>
-    </message>
-    <message>
-        <source>Two Primaries need two UpToDate copies: wait for the end of the resync</source>
-        <translation>Le double primaire demande deux copies UpToDate&#xa0;: attendre la fin de la resynchronisation</translation>
-    </message>
-    <message>
-        <source>not known: whether %1 is Primary on %2. Not connected, both would write, each alone</source>
-        <translation>inconnu&#xa0;: %1 est-elle Primary sur %2&#xa0;? Sans connexion, chacun écrirait de son côté</translation>
-    </message>
-    <message>
-        <source>%1 is Primary on %2 and not connected: this would make a split brain. Connect first</source>
-        <translation>%1 est Primary sur %2 et n’est pas connectée&#xa0;: cela ferait un split-brain. Connecter d’abord</translation>
-    </message>
-    <message>
-        <source>The copy of %1 is the newer one: connect first, or what is written here diverges</source>
-        <translation>La copie de %1 est la plus récente&#xa0;: connecter d’abord, sinon ce qui est écrit ici diverge</translation>
-    </message>
-    <message>
-        <source>The sides are not connected: what is written here is on one copy only, and diverges if %1 becomes Primary, too</source>
-        <translation>Les côtés ne sont pas connectés&#xa0;: ce qui est écrit ici n’est que sur une copie, et diverge si %1 passe Primary aussi</translation>
-    </message>
-    <message>
-        <source>No UpToDate copy: the one of %1 is %2</source>
-        <translation>Pas de copie UpToDate&#xa0;: celle de %1 est %2</translation>
-    </message>
-    <message>
-        <source>not known: which guests on %1 have their disks on %2</source>
-        <translation>inconnu&#xa0;: quelles VM de %1 ont leurs disques sur %2</translation>
-    </message>
-    <message>
-        <source>Guest %1 runs on %2 and writes to it: move it away or stop it first</source>
-        <translation>La VM %1 tourne sur %2 et y écrit&#xa0;: la déplacer ou l’arrêter d’abord</translation>
-    </message>
-    <message>
-        <source>not known: whether volumes on %1 are active. DRBD refuses while the device is held open, and nothing is lost then</source>
-        <translation>inconnu&#xa0;: des volumes de %1 sont-ils actifs&#xa0;? DRBD refuse tant que le périphérique est ouvert, et rien n’est alors perdu</translation>
-    </message>
-    <message>
-        <source>Held open by the active volumes %1. Deactivate them: vgchange -an %2</source>
-        <translation>Tenue ouverte par les volumes actifs %1. Les désactiver&#xa0;: vgchange -an %2</translation>
-    </message>
-    <message>
-        <source>%1 is Primary on %2: it is in use, or may be at any moment. Make it Secondary first</source>
-        <translation>%1 est Primary sur %2&#xa0;: elle sert, ou peut servir à tout moment. La passer Secondary d’abord</translation>
-    </message>
-    <message>
-        <source>Only while %1 is Connected and nothing else runs on it; it is %2</source>
-        <translation>Seulement quand %1 est Connected et que rien d’autre n’y tourne&#xa0;; elle est %2</translation>
-    </message>
-    <message>
-        <source>The copy of %1 is not known to be UpToDate: this may be the only good one</source>
-        <translation>La copie de %1 n’est pas connue comme UpToDate&#xa0;: celle-ci est peut-être la seule bonne</translation>
-    </message>
-    <message>
-        <source>All of the copy of %1 (%2) is thrown away and copied again from %3; until then there is one good copy only</source>
-        <translation>Toute la copie de %1 (%2) est jetée et recopiée depuis %3&#xa0;; d’ici là il n’y a qu’une bonne copie</translation>
-    </message>
-    <message>
-        <source>All of the copy of %1 is thrown away and copied again from %2; until then there is one good copy only</source>
-        <translation>Toute la copie de %1 est jetée et recopiée depuis %2&#xa0;; d’ici là il n’y a qu’une bonne copie</translation>
-    </message>
-    <message>
-        <source>Throw the copy of %1 away</source>
-        <translation>Jeter la copie de %1</translation>
-    </message>
-    <message>
-        <source>not known: the role of %1 on %2</source>
-        <translation>inconnu&#xa0;: le rôle de %1 sur %2</translation>
-    </message>
-    <message>
-        <source>Make it Primary on %1</source>
-        <translation>Passer Primary sur %1</translation>
-    </message>
-    <message>
-        <source>Make it Secondary on %1</source>
-        <translation>Passer Secondary sur %1</translation>
-    </message>
-    <message>
-        <source>Follow the copying until both are the same</source>
-        <translation>Suivre la copie jusqu’à ce que les deux soient identiques</translation>
     </message>
     <message>
         <source>paused (flag u)</source>
@@ -3141,28 +1230,12 @@
         <translation>non suspendue (sans drapeau u)</translation>
     </message>
     <message>
-        <source>not known: whether %1 is paused on %2</source>
-        <translation>inconnu&#xa0;: %1 est-elle suspendue sur %2&#xa0;?</translation>
-    </message>
-    <message>
-        <source>The copy of %1 is %2, not UpToDate</source>
-        <translation>La copie de %1 est %2, pas UpToDate</translation>
-    </message>
-    <message>
         <source>not known</source>
         <translation>inconnu</translation>
     </message>
     <message>
-        <source>No verify-alg is configured for %1: set one (sha1, md5) in its file, then adjust</source>
-        <translation>Aucun verify-alg n’est configuré pour %1&#xa0;: en mettre un (sha1, md5) dans son fichier, puis l’appliquer (adjust)</translation>
-    </message>
-    <message>
         <source>The last verification ended %1: %2</source>
         <translation>La dernière vérification s’est terminée %1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>The verification ended, but the kernel log does not tell what it found</source>
-        <translation>La vérification est terminée, mais le journal du noyau ne dit pas ce qu’elle a trouvé</translation>
     </message>
     <message>
         <source>The verification of %1 was interrupted: %2</source>
@@ -3173,84 +1246,16 @@
         <translation>La vérification n’est pas terminée</translation>
     </message>
     <message>
-        <source>Follow it and read what it found</source>
-        <translation>La suivre et lire ce qu’elle a trouvé</translation>
-    </message>
-    <message>
-        <source>%1 is Primary on %2, whose blocks would be overwritten: make it Secondary, or repair the other side</source>
-        <translation>%1 est Primary sur %2, dont les blocs seraient écrasés&#xa0;: la passer Secondary, ou réparer l’autre côté</translation>
-    </message>
-    <message>
-        <source>%1 is not Primary on %2: without a Primary DRBD copies nothing when it connects again</source>
-        <translation>%1 n’est pas Primary sur %2&#xa0;: sans Primary, DRBD ne copie rien quand il se reconnecte</translation>
-    </message>
-    <message>
-        <source>not known: how much of %1 differs</source>
-        <translation>inconnu&#xa0;: combien de %1 diffère</translation>
-    </message>
-    <message>
-        <source>No block of %1 is marked as different: verify it first</source>
-        <translation>Aucun bloc de %1 n’est marqué différent&#xa0;: la vérifier d’abord</translation>
-    </message>
-    <message>
-        <source>%1 on %2 are overwritten with what %3 has</source>
-        <translation>%1 sur %2 sont écrasés par ce que %3 contient</translation>
-    </message>
-    <message>
-        <source>Connect again: %1&apos;s differing blocks are overwritten</source>
-        <translation>Reconnecter&#xa0;: les blocs différents de %1 sont écrasés</translation>
-    </message>
-    <message>
-        <source>Nothing to do: %1 is paused on %2 already</source>
-        <translation>Rien à faire&#xa0;: %1 est déjà suspendue sur %2</translation>
-    </message>
-    <message>
-        <source>Until it is resumed only one copy is good: if its node fails, the other cannot take over</source>
-        <translation>Jusqu’à la reprise une seule copie est bonne&#xa0;: si son nœud tombe, l’autre ne peut pas prendre le relais</translation>
-    </message>
-    <message>
-        <source>No resync runs: the next one will wait</source>
-        <translation>Aucune resynchronisation en cours&#xa0;: la prochaine attendra</translation>
-    </message>
-    <message>
         <source>Pause on %1</source>
         <translation>Suspendre sur %1</translation>
-    </message>
-    <message>
-        <source>Nothing to do: nobody paused %1 on %2</source>
-        <translation>Rien à faire&#xa0;: personne n’a suspendu %1 sur %2</translation>
-    </message>
-    <message>
-        <source>It stays paused by %1 until it is resumed there, too</source>
-        <translation>Elle reste suspendue par %1 jusqu’à ce qu’on la reprenne là aussi</translation>
-    </message>
-    <message>
-        <source>It goes on waiting for another resource (resync-after)</source>
-        <translation>Elle continue d’attendre une autre ressource (resync-after)</translation>
     </message>
     <message>
         <source>Resume on %1</source>
         <translation>Reprendre sur %1</translation>
     </message>
     <message>
-        <source>It only reports and repairs nothing, and it reads both disks whole: guests are slower meanwhile</source>
-        <translation>Elle constate et ne répare rien, et lit les deux disques en entier&#xa0;: les VM sont plus lentes pendant ce temps</translation>
-    </message>
-    <message>
         <source>Start the verification on %1</source>
         <translation>Lancer la vérification sur %1</translation>
-    </message>
-    <message>
-        <source>The device is held open on %1: by a guest, an active volume or an LVM command</source>
-        <translation>Le périphérique est tenu ouvert sur %1&#xa0;: par une VM, un volume actif ou une commande LVM</translation>
-    </message>
-    <message>
-        <source>A node does not answer; the copying goes on without being seen</source>
-        <translation>Un nœud ne répond pas&#xa0;; la copie continue sans être vue</translation>
-    </message>
-    <message>
-        <source>%1 dropped the connection of %2 again: a new split brain, or somebody disconnected it</source>
-        <translation>%1 a de nouveau coupé la connexion de %2&#xa0;: un nouveau split-brain, ou quelqu’un l’a déconnectée</translation>
     </message>
     <message>
         <source>%1 of %2, %3, %4 remaining</source>
@@ -3261,10 +1266,6 @@
         <translation>%1 sur %2, %3</translation>
     </message>
     <message>
-        <source>%1 on %2 is %3, %4, %5; wanted: %6</source>
-        <translation>%1 sur %2 est %3, %4, %5&#xa0;; attendu&#xa0;: %6</translation>
-    </message>
-    <message>
         <source>not known: how much was written on %1 alone</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>inconnu&#xa0;: combien a été écrit sur %1 seul</translation>
@@ -3273,22 +1274,6 @@
         <source>%1 that were written on %2 alone</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 écrits sur %2 seul</translation>
-    </message>
-    <message>
-        <source>not known: %1 still says %2</source>
-        <translation>inconnu&#xa0;: %1 dit encore %2</translation>
-    </message>
-    <message>
-        <source>this is not known to be a split brain: %1</source>
-        <translation>rien ne prouve que ce soit un split-brain&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>not known: the two sides of the resource</source>
-        <translation>inconnu&#xa0;: les deux côtés de la ressource</translation>
-    </message>
-    <message>
-        <source>the copy of %1 is %2, only the other is good</source>
-        <translation>la copie de %1 est %2, seule l’autre est bonne</translation>
     </message>
     <message>
         <source>neither copy is UpToDate</source>
@@ -3360,10 +1345,6 @@
         <translation>Aucun côté n’est recommandé&#xa0;: chacun a des écritures que l’autre n’a pas</translation>
     </message>
     <message>
-        <source>The other side would be recommended: %1</source>
-        <translation>L’autre côté serait recommandé&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>Recommended: %1</source>
         <translation>Recommandé&#xa0;: %1</translation>
     </message>
@@ -3388,18 +1369,6 @@
         <translation>Suivre la resynchronisation jusqu’à UpToDate des deux côtés</translation>
     </message>
     <message>
-        <source>not known: which guests run on %1</source>
-        <translation>inconnu&#xa0;: quelles VM tournent sur %1</translation>
-    </message>
-    <message>
-        <source>Guest %1 does not run on %2 yet</source>
-        <translation>La VM %1 ne tourne pas encore sur %2</translation>
-    </message>
-    <message>
-        <source>Guest %1 is not stopped yet on %2</source>
-        <translation>La VM %1 n’est pas encore arrêtée sur %2</translation>
-    </message>
-    <message>
         <source>%1 is still active on %2</source>
         <translation>%1 est encore actif sur %2</translation>
     </message>
@@ -3411,10 +1380,6 @@
     <message>
         <source>Disable guest %1 (HA)</source>
         <translation>Désactiver la VM %1 (HA)</translation>
-    </message>
-    <message>
-        <source>Shut guest %1 down</source>
-        <translation>Arrêter proprement la VM %1</translation>
     </message>
     <message>
         <source>Enable guest %1 again (HA)</source>
@@ -3469,87 +1434,8 @@
         <translation>Les groupes de volumes de %1 et de %2 ne sont pas les mêmes</translation>
     </message>
     <message>
-        <source>no block differs</source>
-        <translation>aucun bloc ne diffère</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 differ between the copies, in %n place(s)</source>
-        <translation>
-            <numerusform>%1 diffèrent entre les copies, à %n endroit</numerusform>
-            <numerusform>%1 diffèrent entre les copies, à %n endroits</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>none of it differed at the run before: rather buffers that guests changed while they were sent than a bad disk</source>
-        <translation>rien de cela ne différait à la vérification précédente&#xa0;: plutôt des tampons que des VM ont modifiés pendant l’envoi qu’un mauvais disque</translation>
-    </message>
-    <message>
-        <source>all of it differed at the run before, too: suspect the storage of a node</source>
-        <translation>tout cela différait déjà à la vérification précédente&#xa0;: soupçonner le stockage d’un nœud</translation>
-    </message>
-    <message>
-        <source>%1 of it differed at the run before, too</source>
-        <translation>%1 en différaient déjà à la vérification précédente</translation>
-    </message>
-    <message>
-        <source>no complete verification is known</source>
-        <translation>aucune vérification complète n’est connue</translation>
-    </message>
-    <message>
         <source>%1; %2</source>
         <translation>%1&#xa0;; %2</translation>
-    </message>
-    <message>
-        <source>storage.cfg or the file of a guest, and a line</source>
-        <translation>storage.cfg ou le fichier d’une VM, et une ligne</translation>
-    </message>
-    <message>
-        <source>not known: %1 does not tell whether %2 is a member</source>
-        <translation>inconnu&#xa0;: %1 ne dit pas si %2 est membre</translation>
-    </message>
-    <message>
-        <source>Let %1 fence %2</source>
-        <translation>Faire fencer %2 par %1</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 does not say what was wanted</source>
-        <translation>La carte IPMI de %1 ne dit pas ce qui était voulu</translation>
-    </message>
-    <message>
-        <source>Switch %1 on by its BMC</source>
-        <translation>Allumer %1 par sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>Switch %1 off by its BMC</source>
-        <translation>Éteindre %1 de force par sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>See by its BMC that %1 is off</source>
-        <translation>Vérifier par sa carte IPMI que %1 est éteint</translation>
-    </message>
-    <message>
-        <source>By its fence device %1 is rebooted: it comes back by itself, joins again and its copies are resynced</source>
-        <translation>Son équipement de fencing redémarre %1&#xa0;: il revient de lui-même, rejoint le cluster et ses copies sont resynchronisées</translation>
-    </message>
-    <message>
-        <source>By its fence device %1 stays off until somebody switches it on</source>
-        <translation>Son équipement de fencing laisse %1 éteint jusqu’à ce que quelqu’un l’allume</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 did not answer the last time it was asked: %2</source>
-        <translation>La carte IPMI de %1 n’a pas répondu la dernière fois qu’elle a été interrogée&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>%1 is no node of this cluster</source>
-        <translation>%1 n’est pas un nœud de ce cluster</translation>
-    </message>
-    <message>
-        <source>%1 is a member of the cluster: the other node would take it for dead, fence it, and a reboot action would switch it on again. Let it leave the cluster first, or fence it</source>
-        <translation>%1 est membre du cluster&#xa0;: l’autre nœud le croirait mort, le fencerait, et une action reboot le rallumerait. Faites-lui d’abord quitter le cluster, ou fencez-le</translation>
-    </message>
-    <message>
-        <source>Not known: whether %1 is a member of the cluster</source>
-        <translation>Inconnu&#xa0;: si %1 est membre du cluster</translation>
     </message>
     <message>
         <source>Fence %1</source>
@@ -3560,176 +1446,16 @@
         <translation>cluster.conf n’a pas d’équipement de fencing pour %1&#xa0;: le cluster ne peut pas le fencer</translation>
     </message>
     <message>
-        <source>See %1 come back and join</source>
-        <translation>Voir %1 revenir et rejoindre le cluster</translation>
-    </message>
-    <message>
-        <source>Switch %1 on</source>
-        <translation>Allumer %1</translation>
-    </message>
-    <message>
-        <source>Switch %1 off</source>
-        <translation>Éteindre %1 de force</translation>
-    </message>
-    <message>
-        <source>%1 runs: it answers</source>
-        <translation>%1 est en marche&#xa0;: il répond</translation>
-    </message>
-    <message>
-        <source>See %1 boot and join</source>
-        <translation>Voir %1 démarrer et rejoindre le cluster</translation>
-    </message>
-    <message>
-        <source>Not known: whether the cluster keeps its quorum without %1; no other node tells its votes</source>
-        <translation>Inconnu&#xa0;: si le cluster garde son quorum sans %1&#xa0;; aucun autre nœud ne donne ses votes</translation>
-    </message>
-    <message>
-        <source>Without %1 there are %2 votes of the %3 needed: the cluster would lose its quorum and stop every HA guest</source>
-        <translation>Sans %1 il reste %2 votes sur les %3 nécessaires&#xa0;: le cluster perdrait son quorum et arrêterait toutes les VM HA</translation>
-    </message>
-    <message>
-        <source>Not known: whether a node is being fenced already; %1 does not tell its fence domain</source>
-        <translation>Inconnu&#xa0;: si un nœud est déjà en cours de fencing&#xa0;; %1 ne donne pas son domaine de fencing</translation>
-    </message>
-    <message>
-        <source>%1 is fencing a node right now: one at a time, and never both</source>
-        <translation>%1 est en train de fencer un nœud&#xa0;: un à la fois, et jamais les deux</translation>
-    </message>
-    <message>
-        <source>%1 has the only good copy of %2: without it nobody can go on with these data</source>
-        <translation>%1 a la seule bonne copie de %2&#xa0;: sans lui, personne ne peut continuer avec ces données</translation>
-    </message>
-    <message>
-        <source>%1 is not connected: what %2 wrote since then is on %2 only, and guests started elsewhere would go on with older data</source>
-        <translation>%1 n’est pas connectée&#xa0;: ce que %2 a écrit depuis n’est que sur %2, et des VM démarrées ailleurs repartiraient sur des données plus anciennes</translation>
-    </message>
-    <message>
-        <source>Not known: who has a good copy of %1</source>
-        <translation>Inconnu&#xa0;: qui a une bonne copie de %1</translation>
-    </message>
-    <message>
-        <source>let the cluster fence a node</source>
-        <translation>faire fencer un nœud par le cluster</translation>
-    </message>
-    <message>
-        <source>switch a machine by its BMC</source>
-        <translation>allumer ou éteindre une machine par sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>one CLUSTER and one NODE are needed</source>
-        <translation>il faut un CLUSTER et un NODE</translation>
-    </message>
-    <message>
-        <source>%1 has quorum: the file can be activated as usual, which is safer</source>
-        <translation>%1 a le quorum&#xa0;: le fichier peut être activé normalement, ce qui est plus sûr</translation>
-    </message>
-    <message>
-        <source>cman does not run on %1, so there are no votes to lower there</source>
-        <translation>cman ne tourne pas sur %1&#xa0;: il n’y a pas de votes à y abaisser</translation>
-    </message>
-    <message>
-        <source>That %1 is off is not proven by its BMC: two nodes that both have quorum destroy the guests&apos; disks</source>
-        <translation>Que %1 soit éteint n’est pas attesté par sa carte IPMI&#xa0;: deux nœuds qui ont chacun le quorum détruisent les disques des VM</translation>
-    </message>
-    <message>
-        <source>With quorum, %1 fences who is missing and starts the guests under HA: a fence by reboot switches the other node on again</source>
-        <translation>Avec le quorum, %1 fence le nœud absent et démarre les VM en HA&#xa0;: un fencing par reboot rallume l’autre nœud</translation>
-    </message>
-    <message>
-        <source>cman runs on %1: stop rgmanager and cman there first, its pmxcfs would not agree with the others</source>
-        <translation>cman tourne sur %1&#xa0;: y arrêter d’abord rgmanager et cman, son pmxcfs ne serait pas d’accord avec les autres</translation>
-    </message>
-    <message>
-        <source>%1 does not answer: it needs the same /etc/cluster/cluster.conf before cman is started there, and without it %2 may stay without quorum</source>
-        <translation>%1 ne répond pas&#xa0;: il lui faut le même /etc/cluster/cluster.conf avant que cman y démarre, et sans lui %2 peut rester sans quorum</translation>
-    </message>
-    <message>
-        <source>While pmxcfs is stopped there is no /etc/pve on %1: guests that run go on, none can be started or moved</source>
-        <translation>Tant que pmxcfs est arrêté, %1 n’a pas de /etc/pve&#xa0;: les VM en marche continuent, aucune ne peut être démarrée ni déplacée</translation>
-    </message>
-    <message>
-        <source>%1 does not answer</source>
-        <translation>%1 ne répond pas</translation>
-    </message>
-    <message>
-        <source>Rescue: version %1 of cluster.conf on %2 alone</source>
-        <translation>Secours&#xa0;: version %1 de cluster.conf sur %2 seul</translation>
-    </message>
-    <message>
-        <source>Rescue: version %1 of cluster.conf without cluster</source>
-        <translation>Secours&#xa0;: version %1 de cluster.conf hors cluster</translation>
-    </message>
-    <message>
         <source>stopped</source>
         <translation>arrêté</translation>
-    </message>
-    <message>
-        <source>See twice that %1 is off</source>
-        <translation>Voir deux fois que %1 est éteint</translation>
-    </message>
-    <message>
-        <source>%1 has no quorum yet</source>
-        <translation>%1 n’a pas encore le quorum</translation>
-    </message>
-    <message>
-        <source>Lower the votes that are needed, so that %1 alone has quorum and may write</source>
-        <translation>Abaisser les votes nécessaires pour que %1 seul ait le quorum et puisse écrire</translation>
-    </message>
-    <message>
-        <source>Let %1 validate the new file</source>
-        <translation>Faire valider le nouveau fichier par %1</translation>
-    </message>
-    <message>
-        <source>Stop pmxcfs on %1, which waits for a quorum that cannot come</source>
-        <translation>Arrêter pmxcfs sur %1, qui attend un quorum qui ne peut pas venir</translation>
-    </message>
-    <message>
-        <source>/etc/pve is still there on %1</source>
-        <translation>/etc/pve est encore là sur %1</translation>
-    </message>
-    <message>
-        <source>Start pmxcfs on %1 without the cluster: there it may write without quorum</source>
-        <translation>Démarrer pmxcfs sur %1 hors cluster&#xa0;: il peut alors écrire sans quorum</translation>
-    </message>
-    <message>
-        <source>Restore cluster.conf in /etc/pve of %1</source>
-        <translation>Restaurer cluster.conf dans /etc/pve de %1</translation>
-    </message>
-    <message>
-        <source>Start pmxcfs on %1 as it was</source>
-        <translation>Démarrer pmxcfs sur %1 comme avant</translation>
-    </message>
-    <message>
-        <source>Put it where cman of %1 reads it, and compare: every node must start with the same file</source>
-        <translation>Le placer là où cman de %1 le lit, et comparer&#xa0;: chaque nœud doit démarrer avec le même fichier</translation>
-    </message>
-    <message>
-        <source>Start cman on %1 and see that it runs %2</source>
-        <translation>Démarrer cman sur %1 et voir qu’il utilise la version %2</translation>
     </message>
     <message>
         <source>%1 of %2</source>
         <translation>%1 de %2</translation>
     </message>
     <message>
-        <source>compare, activate and look back at versions of cluster.conf</source>
-        <translation>comparer, activer et retrouver des versions de cluster.conf</translation>
-    </message>
-    <message>
-        <source>%1 is not in any file on the nodes, and passwords are not kept: roll back in the window, which asks for it</source>
-        <translation>%1 n’est dans aucun fichier des nœuds, et les mots de passe ne sont pas conservés&#xa0;: revenir en arrière dans la fenêtre, qui le demande</translation>
-    </message>
-    <message>
-        <source>one CLUSTER and one VERSION are needed</source>
-        <translation>il faut un CLUSTER et une VERSION</translation>
-    </message>
-    <message>
-        <source>nothing to rescue: a node has quorum, or none answers</source>
-        <translation>rien à secourir&#xa0;: un nœud a le quorum, ou aucun ne répond</translation>
-    </message>
-    <message>
         <source>diff takes two files, or a cluster and two of its versions</source>
-        <translation>diff prend deux fichiers, ou un cluster et deux de ses versions</translation>
+        <translation>diff attend deux fichiers, ou un cluster et deux de ses versions</translation>
     </message>
     <message>
         <source>committed</source>
@@ -3756,30 +1482,6 @@
         <translation>activée par %1 sur %2, %3&#xa0;: %4</translation>
     </message>
     <message>
-        <source>No version was seen yet.</source>
-        <translation>Aucune version n’a encore été vue.</translation>
-    </message>
-    <message>
-        <source>one CLUSTER is needed</source>
-        <translation>il faut un CLUSTER</translation>
-    </message>
-    <message>
-        <source>no node shows such a file: %1</source>
-        <translation>aucun nœud ne montre un tel fichier&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>no version %1 of cluster.conf is kept</source>
-        <translation>aucune version %1 de cluster.conf n’est conservée</translation>
-    </message>
-    <message>
-        <source>%1 different files had version %2: name one of %3</source>
-        <translation>%1 fichiers différents avaient la version %2&#xa0;: en nommer un parmi %3</translation>
-    </message>
-    <message>
-        <source>%1 is damaged and cannot be put aside</source>
-        <translation>%1 est endommagé et ne peut être mis de côté</translation>
-    </message>
-    <message>
         <source>See both sides connected at the end</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Voir les deux côtés connectés à la fin</translation>
@@ -3790,140 +1492,24 @@
         <translation>%1 sur %2 copiés</translation>
     </message>
     <message>
-        <source>ipmitool is not installed there</source>
-        <translation>ipmitool n’y est pas installé</translation>
-    </message>
-    <message>
-        <source>%1 could not fence %2 now: %3</source>
-        <translation>%1 ne pourrait pas fencer %2 maintenant&#xa0;: %3</translation>
-    </message>
-    <message>
-        <source>the size of a file was expected in the answer</source>
-        <translation>la taille d’un fichier était attendue dans la réponse</translation>
-    </message>
-    <message>
-        <source>the whole configuration of the cluster</source>
-        <translation>toute la configuration du cluster</translation>
-    </message>
-    <message>
-        <source>name of the cluster, at most 15 characters; never changed while it runs</source>
-        <translation>nom du cluster, 15 caractères au plus&#xa0;; jamais changé pendant qu’il tourne</translation>
-    </message>
-    <message>
-        <source>raised with each change, or the nodes keep the old one</source>
-        <translation>augmentée à chaque changement, sinon les nœuds gardent l’ancienne</translation>
-    </message>
-    <message>
         <source>membership and quorum</source>
         <translation>membres et quorum</translation>
-    </message>
-    <message>
-        <source>1: a single node of two is quorate; never with a quorum disk</source>
-        <translation>1&#xa0;: un seul nœud sur deux a le quorum&#xa0;; jamais avec un disque de quorum</translation>
-    </message>
-    <message>
-        <source>votes of all nodes and of the quorum disk together; more than half of them are the quorum</source>
-        <translation>votes de tous les nœuds et du disque de quorum ensemble&#xa0;; plus de la moitié fait le quorum</translation>
-    </message>
-    <message>
-        <source>how the nodes talk: udp (multicast), udpu (unicast), udpb (broadcast)</source>
-        <translation>comment les nœuds se parlent&#xa0;: udp (multicast), udpu (unicast), udpb (broadcast)</translation>
-    </message>
-    <message>
-        <source>key that the traffic of the cluster is signed with</source>
-        <translation>clé qui signe le trafic du cluster</translation>
-    </message>
-    <message>
-        <source>multicast address of the cluster, when the computed one does not fit</source>
-        <translation>adresse multicast du cluster, quand celle qui est calculée ne convient pas</translation>
-    </message>
-    <message>
-        <source>times and rings of the cluster&apos;s own protocol</source>
-        <translation>temps et anneaux du protocole du cluster</translation>
-    </message>
-    <message>
-        <source>milliseconds without an answer after which a node is given up</source>
-        <translation>millisecondes sans réponse après lesquelles un nœud est abandonné</translation>
-    </message>
-    <message>
-        <source>quorum disk: a small shared disk that has votes</source>
-        <translation>disque de quorum&#xa0;: un petit disque partagé qui a des votes</translation>
-    </message>
-    <message>
-        <source>label that mkqdisk wrote; it finds the disk under any device name</source>
-        <translation>étiquette écrite par mkqdisk&#xa0;; elle retrouve le disque sous n’importe quel nom</translation>
-    </message>
-    <message>
-        <source>device of the disk; its name may change with each boot, the label does not</source>
-        <translation>périphérique du disque&#xa0;; son nom peut changer à chaque démarrage, pas l’étiquette</translation>
-    </message>
-    <message>
-        <source>seconds between two writes of each node on the disk</source>
-        <translation>secondes entre deux écritures de chaque nœud sur le disque</translation>
     </message>
     <message>
         <source>missed intervals after which a node is declared dead</source>
         <translation>intervalles manqués après lesquels un nœud est déclaré mort</translation>
     </message>
     <message>
-        <source>votes of the disk; nodes minus one</source>
-        <translation>votes du disque&#xa0;; nombre de nœuds moins un</translation>
-    </message>
-    <message>
-        <source>score of the heuristics below which a node gives the disk up</source>
-        <translation>score des heuristiques en dessous duquel un nœud renonce au disque</translation>
-    </message>
-    <message>
-        <source>1: only the master counts the disk&apos;s votes, which ends a fence race; not with heuristics</source>
-        <translation>1&#xa0;: seul le maître compte les votes du disque, ce qui règle un duel de fencing&#xa0;; pas avec des heuristiques</translation>
-    </message>
-    <message>
-        <source>0: a node that no longer writes on the disk is not removed for it</source>
-        <translation>0&#xa0;: un nœud qui n’écrit plus sur le disque n’est pas exclu pour autant</translation>
-    </message>
-    <message>
         <source>0: a node whose score is too low does not reboot</source>
         <translation>0&#xa0;: un nœud au score trop bas ne redémarre pas</translation>
     </message>
     <message>
-        <source>a program whose success counts for this node&apos;s score</source>
-        <translation>un programme dont le succès compte pour le score de ce nœud</translation>
-    </message>
-    <message>
-        <source>command that is run; exit status 0 is a success</source>
-        <translation>commande exécutée&#xa0;; le code de sortie 0 est un succès</translation>
-    </message>
-    <message>
-        <source>when fenced waits, and for what</source>
-        <translation>quand fenced attend, et quoi</translation>
-    </message>
-    <message>
-        <source>seconds to wait for a node that boots before it is fenced</source>
-        <translation>secondes à attendre un nœud qui démarre avant de le fencer</translation>
-    </message>
-    <message>
         <source>seconds to wait before a failed node is fenced</source>
-        <translation>secondes à attendre avant de fencer un nœud en panne</translation>
+        <translation>secondes d’attente avant de fencer un nœud en panne</translation>
     </message>
     <message>
         <source>the nodes of the cluster</source>
         <translation>les nœuds du cluster</translation>
-    </message>
-    <message>
-        <source>one node, and how it is fenced</source>
-        <translation>un nœud, et comment il est fencé</translation>
-    </message>
-    <message>
-        <source>host name of the node; its address is that of the cluster network</source>
-        <translation>nom du nœud&#xa0;; son adresse est celle du réseau du cluster</translation>
-    </message>
-    <message>
-        <source>number of the node, its own and never changed</source>
-        <translation>numéro du nœud, à lui seul et jamais changé</translation>
-    </message>
-    <message>
-        <source>votes of the node, 1 as a rule</source>
-        <translation>votes du nœud, 1 en règle générale</translation>
     </message>
     <message>
         <source>name of the node on a second ring</source>
@@ -3931,19 +1517,7 @@
     </message>
     <message>
         <source>methods to fence this node, tried in order</source>
-        <translation>méthodes pour fencer ce nœud, essayées dans l’ordre</translation>
-    </message>
-    <message>
-        <source>one way to fence the node: all its devices must succeed</source>
-        <translation>une façon de fencer le nœud&#xa0;: tous ses équipements doivent réussir</translation>
-    </message>
-    <message>
-        <source>name of the method, its own on this node</source>
-        <translation>nom de la méthode, unique sur ce nœud</translation>
-    </message>
-    <message>
-        <source>use of a fence device by this method</source>
-        <translation>emploi d’un équipement de fencing par cette méthode</translation>
+        <translation>méthodes de fencing de ce nœud, essayées dans l’ordre</translation>
     </message>
     <message>
         <source>name of a &lt;fencedevice&gt;</source>
@@ -3954,100 +1528,16 @@
         <translation>prise de ce nœud sur l’équipement</translation>
     </message>
     <message>
-        <source>the fence devices that methods use by name</source>
-        <translation>les équipements de fencing que les méthodes emploient par leur nom</translation>
-    </message>
-    <message>
-        <source>a BMC or a power strip, and how it is reached</source>
-        <translation>une carte IPMI ou un bandeau de prises, et comment l’atteindre</translation>
-    </message>
-    <message>
-        <source>name by which methods use it</source>
-        <translation>nom par lequel les méthodes l’emploient</translation>
-    </message>
-    <message>
-        <source>program that knows this kind of device, fence_ipmilan for IPMI</source>
-        <translation>programme qui connaît ce genre d’équipement, fence_ipmilan pour IPMI</translation>
-    </message>
-    <message>
         <source>address of the device</source>
         <translation>adresse de l’équipement</translation>
-    </message>
-    <message>
-        <source>port of the device, when it is not the usual one</source>
-        <translation>port de l’équipement, quand ce n’est pas l’habituel</translation>
-    </message>
-    <message>
-        <source>user of the device, with the right to switch the power</source>
-        <translation>utilisateur de l’équipement, avec le droit de commander l’alimentation</translation>
-    </message>
-    <message>
-        <source>password of that user, readable by everybody who can read this file</source>
-        <translation>mot de passe de cet utilisateur, lisible par qui peut lire ce fichier</translation>
     </message>
     <message>
         <source>program on the node that prints the password</source>
         <translation>programme du nœud qui affiche le mot de passe</translation>
     </message>
     <message>
-        <source>1: IPMI 2.0, which newer boards ask for</source>
-        <translation>1&#xa0;: IPMI 2.0, que les cartes récentes exigent</translation>
-    </message>
-    <message>
-        <source>how the password is sent: md5, password or none</source>
-        <translation>comment le mot de passe est envoyé&#xa0;: md5, password ou none</translation>
-    </message>
-    <message>
-        <source>privilege asked of the board: operator is enough to switch the power</source>
-        <translation>privilège demandé à la carte&#xa0;: operator suffit pour commander l’alimentation</translation>
-    </message>
-    <message>
-        <source>seconds to wait after a switching before the state is read</source>
-        <translation>secondes à attendre après une commande avant de lire l’état</translation>
-    </message>
-    <message>
-        <source>seconds to wait before fencing; protects the node that carries it in a fence race</source>
-        <translation>secondes à attendre avant de fencer&#xa0;; protège le nœud qui le porte dans un duel de fencing</translation>
-    </message>
-    <message>
-        <source>reboot (usual) or off: whether the victim comes back by itself</source>
-        <translation>reboot (habituel) ou off&#xa0;: si la victime revient d’elle-même</translation>
-    </message>
-    <message>
-        <source>what rgmanager keeps running</source>
-        <translation>ce que rgmanager maintient en marche</translation>
-    </message>
-    <message>
-        <source>a guest of Proxmox VE under HA</source>
-        <translation>une VM de Proxmox VE en HA</translation>
-    </message>
-    <message>
-        <source>number of the guest</source>
-        <translation>numéro de la VM</translation>
-    </message>
-    <message>
-        <source>1: started with the cluster; 0: only by hand</source>
-        <translation>1&#xa0;: démarrée avec le cluster&#xa0;; 0&#xa0;: seulement à la main</translation>
-    </message>
-    <message>
-        <source>after a failure: restart here, relocate to another node, or disable</source>
-        <translation>après une panne&#xa0;: restart ici, relocate sur un autre nœud, ou disable</translation>
-    </message>
-    <message>
         <source>failover domain: which nodes may run it, and in which order</source>
-        <translation>domaine de bascule&#xa0;: quels nœuds peuvent le porter, et dans quel ordre</translation>
-    </message>
-    <message>
-        <source>nodes that may run a service, with their order</source>
-        <translation>nœuds qui peuvent porter un service, avec leur ordre</translation>
-    </message>
-    <message>
-        <source>1: the service stays where it is when a better node comes back</source>
-        <translation>1&#xa0;: le service reste où il est quand un meilleur nœud revient</translation>
-    </message>
-    <message>
-        <source>what the daemons write down, and where</source>
-        <translation>ce que les démons notent, et où</translation>
+        <translation>domaine de bascule : nœuds autorisés à l’exécuter, par ordre de priorité</translation>
     </message>
     <message>
         <source>This file is in ISO 8859-1, which does not have this character</source>
@@ -4062,68 +1552,8 @@
         <translation>il faut l’adresse d’une carte IPMI</translation>
     </message>
     <message>
-        <source>Look at it on the cluster itself</source>
-        <translation>Vérifier sur le cluster lui-même</translation>
-    </message>
-    <message>
-        <source>no node tells whether %1 is a member of the cluster</source>
-        <translation>aucun nœud ne dit si %1 est membre du cluster</translation>
-    </message>
-    <message>
-        <source>the BMC of %1 says that it is off</source>
-        <translation>la carte IPMI de %1 le dit éteint</translation>
-    </message>
-    <message>
-        <source>the BMC of %1 says that it is on</source>
-        <translation>la carte IPMI de %1 le dit allumé</translation>
-    </message>
-    <message>
-        <source>the BMC of %1 does not tell</source>
-        <translation>la carte IPMI de %1 ne le dit pas</translation>
-    </message>
-    <message>
-        <source>%1 does not tell what runs on it</source>
-        <translation>%1 ne dit pas ce qui tourne sur lui</translation>
-    </message>
-    <message>
-        <source>no guest runs on %1</source>
-        <translation>aucune VM ne tourne sur %1</translation>
-    </message>
-    <message>
-        <source>on %1 there still run: %2</source>
-        <translation>sur %1 tournent encore&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>not known: where guest %1 runs</source>
-        <translation>inconnu&#xa0;: où tourne la VM %1</translation>
-    </message>
-    <message>
-        <source>guest %1 runs nowhere (HA service: %2)</source>
-        <translation>la VM %1 ne tourne nulle part (service HA&#xa0;: %2)</translation>
-    </message>
-    <message>
-        <source>guest %1 runs on %2 (HA service: %3)</source>
-        <translation>la VM %1 tourne sur %2 (service HA&#xa0;: %3)</translation>
-    </message>
-    <message>
-        <source>rgmanager gave up: the service has failed</source>
-        <translation>rgmanager a renoncé&#xa0;: le service a échoué</translation>
-    </message>
-    <message>
-        <source>rgmanager knows no such service</source>
-        <translation>rgmanager ne connaît pas ce service</translation>
-    </message>
-    <message>
-        <source>rgmanager would wait for itself</source>
-        <translation>rgmanager s’attendrait lui-même</translation>
-    </message>
-    <message>
         <source>rgmanager is busy or locked: try again later</source>
-        <translation>rgmanager est occupé ou verrouillé&#xa0;: réessayer plus tard</translation>
-    </message>
-    <message>
-        <source>the service is in no state for it</source>
-        <translation>l’état du service ne le permet pas</translation>
+        <translation>rgmanager est occupé ou verrouillé : réessayez plus tard</translation>
     </message>
     <message>
         <source>rgmanager has no quorum</source>
@@ -4134,68 +1564,12 @@
         <translation>le service est gelé</translation>
     </message>
     <message>
-        <source>rgmanager does not run on the target</source>
-        <translation>rgmanager ne tourne pas sur la cible</translation>
-    </message>
-    <message>
-        <source>a fencing is not ended yet</source>
-        <translation>un fencing n’est pas terminé</translation>
-    </message>
-    <message>
         <source>its failover domain forbids that node</source>
         <translation>son domaine de bascule interdit ce nœud</translation>
     </message>
     <message>
-        <source>it must be alone on its node</source>
-        <translation>il doit être seul sur son nœud</translation>
-    </message>
-    <message>
-        <source>it did not work there; it runs where it was</source>
-        <translation>cela n’a pas marché là-bas&#xa0;; il tourne où il était</translation>
-    </message>
-    <message>
-        <source>rgmanager permits it to root only</source>
-        <translation>rgmanager ne le permet qu’à root</translation>
-    </message>
-    <message>
-        <source>rgmanager says: %1</source>
-        <translation>rgmanager dit&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>Refused on %1: %2</source>
         <translation>Refusé sur %1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>%1 waits for a node to be fenced</source>
-        <translation>%1 attend le fencing d’un nœud</translation>
-    </message>
-    <message>
-        <source>%1 is no member of a cluster with quorum</source>
-        <translation>%1 n’est pas membre d’un cluster qui a le quorum</translation>
-    </message>
-    <message>
-        <source>%1 does not answer: how it is, is not known</source>
-        <translation>%1 ne répond pas&#xa0;: son état est inconnu</translation>
-    </message>
-    <message>
-        <source>Not known: where %1 runs; not every node tells</source>
-        <translation>Inconnu&#xa0;: où tourne %1&#xa0;; tous les nœuds ne le disent pas</translation>
-    </message>
-    <message>
-        <source>%1 runs on %2 at once</source>
-        <translation>%1 tourne à la fois sur %2</translation>
-    </message>
-    <message>
-        <source>%1 does not run</source>
-        <translation>%1 ne tourne pas</translation>
-    </message>
-    <message>
-        <source>%1 runs on %2 already</source>
-        <translation>%1 tourne déjà sur %2</translation>
-    </message>
-    <message>
-        <source>not known: the state of %1</source>
-        <translation>inconnu&#xa0;: l’état de %1</translation>
     </message>
     <message>
         <source>%1 is %2 on %3</source>
@@ -4206,44 +1580,12 @@
         <translation>Démarrer %1</translation>
     </message>
     <message>
-        <source>Shut %1 down</source>
-        <translation>Arrêter %1 proprement</translation>
-    </message>
-    <message>
         <source>Reset %1</source>
         <translation>Reset matériel de %1</translation>
     </message>
     <message>
-        <source>Stop %1 hard</source>
-        <translation>Arrêt forcé de %1</translation>
-    </message>
-    <message>
         <source>Start %1 on %2</source>
         <translation>Démarrer %1 sur %2</translation>
-    </message>
-    <message>
-        <source>Let %1 on %2 shut itself down</source>
-        <translation>Laisser %1 sur %2 s’arrêter proprement</translation>
-    </message>
-    <message>
-        <source>As by its mains plug: what %1 has not written is lost. Shut it down where it still answers</source>
-        <translation>Comme en débranchant la prise&#xa0;: ce que %1 n’a pas écrit est perdu. L’arrêter proprement si elle répond encore</translation>
-    </message>
-    <message>
-        <source>Cut the power of %1 on %2</source>
-        <translation>Couper l’alimentation de %1 sur %2</translation>
-    </message>
-    <message>
-        <source>As by its reset button: what %1 has not written is lost</source>
-        <translation>Comme par le bouton reset&#xa0;: ce que %1 n’a pas écrit est perdu</translation>
-    </message>
-    <message>
-        <source>Press the reset button of %1 on %2</source>
-        <translation>Appuyer sur le bouton reset de %1 sur %2</translation>
-    </message>
-    <message>
-        <source>There is no guest %1</source>
-        <translation>Il n’y a pas de VM %1</translation>
     </message>
     <message>
         <source>Enable the HA service of %1</source>
@@ -4258,188 +1600,36 @@
         <translation>Déplacer %1 vers %2 avec arrêt</translation>
     </message>
     <message>
-        <source>Restart %1 by rgmanager</source>
-        <translation>Redémarrer %1 par rgmanager</translation>
-    </message>
-    <message>
         <source>Freeze the HA service of %1</source>
         <translation>Geler le service HA de %1</translation>
-    </message>
-    <message>
-        <source>Thaw the HA service of %1</source>
-        <translation>Dégeler le service HA de %1</translation>
-    </message>
-    <message>
-        <source>%1 is frozen: thaw it first</source>
-        <translation>%1 est gelé&#xa0;: le dégeler d’abord</translation>
-    </message>
-    <message>
-        <source>Let rgmanager start %1</source>
-        <translation>Faire démarrer %1 par rgmanager</translation>
-    </message>
-    <message>
-        <source>Let rgmanager stop %1 and leave it stopped</source>
-        <translation>Faire arrêter %1 par rgmanager, et le laisser arrêté</translation>
-    </message>
-    <message>
-        <source>%1 is %2: rgmanager starts it only after it was disabled</source>
-        <translation>%1 est %2&#xa0;: rgmanager ne le démarre qu’après l’avoir désactivé</translation>
-    </message>
-    <message>
-        <source>%1 is %2 already</source>
-        <translation>%1 est déjà %2</translation>
-    </message>
-    <message>
-        <source>%1 is %2: bring it out of that with its own action</source>
-        <translation>%1 est %2&#xa0;: une action à part l’en sort</translation>
-    </message>
-    <message>
-        <source>%1 is %2: only what is started is relocated</source>
-        <translation>%1 est %2&#xa0;: seul un service started est déplacé</translation>
-    </message>
-    <message>
-        <source>%1 is shut down here and started there: an outage. A live migration has none</source>
-        <translation>%1 est arrêtée ici et démarrée là-bas&#xa0;: une interruption de service. Une migration à chaud n’en a pas</translation>
-    </message>
-    <message>
-        <source>Let rgmanager stop %1 and start it on the other node</source>
-        <translation>Faire arrêter %1 par rgmanager, et démarrer sur l’autre nœud</translation>
-    </message>
-    <message>
-        <source>%1 is %2: only what is started is restarted</source>
-        <translation>%1 est %2&#xa0;: seul un service started est redémarré</translation>
-    </message>
-    <message>
-        <source>%1 is shut down and started again: an outage</source>
-        <translation>%1 est arrêtée puis redémarrée&#xa0;: une interruption de service</translation>
-    </message>
-    <message>
-        <source>Let rgmanager restart %1 in place</source>
-        <translation>Faire redémarrer %1 sur place par rgmanager</translation>
-    </message>
-    <message>
-        <source>%1 is frozen already</source>
-        <translation>%1 est déjà gelé</translation>
     </message>
     <message>
         <source>%1 is not frozen</source>
         <translation>%1 n’est pas gelé</translation>
     </message>
     <message>
-        <source>While it is frozen rgmanager neither watches %1 nor starts it again when its node dies</source>
-        <translation>Tant que le service est gelé, rgmanager ne surveille pas %1 et ne la redémarre pas si son nœud meurt</translation>
-    </message>
-    <message>
-        <source>Let rgmanager leave %1 alone</source>
-        <translation>Dire à rgmanager de ne plus s’occuper de %1</translation>
-    </message>
-    <message>
-        <source>Let rgmanager watch %1 again</source>
-        <translation>Dire à rgmanager de surveiller de nouveau %1</translation>
-    </message>
-    <message>
-        <source>See on every node that %1 runs nowhere</source>
-        <translation>Voir sur chaque nœud que %1 ne tourne nulle part</translation>
-    </message>
-    <message>
         <source>%1 is %2, not failed</source>
         <translation>%1 est %2, et non failed</translation>
-    </message>
-    <message>
-        <source>Every node told that no process of %1 is left; it is disabled, looked at again and enabled</source>
-        <translation>Chaque nœud dit qu’il ne reste aucun processus de %1&#xa0;; son service est désactivé, vérifié de nouveau, puis activé</translation>
-    </message>
-    <message>
-        <source>Not known: the state of %1; rgmanager tells nothing</source>
-        <translation>Inconnu&#xa0;: l’état de %1&#xa0;; rgmanager ne dit rien</translation>
     </message>
     <message>
         <source>%1 is not under HA</source>
         <translation>%1 n’est pas en HA</translation>
     </message>
     <message>
-        <source>rgmanager runs on no node that has quorum and answers</source>
-        <translation>rgmanager ne tourne sur aucun nœud qui a le quorum et répond</translation>
-    </message>
-    <message>
         <source>%1 does not use protocol C</source>
         <translation>%1 n’utilise pas le protocole C</translation>
-    </message>
-    <message>
-        <source>%1 is not Primary on both nodes: a migration opens it on both</source>
-        <translation>%1 n’est pas Primary sur les deux nœuds&#xa0;: une migration l’ouvre sur les deux</translation>
-    </message>
-    <message>
-        <source>Not known: the state of %1 on both nodes</source>
-        <translation>Inconnu&#xa0;: l’état de %1 sur les deux nœuds</translation>
     </message>
     <message>
         <source>%1 is %2 on %3 and %4 on %5</source>
         <translation>%1 est %2 sur %3 et %4 sur %5</translation>
     </message>
     <message>
-        <source>%1 is not Connected, or a resync of it runs: the copies are not one</source>
-        <translation>%1 n’est pas Connected, ou une resynchronisation est en cours&#xa0;: les copies ne sont pas identiques</translation>
-    </message>
-    <message>
-        <source>The drive %1 of %2 holds %3, which is on its node alone: eject it</source>
-        <translation>Le lecteur %1 de %2 contient %3, qui n’est que sur son nœud&#xa0;: l’éjecter</translation>
-    </message>
-    <message>
-        <source>The disk %1 of %2 is on its node alone: %3</source>
-        <translation>Le disque %1 de %2 n’est que sur son nœud&#xa0;: %3</translation>
-    </message>
-    <message>
-        <source>%1 is not known to see the volume group %2 with the disk %3 of %4</source>
-        <translation>On ne sait pas si %1 voit le groupe de volumes %2, où est le disque %3 de %4</translation>
-    </message>
-    <message>
-        <source>The disk %1 of %2 is in the volume group %3, which is on no DRBD resource: it must be the same on both nodes</source>
-        <translation>Le disque %1 de %2 est dans le groupe de volumes %3, qui n’est sur aucune ressource DRBD&#xa0;: il doit être le même sur les deux nœuds</translation>
-    </message>
-    <message>
-        <source>Not known: where the disks of %1 lie</source>
-        <translation>Inconnu&#xa0;: où sont les disques de %1</translation>
-    </message>
-    <message>
-        <source>%1 stands still after an I/O error</source>
-        <translation>%1 est arrêtée par une erreur d’entrée-sortie</translation>
-    </message>
-    <message>
-        <source>There is no other node to go to</source>
-        <translation>Il n’y a pas d’autre nœud où aller</translation>
-    </message>
-    <message>
         <source>Migrate %1 to %2</source>
         <translation>Migrer %1 vers %2</translation>
     </message>
     <message>
-        <source>Not known: what runs on %1</source>
-        <translation>Inconnu&#xa0;: ce qui tourne sur %1</translation>
-    </message>
-    <message>
-        <source>No guest runs on %1</source>
-        <translation>Aucune VM ne tourne sur %1</translation>
-    </message>
-    <message>
         <source>%1 is locked: %2</source>
         <translation>%1 est verrouillée&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>%1 uses devices of %2: %3</source>
-        <translation>%1 utilise des périphériques de %2&#xa0;: %3</translation>
-    </message>
-    <message>
-        <source>%1 uses the processor as it is (cpu: host), and the nodes have different ones: %2, %3</source>
-        <translation>%1 utilise le processeur tel quel («&#xa0;host&#xa0;»), et les nœuds en ont de différents&#xa0;: %2, %3</translation>
-    </message>
-    <message>
-        <source>%1 has %2 of memory free, %3 are needed</source>
-        <translation>%1 a %2 de mémoire libre, il en faut %3</translation>
-    </message>
-    <message>
-        <source>Ask for locks, devices and processor on %1, for free memory on %2</source>
-        <translation>Demander verrous, périphériques et processeur sur %1, mémoire libre sur %2</translation>
     </message>
     <message>
         <source>%1 was not migrated: %2 (%3)</source>
@@ -4454,36 +1644,8 @@
         <translation>%1 envoyés, %2 sur %3 restants</translation>
     </message>
     <message>
-        <source>Does not converge: the guest writes %1, the line carries %2, %3 is left</source>
-        <translation>Ne converge pas&#xa0;: la VM écrit %1, la ligne transporte %2, il reste %3</translation>
-    </message>
-    <message>
         <source>%1 sent, %2 of %3 left, %4, about %5</source>
         <translation>%1 envoyés, %2 sur %3 restants, %4, encore %5 environ</translation>
-    </message>
-    <message>
-        <source>Switch %1 off and on</source>
-        <translation>Éteindre %1 puis le rallumer</translation>
-    </message>
-    <message>
-        <source>Switch %1 off and on by its BMC</source>
-        <translation>Éteindre %1 puis le rallumer par sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>%1 is not connected again: %2</source>
-        <translation>%1 n’est pas reconnectée&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>not known: DRBD&apos;s state on %1</source>
-        <translation>inconnu&#xa0;: l’état de DRBD sur %1</translation>
-    </message>
-    <message>
-        <source>The copies are not the same yet</source>
-        <translation>Les copies ne sont pas encore identiques</translation>
-    </message>
-    <message>
-        <source>See the copies of %1 connect and catch up</source>
-        <translation>Voir les copies de %1 se reconnecter et rattraper leur retard</translation>
     </message>
     <message>
         <source>move running guests to the other node</source>
@@ -4494,14 +1656,6 @@
         <translation>démarrer et arrêter des VM et leurs services HA</translation>
     </message>
     <message>
-        <source>one CLUSTER and a guest&apos;s number are needed, or --empty and a NODE</source>
-        <translation>il faut un CLUSTER et le numéro d’une VM, ou --empty et un NODE</translation>
-    </message>
-    <message>
-        <source>one CLUSTER, an ACTION and a guest&apos;s number are needed</source>
-        <translation>il faut un CLUSTER, une ACTION et le numéro d’une VM</translation>
-    </message>
-    <message>
         <source>the settings of a guest</source>
         <translation>les réglages d’une VM</translation>
     </message>
@@ -4510,32 +1664,12 @@
         <translation>les lignes de /proc/meminfo</translation>
     </message>
     <message>
-        <source>“%1” comes with no package</source>
-        <translation>«&#xa0;%1&#xa0;» ne vient d’aucun paquet</translation>
-    </message>
-    <message>
-        <source>each node must have it in /usr/sbin, else it cannot fence</source>
-        <translation>chaque nœud doit l’avoir dans /usr/sbin, sinon il ne peut pas faire de fencing</translation>
-    </message>
-    <message>
         <source>Take guest %1 out of HA</source>
         <translation>Retirer la VM&#xa0;%1 de la HA</translation>
     </message>
     <message>
         <source>Put guest %1 under HA</source>
         <translation>Mettre la VM&#xa0;%1 en HA</translation>
-    </message>
-    <message>
-        <source>see qdiskd run on both nodes, and “Quorum device votes: 1” in cman_tool status of its master (with master_wins the other node does not have it)</source>
-        <translation>voir qdiskd tourner sur les deux nœuds et, dans cman_tool status de son maître, «&#xa0;Quorum device votes&#xa0;» à 1 (avec master_wins l’autre nœud ne l’a pas)</translation>
-    </message>
-    <message>
-        <source>on the node that is not the master stop rgmanager and cman, start both again (never cman reload), and see both nodes quorate</source>
-        <translation>sur le nœud qui n’est pas le maître, arrêter rgmanager et cman, les relancer (jamais cman reload), et voir le quorum sur les deux nœuds</translation>
-    </message>
-    <message>
-        <source>on the master stop qdiskd and see “Quorum device votes: 1” on the other node; then stop its rgmanager and cman, start both again, and see both quorate</source>
-        <translation>sur le maître, arrêter qdiskd et voir «&#xa0;Quorum device votes&#xa0;» à 1 sur l’autre nœud&#xa0;; puis arrêter ses rgmanager et cman, les relancer, et voir le quorum sur les deux</translation>
     </message>
     <message>
         <source>Cluster log of %1</source>
@@ -4550,24 +1684,8 @@
         <translation>Journal du noyau de&#xa0;%1</translation>
     </message>
     <message>
-        <source>The address, the user or a file of %1 in the profile cannot be handed to ssh as one word</source>
-        <translation>L’adresse, l’utilisateur ou un fichier de&#xa0;%1 dans le profil ne peut pas être transmis à ssh comme un seul mot</translation>
-    </message>
-    <message>
         <source>The archive would be too large</source>
         <translation>L’archive serait trop grande</translation>
-    </message>
-    <message>
-        <source>Saved in %1; passwords were taken out.</source>
-        <translation>Enregistré dans&#xa0;%1&#xa0;; les mots de passe ont été retirés.</translation>
-    </message>
-    <message>
-        <source>save a diagnostic bundle for somebody who helps</source>
-        <translation>enregistrer un dossier de diagnostic pour qui aide</translation>
-    </message>
-    <message>
-        <source>Observes the cluster once and writes FILE, a ZIP archive: the snapshot, the last output of every question, cluster.conf, the timeline, the journal, versions. Passwords are taken out; names and addresses are in it.</source>
-        <translation>Observe le cluster une fois et écrit FILE, une archive ZIP&#xa0;: l’instantané, la dernière sortie de chaque question, cluster.conf, la chronologie, le journal, les versions. Les mots de passe sont retirés&#xa0;; noms et adresses y sont.</translation>
     </message>
     <message>
         <source>There is no ssh on this computer: install OpenSSH&apos;s client</source>
@@ -4596,10 +1714,6 @@
     <message>
         <source>Web page of the BMC of %1 (%2)</source>
         <translation>Page web de la carte IPMI de&#xa0;%1 (%2)</translation>
-    </message>
-    <message>
-        <source>The BMC answered something that is no %1</source>
-        <translation>La carte IPMI a répondu quelque chose qui n’est pas&#xa0;:&#xa0;%1</translation>
     </message>
     <message>
         <source>temperature</source>
@@ -4662,20 +1776,16 @@
         <translation>bouton</translation>
     </message>
     <message>
-        <source>start of the machine</source>
-        <translation>démarrage de la machine</translation>
-    </message>
-    <message>
         <source>operating system</source>
         <translation>système d’exploitation</translation>
     </message>
     <message>
         <source>ACPI power state</source>
-        <translation>état d’énergie ACPI</translation>
+        <translation>état d’alimentation ACPI</translation>
     </message>
     <message>
         <source>watchdog</source>
-        <translation>chien de garde</translation>
+        <translation>watchdog</translation>
     </message>
     <message>
         <source>management controller</source>
@@ -4686,28 +1796,16 @@
         <translation>présente</translation>
     </message>
     <message>
-        <source>has failed</source>
-        <translation>en panne</translation>
-    </message>
-    <message>
-        <source>about to fail</source>
-        <translation>panne annoncée</translation>
-    </message>
-    <message>
         <source>input lost</source>
-        <translation>entrée perdue</translation>
+        <translation>perte de l’alimentation d’entrée</translation>
     </message>
     <message>
         <source>input lost or out of range</source>
-        <translation>entrée perdue ou hors limites</translation>
+        <translation>alimentation d’entrée perdue ou hors limites</translation>
     </message>
     <message>
         <source>input out of range</source>
-        <translation>entrée hors limites</translation>
-    </message>
-    <message>
-        <source>wrongly configured</source>
-        <translation>mal configurée</translation>
+        <translation>alimentation d’entrée hors limites</translation>
     </message>
     <message>
         <source>below the lower warning threshold</source>
@@ -4762,18 +1860,6 @@
         <translation>type&#xa0;%1</translation>
     </message>
     <message>
-        <source>the maker&apos;s own: %1</source>
-        <translation>propre au constructeur&#xa0;:&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>no longer: %1</source>
-        <translation>terminé&#xa0;:&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>state %1 ended (%2)</source>
-        <translation>état&#xa0;%1 terminé (%2)</translation>
-    </message>
-    <message>
         <source>state %1 (%2)</source>
         <translation>état&#xa0;%1 (%2)</translation>
     </message>
@@ -4782,79 +1868,20 @@
         <translation>état&#xa0;%1</translation>
     </message>
     <message>
-        <source>This way to the BMC can only tell the power state</source>
-        <translation>Ce chemin vers la carte IPMI ne donne que l’état de l’alimentation</translation>
-    </message>
-    <message>
-        <source>This computer knows no way of its own to a BMC of %1</source>
-        <translation>Cet ordinateur ne connaît pas de chemin à lui vers une carte IPMI de&#xa0;%1</translation>
-    </message>
-    <message>
         <source>Sensors and event log of the BMC of %1</source>
         <translation>Capteurs et journal d’événements de la carte IPMI de&#xa0;%1</translation>
     </message>
     <message>
-        <source>This computer has no way to the BMC of %1: nothing was sent to it</source>
-        <translation>Ce poste n’a pas de chemin vers la carte IPMI de %1&#xa0;: rien ne lui a été envoyé</translation>
-    </message>
-    <message>
-        <source>%1 cannot be asked for the BMC of %2: nothing was sent to it</source>
-        <translation>%1 ne peut pas interroger la carte IPMI de %2&#xa0;: rien ne lui a été envoyé</translation>
-    </message>
-    <message>
-        <source>rgmanager does not run on %1</source>
-        <translation>rgmanager ne tourne pas sur %1</translation>
-    </message>
-    <message>
-        <source>Guest %1 still runs on %2</source>
-        <translation>La VM %1 tourne encore sur %2</translation>
-    </message>
-    <message>
-        <source>This computer does not get through to the BMC of %1: that it went off will not be confirmed</source>
-        <translation>Ce poste n’atteint pas la carte IPMI de %1&#xa0;: son extinction ne sera pas confirmée</translation>
-    </message>
-    <message>
         <source>Stop the whole cluster, %1 first</source>
         <translation>Arrêter tout le cluster, %1 d’abord</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) are shut down and nobody goes on: %1. For the start, remember that %2 stops last</source>
-        <translation>
-            <numerusform>%n VM est arrêtée et personne ne continue&#xa0;: %1. Pour le démarrage, retenez que %2 s’arrête en dernier</numerusform>
-            <numerusform>%n VM sont arrêtées et personne ne continue&#xa0;: %1. Pour le démarrage, retenez que %2 s’arrête en dernier</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>See that no guest runs on either node</source>
-        <translation>Voir qu’aucune VM ne tourne sur aucun des deux nœuds</translation>
-    </message>
-    <message>
-        <source>Not known: whether %1 is off. Only this computer can ask its BMC while both nodes are down</source>
-        <translation>Inconnu&#xa0;: si %1 est éteint. Seul ce poste peut interroger sa carte IPMI quand les deux nœuds sont arrêtés</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 says that it is on, and it does not answer: it boots, or it hangs</source>
-        <translation>La carte IPMI de %1 le dit allumé, et il ne répond pas&#xa0;: il démarre, ou il est figé</translation>
     </message>
     <message>
         <source>Start the whole cluster, %1 first</source>
         <translation>Démarrer tout le cluster, %1 d’abord</translation>
     </message>
     <message>
-        <source>The node that stopped last has the newest data and is switched on first; the other follows at once, or it would be fenced while it boots</source>
-        <translation>Le nœud arrêté en dernier a les données les plus récentes et s’allume le premier&#xa0;; l’autre suit aussitôt, sinon il serait fencé pendant son démarrage</translation>
-    </message>
-    <message>
-        <source>See %1 and %2 in a cluster with quorum</source>
-        <translation>Voir %1 et %2 dans un cluster ayant le quorum</translation>
-    </message>
-    <message>
         <source>This cluster has no second node</source>
         <translation>Ce cluster n’a pas de second nœud</translation>
-    </message>
-    <message>
-        <source>not known: %1 does not tell its fence domain</source>
-        <translation>inconnu&#xa0;: %1 ne dit pas son domaine de fencing</translation>
     </message>
     <message>
         <source>%1 is not in the fence domain of %2 yet</source>
@@ -4865,107 +1892,12 @@
         <translation>%1 est encore dans le domaine de fencing de %2</translation>
     </message>
     <message>
-        <source>End the maintenance of %1</source>
-        <translation>Terminer la maintenance de %1</translation>
-    </message>
-    <message>
         <source>Stop rgmanager on %1</source>
         <translation>Arrêter rgmanager sur %1</translation>
     </message>
     <message>
         <source>Start rgmanager on %1</source>
         <translation>Démarrer rgmanager sur %1</translation>
-    </message>
-    <message>
-        <source>Let %1 leave the cluster</source>
-        <translation>Faire quitter le cluster à %1</translation>
-    </message>
-    <message>
-        <source>Let %1 join the cluster</source>
-        <translation>Faire rejoindre le cluster à %1</translation>
-    </message>
-    <message>
-        <source>%1 does not answer. When it boots it joins by itself</source>
-        <translation>%1 ne répond pas. À son démarrage, il rejoint de lui-même</translation>
-    </message>
-    <message>
-        <source>No other node that has quorum tells of %1. Both at once have plans of their own</source>
-        <translation>Aucun autre nœud ayant le quorum ne parle de %1. Les deux à la fois ont leurs propres plans</translation>
-    </message>
-    <message>
-        <source>%1 is no member of the cluster; it has left it</source>
-        <translation>%1 n’est pas membre du cluster&#xa0;; il l’a quitté</translation>
-    </message>
-    <message>
-        <source>rgmanager has on %1 what cannot be moved while it runs: %2</source>
-        <translation>rgmanager a sur %1 ce qui ne peut pas être déplacé en marche&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>Until its maintenance ends %1 protects no guest, and those of %2 have nowhere to go</source>
-        <translation>Tant que dure sa maintenance, %1 ne protège aucune VM, et celles de %2 n’ont nulle part où aller</translation>
-    </message>
-    <message>
-        <source>%1 is in the cluster and its fence domain, and rgmanager runs: there is nothing to bring back</source>
-        <translation>%1 est dans le cluster et son domaine de fencing, et rgmanager tourne&#xa0;: il n’y a rien à ramener</translation>
-    </message>
-    <message>
-        <source>rgmanager runs on %1 already</source>
-        <translation>rgmanager tourne déjà sur %1</translation>
-    </message>
-    <message>
-        <source>%1 is a member of the cluster and its fence domain already</source>
-        <translation>%1 est déjà membre du cluster et de son domaine de fencing</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n HA guest(s) stop and start again on %1, an outage: %2. Emptying the node first has none</source>
-        <translation>
-            <numerusform>%n VM en HA s’arrête et redémarre sur %1, une coupure&#xa0;: %2. Évacuer le nœud d’abord l’évite</numerusform>
-            <numerusform>%n VM en HA s’arrêtent et redémarrent sur %1, une coupure&#xa0;: %2. Évacuer le nœud d’abord l’évite</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n HA guest(s) of %1 stop and start nowhere, as rgmanager is not seen running on another node: %2</source>
-        <translation>
-            <numerusform>%n VM en HA de %1 s’arrête et ne démarre nulle part, rgmanager n’étant vu en marche sur aucun autre nœud&#xa0;: %2</numerusform>
-            <numerusform>%n VM en HA de %1 s’arrêtent et ne démarrent nulle part, rgmanager n’étant vu en marche sur aucun autre nœud&#xa0;: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) of %1 stop with it and start nowhere else: %2</source>
-        <translation>
-            <numerusform>%n VM de %1 s’arrête avec lui et ne démarre nulle part ailleurs&#xa0;: %2</numerusform>
-            <numerusform>%n VM de %1 s’arrêtent avec lui et ne démarrent nulle part ailleurs&#xa0;: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n HA guest(s) may start on %1 then: %2</source>
-        <translation>
-            <numerusform>%n VM en HA peut alors démarrer sur %1&#xa0;: %2</numerusform>
-            <numerusform>%n VM en HA peuvent alors démarrer sur %1&#xa0;: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>rgmanager stops what it does not own as it starts: %n guest(s) that run on %1, %2</source>
-        <translation>
-            <numerusform>rgmanager arrête en démarrant ce qu’il n’a pas en charge&#xa0;: %n VM qui tourne sur %1, %2</numerusform>
-            <numerusform>rgmanager arrête en démarrant ce qu’il n’a pas en charge&#xa0;: %n VM qui tournent sur %1, %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 does not run on %2</source>
-        <translation>%1 ne tourne pas sur %2</translation>
-    </message>
-    <message>
-        <source>%1 still runs on %2</source>
-        <translation>%1 tourne encore sur %2</translation>
-    </message>
-    <message>
-        <source>rgmanager still has on %1: %2</source>
-        <translation>rgmanager a encore sur %1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>rgmanager is still seen running on %1</source>
-        <translation>rgmanager est encore vu en marche sur %1</translation>
     </message>
     <message>
         <source>Leave the fence domain on %1</source>
@@ -4988,172 +1920,20 @@
         <translation>Rejoindre le domaine de fencing sur %1</translation>
     </message>
     <message>
-        <source>Shut %1 down and see its power go off</source>
-        <translation>Arrêter %1 et voir son alimentation se couper</translation>
-    </message>
-    <message>
         <source>%1 has not gone down yet</source>
         <translation>%1 ne s’est pas encore arrêté</translation>
     </message>
     <message>
-        <source>Reboot %1 from within</source>
-        <translation>Redémarrer %1 de l’intérieur</translation>
-    </message>
-    <message>
-        <source>%1 answers and is a member of the cluster: reboot it from within</source>
-        <translation>%1 répond et est membre du cluster&#xa0;: le redémarrer de l’intérieur</translation>
-    </message>
-    <message>
-        <source>%1 is still a member: %2 will take it for dead and may fence it while it boots</source>
-        <translation>%1 est encore membre&#xa0;: %2 le croira mort et peut le fencer pendant son démarrage</translation>
-    </message>
-    <message>
-        <source>Only a system that listens to its power button shuts down by it; on a node that the cluster can fence, acpid should be off, and then nothing happens</source>
-        <translation>Seul un système qui écoute son bouton s’arrête ainsi&#xa0;; sur un nœud que le cluster peut fencer, acpid devrait être arrêté, et rien ne se passe alors</translation>
-    </message>
-    <message>
-        <source>The BMC accepted it; the lamp itself is seen at the machine only</source>
-        <translation>La carte IPMI l’a accepté&#xa0;; le voyant lui-même ne se voit que devant la machine</translation>
-    </message>
-    <message>
-        <source>By ipmitool on %1, as this computer does not get through to the BMC: %2</source>
-        <translation>Par ipmitool sur %1, car ce poste n’atteint pas la carte IPMI&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>By ipmitool on %1, as this computer is not used to talk to BMCs</source>
-        <translation>Par ipmitool sur %1, car ce poste ne sert pas à parler aux cartes IPMI</translation>
-    </message>
-    <message>
-        <source>Reset %1 hard</source>
-        <translation>Réinitialiser %1 de force</translation>
-    </message>
-    <message>
         <source>Press the power button of %1</source>
-        <translation>Appuyer sur le bouton de %1</translation>
-    </message>
-    <message>
-        <source>Reset %1 by its BMC</source>
-        <translation>Réinitialiser %1 par sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>Ask the system of %1 by its BMC to shut itself down</source>
-        <translation>Demander au système de %1, par sa carte IPMI, de s’arrêter</translation>
-    </message>
-    <message>
-        <source>The BMC at %1 declined the order</source>
-        <translation>La carte IPMI à %1 a refusé l’ordre</translation>
-    </message>
-    <message>
-        <source>The node that would ask the BMC is not connected</source>
-        <translation>Le nœud qui interrogerait la carte IPMI n’est pas connecté</translation>
-    </message>
-    <message>
-        <source>take a node out of the cluster and back, or down</source>
-        <translation>sortir un nœud du cluster et l’y ramener, ou l’arrêter</translation>
-    </message>
-    <message>
-        <source>one CLUSTER, an ACTION and one NODE are needed</source>
-        <translation>il faut un CLUSTER, une ACTION et un NODE</translation>
-    </message>
-    <message>
-        <source>Stopped between two steps, as it was asked: what was done before stays, this one was not sent</source>
-        <translation>Arrêtée entre deux étapes, comme demandé&#xa0;: ce qui était fait le reste, celle-ci n’a pas été envoyée</translation>
-    </message>
-    <message>
-        <source>Not known before the first step asks: locks, devices and processors, and whether %1 has enough memory free. Nothing moves if one of them speaks against it</source>
-        <translation>Inconnu avant que la première étape ne le demande&#xa0;: verrous, périphériques et processeurs, et si %1 a assez de mémoire libre&#xa0;; au moindre obstacle, rien n’est migré</translation>
-    </message>
-    <message>
-        <source>A cancel between two guests keeps the next one where it is; those that moved stay there</source>
-        <translation>Annuler entre deux VM laisse la suivante où elle est&#xa0;; celles qui ont migré restent là-bas</translation>
-    </message>
-    <message>
-        <source>%1 answers: it is alive</source>
-        <translation>%1 répond&#xa0;: il est vivant</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 says that it is on: two nodes that write to the same disks destroy them</source>
-        <translation>La carte IPMI de %1 le dit allumé&#xa0;: deux nœuds qui écrivent sur les mêmes disques les détruisent</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 says that it is off</source>
-        <translation>La carte IPMI de %1 le dit éteint</translation>
-    </message>
-    <message>
-        <source>No BMC tells whether %1 is off: you vouch for having seen it off, or without power. Should it run, two nodes write to the same disks</source>
-        <translation>Aucune carte IPMI ne dit si %1 est éteint&#xa0;: vous attestez l’avoir vu éteint ou sans alimentation. S’il tourne, deux nœuds écrivent sur les mêmes disques</translation>
-    </message>
-    <message>
-        <source>No node is known to try to fence %1 now: there is nothing to acknowledge</source>
-        <translation>Aucun nœud connu n’essaie de fencer %1 maintenant&#xa0;: il n’y a rien à acquitter</translation>
-    </message>
-    <message>
-        <source>%1 waits for quorum before it fences: it does not listen to an acknowledgement yet</source>
-        <translation>%1 attend le quorum avant de fencer&#xa0;: il n’écoute pas encore d’acquittement</translation>
-    </message>
-    <message>
-        <source>%1 then takes %2 for fenced and starts its guests under HA. Should the fencing succeed before, nothing is acknowledged</source>
-        <translation>%1 tient alors %2 pour fencé et démarre ses VM sous HA. Si le fencing réussit avant, rien n’est acquitté</translation>
-    </message>
-    <message>
-        <source>fenced on %1 did not listen within %2: either it has fenced %3 meanwhile, or its agent hangs</source>
-        <translation>fenced sur %1 n’a pas écouté en %2&#xa0;: soit il a fencé %3 entre-temps, soit son agent est bloqué</translation>
+        <translation>Appuyer sur le bouton d’alimentation de %1</translation>
     </message>
     <message>
         <source>fence_ack_manual failed on %1</source>
         <translation>fence_ack_manual a échoué sur %1</translation>
     </message>
     <message>
-        <source>Tell fenced on %1 that %2 is dead</source>
-        <translation>Dire à fenced sur %1 que %2 est mort</translation>
-    </message>
-    <message>
-        <source>Acknowledge the fencing of %1 by hand</source>
-        <translation>Acquitter à la main le fencing de %1</translation>
-    </message>
-    <message>
-        <source>%1 has quorum: there is nothing to lower</source>
-        <translation>%1 a le quorum&#xa0;: il n’y a rien à abaisser</translation>
-    </message>
-    <message>
-        <source>The settings in %1 are of a newer release of Binôme: they are read as far as they are understood, and left as they are. What is changed here lasts until the program ends.</source>
-        <translation>Les réglages de %1 viennent d’une version plus récente de Binôme&#xa0;: ils sont lus autant qu’ils sont compris, et laissés tels quels. Ce qui est changé ici ne dure que jusqu’à la fin du programme.</translation>
-    </message>
-    <message>
-        <source>The settings in %1 are damaged: those before the last change are used. The damaged file is kept as %2.</source>
-        <translation>Les réglages de %1 sont abîmés&#xa0;: ceux d’avant le dernier changement sont repris. Le fichier abîmé est gardé sous %2.</translation>
-    </message>
-    <message>
-        <source>The settings in %1 are damaged: the program starts without them. The damaged file is kept as %2.</source>
-        <translation>Les réglages de %1 sont abîmés&#xa0;: le programme démarre sans eux. Le fichier abîmé est gardé sous %2.</translation>
-    </message>
-    <message>
-        <source>one CLUSTER, one NODE, and status, on, off, cycle, reset, soft or identify are needed</source>
-        <translation>il faut un CLUSTER, un NODE, et status, on, off, cycle, reset, soft ou identify</translation>
-    </message>
-    <message>
         <source>this computer</source>
         <translation>cet ordinateur</translation>
-    </message>
-    <message>
-        <source>%1 has no BMC that can be asked</source>
-        <translation>%1 n’a pas de carte IPMI que l’on puisse interroger</translation>
-    </message>
-    <message>
-        <source>the mode of the interface before it</source>
-        <translation>le mode de l’interface qui précède</translation>
-    </message>
-    <message>
-        <source>A node does not reach its own BMC, and there is no other node to reach it from</source>
-        <translation>Un nœud ne joint pas son propre BMC, et aucun autre nœud ne peut le joindre</translation>
-    </message>
-    <message>
-        <source>A node does not reach its own BMC, and %1, from where it would be reached, does not answer</source>
-        <translation>Un nœud ne joint pas son propre BMC, et %1, d’où il serait joint, ne répond pas</translation>
-    </message>
-    <message>
-        <source>The address or the user of the BMC %1 in cluster.conf cannot be handed to ipmitool as one word</source>
-        <translation>L’adresse ou l’utilisateur du BMC %1 dans cluster.conf ne peut pas être passé à ipmitool en un seul mot</translation>
     </message>
     <message>
         <source>Serial console of %1 (BMC %2)</source>
@@ -5164,140 +1944,20 @@
         <translation>Console série de %1 (BMC)</translation>
     </message>
     <message>
-        <source>It was asked to call this step back</source>
-        <translation>L’annulation de cette étape a été demandée</translation>
-    </message>
-    <message>
-        <source>%1 still waits for a node to be fenced: nothing was acknowledged</source>
-        <translation>%1 attend toujours qu’un nœud soit fencé&#xa0;: rien n’a été acquitté</translation>
-    </message>
-    <message>
-        <source>no node tells whether %1 is still to be fenced</source>
-        <translation>aucun nœud ne dit si %1 doit encore être fencé</translation>
-    </message>
-    <message>
-        <source>%1 waits for no node to be fenced any more</source>
-        <translation>%1 n’attend plus qu’un nœud soit fencé</translation>
-    </message>
-    <message>
-        <source>%1 does not tell whether it has quorum</source>
-        <translation>%1 ne dit pas s’il a le quorum</translation>
-    </message>
-    <message>
-        <source>%1 has quorum: it has %2 votes, and needs %3</source>
-        <translation>%1 a le quorum&#xa0;: il a %2 votes, il en faut %3</translation>
-    </message>
-    <message>
-        <source>%1 has no quorum: it has %2 votes, and needs %3</source>
-        <translation>%1 n’a pas le quorum&#xa0;: il a %2 votes, il en faut %3</translation>
-    </message>
-    <message>
-        <source>A migration by qm can be called back while it runs, until its last pass: the guest then goes on on %2; too late, it ends on %1</source>
-        <translation>Une migration par qm peut être annulée tant qu’elle est en cours, jusqu’à sa dernière passe&#xa0;: la VM reste alors sur %2&#xa0;; trop tard, elle finit sur %1</translation>
-    </message>
-    <message>
-        <source>%1 is locked: %2. The lock goes with the task that took it; only when no such task runs any more, on either node: qm unlock %3</source>
-        <translation>%1 est verrouillée&#xa0;: %2. Le verrou part avec la tâche qui l’a posé&#xa0;; seulement si aucune telle tâche ne tourne plus, sur aucun des deux nœuds&#xa0;: qm unlock %3</translation>
-    </message>
-    <message>
-        <source>%1 uses devices of %2: %3. Take them out of its hardware; what it cannot do without keeps it there</source>
-        <translation>%1 utilise des périphériques de %2&#xa0;: %3. Les retirer de son matériel&#xa0;; celui dont elle ne peut se passer la retient là</translation>
-    </message>
-    <message>
-        <source>%1 uses the processor as it is (cpu: %2), and the nodes have different ones: %3, %4. Give it the type kvm64, which counts from its next start; or shut it down and start it there</source>
-        <translation>%1 utilise le processeur tel quel (cpu&#xa0;: %2), et les nœuds en ont de différents&#xa0;: %3, %4. Lui donner le type kvm64, qui compte à partir de son prochain démarrage&#xa0;; ou l’arrêter et la démarrer là-bas</translation>
-    </message>
-    <message>
-        <source>%1 is given a processor of the type %2, and the nodes have different ones: %3, %4. It breaks if the second lacks what that type has</source>
-        <translation>%1 reçoit un processeur du type %2, et les nœuds en ont de différents&#xa0;: %3, %4. Elle casse si le second n’a pas ce qu’a ce type</translation>
-    </message>
-    <message>
-        <source>%1 has %2 of memory free, %3 are needed: move fewer guests, or stop one there</source>
-        <translation>%1 a %2 de mémoire libre, il en faut %3&#xa0;: migrer moins de VM, ou en arrêter une là-bas</translation>
-    </message>
-    <message>
-        <source>The first step asks once more for locks, devices, processors and memory. Nothing moves if one of them speaks against it by then</source>
-        <translation>La première étape revérifie verrous, périphériques, processeurs et mémoire&#xa0;; au moindre obstacle, rien n’est migré</translation>
-    </message>
-    <message>
-        <source>not known: whether %1 is locked</source>
-        <translation>inconnu&#xa0;: si %1 est verrouillée</translation>
-    </message>
-    <message>
-        <source>It was too late to call %1 back: it had gone through, and %1 runs on %2</source>
-        <translation>Trop tard pour annuler&#xa0;: la migration de %1 était passée, et %1 tourne sur %2</translation>
-    </message>
-    <message>
-        <source>%1 was called back: it runs on %2 and only there, and is not locked</source>
-        <translation>Migration de %1 annulée&#xa0;: la VM tourne sur %2 et seulement là, et n’est pas verrouillée</translation>
-    </message>
-    <message>
-        <source>%1 was called back, but is not seen whole on %2: %3</source>
-        <translation>Migration de %1 annulée, mais la VM n’est pas vue entière sur %2&#xa0;: %3</translation>
-    </message>
-    <message>
         <source>/proc/meminfo cannot be read on %1</source>
-        <translation>/proc/meminfo ne peut pas être lu sur %1</translation>
+        <translation>Impossible de lire /proc/meminfo sur %1</translation>
     </message>
     <message>
         <source>an amount of memory in kB</source>
         <translation>une quantité de mémoire en kB</translation>
     </message>
     <message>
-        <source>%1 tries to fence %2 now: do this only when it does not get through. A fence device that reboots may switch it on again; and %1 waits for its own proof all the same: once %2 is seen off, acknowledge the fencing by hand</source>
-        <translation>%1 essaie maintenant de fencer %2&#xa0;: ne le faire que s’il n’y parvient pas. Un dispositif de fencing qui redémarre peut le rallumer&#xa0;; et %1 attend tout de même sa propre preuve&#xa0;: une fois %2 vu éteint, acquitter le fencing à la main</translation>
-    </message>
-    <message>
         <source>No viewer connected within %1</source>
-        <translation>Aucun lecteur ne s’est connecté en %1</translation>
-    </message>
-    <message>
-        <source>Guest %1 does not run on %2: it has no console</source>
-        <translation>La VM %1 ne tourne pas sur %2&#xa0;: elle n’a pas de console</translation>
-    </message>
-    <message>
-        <source>Guest %1 is not on %2 any more</source>
-        <translation>La VM %1 n’est plus sur %2</translation>
-    </message>
-    <message>
-        <source>The login on %2 may not open the console of guest %1: qm wants root</source>
-        <translation>Le compte sur %2 ne peut pas ouvrir la console de la VM %1&#xa0;: qm veut root</translation>
-    </message>
-    <message>
-        <source>sudo on %2 does not let this login open the console of guest %1 without a password</source>
-        <translation>sudo sur %2 ne laisse pas ce compte ouvrir la console de la VM %1 sans mot de passe</translation>
-    </message>
-    <message>
-        <source>The login on %2 may not open the console of guest %1</source>
-        <translation>Le compte sur %2 ne peut pas ouvrir la console de la VM %1</translation>
-    </message>
-    <message>
-        <source>Guest %1 on %2 stopped answering</source>
-        <translation>La VM %1 sur %2 ne répond plus</translation>
-    </message>
-    <message>
-        <source>QEMU of guest %1 on %2 declined to open its console</source>
-        <translation>QEMU de la VM %1 sur %2 a refusé d’ouvrir sa console</translation>
-    </message>
-    <message>
-        <source>The console of guest %1 was closed on %2: the guest was stopped or moved, the viewer&apos;s password was wrong, or nothing happened for 15 minutes</source>
-        <translation>La console de la VM %1 a été fermée sur %2&#xa0;: la VM a été arrêtée ou déplacée, le mot de passe du lecteur était faux, ou rien ne s’est passé pendant 15 minutes</translation>
-    </message>
-    <message>
-        <source>There is no qm on %2 to open the console of guest %1</source>
-        <translation>Il n’y a pas de qm sur %2 pour ouvrir la console de la VM %1</translation>
+        <translation>Aucun client VNC ne s’est connecté dans le délai de %1</translation>
     </message>
     <message>
         <source>The console of guest %1 on %2 ended with an error</source>
         <translation>La console de la VM %1 sur %2 s’est terminée par une erreur</translation>
-    </message>
-    <message>
-        <source>What answers as the console of guest %1 on %2 does not speak VNC</source>
-        <translation>Ce qui répond comme console de la VM %1 sur %2 ne parle pas VNC</translation>
-    </message>
-    <message>
-        <source>The console of guest %1 on %2 takes no one-time password: qm there is older than that of Proxmox VE 3.3</source>
-        <translation>La console de la VM %1 sur %2 n’accepte pas de mot de passe à usage unique&#xa0;: qm y est antérieur à celui de Proxmox VE 3.3</translation>
     </message>
     <message>
         <source>The viewer&apos;s file %1 cannot be written</source>
@@ -5316,32 +1976,8 @@
         <translation>Console de la VM %1 sur %2</translation>
     </message>
     <message>
-        <source>The answer is larger than %1.</source>
-        <translation>La réponse dépasse %1.</translation>
-    </message>
-    <message>
-        <source>The answer does not tell a version: it is not the JSON that is expected.</source>
-        <translation>La réponse n’indique pas de version&#xa0;: ce n’est pas le JSON attendu.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a version that this release understands.</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas une version que ce programme comprend.</translation>
-    </message>
-    <message>
         <source>“%1” is not an https address.</source>
         <translation>«&#xa0;%1&#xa0;» n’est pas une adresse https.</translation>
-    </message>
-    <message>
-        <source>No address to ask is set.</source>
-        <translation>Aucune adresse à interroger n’est indiquée.</translation>
-    </message>
-    <message>
-        <source>The address may not carry a login.</source>
-        <translation>L’adresse ne doit pas contenir d’identifiant.</translation>
-    </message>
-    <message>
-        <source>Only a whole address that begins with https:// is asked.</source>
-        <translation>Seule une adresse entière qui commence par https:// est interrogée.</translation>
     </message>
     <message>
         <source>The connection to %1 is not secure: TLS failed.</source>
@@ -5377,10 +2013,6 @@
         <translation>N’est plus suivie, comme demandé&#xa0;: ce qui a été envoyé avant se poursuit tout seul, et plus rien n’est envoyé</translation>
     </message>
     <message>
-        <source>not known: whether guest %1 is frozen</source>
-        <translation>non connu&#xa0;: si la VM %1 est gelée</translation>
-    </message>
-    <message>
         <source>guest %1 is frozen</source>
         <translation>la VM %1 est gelée</translation>
     </message>
@@ -5397,148 +2029,16 @@
         <translation>%1 utilise la version %2 de %3</translation>
     </message>
     <message>
-        <source>%1 does not tell which version of %2 it runs</source>
-        <translation>%1 ne dit pas quelle version de %2 il utilise</translation>
-    </message>
-    <message>
-        <source>%1 is off already: “Shut %2 down in order” stops the rest</source>
-        <translation>%1 est déjà éteint&#xa0;: «&#xa0;Arrêter %2 proprement&#xa0;» arrête le reste</translation>
-    </message>
-    <message>
-        <source>%1 is off: its fence device reboots, which switches it on, perhaps in the middle of somebody&apos;s work</source>
-        <translation>%1 est éteint&#xa0;: son équipement de fencing fait un reboot, ce qui l’allume, peut-être en pleine intervention</translation>
-    </message>
-    <message>
-        <source>%1 is out of the cluster already, perhaps for maintenance: nobody waits for it to be fenced, and what runs there is cut off</source>
-        <translation>%1 est déjà hors du cluster, peut-être en maintenance&#xa0;: personne n’attend son fencing, et ce qui y tourne est coupé</translation>
-    </message>
-    <message>
-        <source>Without quorum the cluster fences nobody: an administrator may reset %1 by its BMC</source>
-        <translation>Sans quorum, le cluster ne fence personne&#xa0;: un administrateur peut redémarrer %1 par sa carte IPMI</translation>
-    </message>
-    <message>
-        <source>Not every node tells what runs on it: the result for %1 will not be confirmed</source>
-        <translation>Tous les nœuds ne disent pas ce qui tourne chez eux&#xa0;: le résultat pour %1 ne sera pas confirmé</translation>
-    </message>
-    <message>
-        <source>No BMC tells whether %1 is off: you vouch for having seen it off, or without power</source>
-        <translation>Aucune carte IPMI ne dit si %1 est éteint&#xa0;: vous attestez l’avoir vu éteint ou sans alimentation</translation>
-    </message>
-    <message>
-        <source>Without %1 nobody goes on. For the start, remember that it stops last: it is switched on first</source>
-        <translation>Sans %1, plus rien ne tourne. Pour le démarrage, retenir qu’il s’arrête en dernier&#xa0;: il s’allume le premier</translation>
-    </message>
-    <message>
-        <source>%1 is back already, as far as it can be alone</source>
-        <translation>%1 est déjà de retour, autant qu’il peut l’être seul</translation>
-    </message>
-    <message>
-        <source>not known: what rgmanager has on %1</source>
-        <translation>inconnu&#xa0;: ce que rgmanager gère sur %1</translation>
-    </message>
-    <message>
         <source>%1 has not booted yet</source>
         <translation>%1 n’a pas encore démarré</translation>
-    </message>
-    <message>
-        <source>See %1 boot and answer</source>
-        <translation>Voir %1 démarrer et répondre</translation>
     </message>
     <message>
         <source>Estimated outage of each HA guest: %1 to %2</source>
         <translation>Coupure estimée de chaque VM en HA&#xa0;: %1 à %2</translation>
     </message>
     <message>
-        <source>No other node has quorum: the cluster cannot fence %1, and you do it in its place. What still runs there stops. A node that gets quorum later fences %1 once more, and a reboot action switches it on</source>
-        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster ne peut pas fencer %1, vous le faites à sa place. Ce qui y tourne encore s’arrête. Un nœud qui obtient le quorum ensuite fence %1 une fois de plus, et une action reboot le rallume</translation>
-    </message>
-    <message>
-        <source>No other node runs. With the quorum disk %1 has quorum alone: it fences the other node and starts the guests on its own copy, which may be the older one. “Start the whole cluster” switches both on, the one that stopped last first</source>
-        <translation>Aucun autre nœud ne tourne. Avec le disque de quorum, %1 a le quorum à lui seul&#xa0;: il fence l’autre nœud et démarre les VM sur sa propre copie, peut-être la plus ancienne. «&#xa0;Démarrer tout le cluster&#xa0;» allume les deux, en commençant par celui arrêté en dernier</translation>
-    </message>
-    <message>
-        <source>data of %1</source>
-        <translation>les données du %1</translation>
-    </message>
-    <message>
-        <source>the data that are there</source>
-        <translation>les données présentes</translation>
-    </message>
-    <message>
-        <source>No good copy of %1 on %2 (%3): %4 would not start there</source>
-        <translation>Pas de bonne copie de %1 sur %2 (%3)&#xa0;: impossible d’y démarrer %4</translation>
-    </message>
-    <message>
-        <source>%1 would start on %2 with %3. Not known: whether %4 wrote to %5 after that</source>
-        <translation>Sur %2, %1 partirait avec %3. Inconnu&#xa0;: si %4 a encore écrit sur %5 ensuite</translation>
-    </message>
-    <message>
-        <source>%1 would start on %2 with %3: what %4 wrote to %5 since is missing there. Connect %5 first</source>
-        <translation>Sur %2, %1 partirait avec %3&#xa0;: il y manque ce que %4 a écrit depuis sur %5. Connecter d’abord %5</translation>
-    </message>
-    <message>
-        <source>%1 would start on %2 with %3: what %4 wrote to %5 since is missing there. If %4 comes back, only one of the two copies can be kept</source>
-        <translation>Sur %2, %1 partirait avec %3&#xa0;: il y manque ce que %4 a écrit depuis sur %5. Si %4 revient, une seule des deux copies pourra être conservée</translation>
-    </message>
-    <message>
-        <source>Not known: whether %1 lies on %2, whose copies are not one</source>
-        <translation>Inconnu&#xa0;: si les disques de %1 sont sur %2, dont les copies ne sont pas identiques</translation>
-    </message>
-    <message>
-        <source>The cluster profile %1 is damaged: the one before its last change is used. The damaged file will be kept as %2.</source>
-        <translation>Le profil de cluster %1 est abîmé&#xa0;: celui d’avant son dernier changement est repris. Le fichier abîmé sera gardé sous %2.</translation>
-    </message>
-    <message>
         <source>%1 cannot be removed.</source>
         <translation>Impossible de supprimer %1.</translation>
-    </message>
-    <message>
-        <source>Interrupted: it ends as soon as it can, and says how. Once more ends this program at once</source>
-        <translation>Interrompue&#xa0;: l’action se termine dès qu’elle le peut et dit comment. Une seconde fois termine ce programme aussitôt</translation>
-    </message>
-    <message>
-        <source>%1 needs a text</source>
-        <translation>%1 demande un texte</translation>
-    </message>
-    <message>
-        <source>This overrides what protects the cluster, and --yes alone does not confirm that: add --confirm &quot;%1&quot;</source>
-        <translation>Ceci passe outre ce qui protège le cluster, et --yes seul ne le confirme pas&#xa0;: ajouter --confirm &quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>diff compares two files, or two versions of a cluster&apos;s, by line and by what they say; passwords are masked. FROM and TO are a version (12, or @5 by its number in the history), committed, local, pending, one of these on one node (node2:local), or a file. history lists every version that was ever seen; --offline does not ask the cluster first. activate writes FILE beside cluster.conf, lets the node validate it, activates it and looks for it on every member; rollback does so with an earlier version, under the next number and with the passwords that the nodes have now; rescue restores FILE where no node has quorum.</source>
-        <translation>diff compare deux fichiers, ou deux versions de celui d’un cluster, ligne par ligne et par ce qu’ils disent&#xa0;; les mots de passe sont masqués. FROM et TO sont une version (12, ou @5 par son numéro dans l’historique), committed, local, pending, l’un d’eux sur un nœud (node2:local), ou un fichier. history liste toutes les versions jamais vues&#xa0;; --offline n’interroge pas d’abord le cluster. activate écrit FILE à côté de cluster.conf, le fait valider par le nœud, l’active et le recherche sur chaque membre&#xa0;; rollback fait de même avec une version antérieure, sous le numéro suivant et avec les mots de passe que les nœuds ont maintenant&#xa0;; rescue restaure FILE là où aucun nœud n’a le quorum.</translation>
-    </message>
-    <message>
-        <source>The node that stays fences NODE; it is then seen to leave, and to come back or to stay off. --acknowledge tells the cluster that NODE is dead (fence_ack_manual), while fencing it fails and after its power was seen to be off.</source>
-        <translation>Le nœud qui reste fence NODE, que l’on voit alors partir, puis revenir ou rester éteint. --acknowledge dit au cluster que NODE est mort (fence_ack_manual), pendant que son fencing échoue et après l’avoir vu éteint.</translation>
-    </message>
-    <message>
-        <source>status asks the BMC by this computer&apos;s own session and by ipmitool on every other node, and says what each was told. Orders go by this computer&apos;s own session, or by ipmitool on the other node where that fails; the state is read twice. A member of the cluster is never switched off; reset is for one that hangs, soft presses the power button, identify lights the lamp.</source>
-        <translation>status interroge la carte IPMI par la session de cet ordinateur et par ipmitool sur chaque autre nœud, et dit ce qu’a appris chacun. Les ordres passent par la session de cet ordinateur, ou par ipmitool sur l’autre nœud si elle échoue&#xa0;; l’état est lu deux fois. Un membre du cluster n’est jamais éteint&#xa0;; reset est pour celui qui est bloqué, soft appuie sur son bouton, identify allume le voyant.</translation>
-    </message>
-    <message>
-        <source>Without stopping them: by rgmanager where it runs the guest, else by qm. --empty moves every guest that runs on NODE.</source>
-        <translation>Sans les arrêter&#xa0;: par rgmanager s’il exécute la VM, sinon par qm. --empty migre toutes les VM qui tournent sur NODE.</translation>
-    </message>
-    <message>
-        <source>list what was done to a cluster from this computer</source>
-        <translation>lister ce qui a été fait à un cluster depuis cet ordinateur</translation>
-    </message>
-    <message>
-        <source>The newest first, with who, why and how it ended. Every line of the journal is checked. Exit status 1: one was changed or is missing.</source>
-        <translation>Le plus récent d’abord, avec qui, pourquoi et l’issue. Chaque ligne du journal est vérifiée. Code de sortie 1&#xa0;: l’une a été changée ou manque.</translation>
-    </message>
-    <message>
-        <source>--plan prints the plan and does nothing; --yes asks nothing. --confirm gives what has to be typed: where a plan overrides what protects the cluster, --yes alone is not enough. --json prints one document.</source>
-        <translation>--plan affiche le plan et ne fait rien&#xa0;; --yes ne demande rien. --confirm donne ce qui est à saisir&#xa0;: là où un plan passe outre ce qui protège le cluster, --yes seul ne suffit pas. --json affiche un document.</translation>
-    </message>
-    <message>
-        <source>Not concluded: it runs, or the program that did it ended.</source>
-        <translation>Non conclue&#xa0;: elle est en cours, ou le programme qui la menait s’est arrêté.</translation>
-    </message>
-    <message>
-        <source>Nothing was done to this cluster from this computer.</source>
-        <translation>Rien n’a été fait à ce cluster depuis cet ordinateur.</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) are paused</source>
@@ -5560,22 +2060,6 @@
         <translation>La clé d’hôte de %1 est marquée comme révoquée dans %2&#xa0;: %3</translation>
     </message>
     <message>
-        <source>The host key of %1 is not the one on record in %2. On record: %3. Shown now: %4. Somebody may be in between, or the machine was installed anew</source>
-        <translation>La clé d’hôte de %1 n’est pas celle qui est enregistrée dans %2. Enregistrée&#xa0;: %3. Présentée&#xa0;: %4. Quelqu’un est peut-être entre les deux, ou la machine a été réinstallée</translation>
-    </message>
-    <message>
-        <source>it ran on %1, which is off</source>
-        <translation>elle tournait sur %1, qui est éteint</translation>
-    </message>
-    <message>
-        <source>It was sent, and its end was not seen (%1): what follows shows whether it was done</source>
-        <translation>L’ordre est parti et sa fin n’a pas été vue (%1)&#xa0;: la suite montre s’il a été exécuté</translation>
-    </message>
-    <message>
-        <source>%1 has %2 of %3 votes: its loss stops %4, and the loss of %4 does not stop it</source>
-        <translation>%1 a %2 des %3 votes&#xa0;: sa perte arrête %4, alors que la perte de %4 ne l’arrête pas</translation>
-    </message>
-    <message>
         <source>a DRBD device with its number, like %1</source>
         <translation>un périphérique DRBD avec son numéro, comme %1</translation>
     </message>
@@ -5584,16 +2068,8 @@
         <translation>une lettre, un chiffre ou l’un de / . _ -, ou des guillemets</translation>
     </message>
     <message>
-        <source>a no-break space stands here, which only looks like a space: type a plain one</source>
-        <translation>une espace insécable se trouve ici, elle ressemble seulement à une espace&#xa0;: tapez une espace ordinaire</translation>
-    </message>
-    <message>
         <source>a number of votes</source>
         <translation>un nombre de votes</translation>
-    </message>
-    <message>
-        <source>a plain space: there stands a no-break space, which only looks like one</source>
-        <translation>une espace ordinaire&#xa0;: il y a là une espace insécable, qui n’en a que l’apparence</translation>
     </message>
     <message>
         <source>a semicolon before “%1”</source>
@@ -5616,32 +2092,8 @@
         <translation>une option de la section «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
-        <source>cman reads it, but Proxmox VE does not, and would not hand it to the nodes: save it as UTF-8</source>
-        <translation>cman le lit, mais pas Proxmox VE, qui ne le transmettrait pas aux nœuds&#xa0;: enregistrez-le en UTF-8</translation>
-    </message>
-    <message>
-        <source>cman(5) asks for it; cman itself is content with one vote all the same</source>
-        <translation>cman(5) le demande&#xa0;; cman lui-même se contente tout de même d’un vote</translation>
-    </message>
-    <message>
-        <source>every reader puts a space there, which makes it another value</source>
-        <translation>tout programme y lit une espace, ce qui en fait une autre valeur</translation>
-    </message>
-    <message>
-        <source>milliseconds to agree on the members; for two nodes cman takes a fifth of the token, from 200 to 2000</source>
-        <translation>millisecondes pour s’accorder sur les membres&#xa0;; pour deux nœuds, cman prend un cinquième du token, de 200 à 2000</translation>
-    </message>
-    <message>
         <source>no section here</source>
         <translation>aucune section ici</translation>
-    </message>
-    <message>
-        <source>nothing may stand before “&lt;?xml”, not even an empty line</source>
-        <translation>rien ne doit précéder «&#xa0;&lt;?xml&#xa0;», pas même une ligne vide</translation>
-    </message>
-    <message>
-        <source>one answer at a time: a second one begins here</source>
-        <translation>une seule réponse à la fois&#xa0;: une deuxième commence ici</translation>
     </message>
     <message>
         <source>one of these options: %1</source>
@@ -5652,72 +2104,12 @@
         <translation>une de ces sections&#xa0;: %1</translation>
     </message>
     <message>
-        <source>qdiskd starts with it, and itself advises %1 ms</source>
-        <translation>qdiskd démarre ainsi, mais conseille lui-même %1&#xa0;ms</translation>
-    </message>
-    <message>
-        <source>qdiskd takes it for 0 and gives up every node at once</source>
-        <translation>qdiskd le lit comme 0 et considère aussitôt chaque nœud comme perdu</translation>
-    </message>
-    <message>
-        <source>qdiskd takes it for 0 or the least it allows</source>
-        <translation>qdiskd le lit comme 0 ou comme le minimum permis</translation>
-    </message>
-    <message>
-        <source>qdiskd turns master_wins off for it</source>
-        <translation>qdiskd désactive alors master_wins</translation>
-    </message>
-    <message>
-        <source>see both nodes online in clustat: from the activation on 2 of 3 votes are needed, and the disk has none yet</source>
-        <translation>voyez les deux nœuds en ligne dans clustat&#xa0;: dès l’activation, il faut 2 votes sur 3, et le disque n’en donne pas encore</translation>
-    </message>
-    <message>
-        <source>start the daemon of the quorum disk on each node, with qdiskd -Q</source>
-        <translation>démarrez le démon du disque de quorum sur chaque nœud, avec qdiskd -Q</translation>
-    </message>
-    <message>
-        <source>the file is written in UTF-16</source>
-        <translation>le fichier est écrit en UTF-16</translation>
-    </message>
-    <message>
         <source>the protocol A, B or C</source>
         <translation>le protocole A, B ou C</translation>
     </message>
     <message>
         <source>the state of a service, like %1</source>
         <translation>l’état d’un service, comme %1</translation>
-    </message>
-    <message>
-        <source>the token of %1 ms is less than one interval longer than the %2 ms that the quorum disk needs</source>
-        <translation>le token de %1&#xa0;ms dépasse de moins d’un intervalle les %2&#xa0;ms nécessaires au disque de quorum</translation>
-    </message>
-    <message>
-        <source>the token of %1 ms is not longer than the %2 ms that the quorum disk needs: interval %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)</source>
-        <translation>le token de %1&#xa0;ms ne dépasse pas les %2&#xa0;ms nécessaires au disque de quorum&#xa0;: intervalle %3&#xa0;s × (tko %4 + master_wait %5 + upgrade_wait %6)</translation>
-    </message>
-    <message>
-        <source>the value of “%1” runs over two lines, as happens when text is copied from a terminal</source>
-        <translation>la valeur de «&#xa0;%1&#xa0;» court sur deux lignes, comme il arrive quand on copie un texte depuis un terminal</translation>
-    </message>
-    <message>
-        <source>this is no part of the file: it begins with “%1”</source>
-        <translation>ceci ne fait pas partie du fichier, qui commence par «&#xa0;%1&#xa0;»</translation>
-    </message>
-    <message>
-        <source>this is not UTF-8, but perhaps ISO 8859-1: save the file as UTF-8</source>
-        <translation>ce n’est pas de l’UTF-8, mais peut-être de l’ISO 8859-1&#xa0;: enregistrez le fichier en UTF-8</translation>
-    </message>
-    <message>
-        <source>this line looks cut at column %1, as happens when text is copied from a terminal</source>
-        <translation>cette ligne semble coupée à la colonne %1, comme il arrive quand on copie un texte depuis un terminal</translation>
-    </message>
-    <message>
-        <source>when it fails, no fence succeeds and the guests stay down until a person helps</source>
-        <translation>s’il tombe en panne, aucun fencing ne réussit et les VM restent arrêtées jusqu’à une intervention</translation>
-    </message>
-    <message>
-        <source>when the power strip or its network fails, no fence succeeds and the guests stay down; the BMC of the server as second method would</source>
-        <translation>si le bandeau de prises ou son réseau tombe en panne, aucun fencing ne réussit et les VM restent arrêtées&#xa0;; la carte IPMI du serveur comme deuxième méthode y parviendrait</translation>
     </message>
     <message>
         <source>with two_node expected_votes should be 1</source>
@@ -5730,10 +2122,6 @@
     <message>
         <source>“yes”, “no” or a semicolon</source>
         <translation>«&#xa0;yes&#xa0;», «&#xa0;no&#xa0;» ou un point-virgule</translation>
-    </message>
-    <message>
-        <source>both sides were written to. Lost with %1: %2. Lost with %3: %4</source>
-        <translation>les deux côtés ont reçu des écritures. Perdu avec %1&#xa0;: %2. Perdu avec %3&#xa0;: %4</translation>
     </message>
     <message>
         <source>not known: the size of %1</source>
@@ -5830,89 +2218,8 @@
         <translation>%1 sur %2 n’a plus la taille prévue au plan&#xa0;: refaites le plan</translation>
     </message>
     <message>
-        <source>it runs twice, and no migration is under way</source>
-        <translation>elle tourne en double, et aucune migration n’est en cours</translation>
-    </message>
-    <message>
         <source>%1 is moving to %2</source>
         <translation>%1 migre vers %2</translation>
-    </message>
-    <message>
-        <source>Guest %1 runs on %2 and on %3 at once: both write to its disk</source>
-        <translation>La VM %1 tourne à la fois sur %2 et sur %3&#xa0;: les deux écrivent sur son disque</translation>
-    </message>
-    <message>
-        <source>Stop it on one of them now</source>
-        <translation>L’arrêter tout de suite sur l’un des deux</translation>
-    </message>
-    <message>
-        <source>%1 is off: start it, or give %2 quorum on its own</source>
-        <translation>%1 est éteint&#xa0;: l’allumer, ou donner le quorum à %2 seul</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 cannot fence %2: %n guest(s) stay down (%3) until %2 is known to be off</source>
-        <translation>
-            <numerusform>%1 ne peut pas fencer %2&#xa0;: %n VM reste arrêtée (%3) tant que %2 n’est pas éteint avec certitude</numerusform>
-            <numerusform>%1 ne peut pas fencer %2&#xa0;: %n VM restent arrêtées (%3) tant que %2 n’est pas éteint avec certitude</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 cannot fence %2: HA does nothing until %2 is known to be off</source>
-        <translation>%1 ne peut pas fencer %2&#xa0;: la HA ne fait rien tant que %2 n’est pas éteint avec certitude</translation>
-    </message>
-    <message>
-        <source>The BMC of %2 says that it is off: acknowledge that</source>
-        <translation>La carte IPMI de %2 le dit éteint&#xa0;: acquitter le fencing</translation>
-    </message>
-    <message>
-        <source>Make sure that %2 has no power, then acknowledge that</source>
-        <translation>S’assurer que %2 n’a plus de courant, puis acquitter le fencing</translation>
-    </message>
-    <message numerus="yes">
-        <source>%2 is lost and %1 is fencing it: %n guest(s) are down until then (%3)</source>
-        <translation>
-            <numerusform>%2 est perdu et %1 le fence&#xa0;: %n VM est arrêtée d’ici là (%3)</numerusform>
-            <numerusform>%2 est perdu et %1 le fence&#xa0;: %n VM sont arrêtées d’ici là (%3)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%2 is lost and %1 is fencing it</source>
-        <translation>%2 est perdu et %1 le fence</translation>
-    </message>
-    <message>
-        <source>They start again on %1 at about %2</source>
-        <translation>Elles redémarrent sur %1 vers %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%2 was fenced: %n guest(s) start on %1 now (%3)</source>
-        <translation>
-            <numerusform>%2 a été fencé&#xa0;: %n VM démarre sur %1 (%3)</numerusform>
-            <numerusform>%2 a été fencé&#xa0;: %n VM démarrent sur %1 (%3)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%2 is out of the cluster: %1 carries everything alone</source>
-        <translation>%2 est hors du cluster&#xa0;: %1 porte tout, seul</translation>
-    </message>
-    <message>
-        <source>It is off: find out why, then start it</source>
-        <translation>Il est éteint&#xa0;: chercher pourquoi, puis l’allumer</translation>
-    </message>
-    <message>
-        <source>If it is dead, %1 notices at about %2 and tries to fence it</source>
-        <translation>S’il est mort, %1 le constate vers %2 et tente de le fencer</translation>
-    </message>
-    <message>
-        <source>%1 was switched off from here at %2: %3 carries everything alone</source>
-        <translation>%1 a été éteint d’ici à %2&#xa0;: %3 porte tout, seul</translation>
-    </message>
-    <message>
-        <source>%1 is not replicated while both nodes write to it: the copies drift apart</source>
-        <translation>%1 n’est plus répliquée alors que les deux nœuds y écrivent&#xa0;: les copies s’écartent</translation>
-    </message>
-    <message>
-        <source>Stop its guests on one node: what is written there now is lost in the repair</source>
-        <translation>Arrêter ses VM sur un nœud&#xa0;: ce qui s’y écrit maintenant sera perdu à la réparation</translation>
     </message>
     <message>
         <source>Choose whose copy is kept</source>
@@ -5922,14 +2229,6 @@
     <message>
         <source>%1 for %2</source>
         <translation>%1 pendant %2</translation>
-    </message>
-    <message>
-        <source>Over, from %1 to %2: %3. No guest was down</source>
-        <translation>Terminé, de %1 à %2&#xa0;: %3. Aucune VM n’a été arrêtée</translation>
-    </message>
-    <message>
-        <source>Over, from %1 to %2: %3. Guests down: %4</source>
-        <translation>Terminé, de %1 à %2&#xa0;: %3. VM arrêtées&#xa0;: %4</translation>
     </message>
     <message>
         <source>%1 is not in the cluster</source>
@@ -5952,78 +2251,16 @@
         <translation>si %2 tombe, ses VM en HA ne démarrent pas sur %1</translation>
     </message>
     <message>
-        <source>%1 is lost, %2 is alone</source>
-        <translation>%1 est perdu, %2 est seul</translation>
-    </message>
-    <message>
-        <source>if %2 fails, too, everything stands still</source>
-        <translation>si %2 tombe aussi, tout est à l’arrêt</translation>
-    </message>
-    <message>
-        <source>%1 is about to be up to date</source>
-        <translation>%1 est presque à jour</translation>
-    </message>
-    <message>
-        <source>link down while both sides were Primary: they will not reconnect by themselves</source>
-        <translation>lien coupé alors que les deux côtés étaient Primary&#xa0;: ils ne se reconnecteront pas seuls</translation>
-    </message>
-    <message>
         <source>%1 is Primary on an incomplete copy: %2 missing, not replicating</source>
         <translation>%1 est Primary sur une copie incomplète&#xa0;: il manque %2, réplication arrêtée</translation>
-    </message>
-    <message>
-        <source>%1 differ between the copies, not replicating</source>
-        <translation>%1 diffèrent entre les copies, réplication arrêtée</translation>
-    </message>
-    <message>
-        <source>%1 differ so far, still verifying</source>
-        <translation>%1 diffèrent jusqu’ici, vérification en cours</translation>
     </message>
     <message>
         <source>%1 is fencing %2</source>
         <translation>%1 fence %2</translation>
     </message>
     <message>
-        <source>%1 is done with fencing %2</source>
-        <translation>%1 en a fini avec le fencing de %2</translation>
-    </message>
-    <message>
         <source>guest %1 is moving to %2</source>
         <translation>la VM %1 migre vers %2</translation>
-    </message>
-    <message>
-        <source>%1 as well</source>
-        <translation>%1 aussi</translation>
-    </message>
-    <message>
-        <source>pmxcfs does not tell the state of the guests of %1</source>
-        <translation>pmxcfs ne donne pas l’état des VM de %1</translation>
-    </message>
-    <message>
-        <source>%1 cannot leave its fence domain: something there still uses the cluster&apos;s locks</source>
-        <translation>%1 ne peut pas quitter son domaine de fencing&#xa0;: quelque chose y utilise encore les verrous du cluster</translation>
-    </message>
-    <message>
-        <source>%1 is shut down and stays off until its service is enabled again, or the cluster has lost its quorum and got it back</source>
-        <translation>%1 est arrêtée et le reste jusqu’à ce que son service soit réactivé, ou que le cluster ait perdu puis retrouvé son quorum</translation>
-    </message>
-    <message>
-        <source>%1 keeps %2 on its node alone, for a snapshot or unused: qm does not migrate it live before that is deleted</source>
-        <translation>%1 garde %2 sur son seul nœud, pour un snapshot ou sans usage&#xa0;: qm ne la migre pas à chaud avant que ce soit supprimé</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n HA guest(s) of %1 are down at once and start again elsewhere: %2</source>
-        <translation>
-            <numerusform>%n VM en HA de %1 devient aussitôt indisponible et redémarre ailleurs&#xa0;: %2</numerusform>
-            <numerusform>%n VM en HA de %1 deviennent aussitôt indisponibles et redémarrent ailleurs&#xa0;: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) of %1 are down at once and start nowhere else: %2</source>
-        <translation>
-            <numerusform>%n VM de %1 devient aussitôt indisponible et ne redémarre nulle part ailleurs&#xa0;: %2</numerusform>
-            <numerusform>%n VM de %1 deviennent aussitôt indisponibles et ne redémarrent nulle part ailleurs&#xa0;: %2</numerusform>
-        </translation>
     </message>
     <message>
         <source>Down until somebody starts it again: %1</source>
@@ -6051,125 +2288,21 @@
         <translation>Pas d’interruption&#xa0;: une VM continue pendant qu’elle migre, et se fige moins d’une seconde</translation>
     </message>
     <message>
-        <source>The disk %1 of %2 is given by its path, %3: qm migrates only disks of a storage</source>
-        <translation>Le disque %1 de %2 est donné par son chemin, %3&#xa0;: qm ne migre que les disques d’un stockage</translation>
-    </message>
-    <message>
         <source>The guest is down until it has booted</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM est interrompue jusqu’à ce qu’elle ait redémarré</translation>
-    </message>
-    <message>
-        <source>The storage %1 of %2 is not marked as shared, so qm takes its disks for local ones: pvesm set %1 --shared 1</source>
-        <translation>Le stockage %1 de %2 n’est pas marqué comme partagé, qm prend donc ses disques pour des disques locaux&#xa0;: pvesm set %1 --shared 1</translation>
-    </message>
-    <message>
-        <source>This file needs %1 votes as soon as it is active, and %2 counts %3: the quorum would be lost and every HA guest stopped. Bring the missing node or the quorum disk back first</source>
-        <translation>Ce fichier exige %1 votes dès son activation, et %2 en compte %3&#xa0;: le quorum serait perdu et toutes les VM en HA arrêtées. Ramener d’abord le nœud ou le disque de quorum qui manque</translation>
-    </message>
-    <message>
-        <source>To keep an HA guest off, disable its service first (clusvcadm -d). That lasts until the cluster loses its quorum or the last rgmanager stops; for longer, set autostart=&quot;0&quot; for it in cluster.conf, too</source>
-        <translation>Pour garder une VM en HA arrêtée, désactiver d’abord son service (clusvcadm -d). Cela tient jusqu’à ce que le cluster perde son quorum ou que le dernier rgmanager s’arrête&#xa0;; pour plus longtemps, mettre aussi autostart=&quot;0&quot; pour elle dans cluster.conf</translation>
     </message>
     <message>
         <source>its failover domain or another service forbids it</source>
         <translation>son domaine de bascule ou un autre service l’interdit</translation>
     </message>
     <message>
-        <source>moved in %1</source>
-        <translation>migrée en %1</translation>
-    </message>
-    <message>
-        <source>moved in %1, frozen for %2</source>
-        <translation>migrée en %1, temps de gel %2</translation>
-    </message>
-    <message>
-        <source>rgmanager has disabled it, but could not stop all of it: a process may be left</source>
-        <translation>rgmanager l’a désactivé, mais n’a pas pu tout arrêter&#xa0;: un processus reste peut-être</translation>
-    </message>
-    <message>
-        <source>rgmanager kills a guest that has not shut itself down after 75 s: what it had not written is lost</source>
-        <translation>rgmanager tue une VM qui ne s’est pas arrêtée d’elle-même au bout de 75 s&#xa0;: ce qu’elle n’avait pas écrit est perdu</translation>
-    </message>
-    <message>
-        <source>a curved quotation mark stands here: type a plain one</source>
-        <translation>un guillemet courbe se trouve ici&#xa0;: tapez un guillemet droit</translation>
-    </message>
-    <message>
-        <source>%1 accepts only %2, which Binôme cannot do: allow keys or passwords in its sshd_config</source>
-        <translation>%1 n’accepte que %2, ce que Binôme ne sait pas faire&#xa0;: autorisez les clés ou les mots de passe dans son sshd_config</translation>
-    </message>
-    <message>
         <source>%1 accepts only keys (%2), and none was found on this computer: choose a key file</source>
         <translation>%1 n’accepte que les clés (%2), et ce poste n’en a aucune&#xa0;: choisissez un fichier de clé</translation>
     </message>
     <message>
-        <source>%1 refused the login of %2. Tried: %3. It accepts: %4. Choose another key file, or add this key to ~/.ssh/authorized_keys there</source>
-        <translation>%1 a refusé l’authentification de %2. Essayé&#xa0;: %3. Il accepte&#xa0;: %4. Choisissez un autre fichier de clé, ou ajoutez cette clé à ~/.ssh/authorized_keys sur la machine</translation>
-    </message>
-    <message>
-        <source>%1 refused the login of %2. Tried: %3. It accepts: %4. Check the login name, and whether sshd there lets it in this way (PermitRootLogin)</source>
-        <translation>%1 a refusé l’authentification de %2. Essayé&#xa0;: %3. Il accepte&#xa0;: %4. Vérifiez le compte, et si le sshd de la machine le laisse entrer ainsi (PermitRootLogin)</translation>
-    </message>
-    <message>
-        <source>%1 refused the login of %2. Tried: %3. It accepts: %4. The system of this computer may forbid the old signature of RSA keys: use an ECDSA key, or run update-crypto-policies --set DEFAULT:SHA1</source>
-        <translation>%1 a refusé l’authentification de %2. Essayé&#xa0;: %3. Il accepte&#xa0;: %4. Le système de ce poste interdit peut-être l’ancienne signature des clés RSA&#xa0;: utilisez une clé ECDSA, ou lancez update-crypto-policies --set DEFAULT:SHA1</translation>
-    </message>
-    <message>
-        <source>%1 refused the login of %2 after too many tries. Tried: %3. It accepts: %4. Choose the key file for this machine: it is then offered first</source>
-        <translation>%1 a refusé l’authentification de %2 après trop d’essais. Essayé&#xa0;: %3. Il accepte&#xa0;: %4. Choisissez le fichier de clé de cette machine&#xa0;: il est alors proposé en premier</translation>
-    </message>
-    <message>
-        <source>%1 refused the login of %2. Tried: %3. It accepts: %4, RSA keys only with old algorithms: allow old algorithms for this machine</source>
-        <translation>%1 a refusé l’authentification de %2. Essayé&#xa0;: %3. Il accepte&#xa0;: %4, les clés RSA seulement avec d’anciens algorithmes&#xa0;: autorisez les anciens algorithmes pour cette machine</translation>
-    </message>
-    <message>
-        <source>The command was told to end and still runs on %1</source>
-        <translation>La commande a reçu l’ordre de s’arrêter et tourne encore sur %1</translation>
-    </message>
-    <message>
-        <source>This computer has no socket left for the way to %1 through its jump host</source>
-        <translation>Ce poste n’a plus de socket libre pour joindre %1 par son hôte de rebond</translation>
-    </message>
-    <message>
         <source>%1 was busy with other commands for %2: nothing was sent</source>
         <translation>%1 était occupé par d’autres commandes pendant %2&#xa0;: rien n’a été envoyé</translation>
-    </message>
-    <message>
-        <source>%1 took no command within %2: nothing was sent</source>
-        <translation>%1 n’a accepté aucune commande en %2&#xa0;: rien n’a été envoyé</translation>
-    </message>
-    <message>
-        <source>Too much is open on %1 at the same time: close one of its logs or consoles, then try again</source>
-        <translation>Trop de choses sont ouvertes en même temps sur %1&#xa0;: fermez un de ses journaux ou une de ses consoles, puis réessayez</translation>
-    </message>
-    <message>
-        <source>What would happen next:</source>
-        <translation>Ce qui se passerait ensuite&#xa0;:</translation>
-    </message>
-    <message>
-        <source>what a cluster does that has not two nodes</source>
-        <translation>le comportement d’un cluster qui n’a pas deux nœuds</translation>
-    </message>
-    <message>
-        <source>%1 is not in the cluster: nothing starts there</source>
-        <translation>%1 n’est pas dans le cluster&#xa0;: rien n’y démarre</translation>
-    </message>
-    <message>
-        <source>%1 is lost already: nobody takes over</source>
-        <translation>%1 est déjà perdu&#xa0;: personne ne prend le relais</translation>
-    </message>
-    <message>
-        <source>how %1 is, which does not answer</source>
-        <translation>l’état de %1, qui ne répond pas</translation>
-    </message>
-    <message>
-        <source>which guests run on %1</source>
-        <translation>les VM en marche sur %1</translation>
-    </message>
-    <message>
-        <source>how many votes %1 would have</source>
-        <translation>le nombre de votes qui resteraient à %1</translation>
     </message>
     <message>
         <source>%1 keeps quorum (votes left: %2, needed: %3)</source>
@@ -6184,44 +2317,12 @@
         <translation>il ne reste aucun nœud</translation>
     </message>
     <message>
-        <source>down until somebody helps</source>
-        <translation>à l’arrêt jusqu’à ce que quelqu’un intervienne</translation>
-    </message>
-    <message>
-        <source>down until there is quorum again</source>
-        <translation>à l’arrêt jusqu’au retour du quorum</translation>
-    </message>
-    <message>
         <source>not under HA, down until its node is back</source>
         <translation>hors HA, à l’arrêt jusqu’au retour du nœud</translation>
     </message>
     <message>
-        <source>down until %1 is known to be off</source>
-        <translation>à l’arrêt tant que %1 n’est pas reconnu éteint</translation>
-    </message>
-    <message>
-        <source>whether %1 can be fenced</source>
-        <translation>la possibilité de fencer %1</translation>
-    </message>
-    <message>
-        <source>nothing stops, but nobody could fence %1</source>
-        <translation>rien ne s’arrête, mais personne ne pourrait fencer %1</translation>
-    </message>
-    <message>
         <source>%1 hangs</source>
         <translation>%1 figé</translation>
-    </message>
-    <message>
-        <source>%1 without power</source>
-        <translation>%1 sans courant</translation>
-    </message>
-    <message>
-        <source>replication link cut</source>
-        <translation>lien de réplication coupé</translation>
-    </message>
-    <message>
-        <source>BMC of %1 dead</source>
-        <translation>carte IPMI de %1 en panne</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -6230,10 +2331,6 @@
     <message>
         <source>%1 to %2</source>
         <translation>%1 à %2</translation>
-    </message>
-    <message>
-        <source>not known: %1</source>
-        <translation>inconnu&#xa0;: %1</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s)</source>
@@ -6259,18 +2356,6 @@
         <translation>redémarrage de %1</translation>
     </message>
     <message>
-        <source>whether %1 still reaches the BMC of %2: tried %3 ago</source>
-        <translation>l’accès de %1 à la carte IPMI de %2, testé il y a %3</translation>
-    </message>
-    <message>
-        <source>whether what %1 told %2 ago is still so</source>
-        <translation>si ce que %1 a dit il y a %2 est encore vrai</translation>
-    </message>
-    <message>
-        <source>how old the facts of %1 are</source>
-        <translation>l’âge des informations de %1</translation>
-    </message>
-    <message>
         <source>Yes</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Oui</translation>
@@ -6281,148 +2366,20 @@
         <translation>Oui, sauf %1</translation>
     </message>
     <message>
-        <source>Not %2: %1</source>
-        <translation>Ne tient pas sans %2&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Not the replication link: %1</source>
-        <translation>Ne tient pas la perte du lien de réplication&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Not the BMC of %2: %1</source>
-        <translation>Ne tient pas la perte de la carte IPMI de %2&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>%1 is not in the fence domain: it fences nobody</source>
-        <translation>%1 n’est pas dans le domaine de fencing&#xa0;: il ne fence personne</translation>
-    </message>
-    <message>
-        <source>whether %1 is in the fence domain</source>
-        <translation>la présence de %1 dans le domaine de fencing</translation>
-    </message>
-    <message>
-        <source>how the fencing ends that %1 waits for now</source>
-        <translation>l’issue du fencing que %1 attend en ce moment</translation>
-    </message>
-    <message>
-        <source>%2 is not in the fence domain: nobody fences it</source>
-        <translation>%2 n’est pas dans le domaine de fencing&#xa0;: personne ne le fence</translation>
-    </message>
-    <message>
-        <source>how cluster.conf has %2 fenced</source>
-        <translation>le fencing prévu pour %2 par cluster.conf</translation>
-    </message>
-    <message>
         <source>cluster.conf has no fence device for %2</source>
         <translation>cluster.conf n’a pas d’équipement de fencing pour %2</translation>
-    </message>
-    <message>
-        <source>whether all fence devices of %2 work</source>
-        <translation>le fonctionnement de tous les équipements de fencing de %2</translation>
-    </message>
-    <message>
-        <source>without quorum %1 fences nobody and stops its HA guests</source>
-        <translation>sans quorum, %1 ne fence personne et arrête ses VM en HA</translation>
-    </message>
-    <message>
-        <source>%1 fences %2 by its BMC, which answers it</source>
-        <translation>%1 fence %2 par sa carte IPMI, qui lui répond</translation>
-    </message>
-    <message>
-        <source>whether the second fence method of %2 works</source>
-        <translation>le fonctionnement de la deuxième méthode de fencing de %2</translation>
-    </message>
-    <message>
-        <source>%1 cannot fence %2, whose BMC does not answer: it waits until somebody acknowledges that %2 is off</source>
-        <translation>%1 ne peut pas fencer %2, dont la carte IPMI ne répond pas&#xa0;: il attend que quelqu’un confirme que %2 est éteint</translation>
-    </message>
-    <message>
-        <source>whether %1 reaches the BMC of %2</source>
-        <translation>l’accès de %1 à la carte IPMI de %2</translation>
-    </message>
-    <message>
-        <source>whether rgmanager runs on %1</source>
-        <translation>la présence de rgmanager sur %1</translation>
-    </message>
-    <message>
-        <source>guests of both nodes write to %1: of what they write after the cut only one side can be kept</source>
-        <translation>des VM des deux nœuds écrivent sur %1&#xa0;: de ce qu’elles écrivent après la coupure, un seul côté peut être conservé</translation>
-    </message>
-    <message>
-        <source>to which resources %1 write</source>
-        <translation>les ressources sur lesquelles écrivent %1</translation>
-    </message>
-    <message>
-        <source>both nodes go on, but the copies of %1 diverge: somebody has to repair the split brain</source>
-        <translation>les deux nœuds continuent, mais les copies de %1 divergent&#xa0;: il faudra réparer le split-brain</translation>
-    </message>
-    <message>
-        <source>both nodes go on, and what is written to %1 is copied when the link is back</source>
-        <translation>les deux nœuds continuent&#xa0;; ce qui est écrit sur %1 sera copié au retour du lien</translation>
-    </message>
-    <message>
-        <source>the state of %1 on %2</source>
-        <translation>l’état de %1 sur %2</translation>
-    </message>
-    <message>
-        <source>%1 is %2 on %3: nothing can start from it</source>
-        <translation>%1 est %2 sur %3&#xa0;: rien ne peut y démarrer</translation>
-    </message>
-    <message>
-        <source>restart on %1 with data of %2</source>
-        <translation>redémarrage sur %1 avec les données du %2</translation>
     </message>
     <message>
         <source>restart on %1 with older data</source>
         <translation>redémarrage sur %1 avec des données plus anciennes</translation>
     </message>
     <message>
-        <source>on which device the volume group %1 lies</source>
-        <translation>le périphérique du groupe de volumes %1</translation>
-    </message>
-    <message>
-        <source>the drive %1 is on its node alone: %2</source>
-        <translation>le disque %1 n’existe que sur son nœud&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>whether both nodes see the same volume group %1</source>
-        <translation>si les deux nœuds voient le même groupe de volumes %1</translation>
-    </message>
-    <message>
         <source>%1 has no bridge %2</source>
         <translation>%1 n’a pas de bridge %2</translation>
     </message>
     <message>
-        <source>whether %1 has the bridge %2</source>
-        <translation>la présence du bridge %2 sur %1</translation>
-    </message>
-    <message>
         <source>restart on %1 with current data</source>
         <translation>redémarrage sur %1, données à jour</translation>
-    </message>
-    <message>
-        <source>where the disks lie</source>
-        <translation>l’emplacement des disques</translation>
-    </message>
-    <message>
-        <source>whether %1 has the device for %2</source>
-        <translation>la présence sur %1 du périphérique de %2</translation>
-    </message>
-    <message>
-        <source>whether %1 has memory for them</source>
-        <translation>la mémoire disponible pour elles sur %1</translation>
-    </message>
-    <message>
-        <source>%1 has memory for them</source>
-        <translation>%1 a assez de mémoire pour elles</translation>
-    </message>
-    <message>
-        <source>%1 has %2 of memory free, they need %3</source>
-        <translation>%1 a %2 de mémoire libre, il en faut %3</translation>
-    </message>
-    <message>
-        <source>whether the vote of %1 lasts: it is silent</source>
-        <translation>si le vote de %1, qui ne répond plus, va durer</translation>
     </message>
     <message>
         <source>%1 wrote %2 that %3 does not have. Once it is Secondary, DRBD throws them away as soon as the two meet again (after-sb-1pri discard-secondary)</source>
@@ -6440,37 +2397,9 @@
         <translation>Les deux côtés de %1 sont Secondary, personne ne peut donc lister ses volumes. Rien n’est encore écrasé&#xa0;: refaites ensuite le plan de la réparation</translation>
     </message>
     <message>
-        <source>Guest %1 runs on %2 alone now: plan it again</source>
-        <translation>La VM %1 ne tourne plus que sur %2&#xa0;: refaites le plan</translation>
-    </message>
-    <message>
-        <source>End the process of guest %1</source>
-        <translation>Terminer le processus de la VM %1</translation>
-    </message>
-    <message>
         <source>Guest %1 is being migrated: plan the repair again once it has arrived</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1 est en cours de migration&#xa0;: refaites le plan de la réparation une fois qu’elle est arrivée</translation>
-    </message>
-    <message>
-        <source>Until then the quorum disk must not fail either: without it %1 loses quorum, and its HA guests stop</source>
-        <translation>D’ici là, le disque de quorum ne doit pas tomber non plus&#xa0;: sans lui, %1 perd le quorum et ses VM en HA s’arrêtent</translation>
-    </message>
-    <message>
-        <source>both nodes keep quorum and fence each other: the faster one lives</source>
-        <translation>les deux nœuds gardent le quorum et se fencent l’un l’autre&#xa0;: le plus rapide survit</translation>
-    </message>
-    <message>
-        <source>which of the nodes lives</source>
-        <translation>lequel des nœuds survit</translation>
-    </message>
-    <message>
-        <source>runs, out of reach without a network</source>
-        <translation>tourne, mais injoignable sans réseau</translation>
-    </message>
-    <message>
-        <source>%1 without its network</source>
-        <translation>%1 privé de son réseau</translation>
     </message>
     <message>
         <source>the network of %1</source>
@@ -6493,76 +2422,12 @@
         <translation>%1, puis %2</translation>
     </message>
     <message>
-        <source>oldest proof: %1 ago; switches and power supplies are not looked at</source>
-        <translation>constat le plus ancien&#xa0;: il y a %1&#xa0;; commutateurs et alimentations non examinés</translation>
-    </message>
-    <message>
-        <source>Not the network of %2: %1</source>
-        <translation>Ne tient pas la perte du réseau de %2&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>the cluster would survive its next failure again</source>
-        <translation>le cluster tiendrait de nouveau la prochaine panne</translation>
-    </message>
-    <message>
-        <source>its failover domain keeps it off %1</source>
-        <translation>son domaine de bascule l’écarte de %1</translation>
-    </message>
-    <message>
-        <source>exclusive: it cannot run beside %1</source>
-        <translation>exclusive&#xa0;: elle ne peut tourner à côté de %1</translation>
-    </message>
-    <message>
-        <source>which starts first: it cannot run beside %1 (exclusive)</source>
-        <translation>laquelle démarre en premier&#xa0;: elle ne peut tourner à côté de %1 (exclusive)</translation>
-    </message>
-    <message>
-        <source>%1 says: %2 is a member since %3</source>
-        <translation>%1 dit&#xa0;: %2 est membre depuis %3</translation>
-    </message>
-    <message>
-        <source>%1 says: %2 is no member of the cluster</source>
-        <translation>%1 dit&#xa0;: %2 n’est pas membre du cluster</translation>
-    </message>
-    <message>
-        <source>%2 still counts %1 as a member</source>
-        <translation>%2 compte encore %1 parmi les membres</translation>
-    </message>
-    <message>
-        <source>%2 does not see %1 back in the cluster yet</source>
-        <translation>%2 ne voit pas encore %1 de retour dans le cluster</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 does not answer</source>
-        <translation>La carte IPMI de %1 ne répond pas</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 still says off</source>
-        <translation>La carte IPMI de %1 dit encore&#xa0;: éteint</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 still says on</source>
-        <translation>La carte IPMI de %1 dit encore&#xa0;: allumé</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 does not say off: nothing was changed</source>
-        <translation>La carte IPMI de %1 ne dit pas «&#xa0;éteint&#xa0;»&#xa0;: rien n’a été changé</translation>
-    </message>
-    <message>
-        <source>“%1” has lanplus=&quot;%2&quot;: that is off since Proxmox VE 3.3, but on before</source>
-        <translation>«&#xa0;%1&#xa0;» a lanplus=&quot;%2&quot;&#xa0;: désactivé depuis Proxmox VE 3.3, mais activé avant</translation>
-    </message>
-    <message>
         <source>%1 for more than %2</source>
         <translation>%1 pendant plus de %2</translation>
     </message>
     <message>
         <source>Reset the failed HA service of %1</source>
         <translation>Réinitialiser le service HA en échec de %1</translation>
-    </message>
-    <message>
-        <source>%1 is alone in its cluster, without quorum: give it quorum on its own first</source>
-        <translation>%1 est seul dans son cluster, sans quorum&#xa0;: donnez-lui d’abord le quorum à lui seul</translation>
     </message>
     <message>
         <source>Move all guests off %1</source>
@@ -6581,29 +2446,13 @@
         <translation>Arrêter %1 proprement</translation>
     </message>
     <message>
-        <source>Give %1 quorum on its own</source>
-        <translation>Donner le quorum à %1 seul</translation>
-    </message>
-    <message>
-        <source>Switch on the locator LED of %1</source>
-        <translation>Allumer le voyant de repérage de %1</translation>
-    </message>
-    <message>
         <source>Done and verified.</source>
-        <translation>Fait et vérifié.</translation>
+        <translation>Terminé et vérifié.</translation>
     </message>
     <message>
         <source>Guest %1, with its disk on %2, runs on %3: nothing was thrown away</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1, dont le disque est sur %2, tourne sur %3&#xa0;: rien n’a été jeté</translation>
-    </message>
-    <message>
-        <source>act on one side of a DRBD resource</source>
-        <translation>agir sur un côté d’une ressource DRBD</translation>
-    </message>
-    <message>
-        <source>ACTION is connect, disconnect, pause-sync, resume-sync, verify, repair (after a verify: the blocks that differ are copied to NODE), invalidate (the copy of NODE is thrown away and made again), primary, secondary, attach, detach, adjust, or rate: of the resync, KIB a second until the next adjust, or without KIB the configured one.</source>
-        <translation>ACTION vaut connect, disconnect, pause-sync, resume-sync, verify, repair (après un verify&#xa0;: les blocs qui diffèrent sont copiés vers NODE), invalidate (la copie de NODE est jetée et refaite), primary, secondary, attach, detach, adjust, ou rate&#xa0;: le débit de la resynchronisation, KIB par seconde jusqu’au prochain adjust, ou sans KIB celui de la configuration.</translation>
     </message>
     <message>
         <source>tell what each side of a split brain wrote, and repair it</source>
@@ -6614,14 +2463,6 @@
         <source>With CLUSTER alone nothing is changed; exit status 1: sides are apart. --discard overwrites what NODE wrote alone. Before that its volumes are copied to FOLDER there, on a disk of its own; at the end they are written back where nobody else wrote, unless --leave-copies is given. --save copies more volumes, --give-up loses them without a copy: GROUP/VOLUME, with commas between. --finish does what a repair that stopped half way left, once both sides are together.</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Avec CLUSTER seul, rien n’est changé&#xa0;; code de retour 1&#xa0;: des côtés sont séparés. --discard écrase ce que NODE a écrit seul. Avant cela, ses volumes sont copiés là-bas dans FOLDER, sur un autre disque&#xa0;; à la fin ils sont réécrits là où personne d’autre n’a écrit, sauf avec --leave-copies. --save copie d’autres volumes, --give-up les perd sans copie&#xa0;: GROUPE/VOLUME, séparés par des virgules. --finish fait ce qu’une réparation arrêtée à mi-chemin a laissé, une fois les deux côtés réunis.</translation>
-    </message>
-    <message>
-        <source>one CLUSTER, an ACTION, one RESOURCE and one NODE are needed</source>
-        <translation>il faut un CLUSTER, une ACTION, une RESOURCE et un NODE</translation>
-    </message>
-    <message>
-        <source>“%1” is no rate in KiB/s</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas un débit en Kio/s</translation>
     </message>
     <message>
         <source>The sides of %1 are apart: say which is given up, --discard</source>
@@ -6675,56 +2516,16 @@
         <translation>une liste de ressources</translation>
     </message>
     <message>
-        <source>corosync-qdevice does not run on %1: the third vote does not count for it</source>
-        <translation>corosync-qdevice ne tourne pas sur %1&#xa0;: le troisième vote ne compte pas pour lui</translation>
-    </message>
-    <message>
-        <source>corosync-qdevice on %1 does not answer: the third vote does not count for it</source>
-        <translation>corosync-qdevice ne répond pas sur %1&#xa0;: le troisième vote ne compte pas pour lui</translation>
-    </message>
-    <message>
         <source>%1 does not get the vote of the quorum server</source>
         <translation>%1 ne reçoit pas le vote du serveur de quorum</translation>
     </message>
     <message>
-        <source>Link %1 of the cluster network is cut, from %2 to %3: the cluster goes on over the others</source>
-        <translation>Le lien %1 du réseau du cluster est coupé, de %2 à %3&#xa0;: le cluster continue par les autres</translation>
-    </message>
-    <message>
-        <source>Fencing is switched off (stonith-enabled=false): when the nodes lose each other, both may run the same guest</source>
-        <translation>Le fencing est désactivé (stonith-enabled=false)&#xa0;: si les nœuds se perdent de vue, la même VM peut tourner sur les deux</translation>
-    </message>
-    <message>
-        <source>The fence device %1 failed on %2: the node that it cuts may not be fenced when it must be</source>
-        <translation>L’équipement de fencing %1 a échoué sur %2&#xa0;: le nœud qu’il coupe risque de ne pas être fencé le moment venu</translation>
-    </message>
-    <message>
-        <source>That %1 was off is a person&apos;s word: no device saw it</source>
-        <translation>%1 a été déclaré éteint par une personne&#xa0;: aucun équipement ne l’a constaté</translation>
-    </message>
-    <message>
-        <source>%1 may not run on %2 since a command banned it there: it is not taken over when the other node fails</source>
-        <translation>Une commande a interdit %1 sur %2&#xa0;: il n’y sera pas repris si l’autre nœud tombe</translation>
-    </message>
-    <message>
-        <source>HA runs %1 and would undo it: enable or disable its service instead</source>
-        <translation>La HA fait tourner %1 et annulerait l’action&#xa0;: activez ou désactivez plutôt son service</translation>
-    </message>
-    <message>
         <source>Start %1 under HA</source>
-        <translation>Démarrer %1 par la HA</translation>
+        <translation>Démarrer %1 via la HA</translation>
     </message>
     <message>
         <source>Stop %1 under HA</source>
-        <translation>Arrêter %1 par la HA</translation>
-    </message>
-    <message>
-        <source>Not on this kind of cluster</source>
-        <translation>Pas sur ce type de cluster</translation>
-    </message>
-    <message>
-        <source>Let the HA manager start %1</source>
-        <translation>Faire démarrer %1 par le gestionnaire HA</translation>
+        <translation>Arrêter %1 via la HA</translation>
     </message>
     <message>
         <source>%1 is %2, not stopped</source>
@@ -6735,33 +2536,9 @@
         <translation>%1 est «&#xa0;%2&#xa0;», et non démarrée</translation>
     </message>
     <message>
-        <source>Let the HA manager shut %1 down</source>
-        <translation>Faire arrêter %1 par le gestionnaire HA</translation>
-    </message>
-    <message>
-        <source>%1 is %2: only what is started can be moved</source>
-        <translation>%1 est «&#xa0;%2&#xa0;»&#xa0;: seul ce qui est démarré peut être déplacé</translation>
-    </message>
-    <message>
-        <source>Let the HA manager move %1 to %2</source>
-        <translation>Faire déplacer %1 vers %2 par le gestionnaire HA</translation>
-    </message>
-    <message>
-        <source>Let the HA manager stop %1 and start it on %2</source>
-        <translation>Faire arrêter %1 puis la démarrer sur %2 par le gestionnaire HA</translation>
-    </message>
-    <message>
-        <source>Let the HA manager forget the failure of %1</source>
-        <translation>Faire oublier l’échec de %1 au gestionnaire HA</translation>
-    </message>
-    <message>
         <source>No node tells that the HA manager works: without quorum it does nothing</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucun nœud ne dit que le gestionnaire HA travaille&#xa0;: sans quorum il ne fait rien</translation>
-    </message>
-    <message>
-        <source>%1 is frozen: HA is disarmed, or its node restarts</source>
-        <translation>%1 est gelée&#xa0;: la HA est désarmée, ou son nœud redémarre</translation>
     </message>
     <message>
         <source>%1 is %2</source>
@@ -6780,142 +2557,32 @@
         <translation>Hors HA, elles restent donc sur %1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>Until it ends, %1 must not fail: nothing starts on %2</source>
-        <translation>Jusqu’à la fin, %1 ne doit pas tomber&#xa0;: rien ne démarre sur %2</translation>
-    </message>
-    <message>
-        <source>The HA manager does not tell of %1: it knows a node from the first guest under HA on</source>
-        <translation>Le gestionnaire HA ne dit rien de %1&#xa0;: il connaît un nœud à partir de la première VM sous HA</translation>
-    </message>
-    <message>
-        <source>%1 is in maintenance already</source>
-        <translation>%1 est déjà en maintenance</translation>
-    </message>
-    <message>
         <source>%1 is not in maintenance</source>
         <translation>%1 n’est pas en maintenance</translation>
-    </message>
-    <message>
-        <source>Let the HA manager empty %1</source>
-        <translation>Faire évacuer %1 par le gestionnaire HA</translation>
-    </message>
-    <message>
-        <source>Let the HA manager use %1 again</source>
-        <translation>Rendre %1 au gestionnaire HA</translation>
-    </message>
-    <message>
-        <source>%1 says %2</source>
-        <translation>%1 dit «&#xa0;%2&#xa0;»</translation>
-    </message>
-    <message>
-        <source>%1 has no quorum, %2 of %3 votes: %4</source>
-        <translation>%1 n’a pas le quorum, %2 votes sur %3&#xa0;: %4</translation>
-    </message>
-    <message>
-        <source>It goes on when it sees %1 or the third vote again</source>
-        <translation>Il reprend dès qu’il revoit %1 ou le troisième vote</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 is lost: %n guest(s) are down (%2) until its watchdog has surely reset it</source>
-        <translation>
-            <numerusform>%1 est perdu&#xa0;: %n VM est arrêtée (%2) jusqu’à ce que son watchdog l’ait sûrement redémarré</numerusform>
-            <numerusform>%1 est perdu&#xa0;: %n VM sont arrêtées (%2) jusqu’à ce que son watchdog l’ait sûrement redémarré</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>HA gave up on %n guest(s) (%1): they stay down until their state is reset</source>
-        <translation>
-            <numerusform>La HA a renoncé à %n VM (%1)&#xa0;: elle reste arrêtée jusqu’à ce que son état soit remis à zéro</numerusform>
-            <numerusform>La HA a renoncé à %n VM (%1)&#xa0;: elles restent arrêtées jusqu’à ce que leur état soit remis à zéro</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>HA is disarmed: no guest is watched or started elsewhere until it is armed again</source>
-        <translation>La HA est désarmée&#xa0;: aucune VM n’est surveillée ni démarrée ailleurs jusqu’à ce qu’elle soit réarmée</translation>
-    </message>
-    <message>
-        <source>%1 is in maintenance, also after a restart: no HA guest starts there until somebody ends it</source>
-        <translation>%1 est en maintenance, même après un redémarrage&#xa0;: aucune VM sous HA n’y démarre tant que personne n’y met fin</translation>
-    </message>
-    <message>
-        <source>a node that has HA guests resets itself after a minute, and /etc/pve is read-only</source>
-        <translation>un nœud qui a des VM sous HA se redémarre au bout d’une minute, et /etc/pve est en lecture seule</translation>
-    </message>
-    <message>
-        <source>without quorum %1 resets itself after a minute if it has HA guests</source>
-        <translation>sans quorum, %1 se redémarre au bout d’une minute s’il a des VM sous HA</translation>
-    </message>
-    <message>
-        <source>whether the HA manager works</source>
-        <translation>si le gestionnaire HA travaille</translation>
-    </message>
-    <message>
-        <source>HA is disarmed: nothing is started elsewhere</source>
-        <translation>la HA est désarmée&#xa0;: rien n’est démarré ailleurs</translation>
-    </message>
-    <message>
-        <source>%1 waits until the watchdog of %2 has surely reset it</source>
-        <translation>%1 attend que le watchdog de %2 l’ait sûrement redémarré</translation>
-    </message>
-    <message>
-        <source>frozen, so that %1 starts it nowhere</source>
-        <translation>gelée, donc %1 ne la démarre nulle part</translation>
-    </message>
-    <message>
-        <source>what %1 does with it while it is %2</source>
-        <translation>ce que %1 en fait tant qu’elle est «&#xa0;%2&#xa0;»</translation>
-    </message>
-    <message>
-        <source>%1 is in maintenance: nothing starts there</source>
-        <translation>%1 est en maintenance&#xa0;: rien n’y démarre</translation>
     </message>
     <message>
         <source>restart on %1 with the data of its last replication</source>
         <translation>redémarrage sur %1 avec les données de sa dernière réplication</translation>
     </message>
     <message>
-        <source>no “}” where no section is open</source>
-        <translation>pas de «&#xa0;}&#xa0;» là où aucune section n’est ouverte</translation>
-    </message>
-    <message>
         <source>“key: value”, “section {” or “}”</source>
         <translation>«&#xa0;clé&#xa0;: valeur&#xa0;», «&#xa0;section {&#xa0;» ou «&#xa0;}&#xa0;»</translation>
-    </message>
-    <message>
-        <source>“}” behind the section %1</source>
-        <translation>«&#xa0;}&#xa0;» après la section %1</translation>
     </message>
     <message>
         <source>the lines of corosync.conf</source>
         <translation>les lignes de corosync.conf</translation>
     </message>
     <message>
-        <source>corosync does not answer on %1</source>
-        <translation>corosync ne répond pas sur %1</translation>
-    </message>
-    <message>
-        <source>corosync.conf of %1 cannot be read</source>
-        <translation>corosync.conf de %1 ne peut pas être lu</translation>
-    </message>
-    <message>
         <source>The state of the HA manager cannot be read on %1</source>
-        <translation>L’état du gestionnaire HA ne peut pas être lu sur %1</translation>
+        <translation>Impossible de lire l’état du gestionnaire HA sur %1</translation>
     </message>
     <message>
         <source>/etc/pve/.members cannot be read on %1</source>
-        <translation>/etc/pve/.members ne peut pas être lu sur %1</translation>
+        <translation>Impossible de lire /etc/pve/.members sur %1</translation>
     </message>
     <message>
         <source>Move %1 to %2</source>
         <translation>Déplacer %1 vers %2</translation>
-    </message>
-    <message>
-        <source>Let Pacemaker stop %1</source>
-        <translation>Faire arrêter %1 par Pacemaker</translation>
-    </message>
-    <message>
-        <source>Let Pacemaker start %1</source>
-        <translation>Faire démarrer %1 par Pacemaker</translation>
     </message>
     <message>
         <source>Take away the rule that the move of %1 left, if it stays there without it</source>
@@ -6923,97 +2590,13 @@
         <translation>Retirer la règle laissée par le déplacement de %1, si elle y reste sans cette règle</translation>
     </message>
     <message>
-        <source>Let Pacemaker move %1</source>
-        <translation>Faire déplacer %1 par Pacemaker</translation>
-    </message>
-    <message>
-        <source>Let Pacemaker forget the failure of %1</source>
-        <translation>Faire oublier l’échec de %1 à Pacemaker</translation>
-    </message>
-    <message>
-        <source>No node with quorum tells that Pacemaker works</source>
-        <translation>Aucun nœud ayant le quorum ne dit que Pacemaker travaille</translation>
-    </message>
-    <message>
-        <source>%1 is not managed: Pacemaker leaves it alone</source>
-        <translation>%1 n’est pas gérée&#xa0;: Pacemaker la laisse tranquille</translation>
-    </message>
-    <message>
-        <source>Let Pacemaker empty %1</source>
-        <translation>Faire évacuer %1 par Pacemaker</translation>
-    </message>
-    <message>
-        <source>Let Pacemaker use %1 again</source>
-        <translation>Rendre %1 à Pacemaker</translation>
-    </message>
-    <message>
-        <source>no device says yet that it cut %1</source>
-        <translation>aucun dispositif ne dit encore qu’il a coupé %1</translation>
-    </message>
-    <message>
-        <source>Pacemaker fences nobody: it is switched off, or does not tell</source>
-        <translation>Pacemaker ne fence personne&#xa0;: c’est désactivé, ou il ne le dit pas</translation>
-    </message>
-    <message>
-        <source>Let Pacemaker fence %1</source>
-        <translation>Faire fencer %1 par Pacemaker</translation>
-    </message>
-    <message>
-        <source>A cluster of %1 has no such action</source>
-        <translation>Un cluster de %1 n’a pas cette action</translation>
-    </message>
-    <message>
-        <source>third vote lost</source>
-        <translation>troisième vote perdu</translation>
-    </message>
-    <message>
-        <source>the third vote</source>
-        <translation>le troisième vote</translation>
-    </message>
-    <message>
-        <source>Not the third vote: %1</source>
-        <translation>Ne tient pas la perte du troisième vote&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Pacemaker stops what runs there, unless it was told otherwise</source>
-        <translation>Pacemaker arrête ce qui y tourne, sauf consigne contraire</translation>
-    </message>
-    <message>
-        <source>without quorum %1 fences nobody and starts nothing</source>
-        <translation>sans quorum, %1 ne fence personne et ne démarre rien</translation>
-    </message>
-    <message>
-        <source>whether %1 can fence %2</source>
-        <translation>si %1 peut fencer %2</translation>
-    </message>
-    <message>
-        <source>fencing is switched off: both nodes may run the same guest</source>
-        <translation>le fencing est désactivé&#xa0;: les deux nœuds peuvent faire tourner la même VM</translation>
-    </message>
-    <message>
-        <source>%1 cannot fence %2: it waits until somebody confirms that %2 is off</source>
-        <translation>%1 ne peut pas fencer %2&#xa0;: il attend que quelqu’un confirme que %2 est éteint</translation>
-    </message>
-    <message>
         <source>%1 fences %2: its device answered the last check</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 fence %2&#xa0;: son dispositif a répondu au dernier contrôle</translation>
     </message>
     <message>
-        <source>what %1 knows of it</source>
-        <translation>ce que %1 en sait</translation>
-    </message>
-    <message>
-        <source>not managed, so that %1 starts it nowhere</source>
-        <translation>non gérée, donc %1 ne la démarre nulle part</translation>
-    </message>
-    <message>
         <source>a rule bans it from %1: %2</source>
-        <translation>une règle l’écarte de %1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>%1: %2 says %3</source>
-        <translation>%1&#xa0;: %2 dit «&#xa0;%3&#xa0;»</translation>
+        <translation>une règle l’exclut de %1 : %2</translation>
     </message>
     <message>
         <source>the oldest copy is of %1</source>
@@ -7039,28 +2622,8 @@
         <translation>Chaque VM est copiée de temps en temps</translation>
     </message>
     <message>
-        <source>a guest&apos;s job</source>
-        <translation>le travail d’une VM</translation>
-    </message>
-    <message>
-        <source>Pacemaker does not run on %1</source>
-        <translation>Pacemaker ne tourne pas sur %1</translation>
-    </message>
-    <message>
-        <source>Pacemaker does not answer on %1</source>
-        <translation>Pacemaker ne répond pas sur %1</translation>
-    </message>
-    <message>
         <source>The state of the storage replication cannot be read on %1</source>
-        <translation>L’état de la réplication de stockage ne peut pas être lu sur %1</translation>
-    </message>
-    <message>
-        <source>%1 says: %2 is a member of the cluster</source>
-        <translation>%1 dit&#xa0;: %2 est membre du cluster</translation>
-    </message>
-    <message>
-        <source>drbdsetup does not answer on %1</source>
-        <translation>drbdsetup ne répond pas sur %1</translation>
+        <translation>Impossible de lire l’état de la réplication de stockage sur %1</translation>
     </message>
     <message>
         <source>restart on %1 with old data: its replication fails</source>
@@ -7068,101 +2631,13 @@
         <translation>redémarrage sur %1 avec de vieilles données&#xa0;: sa réplication échoue</translation>
     </message>
     <message>
-        <source>when it was last replicated to %1</source>
-        <translation>quand elle a été répliquée pour la dernière fois vers %1</translation>
-    </message>
-    <message>
-        <source>corosync does not answer on %1: it keeps its old file, and may not join before it has the new one</source>
-        <translation>corosync ne répond pas sur %1&#xa0;: ce nœud garde son ancien fichier et risque de ne pas rejoindre le cluster avant d’avoir le nouveau</translation>
-    </message>
-    <message>
-        <source>No node has quorum: /etc/pve is read-only then</source>
-        <translation>Aucun nœud n’a le quorum&#xa0;: /etc/pve est alors en lecture seule</translation>
-    </message>
-    <message>
-        <source>No node tells its %1</source>
-        <translation>Aucun nœud ne donne son %1</translation>
-    </message>
-    <message>
-        <source>%2 on %1 is no longer the one that was opened: somebody else changed it</source>
-        <translation>%2 sur %1 n’est plus celui qui a été ouvert&#xa0;: quelqu’un d’autre l’a modifié</translation>
-    </message>
-    <message>
-        <source>%1 has another %2 than the one that was opened: it is replaced</source>
-        <translation>%1 a un autre %2 que celui qui a été ouvert&#xa0;: il sera remplacé</translation>
-    </message>
-    <message>
-        <source>This file needs %1 votes as soon as it is active, and %2 are there: the quorum would be lost. Bring the missing node or the quorum server back first</source>
-        <translation>Ce fichier exige %1 votes dès qu’il est actif, et il y en a %2&#xa0;: le quorum serait perdu. Ramenez d’abord le nœud manquant ou le serveur de quorum</translation>
-    </message>
-    <message>
-        <source>HA is active: should this file part the nodes, those without quorum reset themselves after a minute. “ha-manager crm-command disarm-ha freeze” prevents it from Proxmox VE 9 on</source>
-        <translation>La HA est active&#xa0;: si ce fichier sépare les nœuds, ceux qui n’ont plus le quorum redémarrent d’eux-mêmes au bout d’une minute. «&#xa0;ha-manager crm-command disarm-ha freeze&#xa0;» l’évite à partir de Proxmox VE 9</translation>
-    </message>
-    <message>
         <source>Write version %1 beside, and let corosync on %2 test it</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Écrire la version %1 à côté et la faire vérifier par corosync sur %2</translation>
     </message>
     <message>
-        <source>Put it in its place on %1</source>
-        <translation>La mettre en place sur %1</translation>
-    </message>
-    <message>
-        <source>Let every corosync read its file again</source>
-        <translation>Faire relire son fichier à chaque corosync</translation>
-    </message>
-    <message>
-        <source>%1 does not run version %2 yet; its journal says why, by “journalctl -u corosync”</source>
-        <translation>%1 n’utilise pas encore la version %2&#xa0;; «&#xa0;journalctl -u corosync&#xa0;» y dit pourquoi</translation>
-    </message>
-    <message>
-        <source>See that %1 runs version %2</source>
-        <translation>Vérifier que %1 utilise la version %2</translation>
-    </message>
-    <message>
         <source>Activate version %1 of %2</source>
         <translation>Activer la version %1 de %2</translation>
-    </message>
-    <message>
-        <source>%2 does not answer on %1: there are no votes to lower</source>
-        <translation>%2 ne répond pas sur %1&#xa0;: il n’y a pas de votes à abaisser</translation>
-    </message>
-    <message>
-        <source>No BMC of %1 is known: write its login and address into the list of the cluster&apos;s machines</source>
-        <translation>Aucune carte IPMI de %1 n’est connue&#xa0;: indiquez son compte et son adresse dans la liste des machines du cluster</translation>
-    </message>
-    <message>
-        <source>No other node has quorum: the cluster does nothing by itself, and you cut %1 in its place. What still runs there stops</source>
-        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster ne fait rien de lui-même, et vous coupez %1 à sa place. Ce qui y tourne encore s’arrête</translation>
-    </message>
-    <message>
-        <source>See %1 leave the cluster</source>
-        <translation>Voir %1 quitter le cluster</translation>
-    </message>
-    <message>
-        <source>%1 answers and is a member of the cluster: restart it or shut it down from within, or fence it</source>
-        <translation>%1 répond et est membre du cluster&#xa0;: redémarrez-le ou arrêtez-le de l’intérieur, ou fencez-le</translation>
-    </message>
-    <message>
-        <source>%1 is still a member: %2 will take it for dead and may fence it, which can switch it on again</source>
-        <translation>%1 est encore membre&#xa0;: %2 le croira mort et risque de le fencer, ce qui peut le rallumer</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 says that it is on: what hangs has to be reset</source>
-        <translation>La carte IPMI de %1 dit qu’il est allumé&#xa0;: une machine bloquée se réinitialise</translation>
-    </message>
-    <message>
-        <source>No other node with quorum is seen. With the third vote %1 has quorum alone and starts the guests on its own copy, which may be the older one</source>
-        <translation>Aucun autre nœud n’est vu avec le quorum. Avec le troisième vote, %1 a le quorum seul et démarre les VM sur sa propre copie, qui est peut-être la plus ancienne</translation>
-    </message>
-    <message>
-        <source>%1 does not answer: nothing can be asked of it but by its BMC</source>
-        <translation>%1 ne répond pas&#xa0;: seule sa carte IPMI peut encore agir</translation>
-    </message>
-    <message>
-        <source>No other node would stay that has quorum</source>
-        <translation>Il ne resterait aucun autre nœud avec le quorum</translation>
     </message>
     <message>
         <source>Down until %1 is back, as HA leaves them where they are: %3. Its maintenance moves them first, while they run</source>
@@ -7170,102 +2645,18 @@
         <translation>Arrêtées jusqu’au retour de %1, car la HA les laisse où elles sont&#xa0;: %3. Sa maintenance les déplace d’abord, à chaud</translation>
     </message>
     <message>
-        <source>Moved to %2, some with an outage: %3. The maintenance of %1 moves them first, while they run</source>
-        <translation>Déplacées vers %2, certaines avec une coupure&#xa0;: %3. La maintenance de %1 les déplace d’abord, à chaud</translation>
-    </message>
-    <message>
-        <source>Pacemaker does not wait for %1 to be fenced: there is nothing to acknowledge</source>
-        <translation>Pacemaker n’attend pas le fencing de %1&#xa0;: il n’y a rien à acquitter</translation>
-    </message>
-    <message>
-        <source>Pacemaker still waits for %1 to be fenced</source>
-        <translation>Pacemaker attend encore le fencing de %1</translation>
-    </message>
-    <message>
-        <source>Tell Pacemaker that %1 is off</source>
-        <translation>Dire à Pacemaker que %1 est éteint</translation>
-    </message>
-    <message>
-        <source>With quorum, %1 starts the guests under HA of the missing node, some two minutes later</source>
-        <translation>Avec le quorum, %1 démarre les VM en HA du nœud manquant, environ deux minutes plus tard</translation>
-    </message>
-    <message>
-        <source>The file changed while it was read: try again</source>
-        <translation>Le fichier a changé pendant la lecture&#xa0;: réessayez</translation>
-    </message>
-    <message>
-        <source>this line is longer than the 510 bytes that corosync reads</source>
-        <translation>cette ligne dépasse les 510 octets que lit corosync</translation>
-    </message>
-    <message>
-        <source>no name stands before the opening “{”</source>
-        <translation>aucun nom ne précède l’accolade ouvrante «&#xa0;{&#xa0;»</translation>
-    </message>
-    <message>
-        <source>something follows the opening “{”: it belongs on a line of its own</source>
-        <translation>quelque chose suit l’accolade ouvrante «&#xa0;{&#xa0;»&#xa0;: il faut une ligne à part</translation>
-    </message>
-    <message>
-        <source>no name stands before the “:”</source>
-        <translation>aucun nom ne précède le deux-points</translation>
-    </message>
-    <message>
-        <source>the closing “}” belongs on a line of its own</source>
-        <translation>l’accolade fermante «&#xa0;}&#xa0;» doit être seule sur sa ligne</translation>
-    </message>
-    <message>
-        <source>There is no section totem</source>
-        <translation>Il n’y a pas de section totem</translation>
-    </message>
-    <message>
-        <source>No higher version number is left</source>
-        <translation>Il ne reste aucun numéro de version plus élevé</translation>
-    </message>
-    <message>
-        <source>%1 takes a whole number, not “%2”</source>
-        <translation>%1 attend un nombre entier, pas «&#xa0;%2&#xa0;»</translation>
-    </message>
-    <message>
         <source>corosync refuses the whole file</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>corosync refuse tout le fichier</translation>
-    </message>
-    <message>
-        <source>%1 is one of %2, not “%3”</source>
-        <translation>%1 peut valoir %2, mais pas «&#xa0;%3&#xa0;»</translation>
     </message>
     <message>
         <source>corosync-qdevice does not start</source>
         <translation>corosync-qdevice ne démarre pas</translation>
     </message>
     <message>
-        <source>totem needs its line with version 2</source>
-        <translation>il manque la ligne version 2 dans totem</translation>
-    </message>
-    <message>
-        <source>crypto_cipher needs a crypto_hash beside it</source>
-        <translation>crypto_cipher exige aussi un crypto_hash</translation>
-    </message>
-    <message>
         <source>only the transport knet encrypts</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>seul le transport knet chiffre</translation>
-    </message>
-    <message>
-        <source>a token of %1 ms is short</source>
-        <translation>un token de %1 ms est court</translation>
-    </message>
-    <message>
-        <source>a switch that pauses for a moment, or a busy node, then counts as a dead one</source>
-        <translation>un switch qui marque une pause, ou un nœud chargé, passe alors pour mort</translation>
-    </message>
-    <message>
-        <source>consensus has to be at least 1.2 times the token: %1 ms</source>
-        <translation>consensus doit valoir au moins 1,2 fois le token&#xa0;: %1 ms</translation>
-    </message>
-    <message>
-        <source>the nodes would give up an agreement before it can be reached</source>
-        <translation>les nœuds abandonneraient un accord avant de pouvoir l’atteindre</translation>
     </message>
     <message>
         <source>this node has no nodeid above 0</source>
@@ -7275,10 +2666,6 @@
     <message>
         <source>this node has no address (ring0_addr)</source>
         <translation>ce nœud n’a pas d’adresse (ring0_addr)</translation>
-    </message>
-    <message>
-        <source>this node has other links than the first one: %1 instead of %2</source>
-        <translation>ce nœud a d’autres liens que le premier&#xa0;: %1 au lieu de %2</translation>
     </message>
     <message>
         <source>with several links each node needs a name</source>
@@ -7300,10 +2687,6 @@
         <translation>un corosync en marche désactive l’équipement de quorum, et personne ne le remarque avant la perte d’un nœud&#xa0;; le prochain démarrage échoue</translation>
     </message>
     <message>
-        <source>the device needs its number of votes here</source>
-        <translation>l’équipement de quorum doit indiquer ici son nombre de votes</translation>
-    </message>
-    <message>
         <source>beside expected_votes, or nodes with several votes, corosync does not start without</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>avec expected_votes, ou des nœuds à plusieurs votes, corosync ne démarre pas sans cela</translation>
@@ -7316,26 +2699,6 @@
     <message>
         <source>the provider corosync_votequorum is missing in quorum</source>
         <translation>le provider corosync_votequorum manque dans quorum</translation>
-    </message>
-    <message>
-        <source>nobody counts votes then: after a cut both sides go on</source>
-        <translation>personne ne compte alors les votes&#xa0;: après une coupure, les deux côtés continuent</translation>
-    </message>
-    <message>
-        <source>two nodes without a third vote</source>
-        <translation>deux nœuds sans troisième vote</translation>
-    </message>
-    <message>
-        <source>when one of them fails, the other one has no quorum and stops, too: a quorum server gives the third vote</source>
-        <translation>si l’un tombe, l’autre n’a plus le quorum et s’arrête aussi&#xa0;: un serveur de quorum donne le troisième vote</translation>
-    </message>
-    <message>
-        <source>config_version has to be above %1</source>
-        <translation>config_version doit être supérieur à %1</translation>
-    </message>
-    <message>
-        <source>a node that was away keeps its own file otherwise, and nobody sees which one is newer</source>
-        <translation>sinon un nœud qui était absent garde son propre fichier, et personne ne voit lequel est le plus récent</translation>
     </message>
     <message>
         <source>the address of a link that runs cannot be changed from %1 to %2</source>
@@ -7359,39 +2722,19 @@
     </message>
     <message>
         <source>needs a restart of corosync on each node</source>
-        <translation>exige un redémarrage de corosync sur chaque nœud</translation>
+        <translation>nécessite un redémarrage de corosync sur chaque nœud</translation>
     </message>
     <message>
         <source>“%1” is not the login and address of a BMC.</source>
         <translation>«&#xa0;%1&#xa0;» n’est pas le compte et l’adresse d’une carte IPMI.</translation>
     </message>
     <message>
-        <source>%1: the password of its BMC is not in the keychain; give it to the window</source>
-        <translation>%1&#xa0;: le mot de passe de sa carte IPMI n’est pas dans le trousseau&#xa0;; donnez-le à la fenêtre</translation>
-    </message>
-    <message>
-        <source>corosync.conf of %1 is broken: corosync runs on, and its next start fails</source>
-        <translation>corosync.conf de %1 est invalide&#xa0;: corosync continue, et son prochain démarrage échouera</translation>
-    </message>
-    <message>
         <source>%1 runs version %2 of corosync.conf, and its file is version %3</source>
         <translation>%1 utilise la version %2 de corosync.conf, et son fichier est en version %3</translation>
     </message>
     <message>
-        <source>%1 does not reach the BMC of %2: %3</source>
-        <translation>%1 n’atteint pas la carte IPMI de %2&#xa0;: %3</translation>
-    </message>
-    <message>
         <source>%3 differs between %1 and %2</source>
         <translation>%3 diffère entre %1 et %2</translation>
-    </message>
-    <message>
-        <source>the versions of the members</source>
-        <translation>les versions des membres</translation>
-    </message>
-    <message>
-        <source>%2 of %1 cannot be read</source>
-        <translation>%2 de %1 ne peut pas être lu</translation>
     </message>
     <message>
         <source>Down for a while: %1</source>
@@ -7404,53 +2747,13 @@
         <translation>redémarrage sur %1, où elle a déjà tourné</translation>
     </message>
     <message>
-        <source>%1 has memory for all that %2 uses</source>
-        <translation>%1 a assez de mémoire pour tout ce qu’utilise %2</translation>
-    </message>
-    <message>
-        <source>Pacemaker manages %1 already</source>
-        <translation>Pacemaker gère déjà %1</translation>
-    </message>
-    <message>
         <source>Pacemaker leaves %1 alone already</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pacemaker ne gère déjà plus %1</translation>
     </message>
     <message>
-        <source>Until it is managed again, %1 starts nowhere when its node dies</source>
-        <translation>Tant qu’elle n’est plus gérée, %1 ne démarre nulle part si son nœud tombe</translation>
-    </message>
-    <message>
-        <source>Let Pacemaker manage %1 again</source>
-        <translation>Faire de nouveau gérer %1 par Pacemaker</translation>
-    </message>
-    <message>
-        <source>Let Pacemaker leave %1 alone</source>
-        <translation>Dire à Pacemaker de ne plus gérer %1</translation>
-    </message>
-    <message>
-        <source>Leave %1 unmanaged</source>
-        <translation>Ne plus gérer %1</translation>
-    </message>
-    <message>
         <source>Manage %1 again</source>
         <translation>Gérer %1 de nouveau</translation>
-    </message>
-    <message>
-        <source>It resets itself at about %1, unless it sees %2 or the third vote before</source>
-        <translation>Il redémarre de lui-même vers %1, sauf s’il revoit %2 ou le troisième vote avant</translation>
-    </message>
-    <message>
-        <source>%1 is not seen in the cluster yet</source>
-        <translation>%1 n’est pas encore vu dans le cluster</translation>
-    </message>
-    <message>
-        <source>%1 is still seen in the cluster</source>
-        <translation>%1 est encore vu dans le cluster</translation>
-    </message>
-    <message>
-        <source>Pacemaker runs on %1 already</source>
-        <translation>Pacemaker tourne déjà sur %1</translation>
     </message>
     <message>
         <source>Moved to the other node, some with an outage: %1</source>
@@ -7470,56 +2773,12 @@
         <translation>La HA ne pourrait pas la démarrer sur %1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>%1 is under HA already</source>
-        <translation>%1 est déjà sous HA</translation>
-    </message>
-    <message>
-        <source>It goes on running; when its node dies, nothing starts it elsewhere</source>
-        <translation>Elle continue de tourner&#xa0;; si son nœud tombe, rien ne la démarre ailleurs</translation>
-    </message>
-    <message>
         <source>Put %1 under HA</source>
         <translation>Mettre %1 sous HA</translation>
     </message>
     <message>
-        <source>Take %1 out of HA</source>
-        <translation>Sortir %1 de la HA</translation>
-    </message>
-    <message>
-        <source>Disarm the HA of the cluster</source>
-        <translation>Désarmer la HA du cluster</translation>
-    </message>
-    <message>
-        <source>Arm the HA of the cluster</source>
-        <translation>Réarmer la HA du cluster</translation>
-    </message>
-    <message>
         <source>HA is armed</source>
         <translation>La HA est armée</translation>
-    </message>
-    <message>
-        <source>No node resets itself then, and no guest is started elsewhere, until HA is armed again. Proxmox VE before pve-ha-manager 5.1.3 refuses it</source>
-        <translation>Aucun nœud ne redémarre alors de lui-même, et aucune VM n’est démarrée ailleurs, jusqu’à ce que la HA soit réarmée. Proxmox VE avant pve-ha-manager 5.1.3 le refuse</translation>
-    </message>
-    <message>
-        <source>Let the HA manager watch over the cluster again</source>
-        <translation>Faire de nouveau veiller le gestionnaire HA sur le cluster</translation>
-    </message>
-    <message>
-        <source>Let the HA manager stand still</source>
-        <translation>Mettre le gestionnaire HA au repos</translation>
-    </message>
-    <message>
-        <source>no node tells whether HA is armed</source>
-        <translation>aucun nœud ne dit si la HA est armée</translation>
-    </message>
-    <message>
-        <source>HA is disarmed and moves nothing: arm the HA of the cluster first</source>
-        <translation>La HA est désarmée et ne déplace rien&#xa0;: réarmez d’abord la HA du cluster</translation>
-    </message>
-    <message>
-        <source>No command keeps %1 away from a node</source>
-        <translation>Aucune commande n’écarte %1 d’un nœud</translation>
     </message>
     <message>
         <source>%1 moves at once if Pacemaker would rather run it on the other node</source>
@@ -7527,91 +2786,16 @@
         <translation>%1 se déplace aussitôt si Pacemaker préfère l’autre nœud pour elle</translation>
     </message>
     <message>
-        <source>Take away the rules that keep %1 off a node</source>
-        <translation>Retirer les règles qui écartent %1 d’un nœud</translation>
-    </message>
-    <message>
-        <source>Let Pacemaker watch what runs on %1 again</source>
-        <translation>Faire de nouveau surveiller par Pacemaker ce qui tourne sur %1</translation>
-    </message>
-    <message>
-        <source>No resource is watched then, no node fenced and nothing started elsewhere, until HA is armed again</source>
-        <translation>Jusqu’à ce que la HA soit réarmée, aucune ressource n’est surveillée, aucun nœud n’est fencé et rien ne démarre ailleurs</translation>
-    </message>
-    <message>
-        <source>End the maintenance mode of Pacemaker</source>
-        <translation>Sortir Pacemaker du mode maintenance</translation>
-    </message>
-    <message>
         <source>Put Pacemaker into maintenance mode</source>
         <translation>Mettre Pacemaker en mode maintenance</translation>
-    </message>
-    <message>
-        <source>Let %1 run on each node again</source>
-        <translation>Autoriser de nouveau %1 sur chaque nœud</translation>
-    </message>
-    <message>
-        <source>ACTION of the HA service: enable, disable, relocate, restart, freeze, thaw, or recover, out of failed. ACTION of a guest that is not under HA: start, shutdown, stop, reset. On Proxmox VE 4 to 9 add puts a guest under HA, and remove takes it out; under Pacemaker clear takes away what bans it from a node.</source>
-        <translation>ACTION sur le service HA&#xa0;: enable, disable, relocate, restart, freeze, thaw, ou recover, pour sortir de failed. ACTION sur une VM hors HA&#xa0;: start, shutdown, stop, reset. Sous Proxmox VE 4 à 9, add met une VM sous HA, et remove l’en sort&#xa0;; sous Pacemaker, clear retire ce qui l’écarte d’un nœud.</translation>
-    </message>
-    <message>
-        <source>Pacemaker is in maintenance mode: no guest is watched or started elsewhere, and no node fenced, until HA is armed again</source>
-        <translation>Pacemaker est en mode maintenance&#xa0;: jusqu’à ce que la HA soit réarmée, aucune VM n’est surveillée ni démarrée ailleurs, et aucun nœud n’est fencé</translation>
-    </message>
-    <message>
-        <source>What runs on %1 is not watched, and nothing starts there, until somebody ends its maintenance</source>
-        <translation>Ce qui tourne sur %1 n’est pas surveillé, et rien n’y démarre, jusqu’à ce que quelqu’un mette fin à sa maintenance</translation>
     </message>
     <message>
         <source>Pacemaker fences %1 at once</source>
         <translation>Pacemaker fence %1 aussitôt</translation>
     </message>
     <message>
-        <source>Its BMC says that it is off: %1 notices at about %2 and tries to fence it</source>
-        <translation>Sa carte IPMI le dit éteint&#xa0;: %1 le constate vers %2 et tente de le fencer</translation>
-    </message>
-    <message>
         <source>%1 fails: %2</source>
         <translation>%1 en panne&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>oldest proof: %1 ago</source>
-        <translation>constat le plus ancien&#xa0;: il y a %1</translation>
-    </message>
-    <message>
-        <source>oldest proof: %1 ago; switches are not looked at</source>
-        <translation>constat le plus ancien&#xa0;: il y a %1&#xa0;; commutateurs non examinés</translation>
-    </message>
-    <message>
-        <source>oldest proof: %1 ago; power supplies are not looked at</source>
-        <translation>constat le plus ancien&#xa0;: il y a %1&#xa0;; alimentations non examinées</translation>
-    </message>
-    <message>
-        <source>Next failure with this file, “%1”: %2. Today: %3</source>
-        <translation>Prochaine panne avec ce fichier, «&#xa0;%1&#xa0;»&#xa0;: %2. Aujourd’hui&#xa0;: %3</translation>
-    </message>
-    <message>
-        <source>cluster.conf has no &lt;rm&gt;, and without one rgmanager does not start: put a guest under HA first</source>
-        <translation>cluster.conf n’a pas de &lt;rm&gt;, et sans lui rgmanager ne démarre pas&#xa0;: mettre d’abord une VM en HA</translation>
-    </message>
-    <message>
-        <source>Not known whether guest %1 is paused</source>
-        <translation>VM %1&#xa0;: on ne sait pas si elle est en pause</translation>
-    </message>
-    <message>
-        <source>pvestatd on %1 is silent, as it is while a storage does not answer</source>
-        <translation>pvestatd ne dit plus rien sur %1, comme lorsqu’un stockage ne répond pas</translation>
-    </message>
-    <message numerus="yes">
-        <source>Not known whether %n guest(s) are paused</source>
-        <translation>
-            <numerusform>On ne sait pas si %n VM est en pause</numerusform>
-            <numerusform>On ne sait pas si %n VM sont en pause</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>storage.cfg does not give the storage %1 of %2 to %3 (nodes, disable): qm refuses the move</source>
-        <translation>storage.cfg n’accorde pas à %3 le stockage %1 de %2 (nodes, disable)&#xa0;: qm refuse la migration</translation>
     </message>
     <message>
         <source>Down until the cluster is started again: %1</source>
@@ -7623,40 +2807,9 @@
         <translation>Aucune VM en marche n’est touchée&#xa0;; les VM en HA arrêtées redémarrent</translation>
     </message>
     <message>
-        <source>not known: whether it was done, as all looked the same before</source>
-        <translation>inconnu&#xa0;: rien ne montre si cela a été fait, car tout avait déjà cet aspect avant</translation>
-    </message>
-    <message>
-        <source>When the cluster starts, rgmanager starts every HA guest, also one that was disabled before, unless cluster.conf has autostart=&quot;0&quot; for it</source>
-        <translation>Au démarrage du cluster, rgmanager démarre toutes les VM en HA, même celles qui étaient désactivées, sauf si cluster.conf a autostart=&quot;0&quot; pour elles</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) are disabled, and start all the same when the cluster does: %1. To keep them off, set autostart=&quot;0&quot; for them in cluster.conf before</source>
-        <translation>
-            <numerusform>%n VM est désactivée et démarrera quand même avec le cluster&#xa0;: %1. Pour la garder arrêtée, mettre avant autostart=&quot;0&quot; pour elle dans cluster.conf</numerusform>
-            <numerusform>%n VM sont désactivées et démarreront quand même avec le cluster&#xa0;: %1. Pour les garder arrêtées, mettre avant autostart=&quot;0&quot; pour elles dans cluster.conf</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Down until its service is enabled again, or the cluster starts anew: %1</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrêt jusqu’à ce que son service soit réactivé, ou que le cluster redémarre&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>needs a start of qdiskd on each node</source>
-        <translation>demande de démarrer qdiskd sur chaque nœud</translation>
-    </message>
-    <message>
-        <source>quorum is counted from it; here it comes out the same</source>
-        <translation>le quorum en dépend&#xa0;; ici, il reste le même</translation>
-    </message>
-    <message>
-        <source>“%1” has no cipher: since Proxmox VE 3.3 its agent then asks for suite 0</source>
-        <translation>«&#xa0;%1&#xa0;» n’a pas de cipher&#xa0;: depuis Proxmox VE 3.3, son agent demande alors la suite 0</translation>
-    </message>
-    <message>
-        <source>that one needs no password, so many BMCs have closed it: there the fence fails, and the guests stay down</source>
-        <translation>celle-ci se passe de mot de passe, aussi bien des cartes IPMI la refusent&#xa0;: là, le fencing échoue et les VM restent arrêtées</translation>
     </message>
     <message>
         <source>No guest stops, but those with a disk on %1 may be slower meanwhile</source>
@@ -7669,245 +2822,29 @@
         <translation>Réparer %1&#xa0;: garder la copie de %2, écraser celle de %3</translation>
     </message>
     <message>
-        <source>The signature of %1&apos;s host key cannot be checked. The system of this computer may forbid old signatures: run update-crypto-policies --set DEFAULT:SHA1</source>
-        <translation>La signature de la clé d’hôte de %1 ne peut pas être vérifiée. Le système de cet ordinateur interdit peut-être les anciennes signatures&#xa0;: lancez update-crypto-policies --set DEFAULT:SHA1</translation>
-    </message>
-    <message>
-        <source>The signature of %1&apos;s host key is wrong: somebody may be in between</source>
-        <translation>La signature de la clé d’hôte de %1 est fausse&#xa0;: quelqu’un est peut-être entre les deux</translation>
-    </message>
-    <message>
-        <source>it should run: it starts with its node</source>
-        <translation>elle devrait tourner&#xa0;: elle démarre avec son nœud</translation>
-    </message>
-    <message>
         <source>Set the resync rate of %1 to %2</source>
         <translation>Régler le débit de resynchronisation de %1 à %2</translation>
-    </message>
-    <message>
-        <source>Return to the configured resync rate of %1</source>
-        <translation>Revenir au débit de resynchronisation configuré de %1</translation>
-    </message>
-    <message>
-        <source>needs corosync-qdevice to be started anew on each node</source>
-        <translation>exige que corosync-qdevice soit relancé sur chaque nœud</translation>
     </message>
     <message>
         <source>an address is missing</source>
         <translation>il manque une adresse</translation>
     </message>
     <message>
-        <source>“%1” is no address</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas une adresse</translation>
-    </message>
-    <message>
-        <source>each node of the nodelist needs its address</source>
-        <translation>il faut une adresse pour chaque nœud de nodelist</translation>
-    </message>
-    <message>
         <source>%1 has no address (ring0_addr) yet</source>
         <translation>%1 n’a pas encore d’adresse (ring0_addr)</translation>
-    </message>
-    <message>
-        <source>there is a second link already</source>
-        <translation>il y a déjà un second lien</translation>
-    </message>
-    <message>
-        <source>the transport %1 has one link only, and that of a running cluster cannot be changed: both nodes have to be stopped for it</source>
-        <translation>le transport %1 n’a qu’un lien, et celui d’un cluster en marche ne se change pas&#xa0;: il faut arrêter les deux nœuds pour cela</translation>
-    </message>
-    <message>
-        <source>see the nodes ping each other at %1, over a cable and a switch that the first link does not use</source>
-        <translation>voir les nœuds se répondre par ping à %1, par un câble et un switch que le premier lien n’emprunte pas</translation>
-    </message>
-    <message>
-        <source>see both links connected on each node, with corosync-cfgtool -s</source>
-        <translation>voir les deux liens connectés sur chaque nœud, par corosync-cfgtool -s</translation>
     </message>
     <message>
         <source>the nodes have no other link: add one first</source>
         <translation>les nœuds n’ont pas d’autre lien&#xa0;: ajoutez-en un d’abord</translation>
     </message>
     <message>
-        <source>see the other link connected on each node, with corosync-cfgtool -s: it carries the cluster alone from then on</source>
-        <translation>voir l’autre lien connecté sur chaque nœud, par corosync-cfgtool -s&#xa0;: il porte ensuite le cluster à lui seul</translation>
-    </message>
-    <message>
-        <source>add the link again with its new addresses, as a version of its own</source>
-        <translation>remettre le lien avec ses nouvelles adresses, dans une version à part</translation>
-    </message>
-    <message>
-        <source>Proxmox VE adds the quorum server itself, but not beside two_node: take that line away and activate the file first</source>
-        <translation>Proxmox VE ajoute lui-même le serveur de quorum, mais pas à côté de two_node&#xa0;: retirez d’abord cette ligne et activez le fichier</translation>
-    </message>
-    <message>
-        <source>Proxmox VE adds the quorum server itself, with its certificates: install corosync-qnetd on %1 and corosync-qdevice on both nodes, disarm the HA, and run “pvecm qdevice setup %1” on one node</source>
-        <translation>Proxmox VE ajoute lui-même le serveur de quorum, avec ses certificats&#xa0;: installez corosync-qnetd sur %1 et corosync-qdevice sur les deux nœuds, désarmez la HA, puis lancez «&#xa0;pvecm qdevice setup %1&#xa0;» sur un nœud</translation>
-    </message>
-    <message>
-        <source>the section quorum is missing</source>
-        <translation>il manque la section quorum</translation>
-    </message>
-    <message>
-        <source>install corosync-qnetd on %1 and corosync-qdevice on both nodes, which have to reach its TCP port 5403</source>
-        <translation>installer corosync-qnetd sur %1, et corosync-qdevice sur les deux nœuds, qui doivent joindre son port TCP 5403</translation>
-    </message>
-    <message>
-        <source>see on %1, with corosync-qnetd-tool -l, that it serves no other cluster called %2: one of them would lose its vote</source>
-        <translation>vérifier sur %1, par corosync-qnetd-tool -l, qu’il ne sert aucun autre cluster nommé %2&#xa0;: l’un des deux perdrait son vote</translation>
-    </message>
-    <message>
-        <source>make the certificates, as root on one node: corosync-qdevice-net-certutil -Q -n %1 %2 %3</source>
-        <translation>créer les certificats, en root sur un nœud&#xa0;: corosync-qdevice-net-certutil -Q -n %1 %2 %3</translation>
-    </message>
-    <message>
-        <source>see both nodes online: from the activation on 2 of 3 votes are needed, and the quorum server gives none yet</source>
-        <translation>voir les deux nœuds en ligne&#xa0;: dès l’activation, il faut 2 votes sur 3, et le serveur de quorum n’en donne pas encore</translation>
-    </message>
-    <message>
-        <source>start its daemon on both nodes: systemctl enable --now corosync-qdevice</source>
-        <translation>démarrer son démon sur les deux nœuds&#xa0;: systemctl enable --now corosync-qdevice</translation>
-    </message>
-    <message>
-        <source>see 3 votes of 3 on both nodes, with corosync-quorumtool -s</source>
-        <translation>voir 3 votes sur 3 sur les deux nœuds, par corosync-quorumtool -s</translation>
-    </message>
-    <message>
-        <source>there is a quorum server already</source>
-        <translation>il y a déjà un serveur de quorum</translation>
-    </message>
-    <message>
-        <source>the quorum server knows a cluster by its cluster_name: totem has none</source>
-        <translation>le serveur de quorum reconnaît un cluster à son cluster_name&#xa0;: totem n’en a pas</translation>
-    </message>
-    <message>
-        <source>there is no quorum server</source>
-        <translation>il n’y a pas de serveur de quorum</translation>
-    </message>
-    <message>
-        <source>Proxmox VE takes the quorum server away itself, with its certificates: disarm the HA, and run “pvecm qdevice remove” on one node. No node may fail from then on</source>
-        <translation>Proxmox VE retire lui-même le serveur de quorum, avec ses certificats&#xa0;: désarmez la HA, puis lancez «&#xa0;pvecm qdevice remove&#xa0;» sur un nœud. Aucun nœud ne peut plus tomber ensuite</translation>
-    </message>
-    <message>
-        <source>give the fence device of one node a delay (pcmk_delay_base): after a cut both fence each other otherwise</source>
-        <translation>donner un délai à l’équipement de fencing d’un des nœuds (pcmk_delay_base)&#xa0;: sinon, après une coupure, les deux se fencent l’un l’autre</translation>
-    </message>
-    <message>
-        <source>see both nodes online, with corosync-quorumtool -s</source>
-        <translation>voir les deux nœuds en ligne, par corosync-quorumtool -s</translation>
-    </message>
-    <message>
-        <source>stop its daemon on both nodes: systemctl disable --now corosync-qdevice</source>
-        <translation>arrêter son démon sur les deux nœuds&#xa0;: systemctl disable --now corosync-qdevice</translation>
-    </message>
-    <message>
-        <source>see the flag 2Node on both nodes, with corosync-quorumtool -s</source>
-        <translation>voir l’indicateur 2Node sur les deux nœuds, par corosync-quorumtool -s</translation>
-    </message>
-    <message>
-        <source>stop corosync-qdevice on both nodes, then start it on both: one after the other, the first would get no vote</source>
-        <translation>arrêter corosync-qdevice sur les deux nœuds, puis le démarrer sur les deux&#xa0;: l’un après l’autre, le premier n’aurait pas de vote</translation>
-    </message>
-    <message>
-        <source>the token is %1 ms already</source>
-        <translation>le token est déjà de %1 ms</translation>
-    </message>
-    <message>
-        <source>with a token above 20 s the nodes of Proxmox VE may reset themselves before one of them counts as lost: they wait a minute only</source>
-        <translation>avec un token de plus de 20 s, les nœuds de Proxmox VE peuvent redémarrer d’eux-mêmes avant que l’un d’eux soit compté comme perdu&#xa0;: ils n’attendent qu’une minute</translation>
-    </message>
-    <message>
-        <source>see %1 on each node, with corosync-cmapctl runtime.config.totem.token: a node that fails counts as lost only after that time</source>
-        <translation>voir %1 sur chaque nœud, par corosync-cmapctl runtime.config.totem.token&#xa0;: un nœud en panne n’est compté comme perdu qu’après ce temps</translation>
-    </message>
-    <message>
-        <source>%1 was never down</source>
-        <translation>%1 n’a jamais été arrêtée</translation>
-    </message>
-    <message>
-        <source>%1 did not answer this computer for %2</source>
-        <translation>%1 n’a pas répondu à ce poste pendant %2</translation>
-    </message>
-    <message>
-        <source>%1 has not answered this computer for %2</source>
-        <translation>%1 ne répond plus à ce poste depuis %2</translation>
-    </message>
-    <message>
-        <source>goes on</source>
-        <translation>continue</translation>
-    </message>
-    <message>
-        <source>%1 (foretold: %2)</source>
-        <translation>%1 (prévu&#xa0;: %2)</translation>
-    </message>
-    <message>
         <source>no guest was down</source>
         <translation>aucune VM n’a été arrêtée</translation>
-    </message>
-    <message>
-        <source>%1 is not whole and connected on both nodes: no time for a test</source>
-        <translation>%1 n’est pas synchronisée et connectée sur les deux nœuds&#xa0;: ce n’est pas le moment d’un test</translation>
-    </message>
-    <message>
-        <source>It is not foretold that the cluster survives this: %1</source>
-        <translation>Il n’est pas prévu que le cluster y survive&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 does not answer: nobody could switch it on again</source>
-        <translation>La carte IPMI de %1 ne répond pas&#xa0;: personne ne pourrait le rallumer</translation>
-    </message>
-    <message>
-        <source>Test the failover: cut the power of %1</source>
-        <translation>Tester la bascule&#xa0;: couper l’alimentation de %1</translation>
-    </message>
-    <message>
-        <source>Find the guests of %1 in its network, and call them from here</source>
-        <translation>Trouver les VM de %1 dans son réseau, et les appeler d’ici</translation>
-    </message>
-    <message>
-        <source>The BMC of %1 does not say on: nothing was changed</source>
-        <translation>La carte IPMI de %1 ne dit pas «&#xa0;allumé&#xa0;»&#xa0;: rien n’a été changé</translation>
-    </message>
-    <message>
-        <source>Check all of it once more, and cut the power of %1</source>
-        <translation>Tout vérifier encore une fois, et couper l’alimentation de %1</translation>
-    </message>
-    <message>
-        <source>See %1 fence %2 and start its HA guests</source>
-        <translation>Voir %1 fencer %2 et démarrer ses VM en HA</translation>
-    </message>
-    <message>
-        <source>Switch %1 on again by its BMC, unless its fencing did</source>
-        <translation>Rallumer %1 par sa carte IPMI, sauf si son fencing l’a fait</translation>
-    </message>
-    <message>
-        <source>%1 is not yet in a cluster with quorum</source>
-        <translation>%1 n’est pas encore dans un cluster qui a le quorum</translation>
-    </message>
-    <message>
-        <source>See rgmanager run on %1 and %2</source>
-        <translation>Voir rgmanager tourner sur %1 et %2</translation>
-    </message>
-    <message>
-        <source>%1 is at least %2 behind, and does not answer</source>
-        <translation>%1 a au moins %2 de retard et ne répond pas</translation>
     </message>
     <message>
         <source>Down until its node is up again: %1</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrêt jusqu’au redémarrage de son nœud&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Split brain of %1: each node went on alone, and they will not reconnect by themselves</source>
-        <translation>Split-brain de %1&#xa0;: chaque nœud a continué de son côté, et ils ne se reconnecteront pas seuls</translation>
-    </message>
-    <message>
-        <source>storage.cfg does not give %1 to %2</source>
-        <translation>storage.cfg n’accorde pas %1 à %2</translation>
-    </message>
-    <message>
-        <source>only the transport knet has a second link</source>
-        <translation>seul le transport knet a un second lien</translation>
     </message>
     <message>
         <source>a quorum server knows a cluster by its name, and totem has no cluster_name</source>
@@ -7925,73 +2862,13 @@
         <translation>La VM %1 tourne sur %2, qui est un mélange de deux copies&#xa0;: %3 y était en cours de réécriture. Arrêter d’abord la VM</translation>
     </message>
     <message>
-        <source>%3 does not run on %1</source>
-        <translation>%3 ne tourne pas sur %1</translation>
-    </message>
-    <message>
-        <source>no node tells whether %1 runs on %2</source>
-        <translation>aucun nœud ne dit si %1 tourne sur %2</translation>
-    </message>
-    <message>
-        <source>%1 runs on %2</source>
-        <translation>%1 tourne sur %2</translation>
-    </message>
-    <message>
-        <source>%1 is not connected: without %2, %5 would start %3 elsewhere with %4</source>
-        <translation>%1 n’est pas connectée&#xa0;: sans %2, %5 démarrerait %3 ailleurs avec %4</translation>
-    </message>
-    <message>
-        <source>%1 is not seen running on %2</source>
-        <translation>%1 n’est pas vu en marche sur %2</translation>
-    </message>
-    <message>
-        <source>HA moves it, and has no cancel</source>
-        <translation>la HA la mène, et ne sait pas annuler</translation>
-    </message>
-    <message>
-        <source>Once started, it cannot be cancelled: %3 has no cancel. It ends on %1, or the guest stays on %2 when qm gives up</source>
-        <translation>Une fois lancée, elle ne s’annule plus&#xa0;: %3 ne sait pas annuler. Elle finit sur %1, ou la VM reste sur %2 si qm abandonne</translation>
-    </message>
-    <message>
-        <source>Not known: whether %2 runs %1, which is an HA guest</source>
-        <translation>Inconnu&#xa0;: si %2 exécute %1, qui est une VM en HA</translation>
-    </message>
-    <message>
-        <source>%4 has %1 as %2: it migrates only what it has started on %3</source>
-        <translation>Pour %4, %1 est %2&#xa0;: il ne migre que ce qu’il a démarré sur %3</translation>
-    </message>
-    <message>
-        <source>No file of this cluster names a BMC. To see and switch the power of its nodes, write login@address into the line BMC.</source>
-        <translation>Aucun fichier de ce cluster ne nomme de carte IPMI. Pour voir et commander l’alimentation de ses nœuds, indiquez compte@adresse dans la ligne «&#xa0;Carte IPMI&#xa0;».</translation>
-    </message>
-    <message>
         <source>nothing, since %1 wrote nothing alone</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>rien, car %1 n’a rien écrit seul</translation>
     </message>
     <message>
-        <source>nothing is lost, since neither side wrote anything alone</source>
-        <translation>rien n’est perdu, car aucun côté n’a rien écrit seul</translation>
-    </message>
-    <message>
-        <source>nothing is lost, since %1 wrote nothing alone</source>
-        <translation>rien n’est perdu, car %1 n’a rien écrit seul</translation>
-    </message>
-    <message>
-        <source>No port could be opened for it on this computer</source>
-        <translation>Aucun port n’a pu être ouvert pour cela sur cet ordinateur</translation>
-    </message>
-    <message>
         <source>The machine did not return its configuration.</source>
         <translation>La machine n’a pas renvoyé sa configuration.</translation>
-    </message>
-    <message>
-        <source>This machine has neither a cluster.conf nor a corosync.conf: it is no node of a cluster.</source>
-        <translation>Cette machine n’a ni cluster.conf ni corosync.conf&#xa0;: ce n’est pas un nœud d’un cluster.</translation>
-    </message>
-    <message>
-        <source>The log of %1 has stopped</source>
-        <translation>Le journal de %1 n’arrive plus</translation>
     </message>
     <message>
         <source>%1 has failed</source>
@@ -8006,104 +2883,12 @@
         <translation>Pacemaker garde toutes les ressources arrêtées (stop-all-resources=true)</translation>
     </message>
     <message>
-        <source>the cluster goes on over another link: what runs on %1 stays there, out of its users&apos; reach</source>
-        <translation>le cluster continue par un autre lien&#xa0;: ce qui tourne sur %1 y reste, hors de portée de ses utilisateurs</translation>
-    </message>
-    <message>
-        <source>Link %1 of the cluster network is cut at %2: the cluster goes on over the others</source>
-        <translation>Le lien %1 du réseau du cluster est coupé sur %2&#xa0;: le cluster continue par les autres</translation>
-    </message>
-    <message>
         <source>The name is missing.</source>
-        <translation>Indiquer le nom.</translation>
-    </message>
-    <message>
-        <source>A name cannot have a comma in it.</source>
-        <translation>Un nom ne peut pas contenir de virgule.</translation>
-    </message>
-    <message>
-        <source>“%1” is the name of another one.</source>
-        <translation>«&#xa0;%1&#xa0;» est déjà le nom d’un autre.</translation>
-    </message>
-    <message>
-        <source>A command that moved %1 left a rule that holds it to a node</source>
-        <translation>Une commande qui a déplacé %1 a laissé une règle qui la tient à un nœud</translation>
-    </message>
-    <message>
-        <source>%1 goes back to %2 whenever it can, since a command moved it there</source>
-        <translation>%1 retourne sur %2 dès que possible, depuis qu’une commande l’y a déplacée</translation>
-    </message>
-    <message>
-        <source>Pacemaker&apos;s rules cannot be read on %1</source>
-        <translation>Les règles de Pacemaker ne sont pas lisibles sur %1</translation>
-    </message>
-    <message>
-        <source>No node of the cluster %1 is connected to corosync-qnetd on %2</source>
-        <translation>Aucun nœud du cluster %1 n’est connecté à corosync-qnetd sur %2</translation>
-    </message>
-    <message>
-        <source>corosync-qnetd does not answer on %1</source>
-        <translation>corosync-qnetd ne répond pas sur %1</translation>
-    </message>
-    <message>
-        <source>whether the other link between the nodes goes with it</source>
-        <translation>si l’autre lien entre les nœuds tombe avec</translation>
-    </message>
-    <message>
-        <source>a name without blanks</source>
-        <translation>un nom sans espace</translation>
+        <translation>Le nom est obligatoire.</translation>
     </message>
     <message>
         <source>DRBD&apos;s lines of a kernel log</source>
         <translation>des lignes de DRBD dans un journal du noyau</translation>
-    </message>
-    <message>
-        <source>a node that is not described yet</source>
-        <translation>un nœud qui n’est pas encore décrit</translation>
-    </message>
-    <message>
-        <source>ACTION is maintenance (emptied, then out of the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE goes down first), cold-start (NODE, which went down last, is switched on first), quorum-alone (pvecm expected 1 on NODE, the others off), test-power-loss (the power of NODE is cut to see the failover, and comes back), test-network-loss (its network is, likewise), or on today&apos;s clusters disarm-ha and arm-ha, for the whole of it.</source>
-        <translation>ACTION est maintenance (vidé, puis hors du cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’éteint en premier), cold-start (NODE, éteint en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres éteints), test-power-loss (l’alimentation de NODE est coupée pour voir la bascule, puis revient), test-network-loss (son réseau, de même), ou sur les clusters d’aujourd’hui disarm-ha et arm-ha, pour tout le cluster.</translation>
-    </message>
-    <message>
-        <source>%1 takes down %2, and brings it back by itself after %3, whether anybody reaches it by then or not; so does a boot</source>
-        <translation>%1 coupe %2, puis le rétablit de lui-même au bout de %3, que quelqu’un l’atteigne encore ou non&#xa0;; un démarrage le fait aussi</translation>
-    </message>
-    <message>
-        <source>Test the failover: cut the network of %1</source>
-        <translation>Tester la bascule&#xa0;: couper le réseau de %1</translation>
-    </message>
-    <message>
-        <source>%1 does not reach %3 by %2: without that it would not be cut off. Nothing was changed</source>
-        <translation>%1 n’atteint pas %3 par %2&#xa0;: couper cette interface ne l’isolerait pas. Rien n’a été modifié</translation>
-    </message>
-    <message>
-        <source>%2 of %1 has no port that leads out. Nothing was changed</source>
-        <translation>%2 de %1 n’a aucun port vers l’extérieur. Rien n’a été modifié</translation>
-    </message>
-    <message>
-        <source>On %1 nothing runs that would bring its network back. Nothing was changed</source>
-        <translation>Sur %1 rien n’est en marche pour rétablir son réseau. Rien n’a été modifié</translation>
-    </message>
-    <message>
-        <source>%1 could not get ready to lose its network. Nothing was changed</source>
-        <translation>%1 n’a pas pu se préparer à perdre son réseau. Rien n’a été modifié</translation>
-    </message>
-    <message>
-        <source>It is not known by which interface %1 reaches the cluster</source>
-        <translation>On ne sait pas par quelle interface %1 atteint le cluster</translation>
-    </message>
-    <message>
-        <source>It is not known that %1 loses the quorum disk with its network: both nodes could fence each other</source>
-        <translation>Rien n’établit que %1 perd le disque de quorum avec son réseau&#xa0;: les deux nœuds pourraient se fencer l’un l’autre</translation>
-    </message>
-    <message>
-        <source>Start on %1 what brings its network back after %2</source>
-        <translation>Démarrer sur %1 ce qui rétablit son réseau au bout de %2</translation>
-    </message>
-    <message>
-        <source>Check all of it once more, and cut the network of %1</source>
-        <translation>Tout vérifier encore une fois, puis couper le réseau de %1</translation>
     </message>
     <message>
         <source>%1 was down for %2</source>
@@ -8114,129 +2899,13 @@
         <translation>%1 est encore arrêtée après %2</translation>
     </message>
     <message>
-        <source>by the cluster&apos;s word %1</source>
-        <translation>selon le cluster, %1</translation>
-    </message>
-    <message>
-        <source>With its link %2 of %1 would lose IPv6 addresses or routes of its own tables, until the next boot. Nothing was changed</source>
-        <translation>Avec son lien, %2 de %1 perdrait des adresses IPv6 ou des routes de tables à part, jusqu’au prochain démarrage. Rien n’a été modifié</translation>
-    </message>
-    <message>
-        <source>%1 has not fenced %2 in the time that was foretold: its guests start nowhere else</source>
-        <translation>%1 n’a pas fencé %2 dans le temps prévu&#xa0;: ses VM ne démarrent pas ailleurs</translation>
-    </message>
-    <message>
-        <source>%1 could not be switched on again, do it by hand: %2</source>
-        <translation>%1 n’a pas pu être rallumé, faites-le à la main&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>the network of %1 comes back by itself, but whether it has power is not known: %2</source>
-        <translation>le réseau de %1 revient de lui-même, mais on ne sait pas s’il est alimenté&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>an output: the command printed nothing, or only its line was copied</source>
-        <translation>une sortie&#xa0;: la commande n’a rien affiché, ou seule sa ligne a été copiée</translation>
-    </message>
-    <message>
-        <source>a status: corosync-qdevice does not run on this node</source>
-        <translation>un état&#xa0;: corosync-qdevice ne tourne pas sur ce nœud</translation>
-    </message>
-    <message>
-        <source>one member a line</source>
-        <translation>un seul membre par ligne</translation>
-    </message>
-    <message>
         <source>Guest %1 is not started again, since %2 is Secondary on %3: make it Primary there or migrate the guest, then start it</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1 n’est pas redémarrée, car %2 est Secondary sur %3&#xa0;: passez cette ressource en Primary sur ce nœud ou migrez la VM, puis démarrez-la</translation>
     </message>
     <message>
-        <source>The link to %1 was lost. What was ordered goes on there, and is followed again once %1 answers</source>
-        <translation>Le lien avec %1 est perdu. Ce qui a été ordonné y continue, et sera suivi de nouveau quand %1 répondra</translation>
-    </message>
-    <message>
-        <source>%1 knows nothing of “%2”: it was not begun there, or %1 has booted since</source>
-        <translation>%1 ne sait rien de «&#xa0;%2&#xa0;»&#xa0;: la commande n’y a pas été lancée, ou %1 a redémarré depuis</translation>
-    </message>
-    <message>
-        <source>storage.cfg does not give %1 the storage %2</source>
-        <translation>storage.cfg ne donne pas à %1 le stockage %2</translation>
-    </message>
-    <message>
-        <source>nothing is mapped on %1 for its devices: %2</source>
-        <translation>rien n’est associé sur %1 à ses périphériques&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>HA keeps it apart from %1</source>
-        <translation>la HA la tient à l’écart de %1</translation>
-    </message>
-    <message>
-        <source>it gives “%1” as the reason</source>
-        <translation>la raison donnée est «&#xa0;%1&#xa0;»</translation>
-    </message>
-    <message>
-        <source>it gives no reason</source>
-        <translation>sans en donner la raison</translation>
-    </message>
-    <message>
-        <source>it uses devices of %1: %2</source>
-        <translation>elle utilise des périphériques de %1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>its CD drive holds %1, which is on %2 alone: eject it</source>
-        <translation>son lecteur de CD contient %1, qui n’est que sur %2&#xa0;: éjectez-le</translation>
-    </message>
-    <message>
-        <source>its disks on %1 alone are copied, which can take long: %2</source>
-        <translation>ses disques qui ne sont que sur %1 sont copiés, ce qui peut être long&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>HA moves these along: %1</source>
-        <translation>la HA déplace aussi&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>its mapped devices go along, which Proxmox VE calls experimental: %1</source>
-        <translation>ses périphériques associés la suivent, ce que Proxmox VE dit expérimental&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Proxmox VE does not let %1 go to %2: %3</source>
-        <translation>Proxmox VE ne laisse pas %1 aller sur %2&#xa0;: %3</translation>
-    </message>
-    <message>
-        <source>Proxmox VE lets %1 go to %2: %3</source>
-        <translation>Proxmox VE laisse %1 aller sur %2&#xa0;: %3</translation>
-    </message>
-    <message>
-        <source>%1 cannot tell beforehand whether %2 may move: the migration itself will show it (%3)</source>
-        <translation>%1 ne peut pas dire d’avance si %2 peut être déplacée&#xa0;: la migration elle-même le montrera (%3)</translation>
-    </message>
-    <message>
-        <source>Ask Proxmox VE whether %1 may go to %2</source>
-        <translation>Demander à Proxmox VE si %1 peut aller sur %2</translation>
-    </message>
-    <message>
-        <source>%1 stays down while its disks are copied to %2, since they lie on %3 alone: %4</source>
-        <translation>%1 reste arrêtée pendant que ses disques sont copiés sur %2, car ils ne sont que sur %3&#xa0;: %4</translation>
-    </message>
-    <message>
         <source>Shut %1 down, move it to %2 and start it there</source>
         <translation>Arrêter %1, la déplacer sur %2 et l’y démarrer</translation>
-    </message>
-    <message>
-        <source>%1 is a container, which has no reset button: stop it and start it</source>
-        <translation>%1 est un conteneur, qui n’a pas de bouton de réinitialisation&#xa0;: arrêtez-le puis démarrez-le</translation>
-    </message>
-    <message>
-        <source>one machine at a time: “%1” stands here for the second time</source>
-        <translation>une seule machine à la fois&#xa0;: «&#xa0;%1&#xa0;» figure ici pour la deuxième fois</translation>
-    </message>
-    <message>
-        <source>as foretold, %1</source>
-        <translation>comme prévu, %1</translation>
-    </message>
-    <message>
-        <source>not as foretold, %1</source>
-        <translation>autrement que prévu, %1</translation>
     </message>
     <message>
         <source>An earlier action was interrupted: %1. Checked now — %2</source>
@@ -8247,105 +2916,13 @@
         <translation>lue par le démon</translation>
     </message>
     <message>
-        <source>no node tells its configuration: this is what was seen before</source>
-        <translation>aucun nœud ne donne sa configuration&#xa0;: voici ce qui a été vu auparavant</translation>
-    </message>
-    <message>
-        <source>Not known yet how to reach the BMC of %1: no node has told its configuration</source>
-        <translation>On ne sait pas encore comment joindre la carte IPMI de %1&#xa0;: aucun nœud n’a fourni sa configuration</translation>
-    </message>
-    <message>
-        <source>The versions of the configuration cannot be kept or read: %1</source>
-        <translation>Les versions de la configuration ne peuvent être ni conservées ni lues&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>The versions of the configuration are kept by a newer release</source>
-        <translation>Les versions de la configuration sont conservées par une version plus récente du programme</translation>
-    </message>
-    <message>
-        <source>The text of this version of the configuration is not kept</source>
-        <translation>Le texte de cette version de la configuration n’est pas conservé</translation>
-    </message>
-    <message>
-        <source>should %1 fail now, %2</source>
-        <translation>si %1 tombait maintenant&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>should %1 fail now, %2, because %3</source>
-        <translation>si %1 tombait maintenant&#xa0;: %2, car %3</translation>
-    </message>
-    <message>
-        <source>To keep an HA guest off, let Pacemaker stop it first (target-role=Stopped). That lasts until somebody starts it</source>
-        <translation>Pour garder une VM en HA arrêtée, la faire d’abord arrêter par Pacemaker (target-role=Stopped). Cela tient jusqu’à ce que quelqu’un la démarre</translation>
-    </message>
-    <message>
-        <source>To keep an HA guest off, let ha-manager stop it first (--state stopped). That lasts until somebody starts it</source>
-        <translation>Pour garder une VM en HA arrêtée, la faire d’abord arrêter par ha-manager (--state stopped). Cela tient jusqu’à ce que quelqu’un la démarre</translation>
-    </message>
-    <message>
         <source>Guest %1 belongs to %2 by its configuration or by %4: on %3 its process is ended, for the guest like a power cut</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM %1 appartient à %2, par sa configuration ou par %4&#xa0;: sur %3, son processus est terminé, pour elle comme une coupure de courant</translation>
     </message>
     <message>
-        <source>Guest %1 cannot be disabled: no %2 with quorum answers</source>
-        <translation>La VM %1 ne peut pas être désactivée&#xa0;: aucun %2 avec quorum ne répond</translation>
-    </message>
-    <message>
         <source>Guest %1 is frozen: unfreeze it first (%2)</source>
-        <translation>La VM %1 est gelée&#xa0;: la dégeler d’abord (%2)</translation>
-    </message>
-    <message>
-        <source>%1 differ between the copies</source>
-        <translation>%1 diffèrent entre les copies</translation>
-    </message>
-    <message>
-        <source>DRBD 9 may forget the differing blocks when it connects again, and copy none. Throw one copy away instead, which is copied whole</source>
-        <translation>En se reconnectant, DRBD 9 peut oublier les blocs qui diffèrent et n’en copier aucun. Jeter plutôt une copie, qui est alors recopiée en entier</translation>
-    </message>
-    <message>
-        <source>Pacemaker decides which side is Primary (%1): move what runs on it, or leave %1 unmanaged first</source>
-        <translation>Pacemaker décide quel côté est Primary (%1)&#xa0;: déplacer ce qui tourne dessus, ou d’abord ne plus faire gérer %1</translation>
-    </message>
-    <message>
-        <source>DRBD 9 makes a side Primary by itself as soon as something writes there, such as a guest that starts (auto-promote)</source>
-        <translation>DRBD 9 rend de lui-même un côté Primary dès que quelque chose y écrit, comme une VM qui démarre (auto-promote)</translation>
-    </message>
-    <message>
-        <source>From now on only one copy is current. If its node fails, %2 may restart guest %1 on the old one without a word</source>
-        <translation>Désormais une seule copie est à jour. Si son nœud tombe, %2 peut redémarrer sans un mot la VM %1 sur l’ancienne</translation>
-    </message>
-    <message>
-        <source>%1 differ between the copies. DRBD 9 may forget where, once they are connected again: verify them then</source>
-        <translation>%1 diffèrent entre les copies. Une fois reconnecté, DRBD 9 peut oublier où&#xa0;: les vérifier alors de nouveau</translation>
-    </message>
-    <message>
-        <source>%1 on %2 is %3, and adjusting would connect it: connect it first, which looks at why</source>
-        <translation>%1 sur %2 est %3, et appliquer ses fichiers la connecterait&#xa0;: la connecter d’abord, ce qui en vérifie la raison</translation>
-    </message>
-    <message>
-        <source>All volumes of %1 have this in common: do it to %1</source>
-        <translation>Tous les volumes de %1 ont cela en commun&#xa0;: le faire sur %1</translation>
-    </message>
-    <message>
-        <source>%1 has several peers on %2, and the first of them is not the other node of this cluster</source>
-        <translation>%1 a plusieurs pairs sur %2, et le premier n’est pas l’autre nœud de ce cluster</translation>
-    </message>
-    <message>
-        <source>Link %1 of the cluster network comes and goes: lost %2 times within %3</source>
-        <translation>Le lien %1 du réseau du cluster va et vient&#xa0;: perdu %2 fois en %3</translation>
-    </message>
-    <message>
-        <source>Disks of %1 are on %2 alone and are copied to %3 first, which can take long</source>
-        <translation>Des disques de %1 ne sont que sur %2 et sont d’abord copiés sur %3, ce qui peut être long</translation>
-    </message>
-    <message>
-        <source>Disks of %1 are on %2 alone and are copied to %3 first: %4. That can take long, and it can be called back only afterwards</source>
-        <translation>Des disques de %1 ne sont que sur %2 et sont d’abord copiés sur %3&#xa0;: %4. Cela peut être long, et la migration ne peut être annulée qu’ensuite</translation>
-    </message>
-    <message>
-        <source>%1 does not tell it yet</source>
-        <translation>%1 ne le dit pas encore</translation>
+        <translation>La VM %1 est gelée : dégelez-la d’abord (%2)</translation>
     </message>
     <message>
         <source>%1 (since %2 or earlier)</source>
@@ -8354,10 +2931,6 @@
     <message>
         <source>%1 (since %2)</source>
         <translation>%1 (depuis le %2)</translation>
-    </message>
-    <message>
-        <source>%1 is a container, and what its move needs is not checked here. To move it all the same, type on %2: pvectl migrate %3 %4 --online</source>
-        <translation>%1 est un conteneur, et ce que demande sa migration n’est pas vérifié ici. Pour le migrer quand même, tapez sur %2&#xa0;: pvectl migrate %3 %4 --online</translation>
     </message>
     <message>
         <source>Runs on both nodes, stops on %2 and goes on on %3: %1</source>
@@ -8378,10 +2951,6 @@
         <source>Down until both copies are the same again: %1</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>À l’arrêt jusqu’à ce que les deux copies soient de nouveau identiques&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>“%1” is no encoding</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas un encodage</translation>
     </message>
     <message>
         <source>a time like %1</source>
@@ -8426,10 +2995,6 @@
         <source>copied before: %1</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>copié avant&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>%2 is in use on %3, and %4 lacks what is written to it. If %1 lies on it, it would start there on old data or not at all</source>
-        <translation>%2 est utilisée sur %3, et %4 ne reçoit pas ce qui y est écrit. Si %1 s’y trouve, son démarrage là-bas se ferait sur des données anciennes, ou échouerait</translation>
     </message>
     <message>
         <source>What moves is stopped and started again, unless Pacemaker migrates it live (allow-migrate)</source>
@@ -8809,10 +3374,6 @@
         <translation>aucun nœud ne dit si rgmanager tourne sur %1</translation>
     </message>
     <message>
-        <source>rgmanager runs on %1</source>
-        <translation>rgmanager tourne sur %1</translation>
-    </message>
-    <message>
         <source>%1 is not yet in a cluster with quorum where rgmanager runs</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 n’est pas encore dans un cluster ayant le quorum et où rgmanager tourne</translation>
@@ -8951,10 +3512,6 @@
         <translation>%1 a écrit %2 absents de %3. Une fois Secondary, DRBD peut les abandonner dès la reconnexion (%4).</translation>
     </message>
     <message>
-        <source>No longer watched, as requested. Commands already sent continue, and any remaining steps were not run.</source>
-        <translation>Suivi interrompu à votre demande. Les commandes déjà envoyées se poursuivent&#xa0;; les étapes restantes n’ont pas été exécutées.</translation>
-    </message>
-    <message>
         <source>%1 is Secondary on %2. Make it Primary there first.</source>
         <translation>%1 est Secondary sur %2. Passez-la d’abord Primary sur ce nœud.</translation>
     </message>
@@ -9077,10 +3634,6 @@
     <message>
         <source>Wait until both sides are UpToDate</source>
         <translation>Attendre que les deux nœuds soient UpToDate</translation>
-    </message>
-    <message>
-        <source>%1 gives up the writes saved from %2 on %3, and keeps the current version (%4)</source>
-        <translation>%1&#xa0;: abandon des écritures sauvegardées depuis %2 le %3&#xa0;; la version actuelle est conservée (%4)</translation>
     </message>
     <message>
         <source>The files stay on %1 until you delete them: %2</source>
@@ -9231,10 +3784,6 @@
         <translation>Les disques entiers sont sauvegardés, car %1. Binôme ne peut pas restaurer une VM seule depuis une telle copie.</translation>
     </message>
     <message>
-        <source>Given up without a copy: the writes of %1 to %2</source>
-        <translation>Abandon sans copie&#xa0;: les écritures de %1 dans %2</translation>
-    </message>
-    <message>
         <source>Guest %1 cannot be restored, because only some of its disks are saved.</source>
         <translation>La VM %1 ne pourra pas être restaurée, car seule une partie de ses disques est sauvegardée.</translation>
     </message>
@@ -9362,10 +3911,6 @@
     <message>
         <source>DRBD discarded the guest&apos;s writes to %1, so its disks would not match each other.</source>
         <translation>DRBD a abandonné les écritures de la VM dans %1&#xa0;: ses disques seraient incohérents entre eux.</translation>
-    </message>
-    <message>
-        <source>Recommended: it was written on %1 only, and not since the repair</source>
-        <translation>Recommandé&#xa0;: les écritures n’ont eu lieu que sur %1, et aucune depuis la réparation</translation>
     </message>
     <message>
         <source>Not recommended. %1</source>
@@ -9761,10 +4306,6 @@
         <translation>l’état des réparations n’a pas pu être lu</translation>
     </message>
     <message>
-        <source>nothing else awaits a decision</source>
-        <translation>rien d’autre n’attend de décision</translation>
-    </message>
-    <message>
         <source>%1 is not connected</source>
         <translation>%1 n’est pas connecté</translation>
     </message>
@@ -9783,11 +4324,11 @@
     </message>
     <message>
         <source>An accepted risk stays listed, but the Failover verdict no longer counts it. The status command shows the ID of each risk. Only the profile is changed.</source>
-        <translation>Un risque accepté reste affiché, mais le verdict de tolérance à la panne ne le compte plus. La commande status donne l’ID de chaque risque. Seul le profil est modifié.</translation>
+        <translation>Un risque accepté reste affiché, mais le verdict Bascule ne le compte plus. La commande status donne l’ID de chaque risque. Seul le profil est modifié.</translation>
     </message>
     <message>
         <source>expected a CLUSTER, accept or reopen, and an ID</source>
-        <translation>il faut un CLUSTER, accept ou reopen, et un ID</translation>
+        <translation>arguments attendus : CLUSTER, accept ou reopen, et ID</translation>
     </message>
     <message>
         <source>unknown risk %1; expected one of: %2</source>
@@ -9811,27 +4352,15 @@
     </message>
     <message>
         <source>Failover</source>
-        <translation>Tolérance à la panne</translation>
-    </message>
-    <message>
-        <source>which HA manager the cluster uses</source>
-        <translation>le gestionnaire HA du cluster</translation>
+        <translation>Bascule</translation>
     </message>
     <message>
         <source>%1 has no quorum until it has seen the other node</source>
         <translation>%1 n’a pas le quorum tant qu’il n’a pas vu l’autre nœud</translation>
     </message>
     <message>
-        <source>which node keeps the deciding vote</source>
-        <translation>quel nœud garde le vote décisif</translation>
-    </message>
-    <message>
         <source>the cluster continues over another link</source>
-        <translation>le cluster continue par un autre lien</translation>
-    </message>
-    <message>
-        <source>cluster link cut</source>
-        <translation>lien du cluster coupé</translation>
+        <translation>le cluster utilise un autre lien</translation>
     </message>
     <message>
         <source>the cluster link</source>
@@ -9858,18 +4387,14 @@
         <translation>le cluster n’a ni ressource DRBD ni tâche de réplication</translation>
     </message>
     <message>
-        <source>It resumes when it sees %1 again</source>
-        <translation>Il reprendra dès qu’il reverra %1</translation>
-    </message>
-    <message>
         <source>Ready</source>
-        <translation>Prêt</translation>
+        <translation>Prête</translation>
     </message>
     <message numerus="yes">
         <source>Ready, %n design risk(s)</source>
         <translation>
-            <numerusform>Prêt, %n risque de conception</numerusform>
-            <numerusform>Prêt, %n risques de conception</numerusform>
+            <numerusform>Prête, %n risque de conception</numerusform>
+            <numerusform>Prête, %n risques de conception</numerusform>
         </translation>
     </message>
     <message>
@@ -9897,28 +4422,12 @@
         <translation>%1 utilise la version %2 de la configuration</translation>
     </message>
     <message>
-        <source>the DRBD quorum setting of %1 on %2</source>
-        <translation>le réglage du quorum DRBD de %1 sur %2</translation>
-    </message>
-    <message>
         <source>%1 loses its DRBD quorum on %2</source>
         <translation>%1 perd son quorum DRBD sur %2</translation>
     </message>
     <message>
-        <source>%1 has every bridge that it uses</source>
-        <translation>%1 a tous les ponts nécessaires</translation>
-    </message>
-    <message>
-        <source>which bridges it uses</source>
-        <translation>les ponts qu’elle utilise</translation>
-    </message>
-    <message>
         <source>The section “%1” is missing</source>
         <translation>La section «&#xa0;%1&#xa0;» manque</translation>
-    </message>
-    <message>
-        <source>Stopped, and started nowhere: %1</source>
-        <translation>Arrêt sans redémarrage&#xa0;: %1</translation>
     </message>
     <message>
         <source>Moved with an outage: %1</source>
@@ -10000,11 +4509,7 @@
     </message>
     <message>
         <source>%1 would power itself off: %3, the fence device for %2, has the address of the BMC of %1</source>
-        <translation>%1 s’éteindrait lui-même&#xa0;: %3, le dispositif de fencing de %2, a l’adresse de la carte IPMI de %1</translation>
-    </message>
-    <message>
-        <source>whether %1 can fence %2 (fencing levels by node attribute are not checked)</source>
-        <translation>si %1 peut fencer %2 (les niveaux de fencing par attribut de nœud ne sont pas vérifiés)</translation>
+        <translation>%1 s’éteindrait lui-même : %3, l’équipement de fencing de %2, a l’adresse de la carte IPMI de %1</translation>
     </message>
     <message>
         <source>%1 fences %2 with %3</source>
@@ -10016,7 +4521,7 @@
     </message>
     <message>
         <source>%1 has no fence device for %2</source>
-        <translation>%1 n’a aucun dispositif de fencing pour %2</translation>
+        <translation>%1 n’a aucun équipement de fencing pour %2</translation>
     </message>
     <message>
         <source>the last attempt to fence %2 failed</source>
@@ -10024,15 +4529,15 @@
     </message>
     <message>
         <source>The fence device %1 failed on %2 and has recovered</source>
-        <translation>Le dispositif de fencing %1 a échoué sur %2, puis s’est rétabli</translation>
+        <translation>L’équipement de fencing %1 a échoué sur %2, puis s’est rétabli</translation>
     </message>
     <message>
         <source>The last attempt to fence %1 failed. Fix the device, then fence the node again or run “stonith_admin --cleanup --history %1”.</source>
-        <translation>La dernière tentative de fencing de %1 a échoué. Réparez le dispositif, puis fencez de nouveau le nœud ou lancez «&#xa0;stonith_admin --cleanup --history %1&#xa0;».</translation>
+        <translation>La dernière tentative de fencing de %1 a échoué. Réparez l’équipement, puis fencez de nouveau le nœud ou lancez « stonith_admin --cleanup --history %1 ».</translation>
     </message>
     <message>
         <source>%1 has reached its migration-threshold on %2 and needs a cleanup</source>
-        <translation>%1 a atteint son migration-threshold sur %2 et demande un nettoyage</translation>
+        <translation>%1 a atteint son migration-threshold sur %2 et nécessite un nettoyage (cleanup)</translation>
     </message>
     <message>
         <source>DRBD&apos;s fence-peer handler forbids promoting %1 on %2 (constraint %3)</source>
@@ -10068,7 +4573,7 @@
     </message>
     <message>
         <source>%1 cannot be moved, because it does not run on exactly one node</source>
-        <translation>Impossible de déplacer %1, qui ne tourne pas sur exactement un nœud</translation>
+        <translation>Impossible de déplacer %1, qui doit tourner sur un nœud et un seul</translation>
     </message>
     <message>
         <source>%1 may start, or move back to the node on which it failed</source>
@@ -10080,7 +4585,7 @@
     </message>
     <message>
         <source>%1 still has a failure</source>
-        <translation>%1 a encore un échec</translation>
+        <translation>%1 est toujours en échec</translation>
     </message>
     <message>
         <source>%1 stays managed</source>
@@ -10092,7 +4597,7 @@
     </message>
     <message>
         <source>%1 is still banned from a node</source>
-        <translation>Une règle écarte encore %1 d’un nœud</translation>
+        <translation>Une contrainte exclut encore %1 d’un nœud</translation>
     </message>
     <message>
         <source>Pacemaker has no resource, group or clone of that name</source>
@@ -10105,14 +4610,6 @@
     <message>
         <source>Pacemaker would fence %1, which is outside the cluster and still runs %2. Let it join first.</source>
         <translation>Pacemaker fencerait %1, qui est hors du cluster et exécute encore %2. Faites-le d’abord rejoindre le cluster.</translation>
-    </message>
-    <message>
-        <source>where Pacemaker would place the resources (%1)</source>
-        <translation>où Pacemaker placerait les ressources (%1)</translation>
-    </message>
-    <message>
-        <source>where Pacemaker would place the resources (waiting for crm_simulate)</source>
-        <translation>où Pacemaker placerait les ressources (en attente de crm_simulate)</translation>
     </message>
     <message>
         <source>Pacemaker would not promote it on %1; check its promotion score and constraints</source>
@@ -10133,10 +4630,6 @@
     <message>
         <source>move to %1, which still has the network</source>
         <translation>déplacement vers %1, qui a toujours le réseau</translation>
-    </message>
-    <message>
-        <source>Unmanaged, so still running on %1 afterwards: %2. Let %1 join again before Pacemaker manages them, or it is fenced.</source>
-        <translation>Non gérées, ces ressources continueront de tourner sur %1&#xa0;: %2. Faites revenir %1 avant que Pacemaker ne les gère, sinon il sera fencé.</translation>
     </message>
     <message>
         <source>crm_simulate failed on %1</source>
@@ -10162,16 +4655,8 @@
         </translation>
     </message>
     <message>
-        <source>whether %1 runs on %2</source>
-        <translation>si %1 tourne sur %2</translation>
-    </message>
-    <message>
         <source>restart on %1 (no DRBD disk to check)</source>
         <translation>redémarrage sur %1 (aucun disque DRBD à vérifier)</translation>
-    </message>
-    <message>
-        <source>left to Pacemaker&apos;s probes and connectivity rules on %1</source>
-        <translation>confié aux sondes et aux règles de connectivité de Pacemaker sur %1</translation>
     </message>
     <message>
         <source>no VM or container needs memory on %1</source>
@@ -10211,7 +4696,7 @@
     </message>
     <message>
         <source>The BMC %1 refused the cipher suite. Set a suite that it accepts on the fence device, usually 3 or 17.</source>
-        <translation>La carte IPMI %1 a refusé la suite de chiffrement. Indiquez sur le dispositif de fencing une suite qu’elle accepte, en général 3 ou 17.</translation>
+        <translation>La carte IPMI %1 a refusé la suite de chiffrement. Indiquez sur l’équipement de fencing une suite qu’elle accepte, en général 3 ou 17.</translation>
     </message>
     <message>
         <source>%1; stop corosync on all nodes first</source>
@@ -10232,10 +4717,6 @@
     <message>
         <source>this file keeps none of the running links</source>
         <translation>ce fichier ne conserve aucun des liens en service</translation>
-    </message>
-    <message>
-        <source>the nodes can lose each other: add the new link first, and remove the old one once the new one is connected</source>
-        <translation>les nœuds risquent de perdre le contact&#xa0;: ajoutez d’abord le nouveau lien, puis retirez l’ancien une fois le nouveau connecté</translation>
     </message>
     <message>
         <source>%1 of %2 cannot be changed on a running link</source>
@@ -10414,10 +4895,6 @@
         <translation>two_node est activé avec plus de deux nœuds</translation>
     </message>
     <message>
-        <source>two parts of the cluster can have quorum at the same time</source>
-        <translation>deux partitions du cluster peuvent avoir le quorum en même temps</translation>
-    </message>
-    <message>
         <source>expected_votes is %1, but the cluster has %2 votes</source>
         <translation>expected_votes vaut %1, mais le cluster a %2 votes</translation>
     </message>
@@ -10476,10 +4953,6 @@
     <message>
         <source>%1 is larger than the limit of %2.</source>
         <translation>%1 dépasse la limite de %2.</translation>
-    </message>
-    <message>
-        <source>check a cluster.conf or corosync.conf off line</source>
-        <translation>vérifier hors ligne un cluster.conf ou un corosync.conf</translation>
     </message>
     <message>
         <source>--corosync takes a version such as 2.4 or 3.1</source>
@@ -10626,10 +5099,6 @@
         <translation>Tester le nouveau fichier avec corosync sur %1</translation>
     </message>
     <message>
-        <source>when the replication schedule “%1” is due</source>
-        <translation>quand la planification de réplication «&#xa0;%1&#xa0;» arrive à échéance</translation>
-    </message>
-    <message>
         <source>the replica is %1 old, with schedule %2</source>
         <translation>le réplica date de %1, pour une planification %2</translation>
     </message>
@@ -10725,10 +5194,6 @@
         <translation>aucun pve-ha-crm n’est actif comme gestionnaire HA</translation>
     </message>
     <message>
-        <source>whether pve-ha-lrm is running on %1</source>
-        <translation>si pve-ha-lrm tourne sur %1</translation>
-    </message>
-    <message>
         <source>the HA manager is idle: no guest is under HA</source>
         <translation>le gestionnaire HA est inactif&#xa0;: aucune VM n’est sous HA</translation>
     </message>
@@ -10753,10 +5218,6 @@
         <translation>%1 démarre sur %2</translation>
     </message>
     <message>
-        <source>not known: whether the HA manager works</source>
-        <translation>inconnu&#xa0;: si le gestionnaire HA fonctionne</translation>
-    </message>
-    <message>
         <source>Moving %1 to %2 failed</source>
         <translation>Le déplacement de %1 vers %2 a échoué</translation>
     </message>
@@ -10773,12 +5234,8 @@
         <translation>La HA ne peut pas continuer tant que ce problème subsiste&#xa0;: %1</translation>
     </message>
     <message>
-        <source>of its replicated disks only the changes are sent: %1</source>
-        <translation>pour ses disques répliqués, seules les modifications sont envoyées&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>If %1 has not shut down after 60 s, the command fails</source>
-        <translation>Si %1 ne s’est pas arrêté après 60 s, la commande échoue</translation>
+        <translation>Si %1 ne s’est pas arrêtée après 60 s, la commande échoue</translation>
     </message>
     <message>
         <source>If %1 has not shut down after 60 s, HA powers it off, and unsaved data is lost</source>
@@ -10820,10 +5277,6 @@
     <message>
         <source>These guests return to %1: %2</source>
         <translation>Ces VM reviennent sur %1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>Down until %1 is back, as HA leaves them where they are: %3</source>
-        <translation>À l’arrêt jusqu’au retour de %1, car la HA les laisse en place&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 starts from its replica and loses the changes since the last replication. Migrate it first to keep them</source>
@@ -10891,10 +5344,6 @@
         <translation>dans un état inconnu</translation>
     </message>
     <message>
-        <source>%1 is not seen as a member</source>
-        <translation>%1 n’apparaît pas parmi les membres</translation>
-    </message>
-    <message>
         <source>%1 is still a member</source>
         <translation>%1 est toujours membre</translation>
     </message>
@@ -10919,7 +5368,7 @@
     </message>
     <message>
         <source>not predicted</source>
-        <translation>non prévu</translation>
+        <translation>sans prévision</translation>
     </message>
     <message>
         <source>not running</source>
@@ -10942,7 +5391,7 @@
     </message>
     <message>
         <source>%1 (not predicted: %2)</source>
-        <translation>%1 (non prévu&#xa0;: %2)</translation>
+        <translation>%1 (sans prévision : %2)</translation>
     </message>
     <message>
         <source>running on either node</source>
@@ -10967,10 +5416,6 @@
     <message>
         <source>fence loop: the fenced node reboots and fences the other; keep one node powered off until the link is repaired</source>
         <translation>boucle de fencing&#xa0;: le nœud fencé redémarre et fence l’autre&#xa0;; laissez un nœud éteint jusqu’à la réparation du lien</translation>
-    </message>
-    <message>
-        <source>whether the VMs fit on %1: it has %2 free, and %3 uses %4</source>
-        <translation>si les VM tiennent sur %1&#xa0;: il lui reste %2, et %3 utilise %4</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %n more</source>
@@ -11013,7 +5458,7 @@
     </message>
     <message>
         <source>The effect on other resources is not predicted</source>
-        <translation>L’effet sur les autres ressources n’est pas prévu</translation>
+        <translation>L’effet sur les autres ressources n’est pas évalué</translation>
     </message>
     <message>
         <source>No running guest is affected</source>
@@ -11030,10 +5475,6 @@
     <message>
         <source>Pacemaker rejects this change as invalid for the CIB&apos;s schema. Check it with crm_verify, or update it with cibadmin --upgrade.</source>
         <translation>Pacemaker rejette cette modification, non conforme au schéma de la CIB. Vérifiez la CIB avec crm_verify, ou mettez-la à niveau avec cibadmin --upgrade.</translation>
-    </message>
-    <message>
-        <source>%1 is in standby, also after a restart: no resource starts there until somebody ends it</source>
-        <translation>%1 est en standby, même après un redémarrage&#xa0;: aucune ressource n’y démarre tant que le standby n’est pas levé</translation>
     </message>
     <message>
         <source>Pacemaker changes its decision for %1 at its next recheck. The plan shows the worse of the two outcomes.</source>
@@ -11102,6 +5543,5565 @@
     <message>
         <source>Events:</source>
         <translation>Événements&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Guest %1 running on both nodes</source>
+        <translation>VM %1 active sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>it is not responding</source>
+        <translation>elle ne répond plus</translation>
+    </message>
+    <message>
+        <source>Guest %1 is not running</source>
+        <translation>VM %1 à l’arrêt</translation>
+    </message>
+    <message>
+        <source>its node %1 is unreachable</source>
+        <translation>son nœud %1 est injoignable</translation>
+    </message>
+    <message>
+        <source>Guest %1: state unknown</source>
+        <translation>VM %1 : état inconnu</translation>
+    </message>
+    <message>
+        <source>it will not be recovered if its node fails</source>
+        <translation>elle ne sera pas relancée si son nœud tombe</translation>
+    </message>
+    <message>
+        <source>No guests expected to run</source>
+        <translation>Aucune VM censée être en marche</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n guest(s) running</source>
+        <translation>
+            <numerusform>%1 VM sur %n en marche</numerusform>
+            <numerusform>%1 VM sur %n en marche</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>each running on a single node</source>
+        <translation>chacune sur un seul nœud</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Inconnu</translation>
+    </message>
+    <message>
+        <source>no node is reachable</source>
+        <translation>aucun nœud n’est joignable</translation>
+    </message>
+    <message>
+        <source>no node reports its running guests</source>
+        <translation>aucun nœud n’indique ses VM en marche</translation>
+    </message>
+    <message>
+        <source>the resync is stalled</source>
+        <translation>la resynchronisation est bloquée</translation>
+    </message>
+    <message>
+        <source>no replicated resource found</source>
+        <translation>aucune ressource répliquée détectée</translation>
+    </message>
+    <message>
+        <source>Both copies are in sync</source>
+        <translation>Les deux copies sont synchronisées</translation>
+    </message>
+    <message>
+        <source>no valid copy: both sides are Inconsistent</source>
+        <translation>aucune copie valide : les deux côtés sont Inconsistent</translation>
+    </message>
+    <message>
+        <source>the copy on %1 is %2</source>
+        <translation>la copie de %1 est %2</translation>
+    </message>
+    <message>
+        <source>connected, but %1 out of sync</source>
+        <translation>connecté, mais %1 désynchronisés</translation>
+    </message>
+    <message>
+        <source>in sync</source>
+        <translation>synchronisé</translation>
+    </message>
+    <message>
+        <source>%1 reports %2, %3 is unreachable</source>
+        <translation>%1 indique %2, %3 est injoignable</translation>
+    </message>
+    <message>
+        <source>conflicting states: %1 on %2, %3 on %4</source>
+        <translation>états contradictoires : %1 sur %2, %3 sur %4</translation>
+    </message>
+    <message>
+        <source>no node with this resource is reachable</source>
+        <translation>aucun nœud portant cette ressource n’est joignable</translation>
+    </message>
+    <message>
+        <source>%1 is reachable</source>
+        <translation>%1 est joignable</translation>
+    </message>
+    <message>
+        <source>%1 unreachable since %2</source>
+        <translation>%1 injoignable depuis %2</translation>
+    </message>
+    <message>
+        <source>%1: BMC reports power on</source>
+        <translation>%1 : allumé selon sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>%1: BMC reports power off</source>
+        <translation>%1 : éteint selon sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>%1: BMC reports a power cycle</source>
+        <translation>%1 : extinction puis rallumage en cours selon sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>%1: BMC reports no power state</source>
+        <translation>%1 : sa carte IPMI n’indique pas l’état de l’alimentation</translation>
+    </message>
+    <message>
+        <source>the BMC of %1 stopped responding</source>
+        <translation>la carte IPMI de %1 ne répond plus</translation>
+    </message>
+    <message>
+        <source>%1 lost the quorum disk vote</source>
+        <translation>%1 a perdu le vote du disque de quorum</translation>
+    </message>
+    <message>
+        <source>%1 has the quorum disk vote</source>
+        <translation>%1 dispose du vote du disque de quorum</translation>
+    </message>
+    <message>
+        <source>guest %1 is now running on %2</source>
+        <translation>la VM %1 tourne maintenant sur %2</translation>
+    </message>
+    <message>
+        <source>guest %1 is running on %2</source>
+        <translation>la VM %1 tourne sur %2</translation>
+    </message>
+    <message>
+        <source>guest %1 is not running on any node</source>
+        <translation>la VM %1 ne tourne sur aucun nœud</translation>
+    </message>
+    <message>
+        <source>the state of guest %1 is unknown</source>
+        <translation>l’état de la VM %1 est inconnu</translation>
+    </message>
+    <message>
+        <source>the clustat header</source>
+        <translation>l’en-tête de clustat</translation>
+    </message>
+    <message>
+        <source>the uptime in seconds</source>
+        <translation>l’uptime en secondes</translation>
+    </message>
+    <message>
+        <source>a minor number higher than the previous one</source>
+        <translation>un numéro mineur supérieur au précédent</translation>
+    </message>
+    <message>
+        <source>a space</source>
+        <translation>une espace</translation>
+    </message>
+    <message>
+        <source>a guest ID</source>
+        <translation>un ID de VM</translation>
+    </message>
+    <message>
+        <source>migration progress figures</source>
+        <translation>les valeurs de progression d’une migration</translation>
+    </message>
+    <message>
+        <source>unexpected end of file</source>
+        <translation>fin de fichier inattendue</translation>
+    </message>
+    <message>
+        <source>unexpected end of file: “&lt;%1&gt;” in line %2 is not closed</source>
+        <translation>fin de fichier inattendue : « &lt;%1&gt; », ligne %2, n’est pas fermé</translation>
+    </message>
+    <message>
+        <source>this is not XML</source>
+        <translation>ce n’est pas du XML</translation>
+    </message>
+    <message>
+        <source>unexpected “&lt;/%1&gt;”: the tag in line %2 already ends with “/&gt;”</source>
+        <translation>« &lt;/%1&gt; » inattendu : la balise de la ligne %2 se termine déjà par « /&gt; »</translation>
+    </message>
+    <message>
+        <source>found “&lt;/%1&gt;”, expected “&lt;/%2&gt;” (opened in line %3)</source>
+        <translation>« &lt;/%1&gt; » trouvé à la place de « &lt;/%2&gt; » (ouvert ligne %3)</translation>
+    </message>
+    <message>
+        <source>duplicate attribute “%1”</source>
+        <translation>attribut « %1 » en double</translation>
+    </message>
+    <message>
+        <source>entity declarations are not allowed</source>
+        <translation>les déclarations d’entités ne sont pas autorisées</translation>
+    </message>
+    <message>
+        <source>the root element of cluster.conf must be “&lt;cluster&gt;”</source>
+        <translation>l’élément racine de cluster.conf doit être « &lt;cluster&gt; »</translation>
+    </message>
+    <message>
+        <source>The command timed out on %1</source>
+        <translation>La commande a dépassé le délai sur %1</translation>
+    </message>
+    <message>
+        <source>Cannot read cluster.conf on %1</source>
+        <translation>Impossible de lire cluster.conf sur %1</translation>
+    </message>
+    <message>
+        <source>cman is not responding on %1</source>
+        <translation>cman ne répond pas sur %1</translation>
+    </message>
+    <message>
+        <source>drbdadm cannot list the resources on %1</source>
+        <translation>drbdadm ne peut pas lister les ressources sur %1</translation>
+    </message>
+    <message>
+        <source>open-iscsi is not responding on %1</source>
+        <translation>open-iscsi ne répond pas sur %1</translation>
+    </message>
+    <message>
+        <source>tgtd is not responding on %1</source>
+        <translation>tgtd ne répond pas sur %1</translation>
+    </message>
+    <message>
+        <source>clustat cannot query cman on %1</source>
+        <translation>clustat ne peut pas interroger cman sur %1</translation>
+    </message>
+    <message>
+        <source>No power state was requested.</source>
+        <translation>Aucun état d’alimentation n’a été demandé.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 does not accept cipher suite 3, the only one Binôme supports. Connect through a node instead.</source>
+        <translation>La carte IPMI %1 n’accepte pas la suite de chiffrement 3, la seule prise en charge par Binôme. Passez par un nœud.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 only supports IPMI 1.5, which Binôme does not use. Connect through a node instead.</source>
+        <translation>La carte IPMI %1 ne prend en charge qu’IPMI 1.5, que Binôme n’utilise pas. Passez par un nœud.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 has reached its session limit.</source>
+        <translation>La carte IPMI %1 a atteint son nombre maximal de sessions.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 returned an error.</source>
+        <translation>La carte IPMI %1 a renvoyé une erreur.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 does not recognize this user.</source>
+        <translation>La carte IPMI %1 ne reconnaît pas cet utilisateur.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 sent an invalid IPMI 2.0 response.</source>
+        <translation>La carte IPMI %1 a envoyé une réponse non conforme à IPMI 2.0.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 cannot run this command in the machine's current state.</source>
+        <translation>La carte IPMI %1 ne peut pas exécuter cette commande dans l’état actuel de la machine.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 is not responding.</source>
+        <translation>La carte IPMI %1 ne répond pas.</translation>
+    </message>
+    <message>
+        <source>The address of the BMC %1 cannot be resolved.</source>
+        <translation>Impossible de résoudre l’adresse de la carte IPMI %1.</translation>
+    </message>
+    <message>
+        <source>The user has insufficient privileges on the BMC %1. Power control requires OPERATOR, and reading the power state requires USER.</source>
+        <translation>Privilèges insuffisants sur la carte IPMI %1. Il faut OPERATOR pour commander l’alimentation et USER pour lire son état.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 did not respond to the power command. The command may or may not have been executed.</source>
+        <translation>La carte IPMI %1 n’a pas répondu à la commande d’alimentation. Celle-ci a peut-être été exécutée.</translation>
+    </message>
+    <message>
+        <source>Cancelled. No power command was sent to the BMC %1.</source>
+        <translation>Opération annulée. Aucune commande d’alimentation n’a été envoyée à la carte IPMI %1.</translation>
+    </message>
+    <message>
+        <source>Cancelled after the power command was sent to the BMC %1. The command may or may not have been executed.</source>
+        <translation>Opération annulée après l’envoi de la commande d’alimentation à la carte IPMI %1. La commande a peut-être été exécutée.</translation>
+    </message>
+    <message>
+        <source>The credentials for the BMC %1 are too long: IPMI allows 16 bytes for the user name and 20 for the password.</source>
+        <translation>Les identifiants de la carte IPMI %1 sont trop longs : IPMI autorise 16 octets pour l’utilisateur et 20 pour le mot de passe.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 sent an incomplete response.</source>
+        <translation>La carte IPMI %1 a envoyé une réponse incomplète.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid login.</source>
+        <translation>« %1 » n’est pas un identifiant valide.</translation>
+    </message>
+    <message>
+        <source>“%1” duplicates the name of another machine.</source>
+        <translation>« %1 » reprend le nom d’une autre machine.</translation>
+    </message>
+    <message>
+        <source>“%1” creates a loop of jump hosts.</source>
+        <translation>« %1 » crée une boucle d’hôtes de rebond.</translation>
+    </message>
+    <message>
+        <source>“%1” is longer than 64 characters, or starts or ends with a space.</source>
+        <translation>« %1 » dépasse 64 caractères, ou commence ou finit par une espace.</translation>
+    </message>
+    <message>
+        <source>“%1” must be a single-line string.</source>
+        <translation>« %1 » doit être une chaîne d’une seule ligne.</translation>
+    </message>
+    <message>
+        <source>“%1” must be an integer in the allowed range.</source>
+        <translation>« %1 » doit être un entier dans la plage autorisée.</translation>
+    </message>
+    <message>
+        <source>“%1” has a value that this release does not support.</source>
+        <translation>« %1 » a une valeur non prise en charge par cette version.</translation>
+    </message>
+    <message>
+        <source>No keychain is available on this system. Passwords are requested each time.</source>
+        <translation>Aucun trousseau n’est disponible sur ce système. Les mots de passe sont demandés à chaque fois.</translation>
+    </message>
+    <message>
+        <source>Access to the keychain was denied.</source>
+        <translation>L’accès au trousseau a été refusé.</translation>
+    </message>
+    <message>
+        <source>The keychain returned an error.</source>
+        <translation>Le trousseau a renvoyé une erreur.</translation>
+    </message>
+    <message>
+        <source>The keychain is not responding.</source>
+        <translation>Le trousseau ne répond pas.</translation>
+    </message>
+    <message>
+        <source>read a tool's output and print JSON</source>
+        <translation>convertir la sortie d’un outil en JSON</translation>
+    </message>
+    <message>
+        <source>Command-line interface of the console for two-node clusters.</source>
+        <translation>Interface en ligne de commande de la console pour clusters à deux nœuds.</translation>
+    </message>
+    <message>
+        <source>Run binomectl COMMAND --help for details.</source>
+        <translation>Lancez binomectl COMMAND --help pour plus de détails.</translation>
+    </message>
+    <message>
+        <source>missing COMMAND</source>
+        <translation>argument COMMAND manquant</translation>
+    </message>
+    <message>
+        <source>found: %1</source>
+        <translation>trouvé : %1</translation>
+    </message>
+    <message>
+        <source>missing FORMAT</source>
+        <translation>argument FORMAT manquant</translation>
+    </message>
+    <message>
+        <source>expected one FILE, got %1</source>
+        <translation>un seul FILE attendu, reçu : %1</translation>
+    </message>
+    <message>
+        <source>the roles after %1 or %2</source>
+        <translation>les rôles après %1 ou %2</translation>
+    </message>
+    <message>
+        <source>the disk states after %1 or %2</source>
+        <translation>les états des disques après %1 ou %2</translation>
+    </message>
+    <message>
+        <source>No response within %1</source>
+        <translation>Pas de réponse en %1</translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation>Pas de réponse</translation>
+    </message>
+    <message>
+        <source>Invalid response from the machine; retrying</source>
+        <translation>Réponse invalide de la machine ; nouvelle tentative</translation>
+    </message>
+    <message>
+        <source>Cannot query the machine: %1</source>
+        <translation>Impossible d’interroger la machine : %1</translation>
+    </message>
+    <message>
+        <source>The output of the discovery probe is truncated</source>
+        <translation>La sortie de la sonde de détection est tronquée</translation>
+    </message>
+    <message>
+        <source>Probes are disabled because the machine has no `timeout` command to stop them</source>
+        <translation>Les sondes sont désactivées, car la machine n’a pas de commande `timeout` pour les interrompre</translation>
+    </message>
+    <message>
+        <source>The machine sent an unexpected response</source>
+        <translation>La machine a envoyé une réponse inattendue</translation>
+    </message>
+    <message>
+        <source>This file is not a recording</source>
+        <translation>Ce fichier n’est pas un enregistrement</translation>
+    </message>
+    <message>
+        <source>This recording was made by a newer release</source>
+        <translation>Cet enregistrement provient d’une version plus récente</translation>
+    </message>
+    <message>
+        <source>poll a cluster once and show its status</source>
+        <translation>interroger un cluster et afficher son état</translation>
+    </message>
+    <message>
+        <source>CLUSTER is the name of a saved cluster or the path of its profile. --watch keeps running and prints one JSON line per change. Exit status: 0 if healthy, 1 otherwise.</source>
+        <translation>CLUSTER est le nom d’un cluster enregistré ou le chemin de son profil. --watch surveille en continu et écrit une ligne JSON par changement. Code de sortie : 0 si le cluster est sain, 1 sinon.</translation>
+    </message>
+    <message>
+        <source>expected one CLUSTER, got %1</source>
+        <translation>un seul CLUSTER attendu, reçu : %1</translation>
+    </message>
+    <message>
+        <source>missing CLUSTER</source>
+        <translation>argument CLUSTER manquant</translation>
+    </message>
+    <message>
+        <source>%1: unknown host key %2; connect once in the graphical interface to verify it</source>
+        <translation>%1 : clé d’hôte %2 inconnue ; connectez-vous une fois dans l’interface graphique pour la vérifier</translation>
+    </message>
+    <message>
+        <source>%1: a password is required; use a key or an agent, or save the password in the graphical interface</source>
+        <translation>%1 : un mot de passe est requis ; utilisez une clé ou un agent, ou enregistrez le mot de passe dans l’interface graphique</translation>
+    </message>
+    <message>
+        <source>no cluster named %1</source>
+        <translation>aucun cluster nommé %1</translation>
+    </message>
+    <message>
+        <source>no response since %1</source>
+        <translation>sans réponse depuis %1</translation>
+    </message>
+    <message>
+        <source>waiting for user input</source>
+        <translation>en attente d’une saisie</translation>
+    </message>
+    <message>
+        <source>A quorum disk is configured, but no iSCSI session identifies its server.</source>
+        <translation>Un disque de quorum est configuré, mais aucune session iSCSI ne permet d’identifier son serveur.</translation>
+    </message>
+    <message>
+        <source>cluster.conf lists no fence device with an address.</source>
+        <translation>cluster.conf n’indique aucun équipement de fencing avec une adresse.</translation>
+    </message>
+    <message>
+        <source>Line %1 of the known hosts file is invalid</source>
+        <translation>La ligne %1 du fichier des hôtes connus n’est pas valide</translation>
+    </message>
+    <message>
+        <source>The SSH server refused to run the command</source>
+        <translation>Le serveur SSH a refusé de lancer la commande</translation>
+    </message>
+    <message>
+        <source>%1 is reachable, but nothing is listening on port %2 (connection refused)</source>
+        <translation>%1 est joignable, mais aucun service n’écoute sur le port %2 (connexion refusée)</translation>
+    </message>
+    <message>
+        <source>No route to %1</source>
+        <translation>Aucune route vers %1</translation>
+    </message>
+    <message>
+        <source>No response from %1, port %2</source>
+        <translation>Pas de réponse de %1, port %2</translation>
+    </message>
+    <message>
+        <source>The SSH library rejected the connection settings</source>
+        <translation>La bibliothèque SSH a refusé les paramètres de connexion</translation>
+    </message>
+    <message>
+        <source>The service on %1, port %2 is not an SSH server</source>
+        <translation>Le service sur %1, port %2, n’est pas un serveur SSH</translation>
+    </message>
+    <message>
+        <source>The SSH server on %1, port %2 is not responding</source>
+        <translation>Le serveur SSH sur %1, port %2, ne répond pas</translation>
+    </message>
+    <message>
+        <source>%1, port %2 closed the connection before sending the SSH banner</source>
+        <translation>%1, port %2, a fermé la connexion avant d’envoyer la bannière SSH</translation>
+    </message>
+    <message>
+        <source>%1 offers only old algorithms. To connect anyway, allow old algorithms for this machine</source>
+        <translation>%1 ne propose que d’anciens algorithmes. Pour vous connecter malgré tout, autorisez les anciens algorithmes pour cette machine</translation>
+    </message>
+    <message>
+        <source>%1 and Binôme have no algorithm in common</source>
+        <translation>%1 et Binôme n’ont aucun algorithme en commun</translation>
+    </message>
+    <message>
+        <source>The server's host key cannot be read</source>
+        <translation>Impossible de lire la clé d’hôte du serveur</translation>
+    </message>
+    <message>
+        <source>The login to %1 was cancelled</source>
+        <translation>La connexion à %1 a été annulée</translation>
+    </message>
+    <message>
+        <source>The jump host %1 cannot connect to %2, port %3</source>
+        <translation>L’hôte de rebond %1 ne peut pas se connecter à %2, port %3</translation>
+    </message>
+    <message>
+        <source>The command timed out after %1</source>
+        <translation>La commande a dépassé le délai de %1</translation>
+    </message>
+    <message>
+        <source>%1 has not responded for %2</source>
+        <translation>%1 ne répond plus depuis %2</translation>
+    </message>
+    <message>
+        <source>The command output exceeded %1</source>
+        <translation>La sortie de la commande a dépassé %1</translation>
+    </message>
+    <message>
+        <source>a line from a guest configuration, prefixed with its file name</source>
+        <translation>une ligne d’une configuration de VM, précédée du nom du fichier</translation>
+    </message>
+    <message>
+        <source>Cannot read the guest configuration files on %1</source>
+        <translation>Impossible de lire les fichiers de configuration des VM sur %1</translation>
+    </message>
+    <message>
+        <source>%1 detected unrelated data: one side needs a full sync, and discarding its changes is not enough</source>
+        <translation>%1 a détecté des données sans origine commune : un côté doit être entièrement resynchronisé, abandonner ses écritures ne suffit pas</translation>
+    </message>
+    <message>
+        <source>%1 rejected the peer's shared secret; compare the configuration on both nodes</source>
+        <translation>%1 a rejeté le secret partagé du pair ; comparez la configuration des deux nœuds</translation>
+    </message>
+    <message>
+        <source>split brain: both copies have changed since their last common data generation</source>
+        <translation>split-brain : les deux copies ont changé depuis leur dernière génération commune</translation>
+    </message>
+    <message>
+        <source>the copies have no data generation in common</source>
+        <translation>les copies n’ont aucune génération de données en commun</translation>
+    </message>
+    <message>
+        <source>StandAlone, cause unknown: split brain, manual disconnect, wrong secret or unrelated data</source>
+        <translation>StandAlone, cause inconnue : split-brain, déconnexion manuelle, secret incorrect ou données sans origine commune</translation>
+    </message>
+    <message>
+        <source>the peer is unreachable over the replication link</source>
+        <translation>le pair est injoignable par le lien de réplication</translation>
+    </message>
+    <message>
+        <source>%1 allows dual-primary without DRBD fencing, so both nodes keep writing if the replication link fails. Use fencing resource-and-stonith with a tested fence-peer handler</source>
+        <translation>%1 autorise le double primaire sans fencing DRBD : les deux nœuds continuent d’écrire si le lien de réplication tombe. Utilisez fencing resource-and-stonith avec un handler fence-peer testé</translation>
+    </message>
+    <message>
+        <source>%1 allows dual-primary with protocol %2. Only protocol C keeps both copies identical</source>
+        <translation>%1 autorise le double primaire avec le protocole %2. Seul le protocole C garde les deux copies identiques</translation>
+    </message>
+    <message>
+        <source>%1 resolves a dual-primary split brain automatically (after-sb-2pri %2). Writes are discarded without confirmation</source>
+        <translation>%1 résout automatiquement un split-brain en double primaire (after-sb-2pri %2). Des écritures sont abandonnées sans confirmation</translation>
+    </message>
+    <message>
+        <source>A node that boots alone waits indefinitely for the peer of %1. Keep an out-of-band console available, such as Serial over LAN</source>
+        <translation>Un nœud qui démarre seul attend indéfiniment le pair de %1. Prévoyez une console hors bande, par exemple Serial over LAN</translation>
+    </message>
+    <message>
+        <source>%1 is the only resource and guests run on both nodes, so any split-brain recovery loses writes. Use one resource per node</source>
+        <translation>%1 est la seule ressource et des VM tournent sur les deux nœuds : toute réparation d’un split-brain perd des écritures. Utilisez une ressource par nœud</translation>
+    </message>
+    <message>
+        <source>protocol A: a write completes once it is sent; the latest writes can be lost if a node fails</source>
+        <translation>protocole A : une écriture est validée dès son envoi ; les dernières peuvent être perdues si un nœud tombe</translation>
+    </message>
+    <message>
+        <source>protocol B: a write completes once it reaches the peer's memory</source>
+        <translation>protocole B : une écriture est validée une fois reçue en mémoire par le pair</translation>
+    </message>
+    <message>
+        <source>protocol C: a write completes once it is on both disks</source>
+        <translation>protocole C : une écriture est validée une fois sur les deux disques</translation>
+    </message>
+    <message>
+        <source>split brain, no Primary: the nodes stay disconnected</source>
+        <translation>split-brain, aucun Primary : les nœuds restent déconnectés</translation>
+    </message>
+    <message>
+        <source>split brain, no Primary: a node without changes syncs from the other; if both have changes, they stay disconnected</source>
+        <translation>split-brain, aucun Primary : un nœud sans écritures se synchronise sur l’autre ; si les deux ont écrit, ils restent déconnectés</translation>
+    </message>
+    <message>
+        <source>split brain, no Primary: the node with fewer changes discards them automatically</source>
+        <translation>split-brain, aucun Primary : le nœud qui a le moins écrit abandonne automatiquement ses écritures</translation>
+    </message>
+    <message>
+        <source>split brain, no Primary: the node that became Primary last discards its changes automatically</source>
+        <translation>split-brain, aucun Primary : le dernier nœud passé Primary abandonne automatiquement ses écritures</translation>
+    </message>
+    <message>
+        <source>split brain, no Primary: the node that became Primary first discards its changes automatically</source>
+        <translation>split-brain, aucun Primary : le premier nœud passé Primary abandonne automatiquement ses écritures</translation>
+    </message>
+    <message>
+        <source>split brain, one Primary: the nodes stay disconnected</source>
+        <translation>split-brain, un Primary : les nœuds restent déconnectés</translation>
+    </message>
+    <message>
+        <source>split brain, one Primary: the Secondary discards its changes if the after-sb-0pri policy also selects it</source>
+        <translation>split-brain, un Primary : le Secondary abandonne ses écritures si la politique after-sb-0pri le désigne aussi</translation>
+    </message>
+    <message>
+        <source>split brain, one Primary: the Secondary discards its changes automatically</source>
+        <translation>split-brain, un Primary : le Secondary abandonne automatiquement ses écritures</translation>
+    </message>
+    <message>
+        <source>split brain, one Primary: the losing node runs a handler, which usually reboots it</source>
+        <translation>split-brain, un Primary : le nœud perdant exécute un handler, qui en général le redémarre</translation>
+    </message>
+    <message>
+        <source>split brain, two Primaries: the nodes stay disconnected</source>
+        <translation>split-brain, double primaire : les nœuds restent déconnectés</translation>
+    </message>
+    <message>
+        <source>split brain, two Primaries: the losing node runs a handler, which usually reboots it</source>
+        <translation>split-brain, double primaire : le nœud perdant exécute un handler, qui en général le redémarre</translation>
+    </message>
+    <message>
+        <source>no fencing: both nodes keep writing after a link failure</source>
+        <translation>pas de fencing : les deux nœuds continuent d’écrire après une panne du lien</translation>
+    </message>
+    <message>
+        <source>fencing: the handler marks the peer's copy Outdated while writes continue</source>
+        <translation>fencing : le handler marque la copie du pair Outdated, sans suspendre les écritures</translation>
+    </message>
+    <message>
+        <source>on I/O error: the disk is detached and the node uses the peer's copy</source>
+        <translation>en cas d’erreur d’E/S : le disque est détaché et le nœud utilise la copie du pair</translation>
+    </message>
+    <message>
+        <source>on I/O error: the error is passed on to the guest</source>
+        <translation>en cas d’erreur d’E/S : l’erreur est transmise à la VM</translation>
+    </message>
+    <message>
+        <source>on I/O error: the local-io-error handler is called</source>
+        <translation>en cas d’erreur d’E/S : le handler local-io-error est appelé</translation>
+    </message>
+    <message>
+        <source>at boot the node waits indefinitely for its peer</source>
+        <translation>au démarrage, le nœud attend son pair indéfiniment</translation>
+    </message>
+    <message>
+        <source>split brain, no Primary: %1</source>
+        <translation>split-brain, aucun Primary : %1</translation>
+    </message>
+    <message>
+        <source>split brain, one Primary: %1</source>
+        <translation>split-brain, un Primary : %1</translation>
+    </message>
+    <message>
+        <source>split brain, two Primaries: %1</source>
+        <translation>split-brain, double primaire : %1</translation>
+    </message>
+    <message>
+        <source>on I/O error: %1</source>
+        <translation>en cas d’erreur d’E/S : %1</translation>
+    </message>
+    <message>
+        <source>resync rate: %1 per second</source>
+        <translation>débit de resynchronisation : %1 par seconde</translation>
+    </message>
+    <message>
+        <source>dynamic resync rate, planned %1 tenths of a second ahead (0: fixed rate)</source>
+        <translation>débit de resynchronisation dynamique, anticipé de %1 dixièmes de seconde (0 : débit fixe)</translation>
+    </message>
+    <message>
+        <source>resync is throttled to %1 per second while guests write</source>
+        <translation>resynchronisation limitée à %1 par seconde tant que des VM écrivent</translation>
+    </message>
+    <message>
+        <source>maximum resync rate: %1 per second</source>
+        <translation>débit maximal de resynchronisation : %1 par seconde</translation>
+    </message>
+    <message>
+        <source>at boot the node waits %1 s if the cluster was degraded</source>
+        <translation>au démarrage, le nœud attend %1 s si le cluster était dégradé</translation>
+    </message>
+    <message>
+        <source>both nodes can be Primary at the same time</source>
+        <translation>les deux nœuds peuvent être Primary en même temps</translation>
+    </message>
+    <message>
+        <source>only one node can be Primary</source>
+        <translation>un seul nœud peut être Primary</translation>
+    </message>
+    <message>
+        <source>%1 more to sync because of new writes</source>
+        <translation>%1 de plus à synchroniser en raison de nouvelles écritures</translation>
+    </message>
+    <message>
+        <source>%1 later than estimated; the rate is now %2</source>
+        <translation>%1 de retard sur l’estimation ; débit actuel : %2</translation>
+    </message>
+    <message>
+        <source>%1 earlier than estimated; the rate is now %2</source>
+        <translation>%1 d’avance sur l’estimation ; débit actuel : %2</translation>
+    </message>
+    <message>
+        <source>DRBD reports no reason</source>
+        <translation>DRBD n’indique pas de cause</translation>
+    </message>
+    <message>
+        <source>waiting for another resource (resync-after)</source>
+        <translation>en attente d’une autre ressource (resync-after)</translation>
+    </message>
+    <message>
+        <source>I/O is suspended</source>
+        <translation>les E/S sont suspendues</translation>
+    </message>
+    <message>
+        <source>throttled to c-min-rate while guests write</source>
+        <translation>limitée à c-min-rate tant que des VM écrivent</translation>
+    </message>
+    <message>
+        <source>a closing quote on the same line</source>
+        <translation>un guillemet fermant sur la même ligne</translation>
+    </message>
+    <message>
+        <source>a resource that is not already defined</source>
+        <translation>une ressource qui n’est pas déjà définie</translation>
+    </message>
+    <message>
+        <source>Cannot read the DRBD configuration on %1</source>
+        <translation>Impossible de lire la configuration de DRBD sur %1</translation>
+    </message>
+    <message>
+        <source>drbdadm cannot read the generation identifiers on %1</source>
+        <translation>drbdadm ne peut pas lire les identifiants de génération sur %1</translation>
+    </message>
+    <message>
+        <source>Another console is recording the history of this cluster</source>
+        <translation>Une autre console enregistre l’historique de ce cluster</translation>
+    </message>
+    <message>
+        <source>Cannot record the history: %1</source>
+        <translation>Impossible d’enregistrer l’historique : %1</translation>
+    </message>
+    <message>
+        <source>The history was written by a newer release</source>
+        <translation>L’historique provient d’une version plus récente</translation>
+    </message>
+    <message>
+        <source>split brain: %1 rejected the peer because the copies have diverged</source>
+        <translation>split-brain : %1 a rejeté le pair, car les copies ont divergé</translation>
+    </message>
+    <message>
+        <source>no process on the reachable nodes</source>
+        <translation>aucun processus sur les nœuds joignables</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) not running</source>
+        <translation>
+            <numerusform>%n VM à l’arrêt</numerusform>
+            <numerusform>%n VM à l’arrêt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>State of %n guest(s) unknown</source>
+        <translation>
+            <numerusform>État inconnu pour %n VM</numerusform>
+            <numerusform>État inconnu pour %n VM</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not replicating, %1 is unreachable</source>
+        <translation>réplication arrêtée, %1 est injoignable</translation>
+    </message>
+    <message>
+        <source>split brain: %1 only on %2, %3 is unreachable</source>
+        <translation>split-brain : %1 uniquement sur %2, %3 est injoignable</translation>
+    </message>
+    <message>
+        <source>Another action is running on this cluster: %1</source>
+        <translation>Une autre action est en cours sur ce cluster : %1</translation>
+    </message>
+    <message>
+        <source>%1 is not connected. No command was sent</source>
+        <translation>%1 n’est pas connecté. Aucune commande n’a été envoyée</translation>
+    </message>
+    <message>
+        <source>This step timed out</source>
+        <translation>Délai dépassé pour cette étape</translation>
+    </message>
+    <message>
+        <source>The confirmation text does not match “%1”</source>
+        <translation>Le texte de confirmation ne correspond pas à « %1 »</translation>
+    </message>
+    <message>
+        <source>A reason is required</source>
+        <translation>Un motif est obligatoire</translation>
+    </message>
+    <message>
+        <source>The cluster state could not be refreshed. No command was sent</source>
+        <translation>L’état du cluster n’a pas pu être actualisé. Aucune commande n’a été envoyée</translation>
+    </message>
+    <message>
+        <source>The cluster has changed since the plan was shown. No command was sent</source>
+        <translation>Le cluster a changé depuis l’affichage du plan. Aucune commande n’a été envoyée</translation>
+    </message>
+    <message>
+        <source>The plan is blocked. No command was sent</source>
+        <translation>Le plan est bloqué. Aucune commande n’a été envoyée</translation>
+    </message>
+    <message>
+        <source>The machines could not be polled after the action</source>
+        <translation>Les machines n’ont pas pu être interrogées après l’action</translation>
+    </message>
+    <message>
+        <source>config_version cannot exceed %1</source>
+        <translation>config_version ne peut pas dépasser %1</translation>
+    </message>
+    <message>
+        <source>%1 is not in the quorate partition. It receives the new file when it rejoins</source>
+        <translation>%1 n’est pas dans la partition qui a le quorum. Il recevra le nouveau fichier à sa réintégration</translation>
+    </message>
+    <message>
+        <source>No node is known to have quorum, so /etc/pve is read-only. Restore quorum first. If the file itself prevents cman from running, use the rescue procedure</source>
+        <translation>Aucun nœud ayant le quorum n’est détecté : /etc/pve est en lecture seule. Rétablissez d’abord le quorum. Si le fichier lui-même empêche cman de fonctionner, utilisez la procédure de secours</translation>
+    </message>
+    <message>
+        <source>The currently committed cluster.conf is unknown</source>
+        <translation>Le cluster.conf actuellement validé est inconnu</translation>
+    </message>
+    <message>
+        <source>cluster.conf on %1 has been modified by someone else since it was opened</source>
+        <translation>cluster.conf a été modifié par un tiers sur %1 depuis son ouverture</translation>
+    </message>
+    <message>
+        <source>The file exceeds the pmxcfs limit of %1</source>
+        <translation>Le fichier dépasse la limite de pmxcfs (%1)</translation>
+    </message>
+    <message>
+        <source>The file is for cluster %1, but this is cluster %2. A running cluster cannot be renamed</source>
+        <translation>Le fichier concerne le cluster %1, et non %2. Un cluster en service ne peut pas être renommé</translation>
+    </message>
+    <message>
+        <source>Check that the files on %1 are unchanged</source>
+        <translation>Vérifier que les fichiers de %1 n’ont pas changé</translation>
+    </message>
+    <message>
+        <source>%1 on %2 has been modified by someone else since it was opened. Nothing was written</source>
+        <translation>%1 a été modifié par un tiers sur %2 depuis son ouverture. Rien n’a été écrit</translation>
+    </message>
+    <message>
+        <source>%1 on %2 contains someone else's pending change. Nothing was written</source>
+        <translation>%1 sur %2 contient une modification d’un tiers, pas encore activée. Rien n’a été écrit</translation>
+    </message>
+    <message>
+        <source>%1 on %2 does not match the data written</source>
+        <translation>%1 sur %2 ne correspond pas aux données écrites</translation>
+    </message>
+    <message>
+        <source>Write version %1 to cluster.conf.new</source>
+        <translation>Écrire la version %1 dans cluster.conf.new</translation>
+    </message>
+    <message>
+        <source>%1 rejected the file: %2</source>
+        <translation>%1 a rejeté le fichier : %2</translation>
+    </message>
+    <message>
+        <source>Validate the file on %1</source>
+        <translation>Valider le fichier sur %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2 was replaced in the meantime</source>
+        <translation>%1 sur %2 a été remplacé entre-temps</translation>
+    </message>
+    <message>
+        <source>%1 on %2 does not match the new file</source>
+        <translation>%1 sur %2 ne correspond pas au nouveau fichier</translation>
+    </message>
+    <message>
+        <source>%1 is still running version %2. Check its syslog for the cause, then run “cman_tool version -r” on that node</source>
+        <translation>%1 utilise encore la version %2. Cherchez la cause dans son syslog, puis lancez « cman_tool version -r » sur ce nœud</translation>
+    </message>
+    <message>
+        <source>Check that %1 has received and loaded version %2</source>
+        <translation>Vérifier que %1 a reçu et chargé la version %2</translation>
+    </message>
+    <message>
+        <source>pmxcfs did not update %1 on %2. Check the syslog on that node</source>
+        <translation>pmxcfs n’a pas mis à jour %1 sur %2. Consultez le syslog de ce nœud</translation>
+    </message>
+    <message>
+        <source>Not confirmed: the command was sent, but the expected result was not observed.</source>
+        <translation>Non confirmé : la commande a été envoyée, mais le résultat attendu n’a pas été constaté.</translation>
+    </message>
+    <message>
+        <source>Result unknown.</source>
+        <translation>Résultat inconnu.</translation>
+    </message>
+    <message>
+        <source>Reason for this action:</source>
+        <translation>Motif de l’action :</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm:</source>
+        <translation>Tapez %1 pour confirmer :</translation>
+    </message>
+    <message>
+        <source>Type “%1” to confirm:</source>
+        <translation>Tapez « %1 » pour confirmer :</translation>
+    </message>
+    <message>
+        <source>--reason TEXT is required for the audit log</source>
+        <translation>--reason TEXTE est obligatoire pour le journal d’audit</translation>
+    </message>
+    <message>
+        <source>affects: %1</source>
+        <translation>concerne : %1</translation>
+    </message>
+    <message>
+        <source>point of no return</source>
+        <translation>point de non-retour</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER and FILE</source>
+        <translation>arguments attendus : CLUSTER et FILE</translation>
+    </message>
+    <message>
+        <source>missing or unknown conf subcommand</source>
+        <translation>sous-commande de conf manquante ou inconnue</translation>
+    </message>
+    <message>
+        <source>Binôme exited during this action (detected at startup). Check the state of the cluster</source>
+        <translation>Binôme s’est arrêté pendant cette action (détecté au démarrage). Vérifiez l’état du cluster</translation>
+    </message>
+    <message>
+        <source>Not allowed in read-only mode</source>
+        <translation>Action interdite en lecture seule</translation>
+    </message>
+    <message>
+        <source>This action requires the administrator role</source>
+        <translation>Cette action nécessite le rôle administrateur</translation>
+    </message>
+    <message>
+        <source>The action lock could not be set on %1. Another console could run an action at the same time</source>
+        <translation>Le verrou d’action n’a pas pu être posé sur %1. Une autre console pourrait lancer une action en même temps</translation>
+    </message>
+    <message>
+        <source>%1 has been running an action on this cluster since %2 (reported by %3). No command was sent</source>
+        <translation>%1 exécute une action sur ce cluster depuis %2 (d’après %3). Aucune commande n’a été envoyée</translation>
+    </message>
+    <message>
+        <source>Another Binôme instance is running an action on this cluster (process %1 on %2). No command was sent</source>
+        <translation>Une autre instance de Binôme exécute une action sur ce cluster (processus %1 sur %2). Aucune commande n’a été envoyée</translation>
+    </message>
+    <message>
+        <source>Cannot write the audit log: %1</source>
+        <translation>Impossible d’écrire le journal d’audit : %1</translation>
+    </message>
+    <message>
+        <source>The audit log was written by a newer release</source>
+        <translation>Le journal d’audit provient d’une version plus récente</translation>
+    </message>
+    <message>
+        <source>Line %1 of the audit log is missing</source>
+        <translation>La ligne %1 du journal d’audit est manquante</translation>
+    </message>
+    <message>
+        <source>Line %1 of the audit log was modified</source>
+        <translation>La ligne %1 du journal d’audit a été modifiée</translation>
+    </message>
+    <message>
+        <source>the daemons cannot read this file; if it is already active, cman will fail at its next start</source>
+        <translation>les démons ne peuvent pas lire ce fichier ; s’il est déjà actif, le prochain démarrage de cman échouera</translation>
+    </message>
+    <message>
+        <source>fence device “%1” is not defined</source>
+        <translation>l’équipement de fencing « %1 » n’est pas défini</translation>
+    </message>
+    <message>
+        <source>the method always fails</source>
+        <translation>la méthode échoue systématiquement</translation>
+    </message>
+    <message>
+        <source>%1 cannot be fenced: no method uses a defined device</source>
+        <translation>%1 ne peut pas être fencé : aucune méthode n’utilise un équipement défini</translation>
+    </message>
+    <message>
+        <source>if this node fails, fenced retries indefinitely, and no guest fails over until you run fence_ack_manual</source>
+        <translation>si ce nœud tombe, fenced réessaie indéfiniment, et aucune VM ne bascule avant l’exécution de fence_ack_manual</translation>
+    </message>
+    <message>
+        <source>%1 has no fallback fence method: it depends on %2</source>
+        <translation>%1 n’a pas de méthode de fencing de secours : il dépend de %2</translation>
+    </message>
+    <message>
+        <source>if the server loses power, so does its BMC: fencing fails and the guests stay down; add a switched PDU as a second method</source>
+        <translation>si le serveur n’est plus alimenté, sa carte IPMI non plus : le fencing échoue et les VM restent arrêtées ; ajoutez un PDU en seconde méthode</translation>
+    </message>
+    <message>
+        <source>fence_manual does not fence the node</source>
+        <translation>fence_manual n’effectue aucun fencing</translation>
+    </message>
+    <message>
+        <source>it waits for manual confirmation, and was removed in cluster 3</source>
+        <translation>cet agent attend une confirmation manuelle et a été supprimé dans cluster 3</translation>
+    </message>
+    <message>
+        <source>guests can start on the other node while the first is still writing; “onoff” verifies that it is off</source>
+        <translation>les VM peuvent démarrer sur l’autre nœud alors que le premier écrit encore ; « onoff » vérifie qu’il est éteint</translation>
+    </message>
+    <message>
+        <source>protect %1 with a 15 s fence delay</source>
+        <translation>protéger %1 par un délai de fencing de 15 s</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same fence delay, or none</source>
+        <translation>%1 et %2 ont le même délai de fencing, ou n’en ont aucun</translation>
+    </message>
+    <message>
+        <source>if only the cluster network fails, the nodes may power each other off at the same time (fence race)</source>
+        <translation>si seul le réseau du cluster tombe, les nœuds peuvent s’éteindre mutuellement au même instant (duel de fencing)</translation>
+    </message>
+    <message>
+        <source>after a network split, the node running the guests is the one that gets fenced</source>
+        <translation>après une coupure réseau, c’est le nœud qui héberge les VM qui est fencé</translation>
+    </message>
+    <message>
+        <source>a BMC controls a single server, so the wrong node could be powered off</source>
+        <translation>une carte IPMI ne commande qu’un serveur : le mauvais nœud pourrait être éteint</translation>
+    </message>
+    <message>
+        <source>“%1” uses IPMI 1.5: lanplus is not set</source>
+        <translation>« %1 » utilise IPMI 1.5 : lanplus n’est pas activé</translation>
+    </message>
+    <message>
+        <source>the password is sent with little protection, and many BMCs no longer support IPMI 1.5</source>
+        <translation>le mot de passe circule presque sans protection, et beaucoup de cartes ne prennent plus en charge IPMI 1.5</translation>
+    </message>
+    <message>
+        <source>fenced looks up methods by name, so the second would use the devices of the first</source>
+        <translation>fenced cherche les méthodes par leur nom : la seconde utiliserait les équipements de la première</translation>
+    </message>
+    <message>
+        <source>fenced uses only the first %1 methods</source>
+        <translation>fenced n’utilise que les %1 premières méthodes</translation>
+    </message>
+    <message>
+        <source>fenced uses only the first %1 devices of a method</source>
+        <translation>fenced n’utilise que les %1 premiers équipements d’une méthode</translation>
+    </message>
+    <message>
+        <source>this method has an on action without a preceding off</source>
+        <translation>cette méthode contient une action on sans action off préalable</translation>
+    </message>
+    <message>
+        <source>the method reports success while the node keeps running</source>
+        <translation>la méthode réussit alors que le nœud reste en marche</translation>
+    </message>
+    <message>
+        <source>the two power supplies are cycled one after the other</source>
+        <translation>les deux alimentations sont éteintes et rallumées l’une après l’autre</translation>
+    </message>
+    <message>
+        <source>the server never loses power: turn all outlets off, then all on, in a single method</source>
+        <translation>le serveur reste toujours alimenté : coupez toutes les prises, puis rallumez-les toutes, dans une même méthode</translation>
+    </message>
+    <message>
+        <source>this method only powers on</source>
+        <translation>cette méthode se limite à une mise sous tension</translation>
+    </message>
+    <message>
+        <source>“%1” has no effect here: the fence device overrides it</source>
+        <translation>« %1 » est sans effet ici : la valeur de l’équipement de fencing l’emporte</translation>
+    </message>
+    <message>
+        <source>the agent receives both values and uses the last one, from &lt;fencedevice&gt;</source>
+        <translation>l’agent reçoit les deux valeurs et utilise la dernière, celle de &lt;fencedevice&gt;</translation>
+    </message>
+    <message>
+        <source>clean_start skips fencing of nodes that are missing at startup</source>
+        <translation>clean_start désactive le fencing des nœuds absents au démarrage</translation>
+    </message>
+    <message>
+        <source>a missing node may still be running its guests, so two instances would write to the same disks</source>
+        <translation>un nœud absent exécute peut-être encore ses VM : deux instances écriraient sur les mêmes disques</translation>
+    </message>
+    <message>
+        <source>post_fail_delay adds %1 s to every failover</source>
+        <translation>post_fail_delay allonge chaque bascule de %1 s</translation>
+    </message>
+    <message>
+        <source>at startup, a node waits %1 s for its peer before fencing it</source>
+        <translation>au démarrage, un nœud attend l’autre %1 s avant de le fencer</translation>
+    </message>
+    <message>
+        <source>the second node was observed to join %1 s after the first</source>
+        <translation>le second nœud a rejoint le cluster %1 s après le premier</translation>
+    </message>
+    <message>
+        <source>boot times often differ by more than that, so the first node up fences the other</source>
+        <translation>l’écart entre les démarrages est souvent plus grand : le premier nœud prêt fence alors l’autre</translation>
+    </message>
+    <message>
+        <source>the file size is %1, above the safe pmxcfs limit of %2</source>
+        <translation>le fichier fait %1, au-delà de la limite garantie par pmxcfs (%2)</translation>
+    </message>
+    <message>
+        <source>/etc/pve may truncate or reject it</source>
+        <translation>/etc/pve peut le tronquer ou le refuser</translation>
+    </message>
+    <message>
+        <source>the file is encoded in ISO 8859-1</source>
+        <translation>le fichier est encodé en ISO 8859-1</translation>
+    </message>
+    <message>
+        <source>Proxmox VE reads it and writes it back as UTF-8</source>
+        <translation>Proxmox VE le lit et le réécrit comme de l’UTF-8</translation>
+    </message>
+    <message>
+        <source>some programs that read cluster.conf may not support it</source>
+        <translation>certains programmes qui lisent cluster.conf peuvent ne pas la prendre en charge</translation>
+    </message>
+    <message>
+        <source>the file has Windows line endings (CR LF)</source>
+        <translation>le fichier a des fins de ligne Windows (CR LF)</translation>
+    </message>
+    <message>
+        <source>they are preserved; XML parsers accept them</source>
+        <translation>elles sont conservées ; les analyseurs XML les acceptent</translation>
+    </message>
+    <message>
+        <source>the file declares a document type</source>
+        <translation>le fichier déclare un type de document</translation>
+    </message>
+    <message>
+        <source>cluster.conf does not need one; Binôme never fetches it, but another program might</source>
+        <translation>cluster.conf n’en a pas besoin ; Binôme ne le télécharge jamais, mais un autre programme pourrait le faire</translation>
+    </message>
+    <message>
+        <source>comments are lost when the Proxmox VE web interface modifies this file</source>
+        <translation>les commentaires sont perdus dès que l’interface web de Proxmox VE modifie ce fichier</translation>
+    </message>
+    <message>
+        <source>the value of “%1” contains “&amp;” or “&lt;”</source>
+        <translation>la valeur de « %1 » contient « &amp; » ou « &lt; »</translation>
+    </message>
+    <message>
+        <source>the Proxmox VE web interface writes it back unescaped, which corrupts the file</source>
+        <translation>l’interface web de Proxmox VE la réécrit sans échappement, ce qui corrompt le fichier</translation>
+    </message>
+    <message>
+        <source>the Proxmox VE web interface removes the attribute “%1”</source>
+        <translation>l’interface web de Proxmox VE supprime l’attribut « %1 »</translation>
+    </message>
+    <message>
+        <source>“%1” is stored in plain text</source>
+        <translation>« %1 » est stocké en clair</translation>
+    </message>
+    <message>
+        <source>it is masked in diffs and exports; use passwd_script to keep it out of the file</source>
+        <translation>il est masqué dans les comparaisons et les exports ; utilisez passwd_script pour le retirer du fichier</translation>
+    </message>
+    <message>
+        <source>transport is not allowed in &lt;totem&gt;</source>
+        <translation>transport n’est pas autorisé dans &lt;totem&gt;</translation>
+    </message>
+    <message>
+        <source>cman will not start; this attribute belongs in &lt;cman&gt;</source>
+        <translation>cman ne démarrera pas ; cet attribut doit figurer dans &lt;cman&gt;</translation>
+    </message>
+    <message>
+        <source>corosync supports at most two rings</source>
+        <translation>corosync gère deux anneaux au plus</translation>
+    </message>
+    <message>
+        <source>cman does not start with this setting</source>
+        <translation>cman ne démarre pas avec ce paramètre</translation>
+    </message>
+    <message>
+        <source>broadcast cannot be used with the transport %1</source>
+        <translation>broadcast est incompatible avec le transport %1</translation>
+    </message>
+    <message>
+        <source>ttl must be from 0 to 255, not %1</source>
+        <translation>ttl doit être compris entre 0 et 255, et non valoir %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2 carries the cluster network in mode %3</source>
+        <translation>%1 sur %2 porte le réseau du cluster en mode %3</translation>
+    </message>
+    <message>
+        <source>a NIC that drops packets while its link is up can cause inconsistent membership; active-backup avoids this</source>
+        <translation>une carte réseau qui perd des paquets sans perdre le lien peut rendre la liste des membres incohérente ; active-backup évite ce problème</translation>
+    </message>
+    <message>
+        <source>duplicate node name %1 (also in line %2)</source>
+        <translation>nom de nœud %1 en double (voir ligne %2)</translation>
+    </message>
+    <message>
+        <source>a daemon may use either entry</source>
+        <translation>un démon peut utiliser l’une ou l’autre entrée</translation>
+    </message>
+    <message>
+        <source>%1 refers to the local machine on every node</source>
+        <translation>%1 désigne la machine locale sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>cman does not start if the node name resolves to a loopback address</source>
+        <translation>cman ne démarre pas si le nom du nœud correspond à une adresse de bouclage</translation>
+    </message>
+    <message>
+        <source>the second node to join is rejected</source>
+        <translation>le second nœud à rejoindre le cluster est refusé</translation>
+    </message>
+    <message numerus="yes">
+        <source>node IDs are not consecutive: the highest is %1 for %n node(s)</source>
+        <translation>
+            <numerusform>les ID de nœud ne sont pas consécutifs : le plus grand est %1 pour %n nœud</numerusform>
+            <numerusform>les ID de nœud ne sont pas consécutifs : le plus grand est %1 pour %n nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>this is allowed</source>
+        <translation>cette configuration est autorisée</translation>
+    </message>
+    <message>
+        <source>nodeid %1 exceeds the quorum disk limit of %2</source>
+        <translation>le nodeid %1 dépasse la limite du disque de quorum (%2)</translation>
+    </message>
+    <message>
+        <source>the cluster has no nodes</source>
+        <translation>le cluster n’a aucun nœud</translation>
+    </message>
+    <message>
+        <source>cman cannot start on any machine, because none is listed</source>
+        <translation>cman ne peut démarrer sur aucune machine, car aucune n’est déclarée</translation>
+    </message>
+    <message>
+        <source>both label and device are set; only label is used</source>
+        <translation>label et device sont tous deux définis ; seul label est utilisé</translation>
+    </message>
+    <message>
+        <source>%1 may refer to another disk after a reboot; use a label instead</source>
+        <translation>%1 peut désigner un autre disque après un redémarrage ; utilisez plutôt un label</translation>
+    </message>
+    <message>
+        <source>the quorum disk is on %1, a replicated device</source>
+        <translation>le disque de quorum est sur %1, un périphérique répliqué</translation>
+    </message>
+    <message>
+        <source>after a network split, each node uses its own copy, so both have quorum</source>
+        <translation>après une coupure réseau, chaque nœud utilise sa propre copie, et les deux ont le quorum</translation>
+    </message>
+    <message>
+        <source>status_file is intended for debugging</source>
+        <translation>status_file est destiné au débogage</translation>
+    </message>
+    <message>
+        <source>qdiskd writes it at every interval, so a full or slow disk delays qdiskd</source>
+        <translation>qdiskd l’écrit à chaque intervalle : un disque plein ou lent retarde donc qdiskd</translation>
+    </message>
+    <message>
+        <source>reboot is off: a node whose score is too low keeps running without quorum instead of rebooting</source>
+        <translation>reboot est désactivé : un nœud au score trop bas reste en marche sans quorum au lieu de redémarrer</translation>
+    </message>
+    <message>
+        <source>allow_kill is off: a node that stops writing to the disk is not evicted while it remains a totem member</source>
+        <translation>allow_kill est désactivé : un nœud qui n’écrit plus sur le disque n’est pas exclu tant qu’il reste membre pour totem</translation>
+    </message>
+    <message>
+        <source>master_wins cannot be used with heuristics</source>
+        <translation>master_wins est incompatible avec les heuristiques</translation>
+    </message>
+    <message>
+        <source>master_wins requires exactly two nodes</source>
+        <translation>master_wins exige exactement deux nœuds</translation>
+    </message>
+    <message>
+        <source>qdiskd disables it, so a network split may cause a fence race</source>
+        <translation>qdiskd le désactive : une coupure réseau peut provoquer un duel de fencing</translation>
+    </message>
+    <message>
+        <source>no heuristic and no master_wins: both nodes keep the disk's vote after a network split</source>
+        <translation>ni heuristique ni master_wins : les deux nœuds gardent le vote du disque après une coupure réseau</translation>
+    </message>
+    <message>
+        <source>both keep quorum and fence each other; with master_wins, only the qdiskd master keeps quorum</source>
+        <translation>les deux gardent le quorum et se fencent mutuellement ; avec master_wins, seul le maître qdiskd le garde</translation>
+    </message>
+    <message>
+        <source>this ping has no timeout</source>
+        <translation>ce ping n’a pas de délai maximal</translation>
+    </message>
+    <message>
+        <source>without -w 1, it waits longer than the interval if there is no reply</source>
+        <translation>sans -w 1, il attend plus longtemps que l’intervalle en l’absence de réponse</translation>
+    </message>
+    <message>
+        <source>a single lost reply makes this heuristic fail</source>
+        <translation>une seule réponse perdue fait échouer cette heuristique</translation>
+    </message>
+    <message>
+        <source>this heuristic times out after %1 s, later than the quorum disk (%2 s)</source>
+        <translation>cette heuristique expire après %1 s, plus tard que le disque de quorum (%2 s)</translation>
+    </message>
+    <message>
+        <source>a node would be declared dead before it detects that its heuristic failed</source>
+        <translation>un nœud serait déclaré mort avant de détecter l’échec de son heuristique</translation>
+    </message>
+    <message>
+        <source>qdiskd supports at most %1 heuristics</source>
+        <translation>qdiskd accepte %1 heuristiques au plus</translation>
+    </message>
+    <message>
+        <source>min_score %1 cannot be reached: the heuristic scores total %2</source>
+        <translation>min_score %1 ne peut pas être atteint : le total des scores des heuristiques est de %2</translation>
+    </message>
+    <message>
+        <source>a quorum disk supports at most %1 nodes</source>
+        <translation>un disque de quorum gère %1 nœuds au plus</translation>
+    </message>
+    <message>
+        <source>the votes of the quorum disk must be set explicitly, because not all nodes have 1 vote</source>
+        <translation>les votes du disque de quorum doivent être définis explicitement, car certains nœuds n’ont pas exactement 1 vote</translation>
+    </message>
+    <message>
+        <source>a label is limited to %1 bytes</source>
+        <translation>un label est limité à %1 octets</translation>
+    </message>
+    <message>
+        <source>the token timeout of %1 ms is too short for a quorum disk, which requires %2 ms</source>
+        <translation>le délai du token (%1 ms) est trop court pour un disque de quorum, qui exige %2 ms</translation>
+    </message>
+    <message>
+        <source>the token timeout of %1 ms does not exceed twice interval × tko (%2 ms)</source>
+        <translation>le délai du token (%1 ms) ne dépasse pas deux fois interval × tko (%2 ms)</translation>
+    </message>
+    <message>
+        <source>qdiskd accepts this, but Red Hat recommends more: it leaves little margin for a slow disk</source>
+        <translation>qdiskd l’accepte, mais Red Hat recommande davantage : la marge est faible pour un disque lent</translation>
+    </message>
+    <message>
+        <source>if it is not set, cman uses the token timeout</source>
+        <translation>s’il n’est pas défini, cman utilise le délai du token</translation>
+    </message>
+    <message>
+        <source>a node is declared dead after %1 missed intervals: qdiskd warns below 4</source>
+        <translation>un nœud est déclaré mort après %1 intervalles manqués : qdiskd émet un avertissement en dessous de 4</translation>
+    </message>
+    <message>
+        <source>a brief disk delay is enough to evict a node</source>
+        <translation>une brève latence du disque suffit à exclure un nœud</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid guest ID</source>
+        <translation>« %1 » n’est pas un identifiant de VM valide</translation>
+    </message>
+    <message>
+        <source>guest %1 has two HA entries, the first in line %2</source>
+        <translation>la VM %1 est déclarée deux fois en HA, la première à la ligne %2</translation>
+    </message>
+    <message>
+        <source>rgmanager ignores one of the two</source>
+        <translation>rgmanager ignore l’une des deux entrées</translation>
+    </message>
+    <message>
+        <source>failover domain “%1” is not defined</source>
+        <translation>le domaine de bascule « %1 » n’est pas défini</translation>
+    </message>
+    <message>
+        <source>the service can run on any node, with no preference</source>
+        <translation>le service peut tourner sur n’importe quel nœud, sans préférence</translation>
+    </message>
+    <message>
+        <source>failover domain “%1” lists %2, which is not a cluster node</source>
+        <translation>le domaine de bascule « %1 » contient %2, qui n’est pas un nœud du cluster</translation>
+    </message>
+    <message>
+        <source>priority “%1” is treated as 0: the valid range is 1 to 100</source>
+        <translation>la priorité « %1 » est traitée comme 0 : les valeurs valides vont de 1 à 100</translation>
+    </message>
+    <message>
+        <source>the effective node order differs from the configured order</source>
+        <translation>l’ordre effectif des nœuds diffère de l’ordre configuré</translation>
+    </message>
+    <message>
+        <source>duplicate failover domain name “%1”</source>
+        <translation>nom de domaine de bascule « %1 » en double</translation>
+    </message>
+    <message>
+        <source>duplicate service name %1</source>
+        <translation>nom de service %1 en double</translation>
+    </message>
+    <message>
+        <source>config_version %1 exceeds the maximum of %2</source>
+        <translation>config_version %1 dépasse le maximum de %2</translation>
+    </message>
+    <message>
+        <source>config_version must be a positive integer, not “%1”</source>
+        <translation>config_version doit être un entier positif, et non « %1 »</translation>
+    </message>
+    <message>
+        <source>cman and pmxcfs store it in 32 bits; an invalid value is read as 0 and the file is silently ignored</source>
+        <translation>cman et pmxcfs le stockent sur 32 bits ; une valeur non valide est lue comme 0 et le fichier est ignoré sans avertissement</translation>
+    </message>
+    <message>
+        <source>cman keeps the old version, even though the activation reports OK</source>
+        <translation>cman garde l’ancienne version, bien que l’activation réponde OK</translation>
+    </message>
+    <message>
+        <source>the cluster name “%1” is longer than %2 characters</source>
+        <translation>le nom du cluster « %1 » dépasse %2 caractères</translation>
+    </message>
+    <message>
+        <source>the file differs on the other node</source>
+        <translation>le fichier est différent sur l’autre nœud</translation>
+    </message>
+    <message>
+        <source>cman reads the local copy on each node, so the configurations would differ after the next start</source>
+        <translation>cman lit la copie locale de chaque nœud : les configurations différeraient au prochain démarrage</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2: cman accepts 0 to %3</source>
+        <translation>%1 votes pour %2 : cman accepte de 0 à %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>two_node requires exactly two nodes, but the cluster has %n node(s)</source>
+        <translation>
+            <numerusform>two_node exige exactement deux nœuds, mais le cluster a %n nœud</numerusform>
+            <numerusform>two_node exige exactement deux nœuds, mais le cluster a %n nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>two_node requires 1 vote per node, but %1 has %2</source>
+        <translation>two_node exige 1 vote par nœud, mais %1 en a %2</translation>
+    </message>
+    <message>
+        <source>two_node cannot be used with a quorum disk</source>
+        <translation>two_node est incompatible avec un disque de quorum</translation>
+    </message>
+    <message>
+        <source>with two_node, one vote is enough, so the disk has no effect and both nodes keep running after a network split</source>
+        <translation>avec two_node, un seul vote suffit : le disque est sans effet et les deux nœuds restent actifs après une coupure réseau</translation>
+    </message>
+    <message>
+        <source>expected_votes is %1, but the nodes have %2 votes in total</source>
+        <translation>expected_votes vaut %1, mais les nœuds totalisent %2 votes</translation>
+    </message>
+    <message>
+        <source>a subset of the nodes may gain quorum before the others have joined</source>
+        <translation>une partie des nœuds peut obtenir le quorum avant l’arrivée des autres</translation>
+    </message>
+    <message>
+        <source>more votes are expected than exist</source>
+        <translation>les votes attendus dépassent les votes existants</translation>
+    </message>
+    <message>
+        <source>with this quorum disk, expected_votes must be %1: %2 for the nodes and %3 for the disk</source>
+        <translation>avec ce disque de quorum, expected_votes doit valoir %1 : %2 pour les nœuds et %3 pour le disque</translation>
+    </message>
+    <message>
+        <source>if it is not set, only node votes are counted</source>
+        <translation>s’il n’est pas défini, seuls les votes des nœuds sont comptés</translation>
+    </message>
+    <message>
+        <source>quorum is calculated from this value</source>
+        <translation>le quorum est calculé à partir de cette valeur</translation>
+    </message>
+    <message>
+        <source>with two nodes, the quorum disk must have 1 vote, not %1</source>
+        <translation>à deux nœuds, le disque de quorum doit avoir 1 vote, et non %1</translation>
+    </message>
+    <message>
+        <source>a node could have quorum without its peer and the disk, or both nodes could lose quorum without the disk</source>
+        <translation>un nœud pourrait avoir le quorum sans l’autre ni le disque, ou les deux ne l’auraient plus sans le disque</translation>
+    </message>
+    <message>
+        <source>without a vote, the disk has no effect</source>
+        <translation>sans vote, le disque est sans effet</translation>
+    </message>
+    <message>
+        <source>with a quorum disk, each of the two nodes must have 1 vote, but %1 has %2</source>
+        <translation>avec un disque de quorum, chacun des deux nœuds doit avoir 1 vote, mais %1 en a %2</translation>
+    </message>
+    <message>
+        <source>two nodes without two_node or a quorum disk: if either fails, the other stops</source>
+        <translation>deux nœuds sans two_node ni disque de quorum : si l’un tombe, l’autre s’arrête</translation>
+    </message>
+    <message>
+        <source>rgmanager stops all services when quorum is lost</source>
+        <translation>rgmanager arrête tous ses services quand le quorum est perdu</translation>
+    </message>
+    <message>
+        <source>%1: %2 removed (was %3)</source>
+        <translation>%1 : %2 supprimé (ancienne valeur : %3)</translation>
+    </message>
+    <message>
+        <source>%1: fencing order changed</source>
+        <translation>%1 : l’ordre du fencing a changé</translation>
+    </message>
+    <message>
+        <source>takes effect immediately</source>
+        <translation>prend effet immédiatement</translation>
+    </message>
+    <message>
+        <source>unknown element “&lt;%1&gt;” in “&lt;%2&gt;”</source>
+        <translation>élément « &lt;%1&gt; » inconnu dans « &lt;%2&gt; »</translation>
+    </message>
+    <message>
+        <source>“&lt;%1&gt;” requires the attribute “%2”</source>
+        <translation>« &lt;%1&gt; » exige l’attribut « %2 »</translation>
+    </message>
+    <message>
+        <source>qdiskd supports it, but the schema on the nodes does not, so the activation fails</source>
+        <translation>qdiskd le prend en charge, mais pas le schéma des nœuds : l’activation échoue</translation>
+    </message>
+    <message>
+        <source>no Proxmox VE 3 fence agent accepts it; a custom agent adds its attributes to the schema of the node where it is installed</source>
+        <translation>aucun agent de fencing de Proxmox VE 3 ne l’accepte ; un agent personnalisé ajoute ses attributs au schéma du nœud où il est installé</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid fence device name</source>
+        <translation>« %1 » n’est pas un nom d’équipement de fencing valide</translation>
+    </message>
+    <message>
+        <source>it must begin with a letter and contain only letters, digits, “.”, “-” and “_”</source>
+        <translation>il doit commencer par une lettre et ne contenir que des lettres, des chiffres, « . », « - » et « _ »</translation>
+    </message>
+    <message>
+        <source>duplicate fence device name “%1” (also in line %2)</source>
+        <translation>nom d’équipement de fencing « %1 » en double (voir ligne %2)</translation>
+    </message>
+    <message>
+        <source>“&lt;%1&gt;” is allowed only once here</source>
+        <translation>« &lt;%1&gt; » ne peut figurer ici qu’une fois</translation>
+    </message>
+    <message>
+        <source>“&lt;%1&gt;” must contain “&lt;%2&gt;”</source>
+        <translation>« &lt;%1&gt; » doit contenir « &lt;%2&gt; »</translation>
+    </message>
+    <message>
+        <source>“&lt;%1&gt;” cannot contain text</source>
+        <translation>« &lt;%1&gt; » ne peut pas contenir de texte</translation>
+    </message>
+    <message>
+        <source>Reports each problem in a cluster.conf with its location and cause. RUNNING is the active file: the new version number must be higher, and each change is listed with when it takes effect. Exit status 1 means that an error was found.</source>
+        <translation>Signale chaque problème d’un cluster.conf, avec son emplacement et sa cause. RUNNING est le fichier en service : le nouveau numéro de version doit être supérieur, et chaque changement est listé avec sa prise d’effet. Le code de sortie 1 signale une erreur.</translation>
+    </message>
+    <message>
+        <source>The configurations are equivalent.</source>
+        <translation>Les configurations sont équivalentes.</translation>
+    </message>
+    <message>
+        <source>missing FILE</source>
+        <translation>argument FILE manquant</translation>
+    </message>
+    <message>
+        <source>The audit log was damaged. It was renamed to %1 and a new one was started. Nothing was sent</source>
+        <translation>Le journal d’audit était endommagé. Il a été renommé en %1 et un nouveau a été créé. Rien n’a été envoyé</translation>
+    </message>
+    <message>
+        <source>The plan is empty or contains a step that cannot be verified</source>
+        <translation>Le plan est vide ou contient une étape non vérifiable</translation>
+    </message>
+    <message>
+        <source>expected a section or a setting</source>
+        <translation>section ou paramètre attendu</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used with a quorum device</source>
+        <translation>%1 est incompatible avec un QDevice</translation>
+    </message>
+    <message>
+        <source>two_node is incompatible with Proxmox VE HA</source>
+        <translation>two_node est incompatible avec la HA de Proxmox VE</translation>
+    </message>
+    <message>
+        <source>wait_for_all is disabled while two_node is set</source>
+        <translation>wait_for_all est désactivé alors que two_node est activé</translation>
+    </message>
+    <message>
+        <source>a node that boots alone fences its peer, which then does the same (fence loop)</source>
+        <translation>un nœud qui démarre seul fence l’autre, qui fait de même à son tour (boucle de fencing)</translation>
+    </message>
+    <message>
+        <source>activate this configuration, and check its version on each node</source>
+        <translation>activer cette configuration et vérifier sa version sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>this file has no node named %1</source>
+        <translation>ce fichier ne contient aucun nœud nommé %1</translation>
+    </message>
+    <message>
+        <source>%1 already has a fence method</source>
+        <translation>%1 a déjà une méthode de fencing</translation>
+    </message>
+    <message>
+        <source>from the other node, query the power state of %2 from its BMC %1 with fence_ipmilan -o status</source>
+        <translation>depuis l’autre nœud, interroger la carte IPMI %1 de %2 avec fence_ipmilan -o status</translation>
+    </message>
+    <message>
+        <source>set FENCE_JOIN="yes" in /etc/default/redhat-cluster-pve on each node</source>
+        <translation>définir FENCE_JOIN="yes" dans /etc/default/redhat-cluster-pve sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>join each node to the fence domain (fence_tool join), and check that fence_tool ls lists both</source>
+        <translation>ajouter chaque nœud au domaine de fencing (fence_tool join) et vérifier que fence_tool ls affiche les deux</translation>
+    </message>
+    <message>
+        <source>test fencing on each node while it runs no guests, and check that it rejoins</source>
+        <translation>tester le fencing de chaque nœud lorsqu’il n’héberge aucune VM, et vérifier qu’il réintègre le cluster</translation>
+    </message>
+    <message>
+        <source>this requires a two-node cluster</source>
+        <translation>cette opération nécessite un cluster à deux nœuds</translation>
+    </message>
+    <message>
+        <source>a quorum disk is already configured</source>
+        <translation>un disque de quorum est déjà configuré</translation>
+    </message>
+    <message>
+        <source>%1 cannot be fenced yet: configure its fencing first</source>
+        <translation>%1 ne peut pas encore être fencé : configurez d’abord son fencing</translation>
+    </message>
+    <message>
+        <source>check with mkqdisk -L that both nodes show the label %1</source>
+        <translation>vérifier avec mkqdisk -L que les deux nœuds affichent le label %1</translation>
+    </message>
+    <message>
+        <source>disable the HA guests (clusvcadm -d), which stops them</source>
+        <translation>désactiver les VM en HA (clusvcadm -d), ce qui les arrête</translation>
+    </message>
+    <message>
+        <source>before any restart, check on both nodes that qdiskd is running and cman_tool status shows “Quorum device votes: 1”</source>
+        <translation>avant tout redémarrage, vérifier sur les deux nœuds que qdiskd tourne et que cman_tool status affiche « Quorum device votes » à 1</translation>
+    </message>
+    <message>
+        <source>on %1, stop rgmanager and cman, start both again (never cman reload), and check that both nodes show 3 of 3 votes before you continue</source>
+        <translation>sur %1, arrêter rgmanager et cman, les relancer (jamais cman reload), et vérifier que les deux nœuds affichent 3 votes sur 3 avant de continuer</translation>
+    </message>
+    <message>
+        <source>check that clustat lists the quorum disk, then enable the guests again (clusvcadm -e)</source>
+        <translation>vérifier que clustat affiche le disque de quorum, puis réactiver les VM (clusvcadm -e)</translation>
+    </message>
+    <message>
+        <source>the quorum disk requires a label</source>
+        <translation>le label du disque de quorum est obligatoire</translation>
+    </message>
+    <message>
+        <source>guest %1 is already under HA</source>
+        <translation>la VM %1 est déjà en HA</translation>
+    </message>
+    <message>
+        <source>check that the disks of guest %1 are on shared storage and that no ISO is attached</source>
+        <translation>vérifier que les disques de la VM %1 sont sur un stockage partagé et qu’aucune ISO n’est attachée</translation>
+    </message>
+    <message>
+        <source>check that clustat shows pvevm:%1 as started, with rgmanager on both nodes</source>
+        <translation>vérifier que clustat affiche pvevm:%1 à l’état started, avec rgmanager sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>check that guest %1 is still running, and start it if not: rgmanager may stop a guest that is removed from HA</source>
+        <translation>vérifier que la VM %1 tourne encore, sinon la démarrer : rgmanager peut arrêter une VM retirée de la HA</translation>
+    </message>
+    <message>
+        <source>update the delay when the guests move: it protects %1 regardless of where they run</source>
+        <translation>adapter le délai si les VM changent de nœud : il protège %1, où qu’elles tournent</translation>
+    </message>
+    <message>
+        <source>from both nodes, query each outlet of each PDU, and check that the outlets feed the right server</source>
+        <translation>depuis les deux nœuds, interroger chaque prise de chaque PDU et vérifier qu’elle alimente le bon serveur</translation>
+    </message>
+    <message>
+        <source>test the second fence method on each node while it runs no guests: disconnect its BMC from the network first</source>
+        <translation>tester la seconde méthode de fencing sur chaque nœud lorsqu’il n’héberge aucune VM : débrancher d’abord le réseau de sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>The audit log was damaged during this action</source>
+        <translation>Le journal d’audit a été endommagé pendant cette action</translation>
+    </message>
+    <message>
+        <source>needs rgmanager to be started on each node</source>
+        <translation>nécessite le démarrage de rgmanager sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>drbdadm on %1 has not reported its device names yet</source>
+        <translation>drbdadm n’a pas encore indiqué les noms de ses périphériques sur %1</translation>
+    </message>
+    <message>
+        <source>the DRBD version on %1 is unknown, so the command syntax cannot be determined</source>
+        <translation>la version de DRBD sur %1 est inconnue : impossible de déterminer la syntaxe des commandes</translation>
+    </message>
+    <message>
+        <source>the state of %1 on %2 is unknown</source>
+        <translation>l’état de %1 sur %2 est inconnu</translation>
+    </message>
+    <message>
+        <source>%1 is not a machine in this cluster</source>
+        <translation>%1 n’est pas une machine de ce cluster</translation>
+    </message>
+    <message>
+        <source>unknown: %1 is unreachable</source>
+        <translation>état inconnu : %1 est injoignable</translation>
+    </message>
+    <message>
+        <source>the DRBD state on %1 is unknown</source>
+        <translation>l’état de DRBD sur %1 est inconnu</translation>
+    </message>
+    <message>
+        <source>Verify %1 from %2</source>
+        <translation>Vérifier %1 en ligne, depuis %2</translation>
+    </message>
+    <message>
+        <source>Invalidate the copy of %1 on %2</source>
+        <translation>Invalider la copie de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Apply the configuration of %1 on %2</source>
+        <translation>Appliquer la configuration de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Not a DRBD action</source>
+        <translation>Cette action ne concerne pas DRBD</translation>
+    </message>
+    <message>
+        <source>%1 may also be Primary on %2. With both nodes Primary, this would cause a split brain</source>
+        <translation>%1 est peut-être aussi Primary sur %2. En double primaire, cette opération provoquerait un split-brain</translation>
+    </message>
+    <message>
+        <source>%1 is Primary on both nodes, so this would cause a split brain, even without writes. First migrate the guests off one node, deactivate its volumes (vgchange -an) and make it Secondary</source>
+        <translation>%1 est Primary sur les deux nœuds : cette opération provoquerait un split-brain, même sans écriture. Évacuez d’abord les VM d’un nœud, désactivez ses volumes (vgchange -an) et passez-le Secondary</translation>
+    </message>
+    <message>
+        <source>%1 is not connected to an UpToDate copy on %2. Detaching this disk would make the data unavailable</source>
+        <translation>%1 n’est pas connectée à une copie UpToDate sur %2. Détacher ce disque rendrait les données inaccessibles</translation>
+    </message>
+    <message>
+        <source>Preview the changes on %1</source>
+        <translation>Prévisualiser les modifications sur %1</translation>
+    </message>
+    <message>
+        <source>The connection or disk configuration has changed. Adjusting would disconnect the resource while both nodes are Primary and cause a split brain</source>
+        <translation>La configuration de la connexion ou du disque a changé. L’appliquer déconnecterait la ressource en double primaire et provoquerait un split-brain</translation>
+    </message>
+    <message>
+        <source>Blocks changed in the meantime are resynced from the peer</source>
+        <translation>Les blocs modifiés entre-temps sont resynchronisés depuis l’autre nœud</translation>
+    </message>
+    <message>
+        <source>disk attached</source>
+        <translation>disque attaché</translation>
+    </message>
+    <message>
+        <source>%1 will access the only remaining copy over the network. If %2 or the replication link fails, its guests stop</source>
+        <translation>%1 accédera par le réseau à la seule copie restante. Si %2 ou le lien de réplication tombe, ses VM s’arrêtent</translation>
+    </message>
+    <message>
+        <source>the configuration of %1 on %2 is unknown</source>
+        <translation>la configuration de %1 sur %2 est inconnue</translation>
+    </message>
+    <message>
+        <source>The configuration files are applied on this node. A modified connection is closed and re-established</source>
+        <translation>Les fichiers de configuration sont appliqués sur ce nœud. Une connexion modifiée est fermée puis rétablie</translation>
+    </message>
+    <message>
+        <source>Both nodes may be Primary. The action aborts if it would close the connection</source>
+        <translation>Les deux nœuds sont peut-être Primary. L’action est abandonnée si elle doit fermer la connexion</translation>
+    </message>
+    <message>
+        <source>The copies of %1 have diverged (%2). Repair the split brain to choose which copy to keep</source>
+        <translation>Les copies de %1 ont divergé (%2). Réparez le split-brain pour choisir la copie à conserver</translation>
+    </message>
+    <message>
+        <source>DRBD would refuse the connection again: %1</source>
+        <translation>DRBD refuserait de nouveau la connexion : %1</translation>
+    </message>
+    <message>
+        <source>The cause of the disconnection is unknown. After a split brain, DRBD drops the connection again or applies its after-sb-0pri to after-sb-2pri policies</source>
+        <translation>La cause de la déconnexion est inconnue. Après un split-brain, DRBD coupe de nouveau la connexion ou applique ses politiques after-sb-0pri à after-sb-2pri</translation>
+    </message>
+    <message>
+        <source>Both nodes may be Primary while disconnected. Independent writes cause a split brain, and DRBD then drops the connection again</source>
+        <translation>Les deux nœuds sont peut-être Primary alors qu’ils sont déconnectés. Des écritures de part et d’autre provoquent un split-brain, et DRBD coupe alors de nouveau la connexion</translation>
+    </message>
+    <message>
+        <source>the guests stored on %1 are unknown. Only one copy will stay up to date, so a guest restarted on the other node would use outdated data</source>
+        <translation>les VM stockées sur %1 sont inconnues. Une seule copie restera à jour : une VM redémarrée sur l’autre nœud utiliserait des données périmées</translation>
+    </message>
+    <message>
+        <source>The resync will be interrupted. The target copy stays Inconsistent and unusable</source>
+        <translation>La resynchronisation sera interrompue. La copie cible reste Inconsistent, donc inutilisable</translation>
+    </message>
+    <message>
+        <source>%1 reports a different resync rate</source>
+        <translation>%1 indique un autre débit de resynchronisation</translation>
+    </message>
+    <message>
+        <source>Restore the configured rate on %1</source>
+        <translation>Rétablir le débit configuré sur %1</translation>
+    </message>
+    <message>
+        <source>No resync is running. The rate applies to the next one, until the resource is adjusted</source>
+        <translation>Aucune resynchronisation en cours. Le débit s’appliquera à la suivante, jusqu’au prochain « adjust »</translation>
+    </message>
+    <message>
+        <source>At %1, the remaining %2 will take %3 instead of %4</source>
+        <translation>À %1, les %2 restants prendront %3 au lieu de %4</translation>
+    </message>
+    <message>
+        <source>At %1, the remaining %2 will take %3</source>
+        <translation>À %1, les %2 restants prendront %3</translation>
+    </message>
+    <message>
+        <source>The highest rate observed is %1. The network or a disk may limit it</source>
+        <translation>Le débit maximal observé est de %1. Le réseau ou un disque peut le limiter</translation>
+    </message>
+    <message>
+        <source>The rate must be between %1 and %2</source>
+        <translation>Le débit doit être compris entre %1 et %2</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable and keeps its current rate. The sync target determines the effective rate</source>
+        <translation>%1 est injoignable et conserve son débit actuel. Le débit effectif dépend du nœud cible</translation>
+    </message>
+    <message>
+        <source>Dual-primary mode requires protocol C</source>
+        <translation>Le double primaire nécessite le protocole C</translation>
+    </message>
+    <message>
+        <source>Dual-primary mode requires two UpToDate copies. Wait for the resync to finish</source>
+        <translation>Le double primaire nécessite deux copies UpToDate. Attendez la fin de la resynchronisation</translation>
+    </message>
+    <message>
+        <source>%1 may be Primary on %2. While disconnected, both nodes would write independently</source>
+        <translation>%1 est peut-être Primary sur %2. Sans connexion, chaque nœud écrirait de son côté</translation>
+    </message>
+    <message>
+        <source>%1 is Primary on %2 and disconnected, so this would cause a split brain. Connect it first</source>
+        <translation>%1 est Primary sur %2 et déconnectée : cette opération provoquerait un split-brain. Connectez-la d’abord</translation>
+    </message>
+    <message>
+        <source>The copy on %1 is newer. Connect first, or the copies will diverge</source>
+        <translation>La copie de %1 est plus récente. Connectez d’abord la ressource, sinon les copies divergeront</translation>
+    </message>
+    <message>
+        <source>The resource is disconnected. Writes on this node are not replicated, and the copies diverge if %1 also becomes Primary</source>
+        <translation>La ressource est déconnectée. Les écritures de ce nœud ne sont pas répliquées, et les copies divergeront si %1 passe aussi Primary</translation>
+    </message>
+    <message>
+        <source>No UpToDate copy: the copy on %1 is %2</source>
+        <translation>Aucune copie UpToDate : celle de %1 est %2</translation>
+    </message>
+    <message>
+        <source>cannot determine which guests on %1 have disks on %2</source>
+        <translation>impossible de déterminer quelles VM de %1 ont des disques sur %2</translation>
+    </message>
+    <message>
+        <source>Guest %1 is running on %2 and writes to this resource. Migrate or stop it first</source>
+        <translation>La VM %1 tourne sur %2 et écrit sur cette ressource. Migrez-la ou arrêtez-la d’abord</translation>
+    </message>
+    <message>
+        <source>volumes on %1 may be active. If the device is in use, DRBD rejects the command and no data is lost</source>
+        <translation>des volumes de %1 sont peut-être actifs. Si le périphérique est utilisé, DRBD refuse la commande, sans perte de données</translation>
+    </message>
+    <message>
+        <source>In use by the active volumes %1. Deactivate them: vgchange -an %2</source>
+        <translation>Ressource utilisée par les volumes actifs %1. Désactivez-les : vgchange -an %2</translation>
+    </message>
+    <message>
+        <source>%1 is Primary on %2 and may be in use. Make it Secondary first</source>
+        <translation>%1 est Primary sur %2 et peut être en cours d’utilisation. Passez-la d’abord Secondary</translation>
+    </message>
+    <message>
+        <source>%1 must be Connected, with no other operation running. Its state is %2</source>
+        <translation>%1 doit être Connected, sans autre opération en cours. Son état est %2</translation>
+    </message>
+    <message>
+        <source>The copy on %1 is not confirmed UpToDate. This copy may be the only valid one</source>
+        <translation>L’état UpToDate de la copie de %1 n’est pas confirmé. Cette copie-ci est peut-être la seule valide</translation>
+    </message>
+    <message>
+        <source>The entire copy on %1 (%2) is discarded and resynced from %3. Only one copy is valid until the resync ends</source>
+        <translation>Toute la copie de %1 (%2) est écrasée par une resynchronisation depuis %3. Une seule copie reste valide pendant l’opération</translation>
+    </message>
+    <message>
+        <source>The entire copy on %1 is discarded and resynced from %2. Only one copy is valid until the resync ends</source>
+        <translation>Toute la copie de %1 est écrasée par une resynchronisation depuis %2. Une seule copie reste valide pendant l’opération</translation>
+    </message>
+    <message>
+        <source>Invalidate the copy on %1</source>
+        <translation>Invalider la copie de %1</translation>
+    </message>
+    <message>
+        <source>the role of %1 on %2 is unknown</source>
+        <translation>le rôle de %1 sur %2 est inconnu</translation>
+    </message>
+    <message>
+        <source>Promote to Primary on %1</source>
+        <translation>Passer Primary sur %1</translation>
+    </message>
+    <message>
+        <source>Demote to Secondary on %1</source>
+        <translation>Passer Secondary sur %1</translation>
+    </message>
+    <message>
+        <source>Wait until both copies are in sync</source>
+        <translation>Attendre la fin de la resynchronisation</translation>
+    </message>
+    <message>
+        <source>cannot determine whether %1 is paused on %2</source>
+        <translation>impossible de déterminer si %1 est suspendue sur %2</translation>
+    </message>
+    <message>
+        <source>The copy on %1 is %2, not UpToDate</source>
+        <translation>La copie de %1 est %2 et non UpToDate</translation>
+    </message>
+    <message>
+        <source>No verify-alg is configured for %1. Set one (sha1, md5) in the resource file, then adjust the resource</source>
+        <translation>Aucun verify-alg n’est configuré pour %1. Définissez-en un (sha1, md5) dans le fichier de la ressource, puis appliquez la configuration (adjust)</translation>
+    </message>
+    <message>
+        <source>The verification finished, but the kernel log shows no result</source>
+        <translation>La vérification est terminée, mais son résultat ne figure pas dans le journal du noyau</translation>
+    </message>
+    <message>
+        <source>Wait for the verification result</source>
+        <translation>Attendre le résultat de la vérification</translation>
+    </message>
+    <message>
+        <source>%1 is Primary on %2, where blocks would be overwritten. Make it Secondary, or repair the other node</source>
+        <translation>%1 est Primary sur %2, dont les blocs seraient écrasés. Passez-la Secondary ou réparez l’autre nœud</translation>
+    </message>
+    <message>
+        <source>%1 is not Primary on %2. Without a Primary, DRBD does not resync on reconnection</source>
+        <translation>%1 n’est pas Primary sur %2. Sans Primary, DRBD ne resynchronise rien à la reconnexion</translation>
+    </message>
+    <message>
+        <source>the out-of-sync amount of %1 is unknown</source>
+        <translation>le volume désynchronisé de %1 est inconnu</translation>
+    </message>
+    <message>
+        <source>No blocks of %1 are marked out of sync. Verify it first</source>
+        <translation>Aucun bloc de %1 n’est marqué désynchronisé. Lancez d’abord une vérification</translation>
+    </message>
+    <message>
+        <source>%1 on %2 will be overwritten with data from %3</source>
+        <translation>%1 sur %2 seront écrasés par les données de %3</translation>
+    </message>
+    <message>
+        <source>Reconnect and overwrite the differing blocks on %1</source>
+        <translation>Reconnecter et écraser les blocs différents sur %1</translation>
+    </message>
+    <message>
+        <source>Nothing to do: %1 is already paused on %2</source>
+        <translation>Rien à faire : %1 est déjà suspendue sur %2</translation>
+    </message>
+    <message>
+        <source>Only one copy is valid while the resync is paused. If its node fails, the other node cannot take over</source>
+        <translation>Une seule copie est valide tant que la resynchronisation est suspendue. Si son nœud tombe, aucune bascule n’est possible</translation>
+    </message>
+    <message>
+        <source>No resync is running. The next one will start paused</source>
+        <translation>Aucune resynchronisation en cours. La prochaine sera suspendue</translation>
+    </message>
+    <message>
+        <source>Nothing to do: %1 was not paused on %2</source>
+        <translation>Rien à faire : %1 n’a pas été suspendue sur %2</translation>
+    </message>
+    <message>
+        <source>The resync stays paused until it is also resumed on %1</source>
+        <translation>La resynchronisation reste suspendue tant qu’elle n’est pas aussi reprise sur %1</translation>
+    </message>
+    <message>
+        <source>The resync is still waiting for another resource (resync-after)</source>
+        <translation>La resynchronisation attend toujours une autre ressource (resync-after)</translation>
+    </message>
+    <message>
+        <source>Verification reports differences but does not repair them. It reads both disks in full, which slows down guests</source>
+        <translation>La vérification signale les différences sans les réparer. Elle lit les deux disques en entier, ce qui ralentit les VM</translation>
+    </message>
+    <message>
+        <source>The device is in use on %1 by a guest, an active volume or an LVM command</source>
+        <translation>Le périphérique est utilisé sur %1 par une VM, un volume actif ou une commande LVM</translation>
+    </message>
+    <message>
+        <source>A node is unreachable. The resync continues unmonitored</source>
+        <translation>Un nœud est injoignable. La resynchronisation se poursuit sans suivi</translation>
+    </message>
+    <message>
+        <source>%1 dropped the connection of %2 again, after a new split brain or a manual disconnect</source>
+        <translation>%1 a de nouveau coupé la connexion de %2 : nouveau split-brain ou déconnexion manuelle</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is %3, %4, %5; expected: %6</source>
+        <translation>%1 sur %2 est %3, %4, %5 ; attendu : %6</translation>
+    </message>
+    <message>
+        <source>unknown: %1 still reports %2</source>
+        <translation>état inconnu : %1 indique encore %2</translation>
+    </message>
+    <message>
+        <source>no split brain is confirmed: %1</source>
+        <translation>aucun split-brain n’est confirmé : %1</translation>
+    </message>
+    <message>
+        <source>the state of the resource is not known for both nodes</source>
+        <translation>l’état de la ressource n’est pas connu sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>the copy on %1 is %2, so only the other copy is valid</source>
+        <translation>la copie de %1 est %2 : seule l’autre est valide</translation>
+    </message>
+    <message>
+        <source>Keeping the other node is recommended: %1</source>
+        <translation>Il est recommandé de conserver l’autre nœud : %1</translation>
+    </message>
+    <message>
+        <source>the guests running on %1 are unknown</source>
+        <translation>les VM en marche sur %1 sont inconnues</translation>
+    </message>
+    <message>
+        <source>Guest %1 is not running on %2 yet</source>
+        <translation>La VM %1 ne tourne pas encore sur %2</translation>
+    </message>
+    <message>
+        <source>Guest %1 has not stopped on %2 yet</source>
+        <translation>La VM %1 n’est pas encore arrêtée sur %2</translation>
+    </message>
+    <message>
+        <source>Shut down guest %1</source>
+        <translation>Arrêter proprement la VM %1</translation>
+    </message>
+    <message>
+        <source>no differing blocks</source>
+        <translation>aucun bloc différent</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 out of sync in %n range(s)</source>
+        <translation>
+            <numerusform>%1 désynchronisés sur %n plage</numerusform>
+            <numerusform>%1 désynchronisés sur %n plages</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>none of these blocks differed in the previous run; buffers modified in flight by guests are a more likely cause than a faulty disk</source>
+        <translation>aucun de ces blocs ne différait à la vérification précédente ; des tampons modifiés par les VM pendant l’envoi sont une cause plus probable qu’un disque défectueux</translation>
+    </message>
+    <message>
+        <source>all of these blocks also differed in the previous run; check the storage on both nodes</source>
+        <translation>tous ces blocs différaient déjà à la vérification précédente ; contrôlez le stockage des deux nœuds</translation>
+    </message>
+    <message>
+        <source>%1 also differed in the previous run</source>
+        <translation>%1 différaient déjà à la vérification précédente</translation>
+    </message>
+    <message>
+        <source>no completed verification on record</source>
+        <translation>aucune vérification complète enregistrée</translation>
+    </message>
+    <message>
+        <source>a line from storage.cfg or a guest configuration, prefixed with its file name</source>
+        <translation>une ligne de storage.cfg ou d’une configuration de VM, précédée du nom du fichier</translation>
+    </message>
+    <message>
+        <source>%1 does not report whether %2 is a member</source>
+        <translation>%1 n’indique pas si %2 est membre</translation>
+    </message>
+    <message>
+        <source>Fence %2 from %1</source>
+        <translation>Fencer %2 depuis %1</translation>
+    </message>
+    <message>
+        <source>%1 did not reach the requested power state according to its BMC</source>
+        <translation>D’après sa carte IPMI, %1 n’a pas atteint l’état d’alimentation demandé</translation>
+    </message>
+    <message>
+        <source>Power on %1 via its BMC</source>
+        <translation>Allumer %1 via sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>Power off %1 via its BMC</source>
+        <translation>Éteindre %1 de force via sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>Check via its BMC that %1 is powered off</source>
+        <translation>Vérifier via sa carte IPMI que %1 est éteint</translation>
+    </message>
+    <message>
+        <source>The fence device reboots %1. The node then rejoins and resyncs automatically</source>
+        <translation>L’équipement de fencing redémarre %1. Le nœud rejoint ensuite le cluster et se resynchronise automatiquement</translation>
+    </message>
+    <message>
+        <source>The fence device leaves %1 off until it is powered on manually</source>
+        <translation>L’équipement de fencing laisse %1 éteint jusqu’à un rallumage manuel</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 did not respond to the last query: %2</source>
+        <translation>La carte IPMI de %1 n’a pas répondu à la dernière requête : %2</translation>
+    </message>
+    <message>
+        <source>%1 is not a node of this cluster</source>
+        <translation>%1 n’est pas un nœud de ce cluster</translation>
+    </message>
+    <message>
+        <source>%1 is a cluster member. The other node would treat it as failed and fence it, and a reboot action would power it on again. Make it leave the cluster first, or fence it</source>
+        <translation>%1 est membre du cluster. L’autre nœud le considérerait en panne et le fencerait, et une action reboot le rallumerait. Faites-le d’abord sortir du cluster, ou fencez-le</translation>
+    </message>
+    <message>
+        <source>The cluster membership of %1 is unknown</source>
+        <translation>L’appartenance de %1 au cluster est inconnue</translation>
+    </message>
+    <message>
+        <source>Wait for %1 to rejoin</source>
+        <translation>Attendre le retour de %1</translation>
+    </message>
+    <message>
+        <source>Power on %1</source>
+        <translation>Allumer %1</translation>
+    </message>
+    <message>
+        <source>Power off %1</source>
+        <translation>Éteindre %1 de force</translation>
+    </message>
+    <message>
+        <source>%1 is already up and reachable</source>
+        <translation>%1 est déjà allumé et joignable</translation>
+    </message>
+    <message>
+        <source>Wait for %1 to boot and join</source>
+        <translation>Attendre que %1 démarre et rejoigne le cluster</translation>
+    </message>
+    <message>
+        <source>Cannot determine whether the cluster keeps quorum without %1: no other node reports its votes</source>
+        <translation>Impossible de déterminer si le cluster garde le quorum sans %1 : aucun autre nœud n’indique ses votes</translation>
+    </message>
+    <message>
+        <source>Without %1, the cluster has %2 of the %3 required votes. It would lose quorum and stop all HA guests</source>
+        <translation>Sans %1, le cluster a %2 des %3 votes nécessaires. Il perdrait le quorum et arrêterait toutes les VM en HA</translation>
+    </message>
+    <message>
+        <source>Cannot determine whether fencing is in progress: %1 does not report its fence domain</source>
+        <translation>Impossible de déterminer si un fencing est en cours : %1 n’indique pas son domaine de fencing</translation>
+    </message>
+    <message>
+        <source>%1 is already fencing a node. Only one node can be fenced at a time, never both</source>
+        <translation>%1 est déjà en train de fencer un nœud. Un seul nœud peut être fencé à la fois, jamais les deux</translation>
+    </message>
+    <message>
+        <source>%1 has the only valid copy of %2. Without this node, the data is unavailable</source>
+        <translation>%1 détient la seule copie valide de %2. Sans ce nœud, les données sont inaccessibles</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected. Recent writes on %2 exist on %2 only, so guests started on another node would use outdated data</source>
+        <translation>%1 est déconnectée. Les dernières écritures de %2 n’existent que sur %2 : des VM démarrées sur un autre nœud utiliseraient des données périmées</translation>
+    </message>
+    <message>
+        <source>Cannot determine which node has a valid copy of %1</source>
+        <translation>Impossible de déterminer quel nœud détient une copie valide de %1</translation>
+    </message>
+    <message>
+        <source>fence a node through the cluster</source>
+        <translation>fencer un nœud via le cluster</translation>
+    </message>
+    <message>
+        <source>control a machine's power through its BMC</source>
+        <translation>allumer ou éteindre une machine par sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER and NODE</source>
+        <translation>arguments attendus : CLUSTER et NODE</translation>
+    </message>
+    <message>
+        <source>%1 has quorum. Activate the file normally, which is safer</source>
+        <translation>%1 a le quorum. Activez le fichier normalement, ce qui est plus sûr</translation>
+    </message>
+    <message>
+        <source>cman is not running on %1, so its expected votes cannot be lowered</source>
+        <translation>cman ne tourne pas sur %1 : ses votes attendus ne peuvent pas être abaissés</translation>
+    </message>
+    <message>
+        <source>The BMC has not confirmed that %1 is off. If both nodes gain quorum separately, they will corrupt the guests' disks</source>
+        <translation>La carte IPMI n’a pas confirmé l’extinction de %1. Si chaque nœud obtient le quorum de son côté, les disques des VM seront corrompus</translation>
+    </message>
+    <message>
+        <source>Once quorate, %1 fences the missing node and starts the HA guests. Fencing by reboot powers the other node back on</source>
+        <translation>Une fois le quorum atteint, %1 fence le nœud absent et démarre les VM en HA. Un fencing par reboot rallume l’autre nœud</translation>
+    </message>
+    <message>
+        <source>cman is running on %1. Stop rgmanager and cman there first, or its pmxcfs will conflict with the other nodes</source>
+        <translation>cman tourne sur %1. Arrêtez-y d’abord rgmanager et cman, sinon son pmxcfs entrera en conflit avec les autres nœuds</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable. It needs the same /etc/cluster/cluster.conf before cman starts there, and without it %2 may not gain quorum</source>
+        <translation>%1 est injoignable. Il lui faut le même /etc/cluster/cluster.conf avant le démarrage de cman, et sans lui %2 risque de rester sans quorum</translation>
+    </message>
+    <message>
+        <source>While pmxcfs is stopped, /etc/pve is unavailable on %1. Running guests are not affected, but none can be started or moved</source>
+        <translation>Tant que pmxcfs est arrêté, /etc/pve est indisponible sur %1. Les VM en marche ne sont pas touchées, mais aucune ne peut être démarrée ni déplacée</translation>
+    </message>
+    <message>
+        <source>%1 is not responding</source>
+        <translation>%1 ne répond pas</translation>
+    </message>
+    <message>
+        <source>Rescue: version %1 of cluster.conf on %2 only</source>
+        <translation>Secours : version %1 de cluster.conf sur %2 uniquement</translation>
+    </message>
+    <message>
+        <source>Rescue: version %1 of cluster.conf in local mode</source>
+        <translation>Secours : version %1 de cluster.conf en mode local</translation>
+    </message>
+    <message>
+        <source>Check twice that %1 is powered off</source>
+        <translation>Vérifier deux fois que %1 est éteint</translation>
+    </message>
+    <message>
+        <source>%1 does not have quorum yet</source>
+        <translation>%1 n’a pas encore le quorum</translation>
+    </message>
+    <message>
+        <source>Lower the expected votes so that %1 has quorum alone and can write</source>
+        <translation>Abaisser les votes attendus pour que %1 ait seul le quorum et puisse écrire</translation>
+    </message>
+    <message>
+        <source>Validate the new file on %1</source>
+        <translation>Valider le nouveau fichier sur %1</translation>
+    </message>
+    <message>
+        <source>Stop pmxcfs on %1 (blocked waiting for quorum)</source>
+        <translation>Arrêter pmxcfs sur %1 (bloqué en attente du quorum)</translation>
+    </message>
+    <message>
+        <source>/etc/pve is still mounted on %1</source>
+        <translation>/etc/pve est encore monté sur %1</translation>
+    </message>
+    <message>
+        <source>Start pmxcfs on %1 in local mode, writable without quorum</source>
+        <translation>Démarrer pmxcfs sur %1 en mode local, modifiable sans quorum</translation>
+    </message>
+    <message>
+        <source>Restore cluster.conf in /etc/pve on %1</source>
+        <translation>Restaurer cluster.conf dans /etc/pve sur %1</translation>
+    </message>
+    <message>
+        <source>Start pmxcfs on %1 in normal mode</source>
+        <translation>Démarrer pmxcfs sur %1 en mode normal</translation>
+    </message>
+    <message>
+        <source>Install and verify the file for cman on %1 (all nodes must start with the same file)</source>
+        <translation>Installer et vérifier le fichier de cman sur %1 (tous les nœuds doivent démarrer avec le même fichier)</translation>
+    </message>
+    <message>
+        <source>Start cman on %1 and check that it runs version %2</source>
+        <translation>Démarrer cman sur %1 et vérifier qu’il utilise la version %2</translation>
+    </message>
+    <message>
+        <source>compare, activate and list versions of cluster.conf</source>
+        <translation>comparer, activer et lister les versions de cluster.conf</translation>
+    </message>
+    <message>
+        <source>%1 is not in any file on the nodes, and passwords are not stored. Roll back in the graphical interface, which prompts for it</source>
+        <translation>%1 n’est dans aucun fichier des nœuds, et les mots de passe ne sont pas conservés. Restaurez cette version dans l’interface graphique, qui le demandera</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER and VERSION</source>
+        <translation>arguments attendus : CLUSTER et VERSION</translation>
+    </message>
+    <message>
+        <source>rescue does not apply: a node has quorum, or no node is reachable</source>
+        <translation>procédure de secours sans objet : un nœud a le quorum, ou aucun n’est joignable</translation>
+    </message>
+    <message>
+        <source>No version has been recorded yet.</source>
+        <translation>Aucune version n’a encore été enregistrée.</translation>
+    </message>
+    <message>
+        <source>expected one CLUSTER</source>
+        <translation>argument attendu : CLUSTER</translation>
+    </message>
+    <message>
+        <source>file not found on any node: %1</source>
+        <translation>fichier introuvable sur les nœuds : %1</translation>
+    </message>
+    <message>
+        <source>version %1 of cluster.conf is not in the history</source>
+        <translation>la version %1 de cluster.conf n’est pas dans l’historique</translation>
+    </message>
+    <message>
+        <source>%1 different files had version %2; specify one of %3</source>
+        <translation>%1 fichiers différents ont porté la version %2 ; indiquez l’un de ceux-ci : %3</translation>
+    </message>
+    <message>
+        <source>%1 is damaged and cannot be renamed</source>
+        <translation>%1 est endommagé et ne peut pas être renommé</translation>
+    </message>
+    <message>
+        <source>ipmitool is not installed on the node</source>
+        <translation>ipmitool n’est pas installé sur le nœud</translation>
+    </message>
+    <message>
+        <source>%1 is currently unable to fence %2: %3</source>
+        <translation>%1 ne peut pas fencer %2 actuellement : %3</translation>
+    </message>
+    <message>
+        <source>expected a file size in the output</source>
+        <translation>taille de fichier attendue dans la sortie</translation>
+    </message>
+    <message>
+        <source>root element of the cluster configuration</source>
+        <translation>élément racine de la configuration du cluster</translation>
+    </message>
+    <message>
+        <source>cluster name, at most 15 characters; cannot be changed while the cluster is running</source>
+        <translation>nom du cluster, 15 caractères au plus ; non modifiable tant que le cluster est en service</translation>
+    </message>
+    <message>
+        <source>must be incremented on each change, or the nodes keep the old configuration</source>
+        <translation>à incrémenter à chaque modification, sinon les nœuds gardent l’ancienne configuration</translation>
+    </message>
+    <message>
+        <source>1: one node out of two has quorum; do not use with a quorum disk</source>
+        <translation>1 : un seul nœud sur deux suffit au quorum ; incompatible avec un disque de quorum</translation>
+    </message>
+    <message>
+        <source>total votes of all nodes and the quorum disk; quorum requires more than half</source>
+        <translation>total des votes des nœuds et du disque de quorum ; le quorum en exige plus de la moitié</translation>
+    </message>
+    <message>
+        <source>cluster transport: udp (multicast), udpu (unicast), udpb (broadcast)</source>
+        <translation>transport du cluster : udp (multicast), udpu (unicast), udpb (broadcast)</translation>
+    </message>
+    <message>
+        <source>key used to sign cluster traffic</source>
+        <translation>clé de signature du trafic du cluster</translation>
+    </message>
+    <message>
+        <source>multicast address of the cluster; overrides the generated address</source>
+        <translation>adresse multicast du cluster ; remplace l’adresse calculée</translation>
+    </message>
+    <message>
+        <source>timeouts and rings of the totem protocol</source>
+        <translation>délais et anneaux du protocole totem</translation>
+    </message>
+    <message>
+        <source>milliseconds without a response before a node is declared failed</source>
+        <translation>millisecondes sans réponse avant qu’un nœud soit déclaré en panne</translation>
+    </message>
+    <message>
+        <source>quorum disk: a small shared disk that provides votes</source>
+        <translation>disque de quorum : petit disque partagé qui apporte des votes</translation>
+    </message>
+    <message>
+        <source>label written by mkqdisk; identifies the disk regardless of its device name</source>
+        <translation>label écrit par mkqdisk ; identifie le disque quel que soit son nom de périphérique</translation>
+    </message>
+    <message>
+        <source>device path of the disk; unlike the label, it can change between boots</source>
+        <translation>chemin du périphérique ; contrairement au label, il peut changer d’un démarrage à l’autre</translation>
+    </message>
+    <message>
+        <source>seconds between each node's writes to the disk</source>
+        <translation>secondes entre deux écritures de chaque nœud sur le disque</translation>
+    </message>
+    <message>
+        <source>votes of the disk; the number of nodes minus one</source>
+        <translation>votes du disque ; nombre de nœuds moins un</translation>
+    </message>
+    <message>
+        <source>minimum heuristic score for a node to keep the disk's vote</source>
+        <translation>score minimal des heuristiques pour qu’un nœud garde le vote du disque</translation>
+    </message>
+    <message>
+        <source>1: only the master counts the disk's votes, which prevents a fence race; do not use with heuristics</source>
+        <translation>1 : seul le maître compte les votes du disque, ce qui évite un duel de fencing ; incompatible avec les heuristiques</translation>
+    </message>
+    <message>
+        <source>0: a node that stops writing to the disk is not evicted</source>
+        <translation>0 : un nœud qui n’écrit plus sur le disque n’est pas exclu</translation>
+    </message>
+    <message>
+        <source>a program whose success adds to the node's score</source>
+        <translation>programme dont la réussite augmente le score du nœud</translation>
+    </message>
+    <message>
+        <source>command to run; exit status 0 means success</source>
+        <translation>commande à exécuter ; le code de sortie 0 indique une réussite</translation>
+    </message>
+    <message>
+        <source>delays of the fence daemon (fenced)</source>
+        <translation>délais du démon de fencing (fenced)</translation>
+    </message>
+    <message>
+        <source>seconds to wait for a booting node before fencing it</source>
+        <translation>secondes d’attente avant de fencer un nœud en cours de démarrage</translation>
+    </message>
+    <message>
+        <source>a node and its fencing configuration</source>
+        <translation>un nœud et sa configuration de fencing</translation>
+    </message>
+    <message>
+        <source>host name of the node; must resolve to its cluster network address</source>
+        <translation>nom d’hôte du nœud ; doit correspondre à son adresse sur le réseau du cluster</translation>
+    </message>
+    <message>
+        <source>unique node ID; must not change</source>
+        <translation>identifiant unique du nœud ; ne doit pas changer</translation>
+    </message>
+    <message>
+        <source>votes of the node, usually 1</source>
+        <translation>votes du nœud, généralement 1</translation>
+    </message>
+    <message>
+        <source>a fence method; all its devices must succeed</source>
+        <translation>méthode de fencing ; tous ses équipements doivent réussir</translation>
+    </message>
+    <message>
+        <source>name of the method, unique for this node</source>
+        <translation>nom de la méthode, unique sur ce nœud</translation>
+    </message>
+    <message>
+        <source>a fence device used by this method</source>
+        <translation>équipement de fencing utilisé par cette méthode</translation>
+    </message>
+    <message>
+        <source>the fence devices, referenced by name in methods</source>
+        <translation>équipements de fencing, référencés par leur nom dans les méthodes</translation>
+    </message>
+    <message>
+        <source>a BMC or PDU and its connection settings</source>
+        <translation>carte IPMI ou PDU, avec ses paramètres de connexion</translation>
+    </message>
+    <message>
+        <source>name used in fence methods</source>
+        <translation>nom utilisé dans les méthodes de fencing</translation>
+    </message>
+    <message>
+        <source>fence agent for this type of device, such as fence_ipmilan for IPMI</source>
+        <translation>agent de fencing de ce type d’équipement, par exemple fence_ipmilan pour IPMI</translation>
+    </message>
+    <message>
+        <source>port of the device, if not the default</source>
+        <translation>port de l’équipement, s’il diffère du port par défaut</translation>
+    </message>
+    <message>
+        <source>device user with power control privileges</source>
+        <translation>utilisateur de l’équipement, autorisé à commander l’alimentation</translation>
+    </message>
+    <message>
+        <source>password of that user, visible to anyone who can read this file</source>
+        <translation>mot de passe de cet utilisateur, visible par toute personne pouvant lire ce fichier</translation>
+    </message>
+    <message>
+        <source>1: use IPMI 2.0, required by newer BMCs</source>
+        <translation>1 : utiliser IPMI 2.0, exigé par les cartes récentes</translation>
+    </message>
+    <message>
+        <source>authentication type: md5, password or none</source>
+        <translation>type d’authentification : md5, password ou none</translation>
+    </message>
+    <message>
+        <source>privilege level on the BMC; operator is sufficient for power control</source>
+        <translation>niveau de privilège sur la carte IPMI ; operator suffit pour commander l’alimentation</translation>
+    </message>
+    <message>
+        <source>seconds to wait after a power command before reading the state</source>
+        <translation>secondes d’attente entre une commande d’alimentation et la lecture de l’état</translation>
+    </message>
+    <message>
+        <source>seconds to wait before fencing; the node with the delay wins a fence race</source>
+        <translation>secondes d’attente avant le fencing ; le nœud qui a ce délai remporte un duel de fencing</translation>
+    </message>
+    <message>
+        <source>reboot (usual) or off: whether the fenced node is powered on again</source>
+        <translation>reboot (habituel) ou off : indique si le nœud fencé est rallumé</translation>
+    </message>
+    <message>
+        <source>resources and services managed by rgmanager</source>
+        <translation>ressources et services gérés par rgmanager</translation>
+    </message>
+    <message>
+        <source>an HA-managed Proxmox VE guest</source>
+        <translation>VM Proxmox VE gérée par la HA</translation>
+    </message>
+    <message>
+        <source>ID of the guest</source>
+        <translation>identifiant de la VM</translation>
+    </message>
+    <message>
+        <source>1: started with the cluster; 0: started manually</source>
+        <translation>1 : démarrage avec le cluster ; 0 : démarrage manuel</translation>
+    </message>
+    <message>
+        <source>recovery policy: restart on the same node, relocate to another node, or disable</source>
+        <translation>politique de reprise : restart sur le même nœud, relocate sur un autre nœud, ou disable</translation>
+    </message>
+    <message>
+        <source>nodes that may run a service, with their priorities</source>
+        <translation>nœuds autorisés à exécuter un service, avec leurs priorités</translation>
+    </message>
+    <message>
+        <source>1: the service does not fail back when a preferred node rejoins</source>
+        <translation>1 : le service ne revient pas sur un nœud prioritaire à son retour</translation>
+    </message>
+    <message>
+        <source>logging settings of the daemons</source>
+        <translation>paramètres de journalisation des démons</translation>
+    </message>
+    <message>
+        <source>Check the result on the cluster</source>
+        <translation>Vérifiez le résultat sur le cluster</translation>
+    </message>
+    <message>
+        <source>no node reports whether %1 is a cluster member</source>
+        <translation>aucun nœud n’indique si %1 est membre du cluster</translation>
+    </message>
+    <message>
+        <source>the BMC reports that %1 is powered off</source>
+        <translation>la carte IPMI indique que %1 est éteint</translation>
+    </message>
+    <message>
+        <source>the BMC reports that %1 is powered on</source>
+        <translation>la carte IPMI indique que %1 est allumé</translation>
+    </message>
+    <message>
+        <source>the BMC of %1 does not report the power state</source>
+        <translation>la carte IPMI de %1 n’indique pas l’état de l’alimentation</translation>
+    </message>
+    <message>
+        <source>%1 does not report its guests</source>
+        <translation>%1 n’indique pas ses VM</translation>
+    </message>
+    <message>
+        <source>no guests are running on %1</source>
+        <translation>aucune VM ne tourne sur %1</translation>
+    </message>
+    <message>
+        <source>guests still running on %1: %2</source>
+        <translation>VM encore en marche sur %1 : %2</translation>
+    </message>
+    <message>
+        <source>the location of guest %1 is unknown</source>
+        <translation>l’emplacement de la VM %1 est inconnu</translation>
+    </message>
+    <message>
+        <source>guest %1 is not running on any node (HA service: %2)</source>
+        <translation>la VM %1 ne tourne sur aucun nœud (service HA : %2)</translation>
+    </message>
+    <message>
+        <source>guest %1 is running on %2 (HA service: %3)</source>
+        <translation>la VM %1 tourne sur %2 (service HA : %3)</translation>
+    </message>
+    <message>
+        <source>rgmanager aborted: the service has failed</source>
+        <translation>rgmanager a abandonné : le service est en échec</translation>
+    </message>
+    <message>
+        <source>the service does not exist in rgmanager</source>
+        <translation>le service n’existe pas dans rgmanager</translation>
+    </message>
+    <message>
+        <source>the operation would deadlock rgmanager</source>
+        <translation>l’opération provoquerait un interblocage de rgmanager</translation>
+    </message>
+    <message>
+        <source>the service state does not allow this operation</source>
+        <translation>l’état du service ne permet pas cette opération</translation>
+    </message>
+    <message>
+        <source>rgmanager is not running on the target node</source>
+        <translation>rgmanager ne tourne pas sur le nœud cible</translation>
+    </message>
+    <message>
+        <source>fencing is still in progress</source>
+        <translation>un fencing est encore en cours</translation>
+    </message>
+    <message>
+        <source>the service is exclusive and must run alone on its node</source>
+        <translation>le service est exclusif et doit tourner seul sur son nœud</translation>
+    </message>
+    <message>
+        <source>the operation failed on the target; the service is still running on its original node</source>
+        <translation>l’opération a échoué sur la cible ; le service tourne toujours sur son nœud d’origine</translation>
+    </message>
+    <message>
+        <source>rgmanager requires root for this operation</source>
+        <translation>rgmanager réserve cette opération à root</translation>
+    </message>
+    <message>
+        <source>rgmanager reports: %1</source>
+        <translation>rgmanager indique : %1</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for a node to be fenced</source>
+        <translation>%1 attend le fencing d’un nœud</translation>
+    </message>
+    <message>
+        <source>%1 is not a member of a quorate cluster</source>
+        <translation>%1 n’est pas membre d’un cluster ayant le quorum</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable, so its state is unknown</source>
+        <translation>%1 est injoignable : son état est inconnu</translation>
+    </message>
+    <message>
+        <source>The location of %1 is unknown: not all nodes report their guests</source>
+        <translation>L’emplacement de %1 est inconnu : certains nœuds n’indiquent pas leurs VM</translation>
+    </message>
+    <message>
+        <source>%1 is running on several nodes: %2</source>
+        <translation>%1 tourne sur plusieurs nœuds : %2</translation>
+    </message>
+    <message>
+        <source>%1 is not running</source>
+        <translation>%1 n’est pas en marche</translation>
+    </message>
+    <message>
+        <source>%1 is already running on %2</source>
+        <translation>%1 tourne déjà sur %2</translation>
+    </message>
+    <message>
+        <source>the state of %1 is unknown</source>
+        <translation>l’état de %1 est inconnu</translation>
+    </message>
+    <message>
+        <source>Shut down %1</source>
+        <translation>Arrêter %1 proprement</translation>
+    </message>
+    <message>
+        <source>Force stop %1</source>
+        <translation>Arrêt forcé de %1</translation>
+    </message>
+    <message>
+        <source>Shut down %1 on %2</source>
+        <translation>Arrêter proprement %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 is powered off immediately and loses any unwritten data. Use Shut down if it still responds</source>
+        <translation>%1 est éteinte immédiatement et perd les données non écrites. Préférez un arrêt propre si elle répond encore</translation>
+    </message>
+    <message>
+        <source>Force stop %1 on %2</source>
+        <translation>Forcer l’arrêt de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 is reset immediately and loses any unwritten data</source>
+        <translation>%1 est réinitialisée immédiatement et perd les données non écrites</translation>
+    </message>
+    <message>
+        <source>Reset %1 on %2</source>
+        <translation>Reset matériel de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Guest %1 does not exist</source>
+        <translation>La VM %1 n’existe pas</translation>
+    </message>
+    <message>
+        <source>Restart the HA service of %1</source>
+        <translation>Redémarrer le service HA de %1</translation>
+    </message>
+    <message>
+        <source>Unfreeze the HA service of %1</source>
+        <translation>Dégeler le service HA de %1</translation>
+    </message>
+    <message>
+        <source>%1 is frozen. Unfreeze it first</source>
+        <translation>Le service de %1 est gelé. Dégelez-le d’abord</translation>
+    </message>
+    <message>
+        <source>Start %1 through rgmanager</source>
+        <translation>Démarrer %1 via rgmanager</translation>
+    </message>
+    <message>
+        <source>Stop and disable %1 through rgmanager</source>
+        <translation>Arrêter et désactiver %1 via rgmanager</translation>
+    </message>
+    <message>
+        <source>%1 is %2 and must be disabled before rgmanager can start it</source>
+        <translation>%1 est %2 : son service doit être désactivé pour que rgmanager puisse le démarrer</translation>
+    </message>
+    <message>
+        <source>%1 is already %2</source>
+        <translation>%1 est déjà %2</translation>
+    </message>
+    <message>
+        <source>%1 is %2. Reset the failed HA service instead</source>
+        <translation>%1 est %2. Réinitialisez plutôt le service HA en échec</translation>
+    </message>
+    <message>
+        <source>%1 is %2. Only a started service can be relocated</source>
+        <translation>%1 est %2. Seul un service démarré peut être déplacé</translation>
+    </message>
+    <message>
+        <source>%1 is shut down and started on the other node, with an outage. Live migration avoids this</source>
+        <translation>%1 est arrêtée puis démarrée sur l’autre nœud, avec une coupure. Une migration à chaud l’évite</translation>
+    </message>
+    <message>
+        <source>Relocate %1 to the other node through rgmanager</source>
+        <translation>Déplacer %1 avec arrêt vers l’autre nœud via rgmanager</translation>
+    </message>
+    <message>
+        <source>%1 is %2. Only a started service can be restarted</source>
+        <translation>%1 est %2. Seul un service démarré peut être redémarré</translation>
+    </message>
+    <message>
+        <source>%1 is shut down and started again, with an outage</source>
+        <translation>%1 est arrêtée puis redémarrée, avec une coupure</translation>
+    </message>
+    <message>
+        <source>Restart %1 in place through rgmanager</source>
+        <translation>Redémarrer %1 sur place via rgmanager</translation>
+    </message>
+    <message>
+        <source>%1 is already frozen</source>
+        <translation>%1 est déjà gelé</translation>
+    </message>
+    <message>
+        <source>While %1 is frozen, rgmanager does not monitor it or recover it if its node fails</source>
+        <translation>Tant que le service est gelé, rgmanager ne surveille pas %1 et ne la relance pas si son nœud tombe</translation>
+    </message>
+    <message>
+        <source>Freeze %1 in rgmanager</source>
+        <translation>Geler %1 dans rgmanager</translation>
+    </message>
+    <message>
+        <source>Unfreeze %1 in rgmanager</source>
+        <translation>Dégeler %1 dans rgmanager</translation>
+    </message>
+    <message>
+        <source>Check that %1 is not running on any node</source>
+        <translation>Vérifier que %1 ne tourne sur aucun nœud</translation>
+    </message>
+    <message>
+        <source>No node reports a remaining process of %1. The service will be disabled, checked again and enabled</source>
+        <translation>Aucun nœud ne signale de processus restant de %1. Le service sera désactivé, vérifié de nouveau, puis activé</translation>
+    </message>
+    <message>
+        <source>The state of %1 is unknown: rgmanager returned no status</source>
+        <translation>L’état de %1 est inconnu : rgmanager n’a renvoyé aucun état</translation>
+    </message>
+    <message>
+        <source>rgmanager is not running on any reachable node with quorum</source>
+        <translation>rgmanager ne tourne sur aucun nœud joignable ayant le quorum</translation>
+    </message>
+    <message>
+        <source>%1 must be Primary on both nodes for a live migration</source>
+        <translation>%1 doit être Primary sur les deux nœuds pour une migration à chaud</translation>
+    </message>
+    <message>
+        <source>Cannot determine the state of %1 on both nodes</source>
+        <translation>Impossible de déterminer l’état de %1 sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>%1 is not in sync: it is not Connected, or a resync is running</source>
+        <translation>%1 n’est pas synchronisée : elle n’est pas Connected, ou une resynchronisation est en cours</translation>
+    </message>
+    <message>
+        <source>Drive %1 of %2 contains the local medium %3. Eject it first</source>
+        <translation>Le lecteur %1 de %2 contient le média local %3. Éjectez-le d’abord</translation>
+    </message>
+    <message>
+        <source>Disk %1 of %2 is on local storage: %3</source>
+        <translation>Le disque %1 de %2 est sur un stockage local : %3</translation>
+    </message>
+    <message>
+        <source>Cannot confirm that %1 has access to volume group %2, which holds disk %3 of %4</source>
+        <translation>Impossible de confirmer que %1 accède au groupe de volumes %2, qui contient le disque %3 de %4</translation>
+    </message>
+    <message>
+        <source>Disk %1 of %2 is in volume group %3, which is not on a DRBD resource. Both nodes must share this volume group</source>
+        <translation>Le disque %1 de %2 est dans le groupe de volumes %3, qui n’est pas sur une ressource DRBD. Ce groupe doit être partagé par les deux nœuds</translation>
+    </message>
+    <message>
+        <source>The storage used by %1 is unknown</source>
+        <translation>Le stockage utilisé par %1 est inconnu</translation>
+    </message>
+    <message>
+        <source>%1 is paused after an I/O error</source>
+        <translation>%1 est en pause après une erreur d’E/S</translation>
+    </message>
+    <message>
+        <source>No target node is available</source>
+        <translation>Aucun nœud cible n’est disponible</translation>
+    </message>
+    <message>
+        <source>The guests running on %1 are unknown</source>
+        <translation>Les VM en marche sur %1 sont inconnues</translation>
+    </message>
+    <message>
+        <source>No guests are running on %1</source>
+        <translation>Aucune VM ne tourne sur %1</translation>
+    </message>
+    <message>
+        <source>%1 uses local devices of %2: %3</source>
+        <translation>%1 utilise des périphériques locaux de %2 : %3</translation>
+    </message>
+    <message>
+        <source>%1 uses the host CPU (cpu: host), and the nodes have different CPUs: %2, %3</source>
+        <translation>%1 utilise le processeur de l’hôte (« host »), or ceux des nœuds diffèrent : %2, %3</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of free memory, but %3 is required</source>
+        <translation>%1 a %2 de mémoire libre pour %3 nécessaires</translation>
+    </message>
+    <message>
+        <source>Check locks, devices and CPU on %1, and free memory on %2</source>
+        <translation>Vérifier les verrous, les périphériques et le processeur sur %1, et la mémoire libre sur %2</translation>
+    </message>
+    <message>
+        <source>Not converging: the guest writes %1, the link transfers %2, %3 remaining</source>
+        <translation>La migration ne converge pas : la VM écrit %1, le lien transfère %2, il reste %3</translation>
+    </message>
+    <message>
+        <source>Power cycle %1</source>
+        <translation>Éteindre %1 puis le rallumer</translation>
+    </message>
+    <message>
+        <source>Power cycle %1 via its BMC</source>
+        <translation>Éteindre puis rallumer %1 via sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>%1 has not reconnected: %2</source>
+        <translation>%1 n’est pas reconnectée : %2</translation>
+    </message>
+    <message>
+        <source>%1 does not report its DRBD state</source>
+        <translation>%1 n’indique pas l’état de DRBD</translation>
+    </message>
+    <message>
+        <source>The copies are not in sync yet</source>
+        <translation>Les copies ne sont pas encore synchronisées</translation>
+    </message>
+    <message>
+        <source>Wait for the copies of %1 to reconnect and resync</source>
+        <translation>Attendre la reconnexion et la resynchronisation des copies de %1</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER and either a guest ID or --empty NODE</source>
+        <translation>arguments attendus : CLUSTER, puis un ID de VM ou --empty NODE</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER, ACTION and a guest ID</source>
+        <translation>arguments attendus : CLUSTER, ACTION et un ID de VM</translation>
+    </message>
+    <message>
+        <source>“%1” is not a packaged fence agent</source>
+        <translation>l’agent « %1 » n’est fourni par aucun paquet</translation>
+    </message>
+    <message>
+        <source>it must be installed in /usr/sbin on each node, or fencing fails</source>
+        <translation>il doit être installé dans /usr/sbin sur chaque nœud, sinon le fencing échoue</translation>
+    </message>
+    <message>
+        <source>check that qdiskd is running on both nodes and that cman_tool status shows “Quorum device votes: 1” on the master (with master_wins, the other node does not get this vote)</source>
+        <translation>vérifier que qdiskd tourne sur les deux nœuds et que cman_tool status affiche « Quorum device votes » à 1 sur le maître (avec master_wins, l’autre nœud n’a pas ce vote)</translation>
+    </message>
+    <message>
+        <source>on the node that is not the master, stop rgmanager and cman, start both again (never cman reload), and check that both nodes have quorum</source>
+        <translation>sur le nœud qui n’est pas le maître, arrêter rgmanager et cman, les relancer (jamais cman reload), et vérifier que les deux nœuds ont le quorum</translation>
+    </message>
+    <message>
+        <source>on the master, stop qdiskd and check that the other node shows “Quorum device votes: 1”; then stop rgmanager and cman on the former master, start both again, and check that both nodes have quorum</source>
+        <translation>sur le maître, arrêter qdiskd et vérifier que l’autre nœud affiche « Quorum device votes » à 1 ; arrêter ensuite rgmanager et cman sur l’ancien maître, les relancer, et vérifier que les deux nœuds ont le quorum</translation>
+    </message>
+    <message>
+        <source>The address, user name or a file path of %1 in the profile is not a valid ssh argument</source>
+        <translation>L’adresse, l’utilisateur ou un chemin de fichier de %1 dans le profil n’est pas un argument valide pour ssh</translation>
+    </message>
+    <message>
+        <source>Saved to %1. Passwords were removed.</source>
+        <translation>Enregistré dans %1. Les mots de passe ont été retirés.</translation>
+    </message>
+    <message>
+        <source>save a diagnostic bundle for support</source>
+        <translation>enregistrer une archive de diagnostic pour le support</translation>
+    </message>
+    <message>
+        <source>Polls the cluster once and writes FILE, a ZIP archive with the snapshot, the last output of every probe, cluster.conf, the timeline, the audit log and versions. Passwords are removed; names and addresses are included.</source>
+        <translation>Interroge le cluster une fois et écrit FILE, une archive ZIP contenant l’instantané, la dernière sortie de chaque sonde, cluster.conf, la chronologie, le journal d’audit et les versions. Les mots de passe sont retirés ; les noms et les adresses sont conservés.</translation>
+    </message>
+    <message>
+        <source>The BMC returned an invalid %1</source>
+        <translation>La carte IPMI a renvoyé une réponse non valide (%1)</translation>
+    </message>
+    <message>
+        <source>system boot</source>
+        <translation>démarrage du système</translation>
+    </message>
+    <message>
+        <source>failure detected</source>
+        <translation>panne détectée</translation>
+    </message>
+    <message>
+        <source>predictive failure</source>
+        <translation>panne imminente</translation>
+    </message>
+    <message>
+        <source>configuration error</source>
+        <translation>erreur de configuration</translation>
+    </message>
+    <message>
+        <source>OEM-specific: %1</source>
+        <translation>propre au constructeur : %1</translation>
+    </message>
+    <message>
+        <source>cleared: %1</source>
+        <translation>terminé : %1</translation>
+    </message>
+    <message>
+        <source>state %1 cleared (%2)</source>
+        <translation>état %1 terminé (%2)</translation>
+    </message>
+    <message>
+        <source>This BMC connection can only read the power state</source>
+        <translation>Cet accès à la carte IPMI permet seulement de lire l’état de l’alimentation</translation>
+    </message>
+    <message>
+        <source>This computer has no direct access to the BMC of %1</source>
+        <translation>Cet ordinateur n’a pas d’accès direct à la carte IPMI de %1</translation>
+    </message>
+    <message>
+        <source>This computer has no access to the BMC of %1. No command was sent</source>
+        <translation>Ce poste n’a pas accès à la carte IPMI de %1. Aucune commande n’a été envoyée</translation>
+    </message>
+    <message>
+        <source>The BMC of %2 cannot be reached through %1. No command was sent</source>
+        <translation>Impossible de joindre la carte IPMI de %2 via %1. Aucune commande n’a été envoyée</translation>
+    </message>
+    <message>
+        <source>rgmanager is not running on %1</source>
+        <translation>rgmanager ne tourne pas sur %1</translation>
+    </message>
+    <message>
+        <source>Guest %1 is still running on %2</source>
+        <translation>La VM %1 tourne encore sur %2</translation>
+    </message>
+    <message>
+        <source>This computer cannot reach the BMC of %1, so the power-off will not be confirmed</source>
+        <translation>Ce poste ne parvient pas à joindre la carte IPMI de %1 : son extinction ne sera pas confirmée</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) will be shut down without failover: %1. Note for the next start: %2 stops last</source>
+        <translation>
+            <numerusform>%n VM sera arrêtée sans bascule : %1. À noter pour le redémarrage : %2 s’arrête en dernier</numerusform>
+            <numerusform>%n VM seront arrêtées sans bascule : %1. À noter pour le redémarrage : %2 s’arrête en dernier</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check that no guest is running on either node</source>
+        <translation>Vérifier qu’aucune VM ne tourne sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>The power state of %1 is unknown. While both nodes are down, only this computer can query its BMC</source>
+        <translation>L’état d’alimentation de %1 est inconnu. Quand les deux nœuds sont arrêtés, seul ce poste peut interroger sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable but its BMC reports power on. It is booting or hung</source>
+        <translation>%1 est injoignable, mais allumé selon sa carte IPMI. Il démarre ou il est figé</translation>
+    </message>
+    <message>
+        <source>The node that stopped last has the newest data and is powered on first. The other follows immediately, so that it is not fenced while booting</source>
+        <translation>Le nœud arrêté en dernier a les données les plus récentes et est allumé en premier. L’autre suit aussitôt, pour ne pas être fencé pendant son démarrage</translation>
+    </message>
+    <message>
+        <source>Wait for %1 and %2 to form a quorate cluster</source>
+        <translation>Attendre que %1 et %2 forment un cluster ayant le quorum</translation>
+    </message>
+    <message>
+        <source>%1 does not report its fence domain</source>
+        <translation>%1 n’indique pas son domaine de fencing</translation>
+    </message>
+    <message>
+        <source>End maintenance on %1</source>
+        <translation>Terminer la maintenance de %1</translation>
+    </message>
+    <message>
+        <source>Leave the cluster on %1</source>
+        <translation>Faire sortir %1 du cluster</translation>
+    </message>
+    <message>
+        <source>Rejoin the cluster on %1</source>
+        <translation>Réintégrer %1 au cluster</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable. It joins automatically when it boots</source>
+        <translation>%1 est injoignable. Il rejoint automatiquement le cluster au démarrage</translation>
+    </message>
+    <message>
+        <source>No other node with quorum reports on %1. To stop or start both nodes, use the whole-cluster actions</source>
+        <translation>Aucun autre nœud ayant le quorum n’indique l’état de %1. Pour arrêter ou démarrer les deux nœuds, utilisez les actions sur tout le cluster</translation>
+    </message>
+    <message>
+        <source>%1 has left the cluster and is no longer a member</source>
+        <translation>%1 a quitté le cluster et n’en est plus membre</translation>
+    </message>
+    <message>
+        <source>These rgmanager services on %1 cannot be migrated live: %2</source>
+        <translation>Ces services rgmanager de %1 ne peuvent pas être migrés à chaud : %2</translation>
+    </message>
+    <message>
+        <source>No redundancy while %1 is in maintenance: the guests on %2 cannot fail over</source>
+        <translation>Pas de redondance pendant la maintenance de %1 : les VM de %2 ne peuvent pas basculer</translation>
+    </message>
+    <message>
+        <source>%1 is already in the cluster and the fence domain, and rgmanager is running</source>
+        <translation>%1 est déjà dans le cluster et le domaine de fencing, et rgmanager tourne</translation>
+    </message>
+    <message>
+        <source>rgmanager is already running on %1</source>
+        <translation>rgmanager tourne déjà sur %1</translation>
+    </message>
+    <message>
+        <source>%1 is already a member of the cluster and the fence domain</source>
+        <translation>%1 est déjà membre du cluster et de son domaine de fencing</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) will restart on %1, with an outage: %2. Evacuate the node first to avoid this</source>
+        <translation>
+            <numerusform>%n VM en HA redémarrera sur %1, avec une coupure : %2. Évacuez d’abord le nœud pour l’éviter</numerusform>
+            <numerusform>%n VM en HA redémarreront sur %1, avec une coupure : %2. Évacuez d’abord le nœud pour l’éviter</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) on %1 will stop without failover, because no other node reports a running rgmanager: %2</source>
+        <translation>
+            <numerusform>%n VM en HA de %1 s’arrêtera sans bascule, car rgmanager n’est détecté sur aucun autre nœud : %2</numerusform>
+            <numerusform>%n VM en HA de %1 s’arrêteront sans bascule, car rgmanager n’est détecté sur aucun autre nœud : %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) on %1 will stop with the node and will not fail over: %2</source>
+        <translation>
+            <numerusform>%n VM de %1 s’arrêtera avec le nœud, sans bascule : %2</numerusform>
+            <numerusform>%n VM de %1 s’arrêteront avec le nœud, sans bascule : %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) may then start on %1: %2</source>
+        <translation>
+            <numerusform>%n VM en HA peut alors démarrer sur %1 : %2</numerusform>
+            <numerusform>%n VM en HA peuvent alors démarrer sur %1 : %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>On startup, rgmanager will stop %n guest(s) running on %1 outside its control: %2</source>
+        <translation>
+            <numerusform>Au démarrage, rgmanager arrêtera %n VM qui tourne sur %1 hors de son contrôle : %2</numerusform>
+            <numerusform>Au démarrage, rgmanager arrêtera %n VM qui tournent sur %1 hors de son contrôle : %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is not active on %2</source>
+        <translation>%1 ne tourne pas sur %2</translation>
+    </message>
+    <message>
+        <source>%1 is still running on %2</source>
+        <translation>%1 tourne encore sur %2</translation>
+    </message>
+    <message>
+        <source>rgmanager still has services on %1: %2</source>
+        <translation>rgmanager a encore des services sur %1 : %2</translation>
+    </message>
+    <message>
+        <source>rgmanager is still running on %1</source>
+        <translation>rgmanager tourne encore sur %1</translation>
+    </message>
+    <message>
+        <source>Shut down %1 and wait for power-off</source>
+        <translation>Arrêter %1 et attendre sa mise hors tension</translation>
+    </message>
+    <message>
+        <source>Reboot %1 from its operating system</source>
+        <translation>Redémarrer %1 depuis son système</translation>
+    </message>
+    <message>
+        <source>%1 is a reachable cluster member. Restart it cleanly instead</source>
+        <translation>%1 est joignable et membre du cluster. Redémarrez-le plutôt proprement</translation>
+    </message>
+    <message>
+        <source>%1 is still a member. %2 will treat it as failed and may fence it while it boots</source>
+        <translation>%1 est encore membre. %2 le considérera en panne et risque de le fencer pendant son démarrage</translation>
+    </message>
+    <message>
+        <source>The node shuts down only if it handles ACPI power button events. acpid should be disabled on nodes that can be fenced, in which case nothing happens</source>
+        <translation>Le nœud ne s’arrête que s’il gère le bouton d’alimentation ACPI. acpid devrait être désactivé sur un nœud pouvant être fencé, auquel cas rien ne se passe</translation>
+    </message>
+    <message>
+        <source>The BMC accepted the command. The LED can only be checked on the machine itself</source>
+        <translation>La carte IPMI a accepté la commande. Le voyant ne peut être vérifié que sur la machine</translation>
+    </message>
+    <message>
+        <source>Using ipmitool on %1, because this computer cannot reach the BMC: %2</source>
+        <translation>Via ipmitool sur %1, car ce poste ne joint pas la carte IPMI : %2</translation>
+    </message>
+    <message>
+        <source>Using ipmitool on %1, because this computer is not set up for direct BMC access</source>
+        <translation>Via ipmitool sur %1, car ce poste n’est pas configuré pour l’accès direct aux cartes IPMI</translation>
+    </message>
+    <message>
+        <source>Hard reset %1</source>
+        <translation>Réinitialiser %1 de force</translation>
+    </message>
+    <message>
+        <source>Reset %1 via its BMC</source>
+        <translation>Reset matériel de %1 via sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>Request a clean shutdown of %1 via its BMC</source>
+        <translation>Demander l’arrêt propre de %1 via sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>The BMC at %1 rejected the command</source>
+        <translation>La carte IPMI %1 a refusé la commande</translation>
+    </message>
+    <message>
+        <source>The node used to query the BMC is not connected</source>
+        <translation>Le nœud utilisé pour interroger la carte IPMI n’est pas connecté</translation>
+    </message>
+    <message>
+        <source>manage node maintenance, membership and shutdown</source>
+        <translation>gérer la maintenance, l’appartenance au cluster et l’arrêt d’un nœud</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER, ACTION and NODE</source>
+        <translation>arguments attendus : CLUSTER, ACTION et NODE</translation>
+    </message>
+    <message>
+        <source>Stopped on request before this step. Completed steps are not rolled back</source>
+        <translation>Action arrêtée sur demande avant cette étape. Les étapes terminées ne sont pas annulées</translation>
+    </message>
+    <message>
+        <source>The first step checks locks, devices, CPUs and free memory on %1. The migration aborts if a pre-check fails</source>
+        <translation>La première étape vérifie les verrous, les périphériques, les processeurs et la mémoire libre de %1. Si un contrôle échoue, rien n’est migré</translation>
+    </message>
+    <message>
+        <source>Cancelling between two guests skips the remaining ones. Migrated guests are not moved back</source>
+        <translation>En cas d’annulation entre deux VM, les suivantes ne sont pas migrées. Les VM déjà migrées restent sur le nœud cible</translation>
+    </message>
+    <message>
+        <source>%1 is still running and responding</source>
+        <translation>%1 est toujours en marche et répond</translation>
+    </message>
+    <message>
+        <source>The BMC reports that %1 is powered on. Two nodes writing to the same disks would corrupt the data</source>
+        <translation>La carte IPMI indique que %1 est allumé. Deux nœuds écrivant sur les mêmes disques corrompraient les données</translation>
+    </message>
+    <message>
+        <source>The BMC reports that %1 is powered off</source>
+        <translation>La carte IPMI indique que %1 est éteint</translation>
+    </message>
+    <message>
+        <source>No BMC reports the power state of %1. You confirm that you have seen it powered off or unplugged. If it is still running, both nodes will write to the same disks</source>
+        <translation>Aucune carte IPMI n’indique l’état de %1. Vous attestez l’avoir vu éteint ou débranché. S’il tourne encore, les deux nœuds écriront sur les mêmes disques</translation>
+    </message>
+    <message>
+        <source>No node reports a pending fencing of %1, so there is nothing to acknowledge</source>
+        <translation>Aucun nœud ne signale de fencing de %1 en attente : il n’y a rien à acquitter</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for quorum before fencing and cannot accept an acknowledgement yet</source>
+        <translation>%1 attend le quorum avant de fencer et ne peut pas encore accepter d’acquittement</translation>
+    </message>
+    <message>
+        <source>%1 will treat %2 as fenced and start its HA guests. If fencing succeeds first, nothing is acknowledged</source>
+        <translation>%1 considérera %2 comme fencé et démarrera ses VM sous HA. Si le fencing réussit entre-temps, rien n’est acquitté</translation>
+    </message>
+    <message>
+        <source>fenced on %1 did not accept the acknowledgement within %2. Either it has already fenced %3, or its agent is hung</source>
+        <translation>fenced sur %1 n’a pas accepté l’acquittement en %2. Soit il a déjà fencé %3, soit son agent est bloqué</translation>
+    </message>
+    <message>
+        <source>Confirm to fenced on %1 that %2 is off</source>
+        <translation>Confirmer à fenced sur %1 que %2 est éteint</translation>
+    </message>
+    <message>
+        <source>Manually acknowledge the fencing of %1</source>
+        <translation>Acquitter manuellement le fencing de %1</translation>
+    </message>
+    <message>
+        <source>%1 already has quorum</source>
+        <translation>%1 a déjà le quorum</translation>
+    </message>
+    <message>
+        <source>The settings in %1 were written by a newer release of Binôme. Supported settings are loaded and the file is left unchanged. Changes made here are lost on exit.</source>
+        <translation>Les réglages de %1 proviennent d’une version plus récente de Binôme. Les réglages reconnus sont chargés et le fichier reste inchangé. Les modifications faites ici seront perdues à la fermeture.</translation>
+    </message>
+    <message>
+        <source>The settings in %1 are damaged, so the previous settings are used. The damaged file is kept as %2.</source>
+        <translation>Les réglages de %1 sont endommagés : les réglages précédents sont utilisés. Le fichier endommagé est conservé sous %2.</translation>
+    </message>
+    <message>
+        <source>The settings in %1 are damaged, so the defaults are used. The damaged file is kept as %2.</source>
+        <translation>Les réglages de %1 sont endommagés : les valeurs par défaut sont utilisées. Le fichier endommagé est conservé sous %2.</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER, NODE and one of status, on, off, cycle, reset, soft or identify</source>
+        <translation>arguments attendus : CLUSTER, NODE, puis status, on, off, cycle, reset, soft ou identify</translation>
+    </message>
+    <message>
+        <source>%1 has no BMC to query</source>
+        <translation>%1 n’a pas de carte IPMI à interroger</translation>
+    </message>
+    <message>
+        <source>the mode of the preceding interface</source>
+        <translation>le mode de l’interface qui précède</translation>
+    </message>
+    <message>
+        <source>A node cannot reach its own BMC, and no other node is available</source>
+        <translation>Un nœud ne peut pas joindre sa propre carte IPMI, et aucun autre nœud n’est disponible</translation>
+    </message>
+    <message>
+        <source>A node cannot reach its own BMC, and the other node, %1, is unreachable</source>
+        <translation>Un nœud ne peut pas joindre sa propre carte IPMI, et l’autre nœud, %1, est injoignable</translation>
+    </message>
+    <message>
+        <source>The address or user name of BMC %1 in cluster.conf is not a valid ipmitool argument</source>
+        <translation>L’adresse ou l’utilisateur de la carte IPMI %1 dans cluster.conf n’est pas un argument valide pour ipmitool</translation>
+    </message>
+    <message>
+        <source>Cancellation of this step was requested</source>
+        <translation>L’annulation de cette étape a été demandée</translation>
+    </message>
+    <message>
+        <source>%1 is still waiting for a node to be fenced: nothing was acknowledged</source>
+        <translation>%1 attend toujours le fencing d’un nœud : rien n’a été acquitté</translation>
+    </message>
+    <message>
+        <source>no node reports whether fencing of %1 is still pending</source>
+        <translation>aucun nœud n’indique si le fencing de %1 est toujours en attente</translation>
+    </message>
+    <message>
+        <source>no fencing is pending on %1</source>
+        <translation>aucun fencing n’est en attente sur %1</translation>
+    </message>
+    <message>
+        <source>%1 does not report its quorum state</source>
+        <translation>%1 n’indique pas l’état du quorum</translation>
+    </message>
+    <message>
+        <source>%1 has quorum (votes: %2, required: %3)</source>
+        <translation>%1 a le quorum (votes : %2, requis : %3)</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum (votes: %2, required: %3)</source>
+        <translation>%1 n’a pas le quorum (votes : %2, requis : %3)</translation>
+    </message>
+    <message>
+        <source>A qm migration can be cancelled until its final pass, and the guest keeps running on %2. After that, it completes on %1</source>
+        <translation>Une migration par qm peut être annulée jusqu’à sa dernière passe : la VM reste alors sur %2. Au-delà, elle se termine sur %1</translation>
+    </message>
+    <message>
+        <source>%1 is locked (%2). The lock is released when its task ends. Only if no such task is running on either node, run: qm unlock %3</source>
+        <translation>%1 est verrouillée (%2). Le verrou est levé à la fin de sa tâche. Uniquement si cette tâche ne tourne plus sur aucun nœud, exécutez : qm unlock %3</translation>
+    </message>
+    <message>
+        <source>%1 uses local devices of %2: %3. Remove them from its hardware. If it needs them, it cannot be migrated</source>
+        <translation>%1 utilise des périphériques locaux de %2 : %3. Retirez-les de son matériel. S’ils sont indispensables, la migration est impossible</translation>
+    </message>
+    <message>
+        <source>%1 uses the host CPU (cpu: %2), and the nodes have different CPUs: %3, %4. Set its CPU type to kvm64 (effective at its next start), or shut it down and start it on the target node</source>
+        <translation>%1 utilise le processeur de l’hôte (cpu : %2), or ceux des nœuds diffèrent : %3, %4. Choisissez le type kvm64 (pris en compte au prochain démarrage), ou arrêtez la VM et démarrez-la sur le nœud cible</translation>
+    </message>
+    <message>
+        <source>%1 uses CPU type %2, and the nodes have different CPUs: %3, %4. The guest crashes if the target CPU lacks a feature of that type</source>
+        <translation>%1 utilise le type de processeur %2, or ceux des nœuds diffèrent : %3, %4. La VM plantera s’il manque au processeur cible une fonction de ce type</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of free memory, but %3 is required. Migrate fewer guests, or stop one on that node</source>
+        <translation>%1 a %2 de mémoire libre pour %3 nécessaires. Migrez moins de VM ou arrêtez-en une sur ce nœud</translation>
+    </message>
+    <message>
+        <source>The first step rechecks locks, devices, CPUs and memory. The migration aborts if a pre-check fails</source>
+        <translation>La première étape revérifie les verrous, les périphériques, les processeurs et la mémoire. Si un contrôle échoue, rien n’est migré</translation>
+    </message>
+    <message>
+        <source>cannot determine whether %1 is locked</source>
+        <translation>impossible de déterminer si %1 est verrouillée</translation>
+    </message>
+    <message>
+        <source>Too late to cancel: the migration of %1 had completed, and %1 is running on %2</source>
+        <translation>Trop tard pour annuler : la migration de %1 était terminée, et %1 tourne sur %2</translation>
+    </message>
+    <message>
+        <source>Migration of %1 cancelled. The guest is running on %2 only and is not locked</source>
+        <translation>Migration de %1 annulée. La VM tourne uniquement sur %2 et n’est pas verrouillée</translation>
+    </message>
+    <message>
+        <source>Migration of %1 cancelled, but the guest is not confirmed back to normal on %2: %3</source>
+        <translation>Migration de %1 annulée, mais le retour à la normale de la VM sur %2 n’est pas confirmé : %3</translation>
+    </message>
+    <message>
+        <source>%1 is trying to fence %2. Continue only if that fails. A fence device set to reboot may power the node on again. %1 still waits for its own confirmation, so acknowledge the fencing manually once %2 is confirmed off</source>
+        <translation>%1 tente de fencer %2. Ne continuez qu’en cas d’échec. Un équipement de fencing réglé sur reboot peut rallumer le nœud. %1 attend toujours sa propre confirmation : acquittez manuellement le fencing une fois l’extinction de %2 confirmée</translation>
+    </message>
+    <message>
+        <source>No console: guest %1 is not running on %2</source>
+        <translation>Console indisponible : la VM %1 ne tourne pas sur %2</translation>
+    </message>
+    <message>
+        <source>Guest %1 is no longer on %2</source>
+        <translation>La VM %1 n’est plus sur %2</translation>
+    </message>
+    <message>
+        <source>The account on %2 cannot open the console of guest %1: qm requires root</source>
+        <translation>Le compte utilisé sur %2 ne peut pas ouvrir la console de la VM %1 : qm nécessite les droits root</translation>
+    </message>
+    <message>
+        <source>sudo on %2 requires a password to open the console of guest %1</source>
+        <translation>sudo exige un mot de passe sur %2 pour ouvrir la console de la VM %1</translation>
+    </message>
+    <message>
+        <source>The account on %2 is not allowed to open the console of guest %1</source>
+        <translation>Le compte utilisé sur %2 n’est pas autorisé à ouvrir la console de la VM %1</translation>
+    </message>
+    <message>
+        <source>Guest %1 on %2 stopped responding</source>
+        <translation>La VM %1 sur %2 ne répond plus</translation>
+    </message>
+    <message>
+        <source>QEMU refused to open the console of guest %1 on %2</source>
+        <translation>QEMU a refusé d’ouvrir la console de la VM %1 sur %2</translation>
+    </message>
+    <message>
+        <source>The console of guest %1 on %2 was closed. The guest was stopped or migrated, the VNC password was wrong, or the session was idle for 15 minutes</source>
+        <translation>La console de la VM %1 sur %2 a été fermée : VM arrêtée ou migrée, mot de passe VNC incorrect, ou session inactive pendant 15 minutes</translation>
+    </message>
+    <message>
+        <source>Cannot open the console of guest %1: qm was not found on %2</source>
+        <translation>Impossible d’ouvrir la console de la VM %1 : qm est introuvable sur %2</translation>
+    </message>
+    <message>
+        <source>The console of guest %1 on %2 did not respond with the VNC protocol</source>
+        <translation>La console de la VM %1 sur %2 ne répond pas selon le protocole VNC</translation>
+    </message>
+    <message>
+        <source>The console of guest %1 on %2 does not support one-time passwords: qm predates Proxmox VE 3.3</source>
+        <translation>La console de la VM %1 sur %2 n’accepte pas les mots de passe à usage unique : qm est antérieur à Proxmox VE 3.3</translation>
+    </message>
+    <message>
+        <source>The response is larger than %1.</source>
+        <translation>La réponse dépasse %1.</translation>
+    </message>
+    <message>
+        <source>The response is not the expected JSON and contains no version.</source>
+        <translation>La réponse n’est pas au format JSON attendu et n’indique aucune version.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a recognized version number.</source>
+        <translation>« %1 » n’est pas un numéro de version reconnu.</translation>
+    </message>
+    <message>
+        <source>No update address is configured.</source>
+        <translation>Aucune adresse de mise à jour n’est configurée.</translation>
+    </message>
+    <message>
+        <source>The address must not contain a login.</source>
+        <translation>L’adresse ne doit pas contenir d’identifiant.</translation>
+    </message>
+    <message>
+        <source>The address must be a full URL starting with https://.</source>
+        <translation>L’adresse doit être une URL complète commençant par https://.</translation>
+    </message>
+    <message>
+        <source>cannot determine whether guest %1 is frozen</source>
+        <translation>impossible de déterminer si la VM %1 est gelée</translation>
+    </message>
+    <message>
+        <source>%1 does not report its running version of %2</source>
+        <translation>%1 n’indique pas la version de %2 qu’il utilise</translation>
+    </message>
+    <message>
+        <source>%1 is already powered off. Shut down %2 to stop the rest of the cluster</source>
+        <translation>%1 est déjà éteint. Arrêtez %2 pour terminer l’arrêt du cluster</translation>
+    </message>
+    <message>
+        <source>%1 is powered off. Its fence action is reboot, which powers it on, possibly while someone is working on it</source>
+        <translation>%1 est éteint. Son action de fencing est reboot, ce qui l’allumera, peut-être en pleine intervention</translation>
+    </message>
+    <message>
+        <source>%1 has already left the cluster, possibly for maintenance. No fencing is pending, and anything running on it will be stopped abruptly</source>
+        <translation>%1 a déjà quitté le cluster, peut-être pour maintenance. Aucun fencing n’est en attente, et tout ce qui y tourne sera arrêté brutalement</translation>
+    </message>
+    <message>
+        <source>The cluster cannot fence without quorum. An administrator can reset %1 through its BMC</source>
+        <translation>Le cluster ne peut pas fencer sans quorum. Un administrateur peut réinitialiser %1 par sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>Not all nodes report their guests, so the result for %1 cannot be confirmed</source>
+        <translation>Certains nœuds n’indiquent pas leurs VM : le résultat pour %1 ne pourra pas être confirmé</translation>
+    </message>
+    <message>
+        <source>No BMC confirms that %1 is off. You must have verified yourself that it is powered off or unplugged</source>
+        <translation>Aucune carte IPMI ne confirme l’extinction de %1. Vous devez avoir vérifié vous-même qu’il est éteint ou débranché</translation>
+    </message>
+    <message>
+        <source>%1 is the last running node, so all services stop. Power it on first when you restart the cluster</source>
+        <translation>%1 est le dernier nœud en marche : tous les services s’arrêtent. Allumez-le en premier au redémarrage du cluster</translation>
+    </message>
+    <message>
+        <source>%1 is already running all the cluster services that it can run alone</source>
+        <translation>%1 exécute déjà tous les services du cluster qu’il peut exécuter seul</translation>
+    </message>
+    <message>
+        <source>the rgmanager services on %1 are unknown</source>
+        <translation>les services rgmanager de %1 sont inconnus</translation>
+    </message>
+    <message>
+        <source>Wait for %1 to boot and respond</source>
+        <translation>Attendre que %1 démarre et réponde</translation>
+    </message>
+    <message>
+        <source>No other node has quorum, so the cluster cannot fence %1 and you are doing so manually. Everything still running on it stops. A node that gains quorum later fences %1 again, and a reboot action powers it on</source>
+        <translation>Aucun autre nœud n’a le quorum : le cluster ne peut pas fencer %1 et vous le faites manuellement. Tout ce qui y tourne encore s’arrête. Un nœud qui obtient ensuite le quorum fencera de nouveau %1, et une action reboot le rallumera</translation>
+    </message>
+    <message>
+        <source>No other node is running. With the quorum disk, %1 gains quorum alone, fences the other node and starts the guests from its own copy, which may be outdated. “Start the whole cluster” powers on both nodes, beginning with the one that stopped last</source>
+        <translation>Aucun autre nœud n’est en marche. Avec le disque de quorum, %1 obtient seul le quorum, fence l’autre nœud et démarre les VM sur sa propre copie, peut-être périmée. « Démarrer tout le cluster » allume les deux nœuds, en commençant par celui arrêté en dernier</translation>
+    </message>
+    <message>
+        <source>data from %1</source>
+        <translation>les données du %1</translation>
+    </message>
+    <message>
+        <source>the existing data</source>
+        <translation>les données existantes</translation>
+    </message>
+    <message>
+        <source>No valid copy of %1 on %2 (%3): %4 would not start there</source>
+        <translation>Aucune copie valide de %1 sur %2 (%3) : impossible d’y démarrer %4</translation>
+    </message>
+    <message>
+        <source>%1 would start on %2 with %3. %4 may have written to %5 since then</source>
+        <translation>%1 démarrerait sur %2 avec %3. %4 a peut-être écrit sur %5 depuis</translation>
+    </message>
+    <message>
+        <source>%1 would start on %2 with %3, without the later writes of %4 to %5. Connect %5 first</source>
+        <translation>%1 démarrerait sur %2 avec %3, sans les écritures plus récentes de %4 sur %5. Connectez d’abord %5</translation>
+    </message>
+    <message>
+        <source>%1 would start on %2 with %3, without the later writes of %4 to %5. If %4 rejoins, only one of the two copies can be kept</source>
+        <translation>%1 démarrerait sur %2 avec %3, sans les écritures plus récentes de %4 sur %5. Si %4 revient, une seule des deux copies pourra être conservée</translation>
+    </message>
+    <message>
+        <source>%1 may be stored on %2, which is not in sync</source>
+        <translation>Les disques de %1 sont peut-être sur %2, qui n’est pas synchronisée</translation>
+    </message>
+    <message>
+        <source>The cluster profile %1 is damaged, so its previous version is used. The damaged file will be kept as %2.</source>
+        <translation>Le profil de cluster %1 est endommagé : sa version précédente est utilisée. Le fichier endommagé sera conservé sous %2.</translation>
+    </message>
+    <message>
+        <source>Interrupted. The action will stop as soon as possible and report its result. Interrupt again to exit immediately</source>
+        <translation>Interruption demandée. L’action s’arrêtera dès que possible et affichera son résultat. Interrompez de nouveau pour quitter immédiatement</translation>
+    </message>
+    <message>
+        <source>%1 requires a value</source>
+        <translation>%1 nécessite une valeur</translation>
+    </message>
+    <message>
+        <source>This action overrides a cluster safeguard, so --yes is not enough. Add --confirm "%1"</source>
+        <translation>Cette action contourne une protection du cluster : --yes ne suffit pas. Ajoutez --confirm "%1"</translation>
+    </message>
+    <message>
+        <source>diff compares two files, or two configuration versions of a cluster, by line and by meaning; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, local, pending, one of these on a given node (node2:local), or a file. history lists all recorded versions; --offline skips polling the cluster. activate writes FILE next to cluster.conf, validates it on the node, activates it and verifies it on every member. rollback does the same with an earlier version, using the next version number and the nodes' current passwords. rescue restores FILE when no node has quorum.</source>
+        <translation>diff compare deux fichiers, ou deux versions de la configuration d’un cluster, ligne par ligne et sur le fond ; les mots de passe sont masqués. FROM et TO désignent une version (12, ou @5 pour l’entrée 5 de l’historique), committed, local, pending, l’un d’eux sur un nœud donné (node2:local), ou un fichier. history liste toutes les versions enregistrées ; --offline n’interroge pas le cluster. activate écrit FILE à côté de cluster.conf, le valide sur le nœud, l’active et le vérifie sur chaque membre. rollback fait de même avec une version antérieure, sous le numéro suivant et avec les mots de passe actuels des nœuds. rescue restaure FILE quand aucun nœud n’a le quorum.</translation>
+    </message>
+    <message>
+        <source>The remaining node fences NODE. The command then checks that NODE leaves the cluster and either rejoins or stays off. --acknowledge confirms to the cluster that NODE is down (fence_ack_manual). Use it only when fencing is failing and you have verified that NODE is powered off.</source>
+        <translation>Le nœud restant fence NODE. La commande vérifie ensuite que NODE quitte le cluster, puis le rejoint ou reste éteint. --acknowledge confirme au cluster que NODE est hors service (fence_ack_manual). Ne l’utilisez que si le fencing échoue et après avoir vérifié que NODE est éteint.</translation>
+    </message>
+    <message>
+        <source>status queries the BMC directly from this computer and with ipmitool from every other node, and shows each result. Commands are sent from this computer, or with ipmitool from the other node if that fails; the power state is read twice. A cluster member is never powered off. reset is for a hung node, soft presses the power button, and identify turns on the identification LED.</source>
+        <translation>status interroge la carte IPMI directement depuis cet ordinateur et avec ipmitool depuis chaque autre nœud, puis affiche chaque résultat. Les commandes partent de cet ordinateur ou, en cas d’échec, de l’autre nœud avec ipmitool ; l’état d’alimentation est lu deux fois. Un membre du cluster n’est jamais éteint. reset sert pour un nœud figé, soft appuie sur le bouton d’alimentation et identify allume le voyant d’identification.</translation>
+    </message>
+    <message>
+        <source>Migrates guests live, with rgmanager if it manages the guest and with qm otherwise. --empty migrates all guests running on NODE.</source>
+        <translation>Migre les VM à chaud, avec rgmanager s’il gère la VM, sinon avec qm. --empty migre toutes les VM en marche sur NODE.</translation>
+    </message>
+    <message>
+        <source>show this computer's audit log for a cluster</source>
+        <translation>afficher le journal d’audit d’un cluster sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>Lists actions, newest first, with user, reason and result. The integrity of every audit log line is verified. Exit status 1 means that a line was modified or is missing.</source>
+        <translation>Liste les actions, de la plus récente à la plus ancienne, avec l’utilisateur, le motif et le résultat. L’intégrité de chaque ligne du journal d’audit est vérifiée. Le code de sortie 1 signale une ligne modifiée ou manquante.</translation>
+    </message>
+    <message>
+        <source>--plan prints the plan without running it. --yes skips the prompts. --confirm supplies the confirmation text, which is required in addition to --yes when a plan overrides a cluster safeguard. --json prints one JSON document.</source>
+        <translation>--plan affiche le plan sans l’exécuter. --yes supprime les demandes de confirmation. --confirm fournit le texte de confirmation, exigé en plus de --yes quand un plan contourne une protection du cluster. --json affiche un document JSON.</translation>
+    </message>
+    <message>
+        <source>Not finished: the action is still running, or its program has exited.</source>
+        <translation>Non terminée : l’action est en cours, ou le programme qui l’exécutait s’est arrêté.</translation>
+    </message>
+    <message>
+        <source>No actions have been run on this cluster from this computer.</source>
+        <translation>Aucune action n’a été exécutée sur ce cluster depuis cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>The host key of %1 does not match the one stored in %2. Stored: %3. Received: %4. This may be a man-in-the-middle attack, or the machine was reinstalled</source>
+        <translation>La clé d’hôte de %1 ne correspond pas à celle enregistrée dans %2. Enregistrée : %3. Reçue : %4. Il peut s’agir d’une attaque de l’homme du milieu ou d’une réinstallation de la machine</translation>
+    </message>
+    <message>
+        <source>it was running on %1, which is powered off</source>
+        <translation>elle tournait sur %1, qui est éteint</translation>
+    </message>
+    <message>
+        <source>The command was sent, but its completion was not confirmed (%1). The following checks show whether it succeeded</source>
+        <translation>La commande a été envoyée, mais sa fin n’a pas été confirmée (%1). Les contrôles suivants indiquent si elle a abouti</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of %3 votes: it keeps quorum without %4, but %4 stops if it fails</source>
+        <translation>%1 a %2 des %3 votes : il garde le quorum sans %4, mais sa panne arrête %4</translation>
+    </message>
+    <message>
+        <source>this is a no-break space: replace it with a plain space</source>
+        <translation>ceci est une espace insécable : remplacez-la par une espace ordinaire</translation>
+    </message>
+    <message>
+        <source>a regular space, but found a no-break space</source>
+        <translation>une espace ordinaire au lieu d’une espace insécable</translation>
+    </message>
+    <message>
+        <source>cman can read it, but Proxmox VE cannot and would not distribute it to the nodes: save it as UTF-8</source>
+        <translation>cman le lit, mais pas Proxmox VE, qui ne le transmettrait pas aux nœuds : enregistrez-le en UTF-8</translation>
+    </message>
+    <message>
+        <source>cman(5) requires it, although cman grants quorum with one vote regardless</source>
+        <translation>cman(5) l’exige, même si cman accorde de toute façon le quorum avec un vote</translation>
+    </message>
+    <message>
+        <source>XML parsers read a space there, which changes the value</source>
+        <translation>les analyseurs XML y lisent une espace, ce qui modifie la valeur</translation>
+    </message>
+    <message>
+        <source>milliseconds allowed to agree on membership; with two nodes, cman uses a fifth of the token timeout, from 200 to 2000</source>
+        <translation>millisecondes accordées pour établir la liste des membres ; à deux nœuds, cman utilise un cinquième du délai du token, de 200 à 2000</translation>
+    </message>
+    <message>
+        <source>nothing may precede “&lt;?xml”, not even an empty line</source>
+        <translation>rien ne doit précéder « &lt;?xml », pas même une ligne vide</translation>
+    </message>
+    <message>
+        <source>a single output, but a second one starts here</source>
+        <translation>une seule sortie, mais une deuxième commence ici</translation>
+    </message>
+    <message>
+        <source>qdiskd starts, but recommends %1 ms</source>
+        <translation>qdiskd démarre, mais recommande %1 ms</translation>
+    </message>
+    <message>
+        <source>qdiskd reads it as 0 and immediately declares every node dead</source>
+        <translation>qdiskd le lit comme 0 et déclare aussitôt tous les nœuds morts</translation>
+    </message>
+    <message>
+        <source>qdiskd reads it as 0 or as the minimum allowed</source>
+        <translation>qdiskd le lit comme 0 ou comme le minimum permis</translation>
+    </message>
+    <message>
+        <source>qdiskd then disables master_wins</source>
+        <translation>qdiskd désactive alors master_wins</translation>
+    </message>
+    <message>
+        <source>check in clustat that both nodes are online: after activation, 2 of 3 votes are required and the disk does not vote yet</source>
+        <translation>vérifier dans clustat que les deux nœuds sont en ligne : dès l’activation, il faut 2 votes sur 3, et le disque ne vote pas encore</translation>
+    </message>
+    <message>
+        <source>start the quorum disk daemon on each node with qdiskd -Q</source>
+        <translation>démarrer le démon du disque de quorum sur chaque nœud avec qdiskd -Q</translation>
+    </message>
+    <message>
+        <source>the file is encoded in UTF-16</source>
+        <translation>le fichier est encodé en UTF-16</translation>
+    </message>
+    <message>
+        <source>the token timeout of %1 ms is less than one interval above the %2 ms that the quorum disk requires</source>
+        <translation>le délai du token (%1 ms) dépasse de moins d’un intervalle les %2 ms nécessaires au disque de quorum</translation>
+    </message>
+    <message>
+        <source>the token timeout of %1 ms must exceed the %2 ms that the quorum disk requires: interval %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)</source>
+        <translation>le délai du token (%1 ms) doit dépasser les %2 ms nécessaires au disque de quorum : intervalle %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)</translation>
+    </message>
+    <message>
+        <source>the value of “%1” spans two lines, possibly from a terminal copy and paste</source>
+        <translation>la valeur de « %1 » s’étend sur deux lignes, peut-être à la suite d’un copier-coller depuis un terminal</translation>
+    </message>
+    <message>
+        <source>unexpected text: the file must begin with “%1”</source>
+        <translation>texte inattendu : le fichier doit commencer par « %1 »</translation>
+    </message>
+    <message>
+        <source>the file is not UTF-8 (possibly ISO 8859-1): save it as UTF-8</source>
+        <translation>le fichier n’est pas en UTF-8 (peut-être en ISO 8859-1) : enregistrez-le en UTF-8</translation>
+    </message>
+    <message>
+        <source>this line appears truncated at column %1, possibly from a terminal copy and paste</source>
+        <translation>cette ligne semble tronquée à la colonne %1, peut-être à la suite d’un copier-coller depuis un terminal</translation>
+    </message>
+    <message>
+        <source>if this device fails, fencing fails and the guests stay down until an administrator intervenes</source>
+        <translation>si cet équipement tombe en panne, le fencing échoue et les VM restent arrêtées jusqu’à une intervention manuelle</translation>
+    </message>
+    <message>
+        <source>if the PDU or its network fails, fencing fails and the guests stay down; add the server's BMC as a second method</source>
+        <translation>si le PDU ou son réseau tombe en panne, le fencing échoue et les VM restent arrêtées ; ajoutez la carte IPMI du serveur en seconde méthode</translation>
+    </message>
+    <message>
+        <source>both nodes have written. Lost by discarding %1: %2. Lost by discarding %3: %4</source>
+        <translation>les deux nœuds ont écrit. Perte si %1 est écrasé : %2. Perte si %3 est écrasé : %4</translation>
+    </message>
+    <message>
+        <source>two instances are running and no migration is in progress</source>
+        <translation>deux instances tournent alors qu’aucune migration n’est en cours</translation>
+    </message>
+    <message>
+        <source>Guest %1 is running on both %2 and %3: both instances write to its disk</source>
+        <translation>La VM %1 tourne à la fois sur %2 et sur %3 : les deux instances écrivent sur son disque</translation>
+    </message>
+    <message>
+        <source>Stop it on one node immediately</source>
+        <translation>Arrêtez-la immédiatement sur l’un des nœuds</translation>
+    </message>
+    <message>
+        <source>%1 is powered off. Power it on, or force quorum on %2</source>
+        <translation>%1 est éteint. Allumez-le, ou forcez le quorum sur %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off</source>
+        <translation>
+            <numerusform>%1 ne peut pas fencer %2 : %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+            <numerusform>%1 ne peut pas fencer %2 : %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 cannot fence %2: HA is blocked until %2 is confirmed off</source>
+        <translation>%1 ne peut pas fencer %2 : la HA est bloquée tant que l’extinction de %2 n’est pas confirmée</translation>
+    </message>
+    <message>
+        <source>The BMC reports that %2 is powered off. Acknowledge the fencing</source>
+        <translation>%2 est éteint selon sa carte IPMI. Acquittez le fencing</translation>
+    </message>
+    <message>
+        <source>Make sure that %2 is powered off, then acknowledge the fencing</source>
+        <translation>Assurez-vous que %2 est hors tension, puis acquittez le fencing</translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 unreachable, %1 is fencing it; %n guest(s) down (%3)</source>
+        <translation>
+            <numerusform>%2 injoignable, fencing en cours par %1 ; %n VM à l’arrêt (%3)</numerusform>
+            <numerusform>%2 injoignable, fencing en cours par %1 ; %n VM à l’arrêt (%3)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%2 unreachable, %1 is fencing it</source>
+        <translation>%2 injoignable, fencing en cours par %1</translation>
+    </message>
+    <message>
+        <source>Restart on %1 expected at about %2</source>
+        <translation>Redémarrage sur %1 prévu vers %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 was fenced; %n guest(s) starting on %1 (%3)</source>
+        <translation>
+            <numerusform>%2 a été fencé : %n VM démarre sur %1 (%3)</numerusform>
+            <numerusform>%2 a été fencé : %n VM démarrent sur %1 (%3)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No redundancy: %2 is offline, running on %1 only</source>
+        <translation>Mode dégradé : %2 hors cluster, tout tourne sur %1</translation>
+    </message>
+    <message>
+        <source>The node is powered off. Find the cause, then power it on</source>
+        <translation>Le nœud est éteint. Cherchez la cause, puis allumez-le</translation>
+    </message>
+    <message>
+        <source>If it has failed, %1 will detect this at about %2 and try to fence it</source>
+        <translation>S’il est en panne, %1 le détectera vers %2 et tentera de le fencer</translation>
+    </message>
+    <message>
+        <source>No redundancy: %1 was powered off from this console at %2, running on %3 only</source>
+        <translation>Mode dégradé : %1 éteint depuis cette console à %2, tout tourne sur %3</translation>
+    </message>
+    <message>
+        <source>%1 is not replicating and both nodes write to it: the copies are diverging</source>
+        <translation>%1 n’est plus répliquée et les deux nœuds y écrivent : les copies divergent</translation>
+    </message>
+    <message>
+        <source>Stop its guests on one node. New writes on that node will be lost in the repair</source>
+        <translation>Arrêtez ses VM sur l’un des nœuds. Les nouvelles écritures de ce nœud seront perdues à la réparation</translation>
+    </message>
+    <message>
+        <source>Resolved (%1 to %2): %3. No guest was down</source>
+        <translation>Résolu (de %1 à %2) : %3. Aucune VM n’a été arrêtée</translation>
+    </message>
+    <message>
+        <source>Resolved (%1 to %2): %3. Guests down: %4</source>
+        <translation>Résolu (de %1 à %2) : %3. VM arrêtées : %4</translation>
+    </message>
+    <message>
+        <source>No redundancy: %1 down, %2 alone</source>
+        <translation>Mode dégradé : %1 perdu, %2 seul</translation>
+    </message>
+    <message>
+        <source>if %2 also fails, all guests stop</source>
+        <translation>si %2 tombe aussi, toutes les VM s’arrêtent</translation>
+    </message>
+    <message>
+        <source>%1 is almost in sync</source>
+        <translation>%1 est presque synchronisé</translation>
+    </message>
+    <message>
+        <source>link lost in dual-primary: the nodes will not reconnect automatically</source>
+        <translation>lien coupé en double primaire : les nœuds ne se reconnecteront pas automatiquement</translation>
+    </message>
+    <message>
+        <source>%1 out of sync, not replicating</source>
+        <translation>%1 désynchronisés, réplication arrêtée</translation>
+    </message>
+    <message>
+        <source>verifying, %1 out of sync so far</source>
+        <translation>vérification en cours, %1 désynchronisés pour l’instant</translation>
+    </message>
+    <message>
+        <source>%1 is no longer fencing %2</source>
+        <translation>le fencing de %2 par %1 a pris fin</translation>
+    </message>
+    <message>
+        <source>also affected: %1</source>
+        <translation>concerne aussi : %1</translation>
+    </message>
+    <message>
+        <source>pmxcfs does not report the guest states on %1</source>
+        <translation>pmxcfs n’indique pas l’état des VM de %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot leave the fence domain because cluster locks are still in use</source>
+        <translation>%1 ne peut pas quitter le domaine de fencing, car des verrous du cluster sont encore utilisés</translation>
+    </message>
+    <message>
+        <source>%1 is shut down and stays off until its service is enabled again, or the cluster loses and regains quorum</source>
+        <translation>%1 est arrêtée et le reste jusqu’à ce que son service soit réactivé, ou que le cluster perde puis retrouve le quorum</translation>
+    </message>
+    <message>
+        <source>%1 has the local volume %2, unused or held by a snapshot. qm cannot migrate the guest live until that volume is deleted</source>
+        <translation>%1 a un volume local, %2, inutilisé ou lié à un snapshot. qm ne peut pas migrer la VM à chaud tant qu’il n’est pas supprimé</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) on %1 will stop immediately and restart on another node: %2</source>
+        <translation>
+            <numerusform>%n VM en HA de %1 s’arrêtera immédiatement et redémarrera sur un autre nœud : %2</numerusform>
+            <numerusform>%n VM en HA de %1 s’arrêteront immédiatement et redémarreront sur un autre nœud : %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) on %1 will stop immediately and will not fail over: %2</source>
+        <translation>
+            <numerusform>%n VM de %1 s’arrêtera immédiatement, sans bascule : %2</numerusform>
+            <numerusform>%n VM de %1 s’arrêteront immédiatement, sans bascule : %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Disk %1 of %2 is specified by path (%3). qm only migrates disks that belong to a storage</source>
+        <translation>Le disque %1 de %2 est désigné par un chemin (%3). qm ne migre que les disques appartenant à un stockage</translation>
+    </message>
+    <message>
+        <source>Storage %1 of %2 is not marked as shared, so qm treats its disks as local. Run: pvesm set %1 --shared 1</source>
+        <translation>Le stockage %1 de %2 n’est pas marqué comme partagé : qm considère ses disques comme locaux. Exécutez : pvesm set %1 --shared 1</translation>
+    </message>
+    <message>
+        <source>Quorum would be lost and all HA guests stopped: this file requires %1 votes and %2 has %3. Bring the missing node or the quorum disk back first</source>
+        <translation>Le quorum serait perdu et toutes les VM en HA arrêtées : ce fichier exige %1 votes et %2 en a %3. Rétablissez d’abord le nœud manquant ou le disque de quorum</translation>
+    </message>
+    <message>
+        <source>To keep an HA guest off, disable its service first (clusvcadm -d). It stays disabled until the cluster loses quorum or the last rgmanager stops. To make this permanent, also set autostart="0" for it in cluster.conf</source>
+        <translation>Pour garder une VM en HA à l’arrêt, désactivez d’abord son service (clusvcadm -d). Il reste désactivé jusqu’à la perte du quorum ou l’arrêt du dernier rgmanager. Pour un effet permanent, définissez aussi autostart="0" dans cluster.conf</translation>
+    </message>
+    <message>
+        <source>migrated in %1</source>
+        <translation>migrée en %1</translation>
+    </message>
+    <message>
+        <source>migrated in %1, downtime %2</source>
+        <translation>migrée en %1, temps de gel %2</translation>
+    </message>
+    <message>
+        <source>rgmanager disabled the service but could not stop it completely; a process may remain</source>
+        <translation>rgmanager a désactivé le service sans pouvoir l’arrêter complètement ; un processus peut subsister</translation>
+    </message>
+    <message>
+        <source>If a guest has not shut down after 75 s, rgmanager kills it, and unsaved data is lost</source>
+        <translation>Si une VM ne s’est pas arrêtée après 75 s, rgmanager force son arrêt, et les données non enregistrées sont perdues</translation>
+    </message>
+    <message>
+        <source>replace this curly quotation mark with a straight one</source>
+        <translation>remplacez ce guillemet typographique par un guillemet droit</translation>
+    </message>
+    <message>
+        <source>%1 accepts only %2, which Binôme does not support. Allow keys or passwords in its sshd_config</source>
+        <translation>%1 n’accepte que %2, que Binôme ne prend pas en charge. Autorisez les clés ou les mots de passe dans son sshd_config</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Choose another key file, or add this key to ~/.ssh/authorized_keys on the server</source>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. Choisissez un autre fichier de clé ou ajoutez cette clé à ~/.ssh/authorized_keys sur le serveur</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Check the user name, and that sshd allows this login method (PermitRootLogin)</source>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. Vérifiez le nom d’utilisateur, et que sshd autorise cette méthode (PermitRootLogin)</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. This computer's crypto policy may forbid old RSA signatures. Use an ECDSA key, or run update-crypto-policies --set DEFAULT:SHA1</source>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. La politique de chiffrement de ce poste interdit peut-être les anciennes signatures RSA. Utilisez une clé ECDSA ou exécutez update-crypto-policies --set DEFAULT:SHA1</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed after too many attempts. Tried: %3. Accepted methods: %4. Choose a key file for this machine so that it is offered first</source>
+        <translation>Échec de l’authentification de %2 sur %1 après trop d’essais. Tentatives : %3. Méthodes acceptées : %4. Choisissez le fichier de clé de cette machine pour qu’il soit proposé en premier</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. The server accepts RSA keys only with old algorithms. Allow old algorithms for this machine</source>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. Le serveur n’accepte les clés RSA qu’avec d’anciens algorithmes. Autorisez les anciens algorithmes pour cette machine</translation>
+    </message>
+    <message>
+        <source>The command is still running on %1 despite a request to terminate</source>
+        <translation>La commande est toujours en cours sur %1 malgré la demande d’arrêt</translation>
+    </message>
+    <message>
+        <source>No local socket is available to reach %1 through its jump host</source>
+        <translation>Aucun socket local n’est disponible pour joindre %1 via son hôte de rebond</translation>
+    </message>
+    <message>
+        <source>%1 did not accept a command within %2. Nothing was sent</source>
+        <translation>%1 n’a accepté aucune commande dans le délai de %2. Rien n’a été envoyé</translation>
+    </message>
+    <message>
+        <source>Too many sessions are open on %1. Close one of its logs or consoles, then try again</source>
+        <translation>Trop de sessions sont ouvertes sur %1. Fermez un de ses journaux ou une de ses consoles, puis réessayez</translation>
+    </message>
+    <message>
+        <source>Failure scenarios:</source>
+        <translation>Scénarios de panne :</translation>
+    </message>
+    <message>
+        <source>predictions require a two-node cluster</source>
+        <translation>les prévisions exigent un cluster à deux nœuds</translation>
+    </message>
+    <message>
+        <source>%1 is not in the cluster and cannot start guests</source>
+        <translation>%1 n’est pas dans le cluster et ne peut démarrer aucune VM</translation>
+    </message>
+    <message>
+        <source>%1 is already down, so no node can take over</source>
+        <translation>%1 est déjà hors service : aucun nœud ne peut prendre le relais</translation>
+    </message>
+    <message>
+        <source>node %1 is unreachable</source>
+        <translation>le nœud %1 est injoignable</translation>
+    </message>
+    <message>
+        <source>%1 has not reported its running guests</source>
+        <translation>%1 n’a pas indiqué ses VM en marche</translation>
+    </message>
+    <message>
+        <source>the votes left to %1 cannot be determined</source>
+        <translation>les votes restant à %1 ne peuvent pas être déterminés</translation>
+    </message>
+    <message>
+        <source>down until an administrator intervenes</source>
+        <translation>à l’arrêt jusqu’à l’intervention d’un administrateur</translation>
+    </message>
+    <message>
+        <source>down until quorum is restored</source>
+        <translation>à l’arrêt jusqu’au retour du quorum</translation>
+    </message>
+    <message>
+        <source>down until %1 is confirmed off</source>
+        <translation>à l’arrêt tant que l’extinction de %1 n’est pas confirmée</translation>
+    </message>
+    <message>
+        <source>fencing of %1 is not verified</source>
+        <translation>le fencing de %1 n’est pas vérifié</translation>
+    </message>
+    <message>
+        <source>no outage, but %1 could not be fenced</source>
+        <translation>aucune coupure, mais %1 ne pourrait plus être fencé</translation>
+    </message>
+    <message>
+        <source>%1 loses power</source>
+        <translation>%1 privé d’alimentation</translation>
+    </message>
+    <message>
+        <source>replication link down</source>
+        <translation>lien de réplication coupé</translation>
+    </message>
+    <message>
+        <source>BMC of %1 down</source>
+        <translation>carte IPMI de %1 en panne</translation>
+    </message>
+    <message>
+        <source>unknown: %1</source>
+        <translation>inconnu : %1</translation>
+    </message>
+    <message>
+        <source>access from %1 to the BMC of %2 was last tested %3 ago</source>
+        <translation>le dernier test d’accès de %1 à la carte IPMI de %2 remonte à %3</translation>
+    </message>
+    <message>
+        <source>the data from %1 is %2 old</source>
+        <translation>les données de %1 datent de %2</translation>
+    </message>
+    <message>
+        <source>the data from %1 has no timestamp</source>
+        <translation>les données de %1 ne sont pas horodatées</translation>
+    </message>
+    <message>
+        <source>No failover if %2 fails: %1</source>
+        <translation>Pas de bascule si %2 tombe : %1</translation>
+    </message>
+    <message>
+        <source>Replication link failure not tolerated: %1</source>
+        <translation>Panne du lien de réplication non tolérée : %1</translation>
+    </message>
+    <message>
+        <source>BMC failure on %2 not tolerated: %1</source>
+        <translation>Panne de la carte IPMI de %2 non tolérée : %1</translation>
+    </message>
+    <message>
+        <source>%1 is not in the fence domain and cannot fence</source>
+        <translation>%1 n’est pas dans le domaine de fencing et ne peut pas fencer</translation>
+    </message>
+    <message>
+        <source>%1 has not reported its fence domain membership</source>
+        <translation>%1 n’a pas indiqué son appartenance au domaine de fencing</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for a fencing operation to finish</source>
+        <translation>%1 attend la fin d’une opération de fencing</translation>
+    </message>
+    <message>
+        <source>%2 is not in the fence domain and will not be fenced</source>
+        <translation>%2 n’est pas dans le domaine de fencing et ne sera pas fencé</translation>
+    </message>
+    <message>
+        <source>the fencing configuration of %2 is not available from cluster.conf</source>
+        <translation>la configuration du fencing de %2 n’a pas pu être obtenue de cluster.conf</translation>
+    </message>
+    <message>
+        <source>not all fence devices of %2 are verified</source>
+        <translation>les équipements de fencing de %2 ne sont pas tous vérifiés</translation>
+    </message>
+    <message>
+        <source>without quorum, %1 cannot fence and stops its HA guests</source>
+        <translation>sans quorum, %1 ne peut pas fencer et arrête ses VM en HA</translation>
+    </message>
+    <message>
+        <source>%1 fences %2 through its BMC, which is reachable</source>
+        <translation>%1 fence %2 par sa carte IPMI, qui est joignable</translation>
+    </message>
+    <message>
+        <source>the second fence method of %2 is not verified</source>
+        <translation>la deuxième méthode de fencing de %2 n’est pas vérifiée</translation>
+    </message>
+    <message>
+        <source>%1 cannot fence %2, whose BMC is not responding, and waits for manual confirmation that %2 is off</source>
+        <translation>%1 ne peut pas fencer %2, dont la carte IPMI ne répond pas, et attend la confirmation manuelle de l’extinction de %2</translation>
+    </message>
+    <message>
+        <source>access from %1 to the BMC of %2 is not verified</source>
+        <translation>l’accès de %1 à la carte IPMI de %2 n’est pas vérifié</translation>
+    </message>
+    <message>
+        <source>%1 has not reported the status of rgmanager</source>
+        <translation>%1 n’a pas indiqué l’état de rgmanager</translation>
+    </message>
+    <message>
+        <source>split-brain risk: guests on both nodes write to %1, and only one node's writes can be kept</source>
+        <translation>risque de split-brain : des VM des deux nœuds écrivent sur %1, et seules les écritures d’un nœud pourront être conservées</translation>
+    </message>
+    <message>
+        <source>the DRBD resources used by %1 are not identified</source>
+        <translation>les ressources DRBD utilisées par %1 ne sont pas identifiées</translation>
+    </message>
+    <message>
+        <source>both nodes keep running, but the copies of %1 diverge; the split brain needs a manual repair</source>
+        <translation>les deux nœuds restent en service, mais les copies de %1 divergent ; le split-brain devra être réparé manuellement</translation>
+    </message>
+    <message>
+        <source>both nodes keep running, and %1 resyncs when the link is restored</source>
+        <translation>les deux nœuds restent en service ; resynchronisation de %1 au retour du lien</translation>
+    </message>
+    <message>
+        <source>%2 has not reported the state of %1</source>
+        <translation>%2 n’a pas indiqué l’état de %1</translation>
+    </message>
+    <message>
+        <source>%1 is %2 on %3: no guest can start from it</source>
+        <translation>%1 est %2 sur %3 : aucune VM ne peut y démarrer</translation>
+    </message>
+    <message>
+        <source>restart on %1 with data from %2</source>
+        <translation>redémarrage sur %1 avec les données du %2</translation>
+    </message>
+    <message>
+        <source>the device of volume group %1 is not identified</source>
+        <translation>le périphérique du groupe de volumes %1 n’est pas identifié</translation>
+    </message>
+    <message>
+        <source>drive %1 is on local storage: %2</source>
+        <translation>le disque %1 est sur un stockage local : %2</translation>
+    </message>
+    <message>
+        <source>volume group %1 may not be shared by both nodes</source>
+        <translation>le groupe de volumes %1 n’est peut-être pas partagé par les deux nœuds</translation>
+    </message>
+    <message>
+        <source>bridge %2 is not verified on %1</source>
+        <translation>le bridge %2 n’est pas vérifié sur %1</translation>
+    </message>
+    <message>
+        <source>storage not identified</source>
+        <translation>stockage non identifié</translation>
+    </message>
+    <message>
+        <source>the device for %2 is not verified on %1</source>
+        <translation>le périphérique de %2 n’est pas vérifié sur %1</translation>
+    </message>
+    <message>
+        <source>free memory on %1 is not verified</source>
+        <translation>la mémoire libre de %1 n’est pas vérifiée</translation>
+    </message>
+    <message>
+        <source>%1 has enough memory for these guests</source>
+        <translation>%1 a assez de mémoire pour ces VM</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of free memory; %3 required</source>
+        <translation>%1 a %2 de mémoire libre, il en faut %3</translation>
+    </message>
+    <message>
+        <source>the quorum server %1 is unreachable</source>
+        <translation>le serveur de quorum %1 est injoignable</translation>
+    </message>
+    <message>
+        <source>Guest %1 is now running on %2 only. Plan the repair again.</source>
+        <translation>La VM %1 ne tourne plus que sur %2. Relancez la réparation.</translation>
+    </message>
+    <message>
+        <source>Kill the process of guest %1</source>
+        <translation>Tuer le processus de la VM %1</translation>
+    </message>
+    <message>
+        <source>If the quorum disk fails during this time, %1 loses quorum and its HA guests stop</source>
+        <translation>Si le disque de quorum tombe pendant ce temps, %1 perd le quorum et ses VM en HA s’arrêtent</translation>
+    </message>
+    <message>
+        <source>fence race: both nodes keep quorum and fence each other; the faster one survives</source>
+        <translation>duel de fencing : les deux nœuds gardent le quorum et se fencent mutuellement ; le plus rapide survit</translation>
+    </message>
+    <message>
+        <source>either node could survive</source>
+        <translation>le nœud survivant est imprévisible</translation>
+    </message>
+    <message>
+        <source>running, but unreachable without a network</source>
+        <translation>en marche, mais injoignable faute de réseau</translation>
+    </message>
+    <message>
+        <source>%1 loses its network</source>
+        <translation>%1 privé de réseau</translation>
+    </message>
+    <message>
+        <source>checked %1 ago; power and switches not modelled</source>
+        <translation>vérifié il y a %1 ; alimentations et switchs non pris en compte</translation>
+    </message>
+    <message>
+        <source>No failover if %2 loses its network: %1</source>
+        <translation>Pas de bascule si %2 perd son réseau : %1</translation>
+    </message>
+    <message>
+        <source>failover is ready again</source>
+        <translation>la bascule est de nouveau assurée</translation>
+    </message>
+    <message>
+        <source>its failover domain excludes %1</source>
+        <translation>son domaine de bascule exclut %1</translation>
+    </message>
+    <message>
+        <source>exclusive: it cannot share a node with %1</source>
+        <translation>exclusive : elle ne peut pas partager un nœud avec %1</translation>
+    </message>
+    <message>
+        <source>depends on start order: it cannot share a node with %1 (exclusive)</source>
+        <translation>dépend de l’ordre de démarrage : elle ne peut pas partager un nœud avec %1 (exclusive)</translation>
+    </message>
+    <message>
+        <source>%1 reports that %2 has been a member since %3</source>
+        <translation>%1 indique que %2 est membre depuis %3</translation>
+    </message>
+    <message>
+        <source>%1 reports that %2 is not a cluster member</source>
+        <translation>%1 indique que %2 n’est pas membre du cluster</translation>
+    </message>
+    <message>
+        <source>%2 still lists %1 as a member</source>
+        <translation>%2 compte encore %1 parmi les membres</translation>
+    </message>
+    <message>
+        <source>%2 does not list %1 as a member yet</source>
+        <translation>%2 ne compte pas encore %1 parmi les membres</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 is not responding</source>
+        <translation>La carte IPMI de %1 ne répond pas</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 still reports power off</source>
+        <translation>La carte IPMI indique que %1 est toujours éteint</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 still reports power on</source>
+        <translation>La carte IPMI indique que %1 est toujours allumé</translation>
+    </message>
+    <message>
+        <source>The BMC does not report %1 as powered off. Nothing was changed</source>
+        <translation>La carte IPMI n’indique pas que %1 est éteint. Rien n’a été modifié</translation>
+    </message>
+    <message>
+        <source>“%1” has lanplus="%2", which means off since Proxmox VE 3.3 and on in earlier versions</source>
+        <translation>« %1 » a lanplus="%2", qui signifie désactivé depuis Proxmox VE 3.3 et activé dans les versions antérieures</translation>
+    </message>
+    <message>
+        <source>%1 is the only member and has no quorum. Force quorum on it first</source>
+        <translation>%1 est le seul membre et n’a pas le quorum. Forcez d’abord le quorum sur ce nœud</translation>
+    </message>
+    <message>
+        <source>Force quorum on %1</source>
+        <translation>Forcer le quorum sur %1</translation>
+    </message>
+    <message>
+        <source>Turn on the locator LED of %1</source>
+        <translation>Allumer le voyant de repérage de %1</translation>
+    </message>
+    <message>
+        <source>manage a DRBD resource on one node</source>
+        <translation>gérer une ressource DRBD sur un nœud</translation>
+    </message>
+    <message>
+        <source>ACTION is connect, disconnect, pause-sync, resume-sync, verify, repair (after a verify, copy the out-of-sync blocks to NODE), invalidate (discard the copy on NODE and resync it in full), primary, secondary, attach, detach, adjust or rate. rate sets the resync rate to KIB per second until the next adjust; without KIB, it restores the configured rate.</source>
+        <translation>ACTION vaut connect, disconnect, pause-sync, resume-sync, verify, repair (après un verify, copier vers NODE les blocs désynchronisés), invalidate (abandonner la copie de NODE et la resynchroniser entièrement), primary, secondary, attach, detach, adjust ou rate. rate fixe le débit de resynchronisation à KIB par seconde jusqu’au prochain adjust ; sans KIB, il rétablit le débit configuré.</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER, ACTION, RESOURCE and NODE</source>
+        <translation>arguments attendus : CLUSTER, ACTION, RESOURCE et NODE</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid rate in KiB/s</source>
+        <translation>« %1 » n’est pas un débit valide en Kio/s</translation>
+    </message>
+    <message>
+        <source>corosync-qdevice is not running on %1, so the node has no QDevice vote</source>
+        <translation>corosync-qdevice ne tourne pas sur %1 : ce nœud n’a pas le vote du QDevice</translation>
+    </message>
+    <message>
+        <source>corosync-qdevice is not responding on %1, so the node has no QDevice vote</source>
+        <translation>corosync-qdevice ne répond pas sur %1 : ce nœud n’a pas le vote du QDevice</translation>
+    </message>
+    <message>
+        <source>Cluster link %1 is down from %2 to %3. The cluster is using the remaining links</source>
+        <translation>Le lien %1 du cluster est coupé de %2 vers %3. Le cluster utilise les autres liens</translation>
+    </message>
+    <message>
+        <source>Fencing is disabled (stonith-enabled=false). If the nodes lose contact, both may run the same guest</source>
+        <translation>Le fencing est désactivé (stonith-enabled=false). Si les nœuds perdent le contact, la même VM peut tourner sur les deux</translation>
+    </message>
+    <message>
+        <source>The fence device %1 failed on %2. Fencing of its target node may fail</source>
+        <translation>L’équipement de fencing %1 a échoué sur %2. Le fencing du nœud cible risque d’échouer</translation>
+    </message>
+    <message>
+        <source>Fencing of %1 was confirmed manually, not by a fence device</source>
+        <translation>Le fencing de %1 a été confirmé manuellement, et non par un équipement de fencing</translation>
+    </message>
+    <message>
+        <source>%1 is banned from %2 by a command and will not fail over to that node</source>
+        <translation>Une commande a banni %1 de %2 : aucune bascule n’est possible vers ce nœud</translation>
+    </message>
+    <message>
+        <source>%1 is managed by HA, which would undo this action. Enable or disable its HA service instead</source>
+        <translation>%1 est gérée par la HA, qui annulerait cette action. Activez ou désactivez plutôt son service HA</translation>
+    </message>
+    <message>
+        <source>Not supported on this cluster type</source>
+        <translation>Non disponible sur ce type de cluster</translation>
+    </message>
+    <message>
+        <source>Start %1 through the HA manager</source>
+        <translation>Démarrer %1 via le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Shut down %1 through the HA manager</source>
+        <translation>Arrêter %1 via le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>%1 is %2. Only a started guest can be moved</source>
+        <translation>%1 est « %2 ». Seule une VM démarrée peut être déplacée</translation>
+    </message>
+    <message>
+        <source>Migrate %1 to %2 through the HA manager</source>
+        <translation>Migrer %1 vers %2 via le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Stop %1 and start it on %2 through the HA manager</source>
+        <translation>Arrêter %1 puis la démarrer sur %2 via le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Clear the HA error state of %1</source>
+        <translation>Effacer l’état d’erreur HA de %1</translation>
+    </message>
+    <message>
+        <source>%1 is frozen because HA is disarmed or its node is rebooting</source>
+        <translation>%1 est gelée, car la HA est désarmée ou son nœud redémarre</translation>
+    </message>
+    <message>
+        <source>No redundancy during standby: if %1 fails, nothing starts on %2</source>
+        <translation>Pas de redondance pendant le standby : si %1 tombe, rien ne démarre sur %2</translation>
+    </message>
+    <message>
+        <source>The HA manager does not list %1. Nodes are listed once a guest is under HA</source>
+        <translation>Le gestionnaire HA ne répertorie pas %1. Les nœuds n’y figurent qu’une fois une VM placée sous HA</translation>
+    </message>
+    <message>
+        <source>%1 is already in maintenance</source>
+        <translation>%1 est déjà en maintenance</translation>
+    </message>
+    <message>
+        <source>Move all HA guests off %1</source>
+        <translation>Évacuer les VM sous HA de %1</translation>
+    </message>
+    <message>
+        <source>Allow HA guests on %1 again</source>
+        <translation>Autoriser de nouveau les VM sous HA sur %1</translation>
+    </message>
+    <message>
+        <source>%1 reports %2</source>
+        <translation>%1 indique « %2 »</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum (%2 of %3 votes): %4</source>
+        <translation>%1 n’a pas le quorum (votes : %2 sur %3) : %4</translation>
+    </message>
+    <message>
+        <source>The node resumes when it reconnects to %1 or the quorum server</source>
+        <translation>Le nœud reprendra dès qu’il aura retrouvé %1 ou le serveur de quorum</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 unreachable; %n guest(s) down (%2) until its watchdog expires</source>
+        <translation>
+            <numerusform>%1 injoignable ; %n VM à l’arrêt (%2) jusqu’à l’expiration de son watchdog</numerusform>
+            <numerusform>%1 injoignable ; %n VM à l’arrêt (%2) jusqu’à l’expiration de son watchdog</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>HA failed to recover %n guest(s) (%1): down until the HA state is reset</source>
+        <translation>
+            <numerusform>La HA n’a pas pu relancer %n VM (%1) : arrêt jusqu’à la réinitialisation de l’état HA</numerusform>
+            <numerusform>La HA n’a pas pu relancer %n VM (%1) : arrêt jusqu’à la réinitialisation de l’état HA</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>HA is disarmed. Guests are not monitored or recovered until it is armed again</source>
+        <translation>La HA est désarmée. Les VM ne sont ni surveillées ni relancées jusqu’à son réarmement</translation>
+    </message>
+    <message>
+        <source>%1 is in maintenance, which persists across reboots. No HA guest starts there until maintenance is ended</source>
+        <translation>%1 est en maintenance, y compris après un redémarrage. Aucune VM sous HA n’y démarre avant la fin de la maintenance</translation>
+    </message>
+    <message>
+        <source>a node with HA guests self-fences after one minute, and /etc/pve is read-only</source>
+        <translation>un nœud portant des VM sous HA est réinitialisé par son watchdog au bout d’une minute, et /etc/pve est en lecture seule</translation>
+    </message>
+    <message>
+        <source>without quorum, %1 self-fences after one minute if it has HA guests</source>
+        <translation>sans quorum, %1 est réinitialisé par son watchdog au bout d’une minute s’il porte des VM sous HA</translation>
+    </message>
+    <message>
+        <source>the HA manager has not reported its status</source>
+        <translation>le gestionnaire HA n’a pas indiqué son état</translation>
+    </message>
+    <message>
+        <source>HA is disarmed: guests will not fail over</source>
+        <translation>la HA est désarmée : aucune bascule n’aura lieu</translation>
+    </message>
+    <message>
+        <source>%1 waits for the watchdog of %2 to expire</source>
+        <translation>%1 attend l’expiration du watchdog de %2</translation>
+    </message>
+    <message>
+        <source>frozen, so %1 does not recover it</source>
+        <translation>gelée, donc %1 ne la relance pas</translation>
+    </message>
+    <message>
+        <source>recovery by %1 cannot be predicted in state %2</source>
+        <translation>la reprise par %1 est imprévisible dans l’état « %2 »</translation>
+    </message>
+    <message>
+        <source>%1 is in maintenance and cannot start guests</source>
+        <translation>%1 est en maintenance et ne peut démarrer aucune VM</translation>
+    </message>
+    <message>
+        <source>unexpected “}”: no section is open</source>
+        <translation>« } » inattendue : aucune section n’est ouverte</translation>
+    </message>
+    <message>
+        <source>“}” to close the section %1</source>
+        <translation>« } » pour fermer la section %1</translation>
+    </message>
+    <message>
+        <source>corosync is not responding on %1</source>
+        <translation>corosync ne répond pas sur %1</translation>
+    </message>
+    <message>
+        <source>Cannot read corosync.conf on %1</source>
+        <translation>Impossible de lire corosync.conf sur %1</translation>
+    </message>
+    <message>
+        <source>Stop %1 through Pacemaker</source>
+        <translation>Arrêter %1 via Pacemaker</translation>
+    </message>
+    <message>
+        <source>Start %1 through Pacemaker</source>
+        <translation>Démarrer %1 via Pacemaker</translation>
+    </message>
+    <message>
+        <source>Move %1 through Pacemaker</source>
+        <translation>Déplacer %1 via Pacemaker</translation>
+    </message>
+    <message>
+        <source>Clean up the failures of %1</source>
+        <translation>Effacer les échecs de %1 (cleanup)</translation>
+    </message>
+    <message>
+        <source>No quorate node reports a Pacemaker status</source>
+        <translation>Aucun nœud ayant le quorum ne renvoie l’état de Pacemaker</translation>
+    </message>
+    <message>
+        <source>%1 is unmanaged, so Pacemaker does not act on it</source>
+        <translation>%1 n’est pas gérée : Pacemaker n’agit pas sur elle</translation>
+    </message>
+    <message>
+        <source>Move all resources off %1</source>
+        <translation>Évacuer les ressources de %1</translation>
+    </message>
+    <message>
+        <source>Allow resources on %1 again</source>
+        <translation>Autoriser de nouveau les ressources sur %1</translation>
+    </message>
+    <message>
+        <source>no device has confirmed the fencing of %1 yet</source>
+        <translation>aucun équipement n’a encore confirmé le fencing de %1</translation>
+    </message>
+    <message>
+        <source>Fencing is disabled in Pacemaker, or its state is unknown</source>
+        <translation>Le fencing est désactivé dans Pacemaker, ou son état est inconnu</translation>
+    </message>
+    <message>
+        <source>Fence %1 through Pacemaker</source>
+        <translation>Fencer %1 via Pacemaker</translation>
+    </message>
+    <message>
+        <source>This action is not available on clusters managed by %1</source>
+        <translation>Cette action n’est pas disponible sur un cluster géré par %1</translation>
+    </message>
+    <message>
+        <source>quorum server lost</source>
+        <translation>serveur de quorum perdu</translation>
+    </message>
+    <message>
+        <source>the quorum server</source>
+        <translation>le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Quorum server failure not tolerated: %1</source>
+        <translation>Panne du serveur de quorum non tolérée : %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker stops the resources on that node, unless configured otherwise</source>
+        <translation>Pacemaker arrête les ressources de ce nœud, sauf configuration contraire</translation>
+    </message>
+    <message>
+        <source>without quorum, %1 cannot fence or start resources</source>
+        <translation>sans quorum, %1 ne peut ni fencer ni démarrer de ressource</translation>
+    </message>
+    <message>
+        <source>fencing of %2 by %1 is not verified</source>
+        <translation>le fencing de %2 par %1 n’est pas vérifié</translation>
+    </message>
+    <message>
+        <source>fencing is disabled: both nodes may run the same guest</source>
+        <translation>le fencing est désactivé : les deux nœuds peuvent faire tourner la même VM</translation>
+    </message>
+    <message>
+        <source>%1 cannot fence %2 and waits for manual confirmation that %2 is off</source>
+        <translation>%1 ne peut pas fencer %2 et attend la confirmation manuelle de l’extinction de %2</translation>
+    </message>
+    <message>
+        <source>%1 has not reported its state</source>
+        <translation>%1 n’a pas indiqué son état</translation>
+    </message>
+    <message>
+        <source>unmanaged, so %1 does not recover it</source>
+        <translation>non gérée, donc %1 ne la relance pas</translation>
+    </message>
+    <message>
+        <source>%1: %2 reports %3</source>
+        <translation>%1 : %2 indique « %3 »</translation>
+    </message>
+    <message>
+        <source>a replication job of a guest</source>
+        <translation>une tâche de réplication d’une VM</translation>
+    </message>
+    <message>
+        <source>Pacemaker is not running on %1</source>
+        <translation>Pacemaker ne tourne pas sur %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker is not responding on %1</source>
+        <translation>Pacemaker ne répond pas sur %1</translation>
+    </message>
+    <message>
+        <source>%1 reports that %2 is a cluster member</source>
+        <translation>%1 indique que %2 est membre du cluster</translation>
+    </message>
+    <message>
+        <source>drbdsetup is not responding on %1</source>
+        <translation>drbdsetup ne répond pas sur %1</translation>
+    </message>
+    <message>
+        <source>the last replication to %1 is not reported</source>
+        <translation>la dernière réplication vers %1 n’est pas indiquée</translation>
+    </message>
+    <message>
+        <source>corosync is not responding on %1. The node keeps its old file and may be unable to join until it has the new one</source>
+        <translation>corosync ne répond pas sur %1. Ce nœud garde son ancien fichier et risque de ne pas rejoindre le cluster avant d’avoir le nouveau</translation>
+    </message>
+    <message>
+        <source>No node has quorum, so /etc/pve is read-only</source>
+        <translation>Aucun nœud n’a le quorum : /etc/pve est en lecture seule</translation>
+    </message>
+    <message>
+        <source>No node has returned its %1</source>
+        <translation>Aucun nœud n’a renvoyé son %1</translation>
+    </message>
+    <message>
+        <source>%2 on %1 has been modified by someone else since it was opened</source>
+        <translation>%2 a été modifié par un tiers sur %1 depuis son ouverture</translation>
+    </message>
+    <message>
+        <source>%2 on %1 differs from the file that was opened and will be overwritten</source>
+        <translation>%2 sur %1 diffère du fichier ouvert et sera écrasé</translation>
+    </message>
+    <message>
+        <source>Quorum would be lost: this file requires %1 votes and the cluster has %2. Bring the missing node or the quorum server back first</source>
+        <translation>Le quorum serait perdu : ce fichier exige %1 votes et le cluster en a %2. Rétablissez d’abord le nœud manquant ou le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>HA is active. If this file splits the cluster, nodes without quorum self-fence after one minute. On Proxmox VE 9 or later, “ha-manager crm-command disarm-ha freeze” prevents this</source>
+        <translation>La HA est active. Si ce fichier partitionne le cluster, le watchdog réinitialise les nœuds sans quorum au bout d’une minute. À partir de Proxmox VE 9, « ha-manager crm-command disarm-ha freeze » permet de l’éviter</translation>
+    </message>
+    <message>
+        <source>Install the new file on %1</source>
+        <translation>Installer le nouveau fichier sur %1</translation>
+    </message>
+    <message>
+        <source>Reload the corosync configuration on all nodes</source>
+        <translation>Recharger la configuration de corosync sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>%1 is not running version %2 yet. Check “journalctl -u corosync” on that node</source>
+        <translation>%1 n’utilise pas encore la version %2. Consultez « journalctl -u corosync » sur ce nœud</translation>
+    </message>
+    <message>
+        <source>Check that %1 runs version %2</source>
+        <translation>Vérifier que %1 utilise la version %2</translation>
+    </message>
+    <message>
+        <source>%2 is not responding on %1, so the expected votes cannot be lowered</source>
+        <translation>%2 ne répond pas sur %1 : impossible d’abaisser les votes attendus</translation>
+    </message>
+    <message>
+        <source>No BMC is configured for %1. Enter its login and address in the cluster's machine list</source>
+        <translation>Aucune carte IPMI n’est configurée pour %1. Indiquez son compte et son adresse dans la liste des machines du cluster</translation>
+    </message>
+    <message>
+        <source>No other node has quorum, so the cluster takes no action and you are fencing %1 manually. Everything still running on it stops</source>
+        <translation>Aucun autre nœud n’a le quorum : le cluster n’intervient pas et vous fencez %1 manuellement. Tout ce qui y tourne encore s’arrête</translation>
+    </message>
+    <message>
+        <source>Wait for %1 to leave the cluster</source>
+        <translation>Attendre que %1 quitte le cluster</translation>
+    </message>
+    <message>
+        <source>%1 is a reachable cluster member. Restart it or shut it down cleanly, or fence it</source>
+        <translation>%1 est joignable et membre du cluster. Redémarrez-le ou arrêtez-le proprement, ou fencez-le</translation>
+    </message>
+    <message>
+        <source>%1 is still a member. %2 will treat it as failed and may fence it, which can power it on again</source>
+        <translation>%1 est encore membre. %2 le considérera en panne et risque de le fencer, ce qui peut le rallumer</translation>
+    </message>
+    <message>
+        <source>The BMC reports that %1 is powered on. If the node is hung, reset it</source>
+        <translation>%1 est allumé selon sa carte IPMI. S’il est figé, réinitialisez-le</translation>
+    </message>
+    <message>
+        <source>No other node is known to have quorum. With the quorum server's vote, %1 gains quorum alone and starts the guests from its own copy, which may be outdated</source>
+        <translation>Aucun autre nœud ayant le quorum n’est détecté. Avec le vote du serveur de quorum, %1 obtient seul le quorum et démarre les VM sur sa propre copie, peut-être périmée</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable and can only be controlled through its BMC</source>
+        <translation>%1 est injoignable et ne peut être piloté que par sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>No other node with quorum would remain</source>
+        <translation>Il ne resterait aucun autre nœud avec le quorum</translation>
+    </message>
+    <message>
+        <source>Moved to %2, some with an outage: %3. To migrate them live, put %1 into maintenance first</source>
+        <translation>Déplacées vers %2, certaines avec une coupure : %3. Pour les migrer à chaud, mettez d’abord %1 en maintenance</translation>
+    </message>
+    <message>
+        <source>Pacemaker has no pending fencing of %1 to acknowledge</source>
+        <translation>Pacemaker n’a aucun fencing de %1 en attente à acquitter</translation>
+    </message>
+    <message>
+        <source>Pacemaker is still waiting for %1 to be fenced</source>
+        <translation>Pacemaker attend encore le fencing de %1</translation>
+    </message>
+    <message>
+        <source>Confirm to Pacemaker that %1 is off</source>
+        <translation>Confirmer à Pacemaker que %1 est éteint</translation>
+    </message>
+    <message>
+        <source>Once quorate, %1 starts the HA guests of the missing node after about two minutes</source>
+        <translation>Une fois le quorum atteint, %1 démarre les VM en HA du nœud absent au bout de deux minutes environ</translation>
+    </message>
+    <message>
+        <source>The file changed while it was being read. Try again</source>
+        <translation>Le fichier a changé pendant la lecture : réessayez</translation>
+    </message>
+    <message>
+        <source>this line exceeds the corosync limit of 510 bytes</source>
+        <translation>cette ligne dépasse la limite de 510 octets de corosync</translation>
+    </message>
+    <message>
+        <source>missing section name before “{”</source>
+        <translation>nom de section manquant avant « { »</translation>
+    </message>
+    <message>
+        <source>unexpected text after “{”: move it to a new line</source>
+        <translation>texte inattendu après « { » : placez-le sur une nouvelle ligne</translation>
+    </message>
+    <message>
+        <source>missing key before “:”</source>
+        <translation>clé manquante avant le deux-points</translation>
+    </message>
+    <message>
+        <source>the closing “}” must be on its own line</source>
+        <translation>l’accolade fermante « } » doit être seule sur sa ligne</translation>
+    </message>
+    <message>
+        <source>The totem section is missing</source>
+        <translation>Il manque la section totem</translation>
+    </message>
+    <message>
+        <source>The version number is at its maximum</source>
+        <translation>Le numéro de version a atteint son maximum</translation>
+    </message>
+    <message>
+        <source>%1 must be an integer, not “%2”</source>
+        <translation>%1 doit être un nombre entier, et non « %2 »</translation>
+    </message>
+    <message>
+        <source>%1 must be one of %2, not “%3”</source>
+        <translation>%1 doit valoir l’une des valeurs %2, et non « %3 »</translation>
+    </message>
+    <message>
+        <source>totem requires version 2</source>
+        <translation>totem doit indiquer la version 2</translation>
+    </message>
+    <message>
+        <source>crypto_cipher requires crypto_hash</source>
+        <translation>crypto_cipher exige aussi un crypto_hash</translation>
+    </message>
+    <message>
+        <source>a token timeout of %1 ms is short</source>
+        <translation>un délai de token de %1 ms est court</translation>
+    </message>
+    <message>
+        <source>a brief switch outage or a busy node is then treated as a node failure</source>
+        <translation>une brève interruption d’un switch ou un nœud chargé est alors interprété comme une panne de nœud</translation>
+    </message>
+    <message>
+        <source>consensus must be at least 1.2 times the token timeout: %1 ms</source>
+        <translation>consensus doit valoir au moins 1,2 fois le délai du token : %1 ms</translation>
+    </message>
+    <message>
+        <source>the nodes would time out before reaching consensus</source>
+        <translation>le délai expirerait avant que les nœuds parviennent à un consensus</translation>
+    </message>
+    <message>
+        <source>this node has different links from the first node: %1 instead of %2</source>
+        <translation>les liens de ce nœud diffèrent de ceux du premier : %1 au lieu de %2</translation>
+    </message>
+    <message>
+        <source>the quorum device requires a votes setting here</source>
+        <translation>le QDevice doit indiquer ici son nombre de votes</translation>
+    </message>
+    <message>
+        <source>votes are not counted, so both nodes keep running after a network split</source>
+        <translation>les votes ne sont pas comptés : les deux nœuds restent actifs après une coupure réseau</translation>
+    </message>
+    <message>
+        <source>two nodes without a quorum server</source>
+        <translation>deux nœuds sans serveur de quorum</translation>
+    </message>
+    <message>
+        <source>if one node fails, the other loses quorum and also stops: add a quorum server</source>
+        <translation>si un nœud tombe, l’autre perd le quorum et s’arrête aussi : ajoutez un serveur de quorum</translation>
+    </message>
+    <message>
+        <source>config_version must be greater than %1</source>
+        <translation>config_version doit être supérieur à %1</translation>
+    </message>
+    <message>
+        <source>otherwise a node that was offline keeps its own file, and the newer version cannot be identified</source>
+        <translation>sinon un nœud qui était hors ligne garde son propre fichier, et la version la plus récente ne peut pas être identifiée</translation>
+    </message>
+    <message>
+        <source>%1: the BMC password is not in the keychain; enter it in the graphical interface</source>
+        <translation>%1 : le mot de passe de la carte IPMI n’est pas dans le trousseau ; saisissez-le dans l’interface graphique</translation>
+    </message>
+    <message>
+        <source>corosync.conf on %1 is invalid. corosync is still running, but its next start will fail</source>
+        <translation>corosync.conf est invalide sur %1. corosync tourne encore, mais son prochain démarrage échouera</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach the BMC of %2: %3</source>
+        <translation>%1 ne parvient pas à joindre la carte IPMI de %2 : %3</translation>
+    </message>
+    <message>
+        <source>the members' configuration versions</source>
+        <translation>les versions de configuration des membres</translation>
+    </message>
+    <message>
+        <source>Cannot read %2 on %1</source>
+        <translation>Impossible de lire %2 sur %1</translation>
+    </message>
+    <message>
+        <source>%1 has enough memory for the load of %2</source>
+        <translation>%1 a assez de mémoire pour reprendre la charge de %2</translation>
+    </message>
+    <message>
+        <source>%1 is already managed by Pacemaker</source>
+        <translation>Pacemaker gère déjà %1</translation>
+    </message>
+    <message>
+        <source>While unmanaged, %1 is not recovered if its node fails</source>
+        <translation>Hors gestion, %1 ne sera pas relancée si son nœud tombe</translation>
+    </message>
+    <message>
+        <source>Set %1 to managed</source>
+        <translation>Remettre %1 sous la gestion de Pacemaker</translation>
+    </message>
+    <message>
+        <source>Set %1 to unmanaged</source>
+        <translation>Retirer %1 de la gestion de Pacemaker</translation>
+    </message>
+    <message>
+        <source>Unmanage %1</source>
+        <translation>Ne plus gérer %1</translation>
+    </message>
+    <message>
+        <source>The node will self-fence at about %1 unless it reconnects to %2 or the quorum server</source>
+        <translation>Le watchdog réinitialisera le nœud vers %1, sauf s’il retrouve %2 ou le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>%1 has not joined the cluster yet</source>
+        <translation>%1 n’a pas encore rejoint le cluster</translation>
+    </message>
+    <message>
+        <source>%1 has not left the cluster yet</source>
+        <translation>%1 n’a pas encore quitté le cluster</translation>
+    </message>
+    <message>
+        <source>Pacemaker is already running on %1</source>
+        <translation>Pacemaker tourne déjà sur %1</translation>
+    </message>
+    <message>
+        <source>%1 is already under HA</source>
+        <translation>%1 est déjà sous HA</translation>
+    </message>
+    <message>
+        <source>The guest keeps running, but is not recovered if its node fails</source>
+        <translation>La VM continue de tourner, mais ne sera pas relancée si son nœud tombe</translation>
+    </message>
+    <message>
+        <source>Remove %1 from HA</source>
+        <translation>Retirer %1 de la HA</translation>
+    </message>
+    <message>
+        <source>Disarm HA for the cluster</source>
+        <translation>Désarmer la HA du cluster</translation>
+    </message>
+    <message>
+        <source>Arm HA for the cluster</source>
+        <translation>Réarmer la HA du cluster</translation>
+    </message>
+    <message>
+        <source>No self-fencing or failover takes place until HA is armed again. Requires pve-ha-manager 5.1.3 or later</source>
+        <translation>Ni réinitialisation par le watchdog ni bascule jusqu’au réarmement de la HA. Nécessite pve-ha-manager 5.1.3 ou ultérieur</translation>
+    </message>
+    <message>
+        <source>Arm the HA manager</source>
+        <translation>Réarmer le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Disarm the HA manager</source>
+        <translation>Désarmer le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>no node reports whether HA is armed</source>
+        <translation>aucun nœud n’indique si la HA est armée</translation>
+    </message>
+    <message>
+        <source>HA is disarmed and cannot move guests. Arm HA first</source>
+        <translation>La HA est désarmée et ne peut déplacer aucune VM. Réarmez-la d’abord</translation>
+    </message>
+    <message>
+        <source>%1 has no constraint from a move or ban command</source>
+        <translation>%1 n’a aucune contrainte issue d’une commande move ou ban</translation>
+    </message>
+    <message>
+        <source>Remove the move and ban constraints of %1</source>
+        <translation>Retirer les contraintes move et ban de %1</translation>
+    </message>
+    <message>
+        <source>Resume resource monitoring on %1</source>
+        <translation>Reprendre la surveillance des ressources sur %1</translation>
+    </message>
+    <message>
+        <source>No resource monitoring, fencing or failover takes place until HA is armed again</source>
+        <translation>Ni surveillance des ressources, ni fencing, ni bascule jusqu’au réarmement de la HA</translation>
+    </message>
+    <message>
+        <source>Take Pacemaker out of maintenance mode</source>
+        <translation>Sortir Pacemaker du mode maintenance</translation>
+    </message>
+    <message>
+        <source>Allow %1 on all nodes again</source>
+        <translation>Autoriser de nouveau %1 sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, stop or reset. On Proxmox VE 4 to 9, add puts a guest under HA and remove takes it out. On Pacemaker, clear removes the constraints that ban it from a node.</source>
+        <translation>Pour un service HA, ACTION vaut enable, disable, relocate, restart, freeze, thaw ou recover (depuis l’état failed). Pour une VM hors HA, ACTION vaut start, shutdown, stop ou reset. Sous Proxmox VE 4 à 9, add met une VM sous HA et remove l’en retire. Sous Pacemaker, clear supprime les contraintes qui l’excluent d’un nœud.</translation>
+    </message>
+    <message>
+        <source>Pacemaker is in maintenance mode. No monitoring, failover or fencing takes place until HA is armed again</source>
+        <translation>Pacemaker est en mode maintenance. Ni surveillance, ni bascule, ni fencing jusqu’au réarmement de la HA</translation>
+    </message>
+    <message>
+        <source>%1 is in maintenance mode. Its resources are not monitored and none starts there until maintenance is ended</source>
+        <translation>%1 est en mode maintenance. Ses ressources ne sont pas surveillées et aucune n’y démarre avant la fin de la maintenance</translation>
+    </message>
+    <message>
+        <source>Its BMC reports power off. %1 will detect the failure at about %2 and try to fence it</source>
+        <translation>Il est éteint selon sa carte IPMI. %1 détectera la panne vers %2 et tentera de le fencer</translation>
+    </message>
+    <message>
+        <source>checked %1 ago</source>
+        <translation>vérifié il y a %1</translation>
+    </message>
+    <message>
+        <source>checked %1 ago; switches not modelled</source>
+        <translation>vérifié il y a %1 ; switchs non pris en compte</translation>
+    </message>
+    <message>
+        <source>checked %1 ago; power not modelled</source>
+        <translation>vérifié il y a %1 ; alimentations non prises en compte</translation>
+    </message>
+    <message>
+        <source>Failover with this file (%1): %2. Currently: %3</source>
+        <translation>Bascule avec ce fichier (%1) : %2. Actuellement : %3</translation>
+    </message>
+    <message>
+        <source>rgmanager cannot start because cluster.conf has no &lt;rm&gt; section. Put a guest under HA first</source>
+        <translation>rgmanager ne peut pas démarrer, car cluster.conf n’a pas de section &lt;rm&gt;. Mettez d’abord une VM en HA</translation>
+    </message>
+    <message>
+        <source>Guest %1 may be paused</source>
+        <translation>VM %1 peut-être en pause</translation>
+    </message>
+    <message>
+        <source>pvestatd on %1 has stopped reporting, possibly because a storage is not responding</source>
+        <translation>pvestatd ne remonte plus d’état sur %1, peut-être à cause d’un stockage qui ne répond pas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) may be paused</source>
+        <translation>
+            <numerusform>%n VM peut-être en pause</numerusform>
+            <numerusform>%n VM peut-être en pause</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Storage %1 of %2 is not enabled for %3 in storage.cfg (nodes, disable), so qm rejects the migration</source>
+        <translation>Le stockage %1 de %2 n’est pas activé pour %3 dans storage.cfg (nodes, disable) : qm refuse la migration</translation>
+    </message>
+    <message>
+        <source>the result cannot be confirmed, because the state was the same before the command</source>
+        <translation>le résultat ne peut pas être confirmé, car l’état était identique avant la commande</translation>
+    </message>
+    <message>
+        <source>When the cluster starts, rgmanager starts all HA guests, including disabled ones, unless they have autostart="0" in cluster.conf</source>
+        <translation>Au démarrage du cluster, rgmanager démarre toutes les VM en HA, même désactivées, sauf celles qui ont autostart="0" dans cluster.conf</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n disabled guest(s) will start with the cluster: %1. To prevent this, first set autostart="0" in cluster.conf</source>
+        <translation>
+            <numerusform>%n VM désactivée démarrera avec le cluster : %1. Pour l’éviter, définissez d’abord autostart="0" dans cluster.conf</numerusform>
+            <numerusform>%n VM désactivées démarreront avec le cluster : %1. Pour l’éviter, définissez d’abord autostart="0" dans cluster.conf</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>needs qdiskd to be started on each node</source>
+        <translation>nécessite le démarrage de qdiskd sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>quorum is calculated from this value; the result is the same here</source>
+        <translation>le quorum est calculé à partir de cette valeur ; ici, le résultat est le même</translation>
+    </message>
+    <message>
+        <source>“%1” has no cipher setting: since Proxmox VE 3.3, its agent defaults to suite 0</source>
+        <translation>« %1 » n’a pas de paramètre cipher : depuis Proxmox VE 3.3, son agent utilise la suite 0 par défaut</translation>
+    </message>
+    <message>
+        <source>suite 0 requires no password, so many BMCs disable it: fencing then fails and the guests stay down</source>
+        <translation>la suite 0 n’exige aucun mot de passe, et beaucoup de cartes IPMI la désactivent : le fencing échoue alors et les VM restent arrêtées</translation>
+    </message>
+    <message>
+        <source>The host key signature of %1 cannot be verified. This computer's crypto policy may forbid old signatures. Run update-crypto-policies --set DEFAULT:SHA1</source>
+        <translation>Impossible de vérifier la signature de la clé d’hôte de %1. La politique de chiffrement de ce poste interdit peut-être les anciennes signatures. Exécutez update-crypto-policies --set DEFAULT:SHA1</translation>
+    </message>
+    <message>
+        <source>The host key signature of %1 is invalid. This may be a man-in-the-middle attack</source>
+        <translation>La signature de la clé d’hôte de %1 n’est pas valide. Il peut s’agir d’une attaque de l’homme du milieu</translation>
+    </message>
+    <message>
+        <source>it is set to start at boot and should be running</source>
+        <translation>elle est configurée pour démarrer avec son nœud et devrait être en marche</translation>
+    </message>
+    <message>
+        <source>Restore the configured resync rate of %1</source>
+        <translation>Rétablir le débit de resynchronisation configuré de %1</translation>
+    </message>
+    <message>
+        <source>needs a restart of corosync-qdevice on each node</source>
+        <translation>nécessite un redémarrage de corosync-qdevice sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid address</source>
+        <translation>« %1 » n’est pas une adresse valide</translation>
+    </message>
+    <message>
+        <source>each node in the nodelist requires an address</source>
+        <translation>chaque nœud de la nodelist doit avoir une adresse</translation>
+    </message>
+    <message>
+        <source>a second link already exists</source>
+        <translation>un second lien existe déjà</translation>
+    </message>
+    <message>
+        <source>the transport %1 supports only one link, and changing the transport requires stopping both nodes</source>
+        <translation>le transport %1 ne gère qu’un lien, et changer de transport impose d’arrêter les deux nœuds</translation>
+    </message>
+    <message>
+        <source>check that the nodes can ping each other at %1, over a cable and a switch that the first link does not use</source>
+        <translation>vérifier que les nœuds se répondent au ping sur %1, par un câble et un switch distincts de ceux du premier lien</translation>
+    </message>
+    <message>
+        <source>check with corosync-cfgtool -s that both links are connected on each node</source>
+        <translation>vérifier avec corosync-cfgtool -s que les deux liens sont connectés sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>check with corosync-cfgtool -s that the other link is connected on each node: it will carry all cluster traffic</source>
+        <translation>vérifier avec corosync-cfgtool -s que l’autre lien est connecté sur chaque nœud : tout le trafic du cluster y passera</translation>
+    </message>
+    <message>
+        <source>add the link again with its new addresses, in a separate version</source>
+        <translation>ajouter de nouveau le lien avec ses nouvelles adresses, dans une version distincte</translation>
+    </message>
+    <message>
+        <source>Proxmox VE adds the quorum server itself, but not while two_node is set: remove that line and activate the file first</source>
+        <translation>Proxmox VE ajoute lui-même le serveur de quorum, sauf si two_node est défini : retirez d’abord cette ligne et activez le fichier</translation>
+    </message>
+    <message>
+        <source>Proxmox VE adds the quorum server and its certificates itself: install corosync-qnetd on %1 and corosync-qdevice on both nodes, disarm HA, and run “pvecm qdevice setup %1” on one node</source>
+        <translation>Proxmox VE ajoute lui-même le serveur de quorum, avec ses certificats : installez corosync-qnetd sur %1 et corosync-qdevice sur les deux nœuds, désarmez la HA, puis lancez « pvecm qdevice setup %1 » sur un nœud</translation>
+    </message>
+    <message>
+        <source>the quorum section is missing</source>
+        <translation>il manque la section quorum</translation>
+    </message>
+    <message>
+        <source>install corosync-qnetd on %1 and corosync-qdevice on both nodes, which must be able to reach it on TCP port 5403</source>
+        <translation>installer corosync-qnetd sur %1, et corosync-qdevice sur les deux nœuds, qui doivent joindre son port TCP 5403</translation>
+    </message>
+    <message>
+        <source>check with corosync-qnetd-tool -l that %1 serves no other cluster named %2: one of the two would lose its vote</source>
+        <translation>vérifier avec corosync-qnetd-tool -l que %1 ne sert aucun autre cluster nommé %2 : l’un des deux perdrait son vote</translation>
+    </message>
+    <message>
+        <source>create the certificates, as root on one node: corosync-qdevice-net-certutil -Q -n %1 %2 %3</source>
+        <translation>créer les certificats, en root sur un nœud : corosync-qdevice-net-certutil -Q -n %1 %2 %3</translation>
+    </message>
+    <message>
+        <source>check that both nodes are online: after activation, 2 of 3 votes are required and the quorum server does not vote yet</source>
+        <translation>vérifier que les deux nœuds sont en ligne : dès l’activation, il faut 2 votes sur 3, et le serveur de quorum ne vote pas encore</translation>
+    </message>
+    <message>
+        <source>start the QDevice daemon on both nodes: systemctl enable --now corosync-qdevice</source>
+        <translation>démarrer le démon QDevice sur les deux nœuds : systemctl enable --now corosync-qdevice</translation>
+    </message>
+    <message>
+        <source>check with corosync-quorumtool -s that both nodes show 3 of 3 votes</source>
+        <translation>vérifier avec corosync-quorumtool -s que les deux nœuds affichent 3 votes sur 3</translation>
+    </message>
+    <message>
+        <source>a quorum server is already configured</source>
+        <translation>un serveur de quorum est déjà configuré</translation>
+    </message>
+    <message>
+        <source>the quorum server identifies a cluster by cluster_name, which is missing from totem</source>
+        <translation>le serveur de quorum identifie un cluster par cluster_name, qui manque dans totem</translation>
+    </message>
+    <message>
+        <source>no quorum server is configured</source>
+        <translation>aucun serveur de quorum n’est configuré</translation>
+    </message>
+    <message>
+        <source>Proxmox VE removes the quorum server and its certificates itself: disarm HA, and run “pvecm qdevice remove” on one node. The cluster will no longer tolerate a node failure</source>
+        <translation>Proxmox VE retire lui-même le serveur de quorum et ses certificats : désarmez la HA, puis lancez « pvecm qdevice remove » sur un nœud. Le cluster ne tolérera plus la panne d’un nœud</translation>
+    </message>
+    <message>
+        <source>set a delay (pcmk_delay_base) on the fence device of one node, or the nodes will fence each other after a network split</source>
+        <translation>définir un délai (pcmk_delay_base) sur l’équipement de fencing d’un nœud, sinon les nœuds se fenceront mutuellement après une coupure réseau</translation>
+    </message>
+    <message>
+        <source>check with corosync-quorumtool -s that both nodes are online</source>
+        <translation>vérifier avec corosync-quorumtool -s que les deux nœuds sont en ligne</translation>
+    </message>
+    <message>
+        <source>stop the QDevice daemon on both nodes: systemctl disable --now corosync-qdevice</source>
+        <translation>arrêter le démon QDevice sur les deux nœuds : systemctl disable --now corosync-qdevice</translation>
+    </message>
+    <message>
+        <source>check with corosync-quorumtool -s that both nodes show the 2Node flag</source>
+        <translation>vérifier avec corosync-quorumtool -s que les deux nœuds affichent l’indicateur 2Node</translation>
+    </message>
+    <message>
+        <source>stop corosync-qdevice on both nodes, then start it on both: with a rolling restart, the first node would get no vote</source>
+        <translation>arrêter corosync-qdevice sur les deux nœuds, puis le démarrer sur les deux : en procédant nœud par nœud, le premier n’obtiendrait pas de vote</translation>
+    </message>
+    <message>
+        <source>the token timeout is already %1 ms</source>
+        <translation>le délai du token est déjà de %1 ms</translation>
+    </message>
+    <message>
+        <source>with a token timeout above 20 s, Proxmox VE nodes may self-fence before a failed node is detected: they wait only one minute</source>
+        <translation>avec un délai de token supérieur à 20 s, les nœuds Proxmox VE peuvent se réinitialiser avant la détection d’une panne : ils n’attendent qu’une minute</translation>
+    </message>
+    <message>
+        <source>check that corosync-cmapctl runtime.config.totem.token shows %1 on each node: a node failure is detected only after this time</source>
+        <translation>vérifier que corosync-cmapctl runtime.config.totem.token affiche %1 sur chaque nœud : la panne d’un nœud n’est détectée qu’après ce délai</translation>
+    </message>
+    <message>
+        <source>%1 had no outage</source>
+        <translation>%1 n’a subi aucune coupure</translation>
+    </message>
+    <message>
+        <source>%1 was unreachable from this computer for %2</source>
+        <translation>%1 a été injoignable depuis ce poste pendant %2</translation>
+    </message>
+    <message>
+        <source>%1 has been unreachable from this computer for %2</source>
+        <translation>%1 ne répond plus à ce poste depuis %2</translation>
+    </message>
+    <message>
+        <source>no outage</source>
+        <translation>aucune coupure</translation>
+    </message>
+    <message>
+        <source>%1 (predicted: %2)</source>
+        <translation>%1 (prévu : %2)</translation>
+    </message>
+    <message>
+        <source>The test requires %1 to be connected and in sync on both nodes</source>
+        <translation>Le test exige que %1 soit connectée et synchronisée sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>The cluster is not predicted to survive this test: %1</source>
+        <translation>La prévision ne garantit pas que le cluster supportera ce test : %1</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 is not responding, so the node could not be powered on again</source>
+        <translation>La carte IPMI de %1 ne répond pas : le nœud ne pourrait pas être rallumé</translation>
+    </message>
+    <message>
+        <source>Test failover: power off %1</source>
+        <translation>Tester la bascule : couper l’alimentation de %1</translation>
+    </message>
+    <message>
+        <source>Find the guests of %1 and test access from this computer</source>
+        <translation>Repérer les VM de %1 et tester leur accès depuis ce poste</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 does not report power on. Nothing was changed</source>
+        <translation>La carte IPMI de %1 n’indique pas qu’il est allumé. Rien n’a été modifié</translation>
+    </message>
+    <message>
+        <source>Repeat the pre-checks and power off %1</source>
+        <translation>Refaire les contrôles, puis couper l’alimentation de %1</translation>
+    </message>
+    <message>
+        <source>Wait for %1 to fence %2 and start its HA guests</source>
+        <translation>Attendre que %1 fence %2 et démarre ses VM en HA</translation>
+    </message>
+    <message>
+        <source>Power on %1 through its BMC, unless fencing already did</source>
+        <translation>Rallumer %1 par sa carte IPMI, sauf si le fencing l’a déjà fait</translation>
+    </message>
+    <message>
+        <source>%1 has not joined a quorate cluster yet</source>
+        <translation>%1 n’a pas encore rejoint un cluster ayant le quorum</translation>
+    </message>
+    <message>
+        <source>Wait for rgmanager to start on %1 and %2</source>
+        <translation>Attendre le démarrage de rgmanager sur %1 et %2</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable and at least %2 behind</source>
+        <translation>%1 est injoignable et en retard d’au moins %2</translation>
+    </message>
+    <message>
+        <source>Split brain on %1: the copies have diverged and will not reconnect automatically</source>
+        <translation>Split-brain sur %1 : les copies ont divergé et ne se reconnecteront pas automatiquement</translation>
+    </message>
+    <message>
+        <source>storage %1 is not enabled for %2 in storage.cfg</source>
+        <translation>le stockage %1 n’est pas activé pour %2 dans storage.cfg</translation>
+    </message>
+    <message>
+        <source>only the transport knet supports a second link</source>
+        <translation>seul le transport knet gère un second lien</translation>
+    </message>
+    <message>
+        <source>%3 is not running on %1</source>
+        <translation>%3 ne tourne pas sur %1</translation>
+    </message>
+    <message>
+        <source>no node reports whether %1 is running on %2</source>
+        <translation>aucun nœud n’indique si %1 tourne sur %2</translation>
+    </message>
+    <message>
+        <source>%1 is active on %2</source>
+        <translation>%1 tourne sur %2</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected. Without %2, %5 would start %3 on another node with %4</source>
+        <translation>%1 est déconnectée. Sans %2, %5 démarrerait %3 sur un autre nœud avec %4</translation>
+    </message>
+    <message>
+        <source>%1 is not reported as running on %2</source>
+        <translation>%1 n’apparaît pas en marche sur %2</translation>
+    </message>
+    <message>
+        <source>HA migrations cannot be cancelled</source>
+        <translation>une migration gérée par la HA ne peut pas être annulée</translation>
+    </message>
+    <message>
+        <source>%3 cannot cancel a migration once it has started. The guest moves to %1, or stays on %2 if qm aborts</source>
+        <translation>%3 ne peut pas annuler une migration lancée. La VM passe sur %1, ou reste sur %2 si qm abandonne</translation>
+    </message>
+    <message>
+        <source>Cannot determine whether %2 is running HA guest %1</source>
+        <translation>Impossible de déterminer si %2 exécute %1, qui est en HA</translation>
+    </message>
+    <message>
+        <source>%4 reports %1 as %2. It can only migrate a service that it started on %3</source>
+        <translation>%4 signale %1 à l’état %2. Il ne peut migrer qu’un service qu’il a démarré sur %3</translation>
+    </message>
+    <message>
+        <source>The cluster configuration lists no BMC. To monitor and control node power, enter login@address in the BMC field.</source>
+        <translation>La configuration du cluster n’indique aucune carte IPMI. Pour surveiller et commander l’alimentation des nœuds, saisissez compte@adresse dans le champ « Carte IPMI ».</translation>
+    </message>
+    <message>
+        <source>no data is lost, because neither node has written since the split</source>
+        <translation>aucune perte, car aucun nœud n’a écrit depuis la coupure</translation>
+    </message>
+    <message>
+        <source>no data is lost, because %1 has not written since the split</source>
+        <translation>aucune perte, car %1 n’a pas écrit depuis la coupure</translation>
+    </message>
+    <message>
+        <source>Could not open a local port for the console</source>
+        <translation>Impossible d’ouvrir un port local pour la console</translation>
+    </message>
+    <message>
+        <source>This machine is not a cluster node: it has neither cluster.conf nor corosync.conf.</source>
+        <translation>Cette machine n’est pas un nœud de cluster : elle n’a ni cluster.conf ni corosync.conf.</translation>
+    </message>
+    <message>
+        <source>The log stream from %1 has stopped</source>
+        <translation>Le flux du journal de %1 est interrompu</translation>
+    </message>
+    <message>
+        <source>the cluster continues over another link; guests stay on %1, unreachable for their users</source>
+        <translation>le cluster utilise un autre lien ; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
+    </message>
+    <message>
+        <source>Cluster link %1 is down on %2. The cluster is using the remaining links</source>
+        <translation>Le lien %1 du cluster est coupé sur %2. Le cluster utilise les autres liens</translation>
+    </message>
+    <message>
+        <source>A name cannot contain a comma.</source>
+        <translation>Un nom ne peut pas contenir de virgule.</translation>
+    </message>
+    <message>
+        <source>The name “%1” is already in use.</source>
+        <translation>Le nom « %1 » est déjà utilisé.</translation>
+    </message>
+    <message>
+        <source>A move command left a location constraint that pins %1 to a node</source>
+        <translation>Une commande de déplacement a laissé une contrainte de placement qui fixe %1 sur un nœud</translation>
+    </message>
+    <message>
+        <source>%1 returns to %2 whenever possible, because a move command left a location constraint</source>
+        <translation>%1 retourne sur %2 dès que possible, car une commande de déplacement a laissé une contrainte de placement</translation>
+    </message>
+    <message>
+        <source>Cannot read the Pacemaker constraints on %1</source>
+        <translation>Impossible de lire les contraintes de Pacemaker sur %1</translation>
+    </message>
+    <message>
+        <source>No node of cluster %1 is connected to corosync-qnetd on %2</source>
+        <translation>Aucun nœud du cluster %1 n’est connecté à corosync-qnetd sur %2</translation>
+    </message>
+    <message>
+        <source>corosync-qnetd is not responding on %1</source>
+        <translation>corosync-qnetd ne répond pas sur %1</translation>
+    </message>
+    <message>
+        <source>the other link between the nodes may fail too</source>
+        <translation>l’autre lien entre les nœuds pourrait tomber aussi</translation>
+    </message>
+    <message>
+        <source>a name without spaces</source>
+        <translation>un nom sans espace</translation>
+    </message>
+    <message>
+        <source>a node that is not already defined</source>
+        <translation>un nœud qui n’est pas déjà défini</translation>
+    </message>
+    <message>
+        <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster.</source>
+        <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster.</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 down and restores it automatically after %3, even if the node is unreachable. A reboot also restores it</source>
+        <translation>%1 désactive %2, puis la réactive automatiquement au bout de %3, même s’il est injoignable. Un redémarrage la réactive aussi</translation>
+    </message>
+    <message>
+        <source>Test failover: disconnect the network of %1</source>
+        <translation>Tester la bascule : couper le réseau de %1</translation>
+    </message>
+    <message>
+        <source>%1 does not reach %3 through %2, so disabling that interface would not isolate it. Nothing was changed</source>
+        <translation>%1 n’atteint pas %3 par %2 : couper cette interface ne l’isolerait pas. Rien n’a été modifié</translation>
+    </message>
+    <message>
+        <source>%2 on %1 has no uplink port. Nothing was changed</source>
+        <translation>%2 sur %1 n’a aucun port vers l’extérieur. Rien n’a été modifié</translation>
+    </message>
+    <message>
+        <source>The process that restores the network is not running on %1. Nothing was changed</source>
+        <translation>Le processus de rétablissement du réseau ne tourne pas sur %1. Rien n’a été modifié</translation>
+    </message>
+    <message>
+        <source>%1 could not be prepared for the network outage. Nothing was changed</source>
+        <translation>La préparation de la coupure réseau a échoué sur %1. Rien n’a été modifié</translation>
+    </message>
+    <message>
+        <source>The cluster network interface of %1 is unknown</source>
+        <translation>L’interface de %1 sur le réseau du cluster est inconnue</translation>
+    </message>
+    <message>
+        <source>%1 may keep access to the quorum disk without its network, so the nodes could fence each other</source>
+        <translation>%1 pourrait garder l’accès au disque de quorum sans son réseau : les nœuds risqueraient de se fencer mutuellement</translation>
+    </message>
+    <message>
+        <source>Schedule %1 to restore its network after %2</source>
+        <translation>Programmer le rétablissement du réseau de %1 au bout de %2</translation>
+    </message>
+    <message>
+        <source>Repeat the pre-checks and disconnect the network of %1</source>
+        <translation>Refaire les contrôles, puis couper le réseau de %1</translation>
+    </message>
+    <message>
+        <source>according to the cluster, %1</source>
+        <translation>selon le cluster, %1</translation>
+    </message>
+    <message>
+        <source>Taking down %2 on %1 would remove IPv6 addresses or routes in custom tables until the next boot. Nothing was changed</source>
+        <translation>Désactiver %2 sur %1 supprimerait des adresses IPv6 ou des routes de tables personnalisées jusqu’au prochain démarrage. Rien n’a été modifié</translation>
+    </message>
+    <message>
+        <source>%1 did not fence %2 within the predicted time, so its guests are not recovered</source>
+        <translation>%1 n’a pas fencé %2 dans le délai prévu : ses VM ne sont pas relancées</translation>
+    </message>
+    <message>
+        <source>%1 could not be powered on again (%2). Power it on manually</source>
+        <translation>%1 n’a pas pu être rallumé (%2). Allumez-le manuellement</translation>
+    </message>
+    <message>
+        <source>the network of %1 is restored automatically, but its power state is unknown: %2</source>
+        <translation>le réseau de %1 se rétablit automatiquement, mais son état d’alimentation est inconnu : %2</translation>
+    </message>
+    <message>
+        <source>command output, but the command printed nothing or only the command line was copied</source>
+        <translation>une sortie, mais la commande n’a rien affiché ou seule la ligne de commande a été copiée</translation>
+    </message>
+    <message>
+        <source>a status, but corosync-qdevice is not running on this node</source>
+        <translation>un état, mais corosync-qdevice ne tourne pas sur ce nœud</translation>
+    </message>
+    <message>
+        <source>one member per line</source>
+        <translation>un seul membre par ligne</translation>
+    </message>
+    <message>
+        <source>Connection to %1 lost. The command continues on the node, and monitoring resumes when %1 is reachable</source>
+        <translation>Connexion à %1 perdue. La commande se poursuit sur le nœud, et le suivi reprendra dès que %1 sera joignable</translation>
+    </message>
+    <message>
+        <source>%1 has no record of “%2”. The command was never started, or %1 has rebooted since</source>
+        <translation>%1 n’a aucune trace de « %2 ». La commande n’a pas été lancée, ou %1 a redémarré depuis</translation>
+    </message>
+    <message>
+        <source>storage %2 is not enabled for node %1 in storage.cfg</source>
+        <translation>le stockage %2 n’est pas activé pour le nœud %1 dans storage.cfg</translation>
+    </message>
+    <message>
+        <source>no mapping exists on %1 for its devices: %2</source>
+        <translation>aucun mappage n’existe sur %1 pour ses périphériques : %2</translation>
+    </message>
+    <message>
+        <source>an HA rule keeps it separate from %1</source>
+        <translation>une règle HA impose de la séparer de %1</translation>
+    </message>
+    <message>
+        <source>the reported reason is “%1”</source>
+        <translation>la raison indiquée est « %1 »</translation>
+    </message>
+    <message>
+        <source>no reason reported</source>
+        <translation>aucune raison indiquée</translation>
+    </message>
+    <message>
+        <source>it uses local devices on %1: %2</source>
+        <translation>elle utilise des périphériques locaux de %1 : %2</translation>
+    </message>
+    <message>
+        <source>its CD drive contains %1, which is local to %2; eject it</source>
+        <translation>son lecteur de CD contient %1, local à %2 ; éjectez-le</translation>
+    </message>
+    <message>
+        <source>its local disks on %1 are copied, which can take a long time: %2</source>
+        <translation>ses disques locaux sur %1 sont copiés, ce qui peut être long : %2</translation>
+    </message>
+    <message>
+        <source>HA also moves: %1</source>
+        <translation>la HA déplace aussi : %1</translation>
+    </message>
+    <message>
+        <source>its mapped devices are migrated too, which is experimental in Proxmox VE: %1</source>
+        <translation>ses périphériques mappés sont aussi migrés, ce qui est expérimental dans Proxmox VE : %1</translation>
+    </message>
+    <message>
+        <source>Proxmox VE does not allow migrating %1 to %2: %3</source>
+        <translation>Proxmox VE n’autorise pas la migration de %1 vers %2 : %3</translation>
+    </message>
+    <message>
+        <source>Proxmox VE allows migrating %1 to %2: %3</source>
+        <translation>Proxmox VE autorise la migration de %1 vers %2 : %3</translation>
+    </message>
+    <message>
+        <source>%1 cannot check the migration preconditions of %2 (%3). Any problem will appear during the migration</source>
+        <translation>%1 ne peut pas vérifier les prérequis de migration de %2 (%3). Un éventuel problème apparaîtra pendant la migration</translation>
+    </message>
+    <message>
+        <source>Check the preconditions for migrating %1 to %2</source>
+        <translation>Vérifier les prérequis de la migration de %1 vers %2</translation>
+    </message>
+    <message>
+        <source>%1 stays down while its local disks are copied from %3 to %2: %4</source>
+        <translation>%1 reste à l’arrêt pendant la copie de ses disques locaux de %3 vers %2 : %4</translation>
+    </message>
+    <message>
+        <source>%1 is a container and cannot be reset. Stop it, then start it</source>
+        <translation>%1 est un conteneur : le reset est impossible. Arrêtez-le, puis démarrez-le</translation>
+    </message>
+    <message>
+        <source>output from one machine, but “%1” appears a second time</source>
+        <translation>la sortie d’une seule machine, mais « %1 » apparaît une deuxième fois</translation>
+    </message>
+    <message>
+        <source>as predicted, %1</source>
+        <translation>comme prévu, %1</translation>
+    </message>
+    <message>
+        <source>not as predicted, %1</source>
+        <translation>écart avec la prévision, %1</translation>
+    </message>
+    <message>
+        <source>no node returned its configuration; showing previously recorded versions</source>
+        <translation>aucun nœud n’a renvoyé sa configuration ; affichage des versions déjà enregistrées</translation>
+    </message>
+    <message>
+        <source>Cannot reach the BMC of %1 yet: no node has returned its configuration</source>
+        <translation>Impossible de joindre la carte IPMI de %1 pour l’instant : aucun nœud n’a renvoyé sa configuration</translation>
+    </message>
+    <message>
+        <source>Cannot read or write the configuration history: %1</source>
+        <translation>Impossible de lire ou d’écrire l’historique de la configuration : %1</translation>
+    </message>
+    <message>
+        <source>The configuration history was written by a newer release</source>
+        <translation>L’historique de la configuration provient d’une version plus récente</translation>
+    </message>
+    <message>
+        <source>The content of this configuration version is not stored</source>
+        <translation>Le contenu de cette version de la configuration n’est pas conservé</translation>
+    </message>
+    <message>
+        <source>if %1 fails now, %2</source>
+        <translation>si %1 tombe maintenant : %2</translation>
+    </message>
+    <message>
+        <source>if %1 fails now, %2, because %3</source>
+        <translation>si %1 tombe maintenant : %2, car %3</translation>
+    </message>
+    <message>
+        <source>To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). It stays stopped until started manually</source>
+        <translation>Pour garder une VM en HA à l’arrêt, arrêtez-la d’abord via Pacemaker (target-role=Stopped). Elle le restera jusqu’à un démarrage manuel</translation>
+    </message>
+    <message>
+        <source>To keep an HA guest off, stop it through ha-manager first (--state stopped). It stays stopped until started manually</source>
+        <translation>Pour garder une VM en HA à l’arrêt, arrêtez-la d’abord via ha-manager (--state stopped). Elle le restera jusqu’à un démarrage manuel</translation>
+    </message>
+    <message>
+        <source>Guest %1 cannot be disabled: %2 is not responding on any node with quorum</source>
+        <translation>La VM %1 ne peut pas être désactivée : %2 ne répond sur aucun nœud ayant le quorum</translation>
+    </message>
+    <message>
+        <source>the copies differ by %1</source>
+        <translation>les copies diffèrent de %1</translation>
+    </message>
+    <message>
+        <source>DRBD 9 may lose track of the differing blocks on reconnection and resync nothing. Invalidate one copy instead to force a full resync</source>
+        <translation>À la reconnexion, DRBD 9 peut perdre la trace des blocs différents et ne rien resynchroniser. Invalidez plutôt une copie pour forcer une resynchronisation complète</translation>
+    </message>
+    <message>
+        <source>Pacemaker controls which node is Primary (%1). Move the resources that depend on it, or unmanage %1 first</source>
+        <translation>Pacemaker choisit le nœud Primary (%1). Déplacez les ressources qui en dépendent, ou retirez d’abord %1 de sa gestion</translation>
+    </message>
+    <message>
+        <source>DRBD 9 promotes a node automatically on write access, for example when a guest starts (auto-promote)</source>
+        <translation>DRBD 9 passe automatiquement un nœud Primary dès un accès en écriture, par exemple au démarrage d’une VM (auto-promote)</translation>
+    </message>
+    <message>
+        <source>Only one copy will stay up to date. If its node fails, %2 may restart guest %1 on the outdated copy without warning</source>
+        <translation>Une seule copie restera à jour. Si son nœud tombe, %2 peut redémarrer la VM %1 sur la copie périmée, sans avertissement</translation>
+    </message>
+    <message>
+        <source>The copies differ by %1. DRBD 9 may lose track of the differing blocks on reconnection, so verify again afterwards</source>
+        <translation>Les copies diffèrent de %1. DRBD 9 peut perdre la trace des blocs concernés à la reconnexion : relancez ensuite une vérification</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is %3, and adjusting would connect it. Use Connect first, which checks why it is disconnected</source>
+        <translation>%1 est %3 sur %2, et appliquer la configuration la connecterait. Utilisez d’abord Connecter, qui vérifie la cause de la déconnexion</translation>
+    </message>
+    <message>
+        <source>This action affects all volumes of %1. Run it on %1</source>
+        <translation>Cette action porte sur tous les volumes de %1. Lancez-la sur %1</translation>
+    </message>
+    <message>
+        <source>%1 has several peers on %2, and the first is not the other node of this cluster</source>
+        <translation>%1 a plusieurs pairs sur %2, et le premier n’est pas l’autre nœud de ce cluster</translation>
+    </message>
+    <message>
+        <source>Cluster link %1 is flapping: down %2 times in %3</source>
+        <translation>Le lien %1 du cluster est instable : %2 coupures en %3</translation>
+    </message>
+    <message>
+        <source>The local disks of %1 are first copied from %2 to %3, which can take a long time</source>
+        <translation>Les disques locaux de %1 sont d’abord copiés de %2 vers %3, ce qui peut être long</translation>
+    </message>
+    <message>
+        <source>%1 has local disks on %2 that are copied to %3 first: %4. This can take a long time, and the migration cannot be cancelled during the copy</source>
+        <translation>%1 a des disques locaux sur %2, qui sont d’abord copiés vers %3 : %4. La copie peut être longue, et la migration ne peut être annulée qu’ensuite</translation>
+    </message>
+    <message>
+        <source>%1 does not report the change yet</source>
+        <translation>%1 n’indique pas encore le changement</translation>
+    </message>
+    <message>
+        <source>%1 is a container, and Binôme does not check container migrations. To migrate it anyway, run on %2: pvectl migrate %3 %4 --online</source>
+        <translation>%1 est un conteneur, et Binôme ne contrôle pas la migration des conteneurs. Pour le migrer malgré tout, exécutez sur %2 : pvectl migrate %3 %4 --online</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid encoding</source>
+        <translation>« %1 » n’est pas un encodage valide</translation>
+    </message>
+    <message>
+        <source>%2 is in use on %3, and its writes are not replicated to %4. If %1 is stored on it, it would start there with outdated data or fail to start</source>
+        <translation>%2 est utilisée sur %3, et ses écritures ne sont pas répliquées vers %4. Si les disques de %1 s’y trouvent, son démarrage sur ce nœud se ferait avec des données périmées, ou échouerait</translation>
+    </message>
+    <message>
+        <source>rgmanager is running on %1</source>
+        <translation>rgmanager tourne sur %1</translation>
+    </message>
+    <message>
+        <source>Monitoring stopped on request. Commands already sent continue, and any remaining steps were not run.</source>
+        <translation>Suivi interrompu à votre demande. Les commandes déjà envoyées se poursuivent ; les étapes restantes n’ont pas été exécutées.</translation>
+    </message>
+    <message>
+        <source>%1: the writes saved from %2 on %3 are discarded, and the current version (%4) is kept</source>
+        <translation>%1 : abandon des écritures sauvegardées depuis %2 le %3 ; la version actuelle est conservée (%4)</translation>
+    </message>
+    <message>
+        <source>Discarded without a copy: the writes of %1 to %2</source>
+        <translation>Abandon sans copie : les écritures de %1 dans %2</translation>
+    </message>
+    <message>
+        <source>Recommended: the data was written on %1 only, and not since the repair</source>
+        <translation>Recommandé : les écritures n’ont eu lieu que sur %1, et aucune depuis la réparation</translation>
+    </message>
+    <message>
+        <source>no other decision is pending</source>
+        <translation>aucune autre décision n’est en attente</translation>
+    </message>
+    <message>
+        <source>the HA manager of the cluster is not identified</source>
+        <translation>le gestionnaire HA du cluster n’est pas identifié</translation>
+    </message>
+    <message>
+        <source>either node could keep the deciding vote</source>
+        <translation>le vote décisif peut revenir à l’un ou l’autre nœud</translation>
+    </message>
+    <message>
+        <source>cluster link down</source>
+        <translation>lien du cluster coupé</translation>
+    </message>
+    <message>
+        <source>The node resumes when it reconnects to %1</source>
+        <translation>Le nœud reprendra dès qu’il aura retrouvé %1</translation>
+    </message>
+    <message>
+        <source>%2 has not reported the DRBD quorum setting of %1</source>
+        <translation>%2 n’a pas indiqué le réglage du quorum DRBD de %1</translation>
+    </message>
+    <message>
+        <source>%1 has all required bridges</source>
+        <translation>%1 a tous les bridges nécessaires</translation>
+    </message>
+    <message>
+        <source>bridges not identified</source>
+        <translation>bridges non identifiés</translation>
+    </message>
+    <message>
+        <source>Stopped without failover: %1</source>
+        <translation>Arrêt sans bascule : %1</translation>
+    </message>
+    <message>
+        <source>fencing of %2 by %1 is not verified (fencing levels by node attribute are not checked)</source>
+        <translation>le fencing de %2 par %1 n’est pas vérifié (les niveaux de fencing par attribut de nœud ne sont pas contrôlés)</translation>
+    </message>
+    <message>
+        <source>resource placement cannot be predicted (%1)</source>
+        <translation>le placement des ressources ne peut pas être prévu (%1)</translation>
+    </message>
+    <message>
+        <source>waiting for crm_simulate to predict resource placement</source>
+        <translation>en attente de crm_simulate pour prévoir le placement des ressources</translation>
+    </message>
+    <message>
+        <source>These unmanaged resources keep running on %1: %2. %1 must rejoin before Pacemaker manages them again, or it will be fenced.</source>
+        <translation>Ces ressources non gérées continueront de tourner sur %1 : %2. Réintégrez %1 avant que Pacemaker ne les gère de nouveau, sinon il sera fencé.</translation>
+    </message>
+    <message>
+        <source>%2 has not reported the status of %1</source>
+        <translation>%2 n’a pas indiqué l’état de %1</translation>
+    </message>
+    <message>
+        <source>depends on Pacemaker's monitors and connectivity rules on %1</source>
+        <translation>dépend de la surveillance et des règles de connectivité de Pacemaker sur %1</translation>
+    </message>
+    <message>
+        <source>the nodes can lose contact: add the new link first, and remove the old one once the new one is connected</source>
+        <translation>les nœuds risquent de perdre le contact : ajoutez d’abord le nouveau lien, puis retirez l’ancien une fois le nouveau connecté</translation>
+    </message>
+    <message>
+        <source>two partitions of the cluster can have quorum at the same time</source>
+        <translation>deux partitions du cluster peuvent avoir le quorum en même temps</translation>
+    </message>
+    <message>
+        <source>check a cluster.conf or corosync.conf offline</source>
+        <translation>vérifier hors ligne un cluster.conf ou un corosync.conf</translation>
+    </message>
+    <message>
+        <source>the replication schedule “%1” cannot be evaluated</source>
+        <translation>la planification de réplication « %1 » ne peut pas être évaluée</translation>
+    </message>
+    <message>
+        <source>%1 has not reported the status of pve-ha-lrm</source>
+        <translation>%1 n’a pas indiqué l’état de pve-ha-lrm</translation>
+    </message>
+    <message>
+        <source>the HA manager status is unknown</source>
+        <translation>l’état du gestionnaire HA est inconnu</translation>
+    </message>
+    <message>
+        <source>only changes are sent for its replicated disks: %1</source>
+        <translation>pour ses disques répliqués, seules les modifications sont envoyées : %1</translation>
+    </message>
+    <message>
+        <source>Down until %1 is back, because HA does not move them: %3</source>
+        <translation>À l’arrêt jusqu’au retour de %1, car la HA ne les déplace pas : %3</translation>
+    </message>
+    <message>
+        <source>%1 is not listed as a member</source>
+        <translation>%1 n’apparaît pas parmi les membres</translation>
+    </message>
+    <message>
+        <source>the VMs may not fit on %1: it has %2 free, and %3 uses %4</source>
+        <translation>la mémoire de %1 pourrait ne pas suffire : il lui reste %2, et %3 utilise %4</translation>
+    </message>
+    <message>
+        <source>%1 is in standby, which persists across reboots. No resource starts there until standby is ended</source>
+        <translation>%1 est en standby, y compris après un redémarrage. Aucune ressource n’y démarre tant que le standby n’est pas levé</translation>
     </message>
 </context>
 <context>
@@ -13703,21 +13703,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
 </context>
 <context>
-    <name>Gui::PredictionFacts</name>
-    <message>
-        <source>Accepted: %1</source>
-        <translation>Accepté&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Design risks (see the Failover page):</source>
-        <translation>Risques de conception (voir la page Bascule)&#xa0;:</translation>
-    </message>
-    <message>
-        <source>Double failures that are not covered:</source>
-        <translation>Doubles pannes non couvertes&#xa0;:</translation>
-    </message>
-</context>
-<context>
     <name>Gui::GapFixes</name>
     <message>
         <source>Bring %1 back into the cluster</source>
@@ -16044,6 +16029,21 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <message>
         <source>Error</source>
         <translation>Erreur</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::PredictionFacts</name>
+    <message>
+        <source>Accepted: %1</source>
+        <translation>Accepté&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Design risks (see the Failover page):</source>
+        <translation>Risques de conception (voir la page Bascule)&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Double failures that are not covered:</source>
+        <translation>Doubles pannes non couvertes&#xa0;:</translation>
     </message>
 </context>
 <context>

@@ -50,7 +50,7 @@ GuestConsole::GuestConsole(Start start, Place place, std::chrono::milliseconds p
     m_server.setMaxPendingConnections(1);
     if (!m_server.listen(QHostAddress::LocalHost)) {
         const Error noPort{ErrorKind::Internal,
-                           Message::tr("No port could be opened for it on this computer"),
+                           Message::tr("Could not open a local port for the console"),
                            m_server.errorString()};
         QTimer::singleShot(0, this, [this, noPort] { end(noPort); });
         return;

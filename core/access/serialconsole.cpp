@@ -83,20 +83,19 @@ Expected<NodeName> serialAsker(const NodeName &node, const ClusterSnapshot &snap
     if (silent.isEmpty())
         return failure(
             ErrorKind::Refused,
-            Message::tr(
-                "A node does not reach its own BMC, and there is no other node to reach it from"));
-    return failure(ErrorKind::Unreachable,
-                   Message::tr("A node does not reach its own BMC, and %1, from where it would be "
-                               "reached, does not answer",
-                               {silent.join(QStringLiteral(", "))}));
+            Message::tr("A node cannot reach its own BMC, and no other node is available"));
+    return failure(
+        ErrorKind::Unreachable,
+        Message::tr("A node cannot reach its own BMC, and the other node, %1, is unreachable",
+                    {silent.join(QStringLiteral(", "))}));
 }
 
 Expected<QString> serialConsoleLine(const FenceDevice &bmc, const SerialHints &hints)
 {
     if (!isPlainHost(bmc.address) || !isPrintable(bmc.login) || !isPrintable(bmc.privilege))
         return failure(ErrorKind::Refused,
-                       Message::tr("The address or the user of the BMC %1 in cluster.conf cannot "
-                                   "be handed to ipmitool as one word",
+                       Message::tr("The address or user name of BMC %1 in cluster.conf is not a "
+                                   "valid ipmitool argument",
                                    {bmc.name}));
     // sbin is in nobody's PATH. ipmitool asks for the password of a terminal that it opens itself.
     const QByteArray script = "PATH=$PATH:/usr/sbin:/sbin:/usr/bin:/bin; export PATH; "

@@ -16,23 +16,21 @@ struct Reason {
 
 constexpr Reason reasons[] = {
     {"not running", ErrorKind::Refused,
-     QT_TRANSLATE_NOOP("Core", "Guest %1 does not run on %2: it has no console")},
+     QT_TRANSLATE_NOOP("Core", "No console: guest %1 is not running on %2")},
     {"unable to connect to socket", ErrorKind::Refused, // before 3.1-18, after ten seconds
-     QT_TRANSLATE_NOOP("Core", "Guest %1 does not run on %2: it has no console")},
+     QT_TRANSLATE_NOOP("Core", "No console: guest %1 is not running on %2")},
     {"does not exist", ErrorKind::Refused,
-     QT_TRANSLATE_NOOP("Core", "Guest %1 is not on %2 any more")},
+     QT_TRANSLATE_NOOP("Core", "Guest %1 is no longer on %2")},
     {"run as root", ErrorKind::Refused,
      QT_TRANSLATE_NOOP("Core",
-                       "The login on %2 may not open the console of guest %1: qm wants root")},
+                       "The account on %2 cannot open the console of guest %1: qm requires root")},
     {"sudo:", ErrorKind::Refused,
-     QT_TRANSLATE_NOOP(
-         "Core",
-         "sudo on %2 does not let this login open the console of guest %1 without a password")},
+     QT_TRANSLATE_NOOP("Core", "sudo on %2 requires a password to open the console of guest %1")},
     {"Permission denied", ErrorKind::Refused,
-     QT_TRANSLATE_NOOP("Core", "The login on %2 may not open the console of guest %1")},
-    {"timeout", ErrorKind::Timeout, QT_TRANSLATE_NOOP("Core", "Guest %1 on %2 stopped answering")},
+     QT_TRANSLATE_NOOP("Core", "The account on %2 is not allowed to open the console of guest %1")},
+    {"timeout", ErrorKind::Timeout, QT_TRANSLATE_NOOP("Core", "Guest %1 on %2 stopped responding")},
     {"qmp command", ErrorKind::CommandFailed,
-     QT_TRANSLATE_NOOP("Core", "QEMU of guest %1 on %2 declined to open its console")},
+     QT_TRANSLATE_NOOP("Core", "QEMU refused to open the console of guest %1 on %2")},
 };
 
 QString lastLine(const QByteArray &complaint)
@@ -59,18 +57,18 @@ Error vncTrouble(const Expected<int> &exitCode, const QByteArray &complaint, int
             ErrorKind::CommandFailed,
             QT_TRANSLATE_NOOP(
                 "Core",
-                "The console of guest %1 was closed on %2: the guest was stopped or moved, the "
-                "viewer's password was wrong, or nothing happened for 15 minutes"),
+                "The console of guest %1 on %2 was closed. The guest was stopped or migrated, the "
+                "VNC password was wrong, or the session was idle for 15 minutes"),
             guest, node, detail);
     for (const Reason &reason : reasons) {
         if (complaint.contains(reason.words))
             return error(reason.kind, reason.sentence, guest, node, detail);
     }
     if (*exitCode == notFound)
-        return error(
-            ErrorKind::CommandFailed,
-            QT_TRANSLATE_NOOP("Core", "There is no qm on %2 to open the console of guest %1"),
-            guest, node, detail);
+        return error(ErrorKind::CommandFailed,
+                     QT_TRANSLATE_NOOP(
+                         "Core", "Cannot open the console of guest %1: qm was not found on %2"),
+                     guest, node, detail);
     return error(ErrorKind::CommandFailed,
                  QT_TRANSLATE_NOOP("Core", "The console of guest %1 on %2 ended with an error"),
                  guest, node, detail);
@@ -81,13 +79,13 @@ Error withoutPassword(RfbGreeting::Security security, int guest, const NodeName 
     if (security == RfbGreeting::Security::Foreign)
         return error(
             ErrorKind::ParseFailed,
-            QT_TRANSLATE_NOOP("Core",
-                              "What answers as the console of guest %1 on %2 does not speak VNC"),
+            QT_TRANSLATE_NOOP(
+                "Core", "The console of guest %1 on %2 did not respond with the VNC protocol"),
             guest, node);
     return error(ErrorKind::Refused,
                  QT_TRANSLATE_NOOP("Core",
-                                   "The console of guest %1 on %2 takes no one-time password: qm "
-                                   "there is older than that of Proxmox VE 3.3"),
+                                   "The console of guest %1 on %2 does not support one-time "
+                                   "passwords: qm predates Proxmox VE 3.3"),
                  guest, node);
 }
 } // namespace Core

@@ -7,7 +7,7 @@ namespace Core
 QFuture<Expected<QByteArray>> Bmc::query(quint8, quint8, const QByteArray &)
 {
     return QtFuture::makeReadyFuture(Expected<QByteArray>(failure(
-        ErrorKind::Refused, Message::tr("This way to the BMC can only tell the power state"))));
+        ErrorKind::Refused, Message::tr("This BMC connection can only read the power state"))));
 }
 } // namespace Core
 

@@ -64,7 +64,7 @@ QFuture<Expected<void>> IpmiClient::setPower(PowerState wanted, std::stop_token 
 {
     if (wanted == PowerState::Unknown)
         return QtFuture::makeReadyFuture(Expected<void>(
-            failure(ErrorKind::Internal, Message::tr("No power state was asked for."))));
+            failure(ErrorKind::Internal, Message::tr("No power state was requested."))));
     if (wanted == PowerState::Cycling)
         return control(ChassisOrder::Cycle, std::nullopt, std::move(stop));
     return control(wanted == PowerState::On ? ChassisOrder::On : ChassisOrder::Off, wanted,

@@ -10,60 +10,62 @@ namespace Core
 const BmcTrouble wrongPassword{ErrorKind::AuthRefused,
                                QT_TRANSLATE_NOOP("Core", "The BMC %1 refused the password.")};
 const BmcTrouble unknownUser{ErrorKind::AuthRefused,
-                             QT_TRANSLATE_NOOP("Core", "The BMC %1 does not know this user.")};
+                             QT_TRANSLATE_NOOP("Core", "The BMC %1 does not recognize this user.")};
 const BmcTrouble noFreeSession{
-    ErrorKind::Refused,
-    QT_TRANSLATE_NOOP("Core", "The BMC %1 has no free session; it has only a few.")};
+    ErrorKind::Refused, QT_TRANSLATE_NOOP("Core", "The BMC %1 has reached its session limit.")};
 const BmcTrouble privilegeTooLow{
     ErrorKind::Refused,
     QT_TRANSLATE_NOOP("Core",
-                      "The user is known to the BMC %1 but lacks the privilege: switching power "
-                      "needs OPERATOR, reading it USER.")};
+                      "The user has insufficient privileges on the BMC %1. Power control requires "
+                      "OPERATOR, and reading the power state requires USER.")};
 const BmcTrouble silentBmc{ErrorKind::Unreachable,
-                           QT_TRANSLATE_NOOP("Core", "The BMC %1 does not answer.")};
+                           QT_TRANSLATE_NOOP("Core", "The BMC %1 is not responding.")};
 const BmcTrouble unknownHost{
     ErrorKind::Unreachable,
-    QT_TRANSLATE_NOOP("Core", "The address of the BMC %1 cannot be found.")};
+    QT_TRANSLATE_NOOP("Core", "The address of the BMC %1 cannot be resolved.")};
 const BmcTrouble outcomeUnknown{
     ErrorKind::Timeout,
-    QT_TRANSLATE_NOOP(
-        "Core", "The BMC %1 did not answer the power command; whether it obeyed is not known.")};
+    QT_TRANSLATE_NOOP("Core",
+                      "The BMC %1 did not respond to the power command. The command may or may not "
+                      "have been executed.")};
 const BmcTrouble unusableLogin{
     ErrorKind::AuthRefused,
     QT_TRANSLATE_NOOP("Core",
-                      "The login for the BMC %1 is too long: IPMI allows 16 bytes for the user and "
-                      "20 for the password.")};
+                      "The credentials for the BMC %1 are too long: IPMI allows 16 bytes for the "
+                      "user name and 20 for the password.")};
 
 namespace
 {
 constexpr BmcTrouble noSharedSuite{
     ErrorKind::Refused,
     QT_TRANSLATE_NOOP("Core",
-                      "The BMC %1 does not accept cipher suite 3, the only one this console "
-                      "speaks. Use the path through a node.")};
+                      "The BMC %1 does not accept cipher suite 3, the only one Binôme supports. "
+                      "Connect through a node instead.")};
 constexpr BmcTrouble olderProtocol{
     ErrorKind::Refused,
     QT_TRANSLATE_NOOP("Core",
-                      "The BMC %1 speaks only IPMI 1.5, which this console does not use. Use the "
-                      "path through a node.")};
+                      "The BMC %1 only supports IPMI 1.5, which Binôme does not use. Connect "
+                      "through a node instead.")};
 constexpr BmcTrouble strangeError{ErrorKind::CommandFailed,
-                                  QT_TRANSLATE_NOOP("Core", "The BMC %1 answered with an error.")};
+                                  QT_TRANSLATE_NOOP("Core", "The BMC %1 returned an error.")};
 constexpr BmcTrouble incompleteAnswer{
-    ErrorKind::ParseFailed, QT_TRANSLATE_NOOP("Core", "The BMC %1 sent an incomplete answer.")};
+    ErrorKind::ParseFailed, QT_TRANSLATE_NOOP("Core", "The BMC %1 sent an incomplete response.")};
 constexpr BmcTrouble notIpmi{
     ErrorKind::ParseFailed,
-    QT_TRANSLATE_NOOP("Core", "The BMC %1 answered something that is not IPMI 2.0.")};
+    QT_TRANSLATE_NOOP("Core", "The BMC %1 sent an invalid IPMI 2.0 response.")};
 constexpr BmcTrouble notNow{
     ErrorKind::Refused,
-    QT_TRANSLATE_NOOP("Core", "The BMC %1 cannot do that in the machine's present state.")};
+    QT_TRANSLATE_NOOP("Core",
+                      "The BMC %1 cannot run this command in the machine's current state.")};
 constexpr BmcTrouble busy{ErrorKind::Refused, QT_TRANSLATE_NOOP("Core", "The BMC %1 is busy.")};
 constexpr BmcTrouble neverOrdered{
     ErrorKind::Cancelled,
-    QT_TRANSLATE_NOOP("Core", "Stopped. The BMC %1 was given no power command.")};
+    QT_TRANSLATE_NOOP("Core", "Cancelled. No power command was sent to the BMC %1.")};
 constexpr BmcTrouble perhapsObeyed{
     ErrorKind::Cancelled,
-    QT_TRANSLATE_NOOP(
-        "Core", "Stopped while the BMC %1 had the power command; whether it obeyed is not known.")};
+    QT_TRANSLATE_NOOP("Core",
+                      "Cancelled after the power command was sent to the BMC %1. The command may "
+                      "or may not have been executed.")};
 
 QString codeText(const char *what, int code)
 {
@@ -180,9 +182,9 @@ Error noWayToBmc(const BmcWay &way)
 {
     return {ErrorKind::Unreachable,
             way.through.isEmpty()
-                ? Message::tr("This computer has no way to the BMC of %1: nothing was sent to it",
+                ? Message::tr("This computer has no access to the BMC of %1. No command was sent",
                               {way.of.text()})
-                : Message::tr("%1 cannot be asked for the BMC of %2: nothing was sent to it",
+                : Message::tr("The BMC of %2 cannot be reached through %1. No command was sent",
                               {way.through.text(), way.of.text()}),
             {}};
 }

@@ -131,7 +131,8 @@ Error reasonOf(const CommandOutput &output, const FenceLogin &login)
 {
     const QString detail = withoutSecret(output.err, login.password);
     if (output.exitCode == notFound)
-        return {ErrorKind::CommandFailed, Message::tr("ipmitool is not installed there"), detail};
+        return {ErrorKind::CommandFailed, Message::tr("ipmitool is not installed on the node"),
+                detail};
     for (const Reason &reason : reasons) {
         if (output.err.contains(reason.words))
             return (*reason.trouble)(login.address, detail);
@@ -165,7 +166,7 @@ Expected<void> ipmitoolAccepted(const CommandOutput &output, const FenceLogin &l
         return tl::unexpected(outcomeUnknown(login.address));
     if (found.hasMatch() && !output.err.contains("Insufficient privilege level"))
         return failure(ErrorKind::CommandFailed,
-                       Message::tr("The BMC at %1 declined the order", {bmcLabel(login.address)}),
+                       Message::tr("The BMC at %1 rejected the command", {bmcLabel(login.address)}),
                        withoutSecret(output.err, login.password));
     return tl::unexpected(reasonOf(output, login));
 }

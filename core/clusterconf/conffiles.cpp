@@ -35,8 +35,8 @@ Command confFilesCommand(const QString &rootPrefix, const ConfigurationFiles &fi
 // belongs.
 Expected<ConfFiles> parseConfFiles(const NodeName &node, QByteArrayView answer)
 {
-    const auto changed
-        = failure(ErrorKind::Stale, Message::tr("The file changed while it was read: try again"));
+    const auto changed = failure(
+        ErrorKind::Stale, Message::tr("The file changed while it was being read. Try again"));
     ConfFiles files{node, {}, {}, {}};
     for (std::optional<QByteArray> *file : {&files.committed, &files.pending, &files.local}) {
         const QByteArray head = takenLine(answer);
@@ -46,7 +46,7 @@ Expected<ConfFiles> parseConfFiles(const NodeName &node, QByteArrayView answer)
         const qlonglong size = head.toLongLong(&number);
         if (!number || size < 0)
             return failure(ErrorKind::ParseFailed,
-                           Message::tr("the size of a file was expected in the answer"));
+                           Message::tr("expected a file size in the output"));
         if (size > answer.size())
             return changed;
         *file = answer.first(size).toByteArray();

@@ -16,7 +16,7 @@ namespace
 {
 Message newVersion()
 {
-    return Message::tr("activate this configuration, and see its version on each node");
+    return Message::tr("activate this configuration, and check its version on each node");
 }
 
 QString addressKey(int link)
@@ -39,7 +39,7 @@ void checkAddress(CorosyncFileDraft &draft, const QString &address)
 {
     if (addressKind(address) == AddressKind::Invalid)
         draft.refuse(address.isEmpty() ? Message::tr("an address is missing")
-                                       : Message::tr("“%1” is no address", {address}));
+                                       : Message::tr("“%1” is not a valid address", {address}));
 }
 
 // Where the others of a file have theirs: Proxmox VE looks for the links there when a node joins.
@@ -64,18 +64,18 @@ void checkSecondLink(CorosyncFileDraft &draft, const QStringList &addresses)
 {
     const QList<int> nodes = draft.nodes();
     if (nodes.isEmpty() || nodes.size() != addresses.size())
-        return draft.refuse(Message::tr("each node of the nodelist needs its address"));
+        return draft.refuse(Message::tr("each node in the nodelist requires an address"));
     for (const int node : nodes) {
         const qsizetype links = linksOf(draft.conf(), node).size();
         if (links == 0)
             draft.refuse(Message::tr("%1 has no address (ring0_addr) yet", {draft.nameOf(node)}));
         if (links > 1)
-            draft.refuse(Message::tr("there is a second link already"));
+            draft.refuse(Message::tr("a second link already exists"));
     }
     if (const QString transport = draft.conf().value(u"totem.transport");
         transport.startsWith(u"udp"))
-        draft.refuse(Message::tr("the transport %1 has one link only, and that of a running "
-                                 "cluster cannot be changed: both nodes have to be stopped for it",
+        draft.refuse(Message::tr("the transport %1 supports only one link, and changing the "
+                                 "transport requires stopping both nodes",
                                  {transport}));
     for (const QString &address : addresses)
         checkAddress(draft, address);
@@ -111,11 +111,11 @@ Expected<Recipe> withSecondLink(const QByteArray &file, const QStringList &addre
         draft.set(draft.nodes().at(i), addressKey(link), addresses[i], addressKey(there));
     addInterface(draft, link);
     return draft.finished(
-        {Message::tr("see the nodes ping each other at %1, over a cable and a switch that the "
-                     "first link does not use",
+        {Message::tr("check that the nodes can ping each other at %1, over a cable and a switch "
+                     "that the first link does not use",
                      {addresses.join(u", "_s)}),
          newVersion(),
-         Message::tr("see both links connected on each node, with corosync-cfgtool -s")});
+         Message::tr("check with corosync-cfgtool -s that both links are connected on each node")});
 }
 
 Expected<Recipe> withoutLink(const QByteArray &file, int link, const LintContext &known)
@@ -129,10 +129,10 @@ Expected<Recipe> withoutLink(const QByteArray &file, int link, const LintContext
         draft.remove(draft.nodes().at(i), addressKey(link));
     removeInterface(draft, link);
     return draft.finished(
-        {Message::tr("see the other link connected on each node, with corosync-cfgtool -s: it "
-                     "carries the cluster alone from then on"),
+        {Message::tr("check with corosync-cfgtool -s that the other link is connected on each "
+                     "node: it will carry all cluster traffic"),
          newVersion(),
-         Message::tr("add the link again with its new addresses, as a version of its own")});
+         Message::tr("add the link again with its new addresses, in a separate version")});
 }
 
 // ---- the third vote
@@ -144,20 +144,20 @@ namespace
 void leaveToProxmoxVe(CorosyncFileDraft &draft, const QString &host)
 {
     if (draft.conf().isOn(u"quorum.two_node"))
-        draft.refuse(Message::tr("Proxmox VE adds the quorum server itself, but not beside "
-                                 "two_node: take that line away and activate the file first"));
-    draft.refuse(Message::tr("Proxmox VE adds the quorum server itself, with its certificates: "
+        draft.refuse(Message::tr("Proxmox VE adds the quorum server itself, but not while two_node "
+                                 "is set: remove that line and activate the file first"));
+    draft.refuse(Message::tr("Proxmox VE adds the quorum server and its certificates itself: "
                              "install corosync-qnetd on %1 and corosync-qdevice on both nodes, "
-                             "disarm the HA, and run “pvecm qdevice setup %1” on one node",
+                             "disarm HA, and run “pvecm qdevice setup %1” on one node",
                              {host}));
 }
 
 void checkPair(CorosyncFileDraft &draft)
 {
     if (draft.nodes().size() != 2)
-        draft.refuse(Message::tr("this is for a cluster of two nodes"));
+        draft.refuse(Message::tr("this requires a two-node cluster"));
     if (!draft.conf().has(u"quorum"))
-        draft.refuse(Message::tr("the section quorum is missing"));
+        draft.refuse(Message::tr("the quorum section is missing"));
 }
 
 // The numbers of the nodelist count, which are right with a device and without.
@@ -177,22 +177,23 @@ QList<Message> stepsOfTheServer(const CorosyncFileDraft &draft, const QString &h
     for (const int node : draft.nodes())
         nodes << draft.nameOf(node);
     return {Message::tr("install corosync-qnetd on %1 and corosync-qdevice on both nodes, which "
-                        "have to reach its TCP port 5403",
+                        "must be able to reach it on TCP port 5403",
                         {host}),
-            Message::tr("see on %1, with corosync-qnetd-tool -l, that it serves no other cluster "
-                        "called %2: one of them would lose its vote",
+            Message::tr("check with corosync-qnetd-tool -l that %1 serves no other cluster named "
+                        "%2: one of the two would lose its vote",
                         {host, cluster}),
-            Message::tr("make the certificates, as root on one node: corosync-qdevice-net-certutil "
-                        "-Q -n %1 %2 %3",
+            Message::tr("create the certificates, as root on one node: "
+                        "corosync-qdevice-net-certutil -Q -n %1 %2 %3",
                         {cluster, host, nodes.join(u' ')}),
             Message::tr("if the cluster uses SBD without a disk, first raise SBD_WATCHDOG_TIMEOUT "
                         "above the sync_timeout of 30 s and stonith-watchdog-timeout with it, and "
                         "restart the cluster: otherwise SBD can reset both nodes"),
-            Message::tr("see both nodes online: from the activation on 2 of 3 votes are needed, "
-                        "and the quorum server gives none yet"),
+            Message::tr("check that both nodes are online: after activation, 2 of 3 votes are "
+                        "required and the quorum server does not vote yet"),
             newVersion(),
-            Message::tr("start its daemon on both nodes: systemctl enable --now corosync-qdevice"),
-            Message::tr("see 3 votes of 3 on both nodes, with corosync-quorumtool -s")};
+            Message::tr(
+                "start the QDevice daemon on both nodes: systemctl enable --now corosync-qdevice"),
+            Message::tr("check with corosync-quorumtool -s that both nodes show 3 of 3 votes")};
 }
 } // namespace
 
@@ -202,11 +203,11 @@ Expected<Recipe> withQuorumServer(const QByteArray &file, const QString &host,
     CorosyncFileDraft draft(file, known);
     checkPair(draft);
     if (draft.conf().has(u"quorum.device"))
-        draft.refuse(Message::tr("there is a quorum server already"));
+        draft.refuse(Message::tr("a quorum server is already configured"));
     checkAddress(draft, host);
     if (draft.conf().value(u"totem.cluster_name").isEmpty())
-        draft.refuse(
-            Message::tr("the quorum server knows a cluster by its cluster_name: totem has none"));
+        draft.refuse(Message::tr(
+            "the quorum server identifies a cluster by cluster_name, which is missing from totem"));
     if (!known.byPacemaker)
         leaveToProxmoxVe(draft, host);
     if (draft.failed())
@@ -224,11 +225,11 @@ Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &
     CorosyncFileDraft draft(file, known);
     checkPair(draft);
     if (!draft.conf().has(u"quorum.device"))
-        draft.refuse(Message::tr("there is no quorum server"));
+        draft.refuse(Message::tr("no quorum server is configured"));
     if (!known.byPacemaker)
-        draft.refuse(Message::tr(
-            "Proxmox VE takes the quorum server away itself, with its certificates: disarm the HA, "
-            "and run “pvecm qdevice remove” on one node. No node may fail from then on"));
+        draft.refuse(Message::tr("Proxmox VE removes the quorum server and its certificates "
+                                 "itself: disarm HA, and run “pvecm qdevice remove” on one node. "
+                                 "The cluster will no longer tolerate a node failure"));
     if (draft.failed())
         return draft.finished({});
     draft.removeSection(draft.conf().all(u"quorum.device").first());
@@ -238,12 +239,13 @@ Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &
     if (draft.conf().in(quorum, u"wait_for_all")) // else two_node turns it on
         draft.set(quorum, u"wait_for_all"_s, u"1"_s);
     return draft.finished(
-        {Message::tr("give the fence device of one node a delay (pcmk_delay_base): after a cut "
-                     "both fence each other otherwise"),
-         Message::tr("see both nodes online, with corosync-quorumtool -s"),
-         Message::tr("stop its daemon on both nodes: systemctl disable --now corosync-qdevice"),
+        {Message::tr("set a delay (pcmk_delay_base) on the fence device of one node, or the nodes "
+                     "will fence each other after a network split"),
+         Message::tr("check with corosync-quorumtool -s that both nodes are online"),
+         Message::tr(
+             "stop the QDevice daemon on both nodes: systemctl disable --now corosync-qdevice"),
          newVersion(),
-         Message::tr("see the flag 2Node on both nodes, with corosync-quorumtool -s")});
+         Message::tr("check with corosync-quorumtool -s that both nodes show the 2Node flag")});
 }
 
 Expected<Recipe> withTieBreaker(const QByteArray &file, const QString &node,
@@ -252,22 +254,22 @@ Expected<Recipe> withTieBreaker(const QByteArray &file, const QString &node,
     CorosyncFileDraft draft(file, known);
     const QList<int> net = draft.conf().all(u"quorum.device.net");
     if (net.isEmpty())
-        draft.refuse(Message::tr("there is no quorum server"));
+        draft.refuse(Message::tr("no quorum server is configured"));
     const QList<int> nodes = draft.nodes();
     const auto kept = std::find_if(nodes.cbegin(), nodes.cend(),
                                    [&](int one) { return draft.nameOf(one) == node; });
     const CorosyncSetting *id = kept == nodes.cend() ? nullptr : draft.conf().in(*kept, u"nodeid");
     if (!id)
-        draft.refuse(Message::tr("no node is called %1 here", {node}));
+        draft.refuse(Message::tr("this file has no node named %1", {node}));
     if (draft.failed())
         return draft.finished({});
     draft.set(net.first(), u"tie_breaker"_s, QString(id->value));
     // The server refuses a node whose wish differs from that of the other one.
     return draft.finished(
-        {Message::tr("see both nodes online, with corosync-quorumtool -s"), newVersion(),
-         Message::tr("stop corosync-qdevice on both nodes, then start it on both: one after the "
-                     "other, the first would get no vote"),
-         Message::tr("see 3 votes of 3 on both nodes, with corosync-quorumtool -s")});
+        {Message::tr("check with corosync-quorumtool -s that both nodes are online"), newVersion(),
+         Message::tr("stop corosync-qdevice on both nodes, then start it on both: with a rolling "
+                     "restart, the first node would get no vote"),
+         Message::tr("check with corosync-quorumtool -s that both nodes show 3 of 3 votes")});
 }
 
 Expected<Recipe> withLongerToken(const QByteArray &file, std::chrono::seconds token,
@@ -279,14 +281,13 @@ Expected<Recipe> withLongerToken(const QByteArray &file, std::chrono::seconds to
     const int wanted = int(std::chrono::milliseconds(token).count());
     const int now = leadingNumber(draft.conf().value(u"totem.token")).value_or(usual);
     if (wanted <= now)
-        draft.refuse(Message::tr("the token is %1 ms already", {qint64(now)}));
+        draft.refuse(Message::tr("the token timeout is already %1 ms", {qint64(now)}));
     // Nothing can be written to /etc/pve until the loss of a node is agreed on, after 2.2 tokens.
     if (!known.byPacemaker && token > 20s)
-        draft.refuse(
-            Message::tr("with a token above 20 s the nodes of Proxmox VE may reset themselves "
-                        "before one of them counts as lost: they wait a minute only"));
+        draft.refuse(Message::tr("with a token timeout above 20 s, Proxmox VE nodes may self-fence "
+                                 "before a failed node is detected: they wait only one minute"));
     if (!draft.conf().has(u"totem"))
-        draft.refuse(Message::tr("There is no section totem"));
+        draft.refuse(Message::tr("The totem section is missing"));
     if (draft.failed())
         return draft.finished({});
     const int totem = draft.conf().all(u"totem").first();
@@ -297,8 +298,8 @@ Expected<Recipe> withLongerToken(const QByteArray &file, std::chrono::seconds to
         draft.set(totem, u"consensus"_s, QString::number(consensus));
     return draft.finished(
         {newVersion(),
-         Message::tr("see %1 on each node, with corosync-cmapctl runtime.config.totem.token: a "
-                     "node that fails counts as lost only after that time",
+         Message::tr("check that corosync-cmapctl runtime.config.totem.token shows %1 on each "
+                     "node: a node failure is detected only after this time",
                      {QString::number(wanted)})});
 }
 } // namespace Core

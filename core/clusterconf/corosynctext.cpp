@@ -62,8 +62,7 @@ void CorosyncText::refuse(TextRange at, Message what)
 void CorosyncText::readLine(TextRange line)
 {
     if (part(line).toUtf8().size() > longestLine)
-        return refuse(line,
-                      Message::tr("this line is longer than the 510 bytes that corosync reads"));
+        return refuse(line, Message::tr("this line exceeds the corosync limit of 510 bytes"));
     line = trimmed(line);
     const QStringView said = part(line);
     if (said.isEmpty() || said.startsWith(u'#'))
@@ -75,18 +74,16 @@ void CorosyncText::readLine(TextRange line)
     else if (said.contains(u'}'))
         end(line);
     else
-        refuse(line, Message::tr("neither a section nor a setting stands here"));
+        refuse(line, Message::tr("expected a section or a setting"));
 }
 
 void CorosyncText::begin(TextRange line, qsizetype brace)
 {
     const QStringView name = part(trimmed({line.start, brace}));
     if (name.isEmpty())
-        return refuse(line, Message::tr("no name stands before the opening “{”"));
+        return refuse(line, Message::tr("missing section name before “{”"));
     if (brace + 1 != line.size)
-        return refuse(
-            line,
-            Message::tr("something follows the opening “{”: it belongs on a line of its own"));
+        return refuse(line, Message::tr("unexpected text after “{”: move it to a new line"));
     int depth = 0;
     for (int at = m_open; at >= 0; at = m_sections[at].parent)
         ++depth;
@@ -102,7 +99,7 @@ void CorosyncText::set(TextRange line, qsizetype colon)
 {
     const QStringView key = part(trimmed({line.start, colon}));
     if (key.isEmpty())
-        return refuse(line, Message::tr("no name stands before the “:”"));
+        return refuse(line, Message::tr("missing key before “:”"));
     const TextRange value = trimmed({line.start + colon + 1, line.size - colon - 1});
     m_settings.append({m_open, key.toString(), part(value).toString(), line, value});
 }
@@ -110,9 +107,9 @@ void CorosyncText::set(TextRange line, qsizetype colon)
 void CorosyncText::end(TextRange line)
 {
     if (part(line) != u"}")
-        return refuse(line, Message::tr("the closing “}” belongs on a line of its own"));
+        return refuse(line, Message::tr("the closing “}” must be on its own line"));
     if (m_open < 0)
-        return refuse(line, Message::tr("no “}” where no section is open"));
+        return refuse(line, Message::tr("unexpected “}”: no section is open"));
     m_sections[m_open].tail = line;
     m_open = m_sections[m_open].parent;
 }
@@ -218,11 +215,11 @@ Expected<TextEdit> raisedCorosyncVersion(const CorosyncText &conf, quint32 highe
 {
     const quint32 above = std::max(highestKnown, corosyncVersion(conf).value_or(0));
     if (above >= highestVersion)
-        return failure(ErrorKind::Refused, Message::tr("No higher version number is left"));
+        return failure(ErrorKind::Refused, Message::tr("The version number is at its maximum"));
     const auto edit
         = settingCorosync(conf, QStringLiteral("totem.config_version"), QString::number(above + 1));
     if (!edit)
-        return failure(ErrorKind::Refused, Message::tr("There is no section totem"));
+        return failure(ErrorKind::Refused, Message::tr("The totem section is missing"));
     return *edit;
 }
 } // namespace Core

@@ -122,7 +122,7 @@ private:
         const QString utf8 = QString::fromUtf8(bytes);
         return failureAt(
             utf8, std::max<qsizetype>(0, utf8.indexOf(QChar::ReplacementCharacter)),
-            Message::tr("this is not UTF-8, but perhaps ISO 8859-1: save the file as UTF-8"));
+            Message::tr("the file is not UTF-8 (possibly ISO 8859-1): save it as UTF-8"));
     }
 
     void findLines()
@@ -140,7 +140,7 @@ private:
             const QXmlStreamReader::TokenType token = xml.readNext();
             if (token == QXmlStreamReader::DTD && !xml.entityDeclarations().isEmpty())
                 return fail(text().indexOf(u"<!DOCTYPE"),
-                            Message::tr("no entity may be declared here"));
+                            Message::tr("entity declarations are not allowed"));
             if (token == QXmlStreamReader::StartElement)
                 begin(xml, xml.characterOffset());
             if (m_open.size() > deepestElement)

@@ -274,9 +274,9 @@ Expected<Document> edited(const Document &document, const QList<TextEdit> &edits
 Expected<TextEdit> raisedVersion(const Document &document, quint32 highestKnown)
 {
     if (highestKnown >= highestVersion)
-        return failure(ErrorKind::Refused,
-                       Message::tr("no higher config_version than %1 is possible",
-                                   {QString::number(highestKnown)}));
+        return failure(
+            ErrorKind::Refused,
+            Message::tr("config_version cannot exceed %1", {QString::number(highestKnown)}));
     return setAttribute(document, 0, u"config_version"_s, QString::number(highestKnown + 1));
 }
 } // namespace Core

@@ -57,8 +57,8 @@ LintResult lint(const Error &unreadable, qsizetype size)
     return unread("XML 1.0", placeOf(unreadable),
                   hasProblem ? unreadable.position->problem : unreadable.what,
                   size > largest ? Message()
-                                 : Message::tr("no daemon can read such a file; one that is active "
-                                               "already stops cman at its next start"));
+                                 : Message::tr("the daemons cannot read this file; if it is "
+                                               "already active, cman will fail at its next start"));
 }
 
 LintResult lint(const Document &document, const LintContext &context)

@@ -25,9 +25,9 @@ void checkConfigVersion(CorosyncSheet &sheet)
     if (sheet.context.knownVersions.isEmpty() || (version ? *version > highest : !isRequired))
         return;
     sheet.tell("C36", Severity::Error, sheet.place(u"totem.config_version"), corosyncManual,
-               Message::tr("config_version has to be above %1", {qint64(highest)}),
-               Message::tr("a node that was away keeps its own file otherwise, and nobody sees "
-                           "which one is newer"));
+               Message::tr("config_version must be greater than %1", {qint64(highest)}),
+               Message::tr("otherwise a node that was offline keeps its own file, and the newer "
+                           "version cannot be identified"));
     if (highest < highestVersion)
         sheet.fixBy(u"totem.config_version"_s, QString::number(highest + 1));
 }
@@ -47,8 +47,8 @@ void checkLinkIsKept(CorosyncSheet &sheet, const CorosyncText &running)
     if (!isKept)
         sheet.tell("C37", Severity::Error, sheet.head(u"nodelist"), corosyncManual,
                    Message::tr("this file keeps none of the running links"),
-                   Message::tr("the nodes can lose each other: add the new link first, and remove "
-                               "the old one once the new one is connected"));
+                   Message::tr("the nodes can lose contact: add the new link first, and remove the "
+                               "old one once the new one is connected"));
 }
 
 void reportChange(CorosyncSheet &sheet, const CorosyncChange &change)

@@ -19,7 +19,7 @@ void checkTotem(CorosyncSheet &sheet)
         sheet.refuse("C31",
                      conf.find(u"totem.version") ? sheet.place(u"totem.version")
                                                  : sheet.head(u"totem"),
-                     Message::tr("totem needs its line with version 2"));
+                     Message::tr("totem requires version 2"));
         sheet.fixBy(u"totem.version"_s, u"2"_s);
     }
     const CorosyncCrypto crypto = cryptoOf(conf, sheet.release);
@@ -27,7 +27,7 @@ void checkTotem(CorosyncSheet &sheet)
         sheet.refuse("C31",
                      sheet.place(conf.find(u"totem.crypto_cipher") ? u"totem.crypto_cipher"
                                                                    : u"totem.crypto_hash"),
-                     Message::tr("crypto_cipher needs a crypto_hash beside it"));
+                     Message::tr("crypto_cipher requires crypto_hash"));
         sheet.fixBy(u"totem.crypto_hash"_s, u"sha256"_s);
     }
     if (!sheet.isCorosync2() && sheet.transport.startsWith(u"udp") && crypto.isOn())
@@ -73,17 +73,17 @@ void checkTiming(CorosyncSheet &sheet)
     if (token < shortToken) {
         sheet.tell(
             "C32", Severity::Warning, sheet.place(u"totem.token"), corosyncManual,
-            Message::tr("a token of %1 ms is short", {token}),
-            Message::tr(
-                "a switch that pauses for a moment, or a busy node, then counts as a dead one"));
+            Message::tr("a token timeout of %1 ms is short", {token}),
+            Message::tr("a brief switch outage or a busy node is then treated as a node failure"));
         sheet.fixBy(u"totem.token"_s, QString::number(usualToken));
     }
     const qint64 least = (token * 12 + 9) / 10;
     const qint64 consensus = totemTime(sheet, u"consensus"_s, least);
     if (consensus < least) {
-        sheet.tell("C32", Severity::Error, sheet.place(u"totem.consensus"), corosyncManual,
-                   Message::tr("consensus has to be at least 1.2 times the token: %1 ms", {least}),
-                   Message::tr("the nodes would give up an agreement before it can be reached"));
+        sheet.tell(
+            "C32", Severity::Error, sheet.place(u"totem.consensus"), corosyncManual,
+            Message::tr("consensus must be at least 1.2 times the token timeout: %1 ms", {least}),
+            Message::tr("the nodes would time out before reaching consensus"));
         sheet.fixBy(u"totem.consensus"_s, QString::number(least));
     }
     if (totemTime(sheet, u"join"_s, 50) > consensus)
@@ -145,9 +145,10 @@ void checkNodeLinks(CorosyncSheet &sheet, const NodelistEntry &node)
     if (node.links.isEmpty() || (needsLink0 && !node.links.contains(0)))
         sheet.refuse("C33", head, Message::tr("this node has no address (ring0_addr)"));
     else if (node.links.keys() != first.links.keys())
-        sheet.refuse("C33", head,
-                     Message::tr("this node has other links than the first one: %1 instead of %2",
-                                 {linkKeys(node), linkKeys(first)}));
+        sheet.refuse(
+            "C33", head,
+            Message::tr("this node has different links from the first node: %1 instead of %2",
+                        {linkKeys(node), linkKeys(first)}));
     if (node.links.size() > 1 && node.name.isEmpty() && !sheet.isCorosync2())
         sheet.refuse("C33", head, Message::tr("with several links each node needs a name"));
     const qint64 lastLink = sheet.isCorosync2() ? 1 : 7;
@@ -206,7 +207,7 @@ void checkNodelist(CorosyncSheet &sheet)
                      Message::tr("a second ring requires rrp_mode passive or active"));
     else if (links > 1 && !sheet.isCorosync2() && sheet.transport.startsWith(u"udp"))
         sheet.refuse("C31", sheet.place(u"totem.transport"),
-                     Message::tr("only the transport knet has a second link"));
+                     Message::tr("only the transport knet supports a second link"));
 }
 
 bool isMulticastAddress(const QString &address)

@@ -26,7 +26,7 @@ void checkDeviceVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
     const bool hasVotes = conf.find(u"quorum.device.votes");
     if (!hasVotes && (votes.expected > 0 || votes.nodes != sheet.nodes.size())) {
         stopsVotequorum(sheet, "C34", sheet.head(u"quorum.device"),
-                        Message::tr("the device needs its number of votes here"));
+                        Message::tr("the quorum device requires a votes setting here"));
         sheet.fixBy(u"quorum.device.votes"_s,
                     QString::number(isFfsplit ? 1 : std::max<qint64>(1, votes.nodes - 1)));
     } else if (isFfsplit && (!hasVotes || votes.device != 1)) {
@@ -89,7 +89,7 @@ void checkDevice(CorosyncSheet &sheet, const ConfiguredVotes &votes)
         if (!sheet.conf.isOn(key))
             continue;
         stopsVotequorum(sheet, "C17", sheet.place(key),
-                        Message::tr("%1 and a quorum device exclude each other",
+                        Message::tr("%1 cannot be used with a quorum device",
                                     {key.toString().section(u'.', -1)}));
         sheet.fixBy(key.toString(), u"0"_s);
     }
@@ -104,16 +104,17 @@ void checkTwoNode(CorosyncSheet &sheet)
     const TextRange line = sheet.place(u"quorum.two_node");
     if (const std::optional<Severity> severity = sheet.severityOnProxmoxVe()) {
         sheet.tell("C18", *severity, line, votequorumManual,
-                   Message::tr("two_node and the HA of Proxmox VE do not work together"),
+                   Message::tr("two_node is incompatible with Proxmox VE HA"),
                    Message::tr("if this file is for Proxmox VE: its nodes fence themselves when "
                                "they lose quorum, and with two_node they never lose it"));
         sheet.fixBy(u"quorum.two_node"_s, u"0"_s);
     }
     if (conf.find(u"quorum.wait_for_all") && !conf.isOn(u"quorum.wait_for_all")) {
-        sheet.tell("C19", Severity::Error, sheet.place(u"quorum.wait_for_all"), votequorumManual,
-                   Message::tr("wait_for_all is off beside two_node"),
-                   Message::tr(
-                       "a node that boots alone fences its peer, which does the same in its turn"));
+        sheet.tell(
+            "C19", Severity::Error, sheet.place(u"quorum.wait_for_all"), votequorumManual,
+            Message::tr("wait_for_all is disabled while two_node is set"),
+            Message::tr(
+                "a node that boots alone fences its peer, which then does the same (fence loop)"));
         sheet.fixBy(u"quorum.wait_for_all"_s, u"1"_s);
     }
     if (conf.isOn(u"quorum.auto_tie_breaker")) {
@@ -122,7 +123,7 @@ void checkTwoNode(CorosyncSheet &sheet)
     } else if (sheet.nodes.size() > 2) {
         sheet.tell("C35", Severity::Error, line, votequorumManual,
                    Message::tr("two_node is set with more than two nodes"),
-                   Message::tr("two parts of the cluster can have quorum at the same time"));
+                   Message::tr("two partitions of the cluster can have quorum at the same time"));
         sheet.fixBy(u"quorum.two_node"_s, u"0"_s);
     }
 }
@@ -147,7 +148,7 @@ void checkExpectedVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
         sheet.tell("C35", Severity::Error, line, votequorumManual,
                    Message::tr("expected_votes is %1, but the cluster has %2 votes",
                                {votes.expected, total}),
-                   Message::tr("two parts of the cluster can have quorum at the same time"));
+                   Message::tr("two partitions of the cluster can have quorum at the same time"));
         sheet.fixBy(u"quorum.expected_votes"_s, QString::number(total));
     } else if (neededAtStart > total) {
         sheet.tell("C35", Severity::Error, line, votequorumManual,
@@ -156,10 +157,11 @@ void checkExpectedVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
                                {neededAtStart, total}),
                    Message::tr("the cluster has no quorum after its next start"));
     } else if (sheet.nodes.size() == 2 && !hasDevice && !conf.isOn(u"quorum.two_node")) {
-        sheet.tell("C35", Severity::Warning, sheet.head(u"quorum"), votequorumManual,
-                   Message::tr("two nodes without a third vote"),
-                   Message::tr("when one of them fails, the other one has no quorum and stops, "
-                               "too: a quorum server gives the third vote"));
+        sheet.tell(
+            "C35", Severity::Warning, sheet.head(u"quorum"), votequorumManual,
+            Message::tr("two nodes without a quorum server"),
+            Message::tr(
+                "if one node fails, the other loses quorum and also stops: add a quorum server"));
     } else if (votes.expected > total) {
         sheet.tell("C35", Severity::Warning, line, votequorumManual,
                    Message::tr("expected_votes is %1, but the cluster has %2 votes",
@@ -171,9 +173,10 @@ void checkVotequorum(CorosyncSheet &sheet, const ConfiguredVotes &votes)
 {
     const CorosyncText &conf = sheet.conf;
     if (conf.value(u"quorum.provider").isEmpty()) {
-        sheet.tell("C35", Severity::Error, sheet.head(u"quorum"), votequorumManual,
-                   Message::tr("the provider corosync_votequorum is missing in quorum"),
-                   Message::tr("nobody counts votes then: after a cut both sides go on"));
+        sheet.tell(
+            "C35", Severity::Error, sheet.head(u"quorum"), votequorumManual,
+            Message::tr("the provider corosync_votequorum is missing in quorum"),
+            Message::tr("votes are not counted, so both nodes keep running after a network split"));
         return sheet.fixBy(u"quorum.provider"_s, u"corosync_votequorum"_s);
     }
     if (conf.isOn(u"quorum.auto_tie_breaker") && conf.isOn(u"quorum.last_man_standing")

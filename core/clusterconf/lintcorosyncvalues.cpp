@@ -95,7 +95,7 @@ const ValueRule *valueRuleFor(const QString &path, int major)
 
 Message notOneOf(const CorosyncSetting &setting, const QStringList &words)
 {
-    return Message::tr("%1 is one of %2, not “%3”",
+    return Message::tr("%1 must be one of %2, not “%3”",
                        {setting.key, words.join(u", "_s), setting.value});
 }
 
@@ -133,7 +133,7 @@ Message problemByVocabulary(const CorosyncSetting &setting, const QString &path)
     bool isNumber = false;
     if (setting.value.toULongLong(&isNumber) <= known->most && isNumber)
         return {};
-    return Message::tr("%1 takes a whole number, not “%2”", {setting.key, setting.value});
+    return Message::tr("%1 must be an integer, not “%2”", {setting.key, setting.value});
 }
 
 void checkSettingValue(CorosyncSheet &sheet, const CorosyncSetting &setting)

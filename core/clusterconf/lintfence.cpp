@@ -19,7 +19,7 @@ void judgeUse(LintSheet &sheet, int use)
     const QString name = sheet.nameOf(use);
     if (!name.isEmpty() && sheet.deviceNamed(name) < 0)
         sheet.tell("C04", Severity::Blocker, sheet.place(use, u"name"), "fenced(8)",
-                   Message::tr("no fence device is called “%1”", {name}),
+                   Message::tr("fence device “%1” is not defined", {name}),
                    Message::tr("the method fails, and the configuration does not validate"));
 }
 
@@ -37,14 +37,14 @@ void judgeNode(LintSheet &sheet, int node)
         if (uses.isEmpty())
             sheet.tell("C04", Severity::Error, sheet.place(method), "fenced(8)",
                        Message::tr("the method “%1” has no device", {sheet.nameOf(method)}),
-                       Message::tr("it fails each time it is tried"));
+                       Message::tr("the method always fails"));
     }
     if (!usable)
         sheet.tell("C04", Severity::Blocker, sheet.place(node), "fenced(8)",
-                   Message::tr("%1 cannot be fenced: no method names a device that is there",
+                   Message::tr("%1 cannot be fenced: no method uses a defined device",
                                {sheet.nameOf(node)}),
-                   Message::tr("when it fails, fenced tries for ever, and no guest is started "
-                               "elsewhere until somebody types fence_ack_manual"));
+                   Message::tr("if this node fails, fenced retries indefinitely, and no guest "
+                               "fails over until you run fence_ack_manual"));
 }
 
 void addDomains(const LintSheet &sheet, int method, QStringList &domains)
@@ -62,14 +62,13 @@ void addDomains(const LintSheet &sheet, int method, QStringList &domains)
 Message whyOneWayIsFew(const QString &agent)
 {
     if (isBmcAgent(agent))
-        return Message::tr(
-            "a BMC loses its power with its server: then the fence cannot succeed and the guests "
-            "stay down; a switched power strip as second method would");
+        return Message::tr("if the server loses power, so does its BMC: fencing fails and the "
+                           "guests stay down; add a switched PDU as a second method");
     if (isOutletAgent(agent))
-        return Message::tr("when the power strip or its network fails, no fence succeeds and the "
-                           "guests stay down; the BMC of the server as second method would");
-    return Message::tr(
-        "when it fails, no fence succeeds and the guests stay down until a person helps");
+        return Message::tr("if the PDU or its network fails, fencing fails and the guests stay "
+                           "down; add the server's BMC as a second method");
+    return Message::tr("if this device fails, fencing fails and the guests stay down until an "
+                       "administrator intervenes");
 }
 
 void judgeSecondMethod(LintSheet &sheet, int node)
@@ -80,7 +79,7 @@ void judgeSecondMethod(LintSheet &sheet, int node)
     if (domains.size() == 1)
         sheet.tell("C05", Severity::Warning, sheet.place(sheet.methodsOf(node).first()),
                    "fenced(8)",
-                   Message::tr("%1 can be fenced in one way only, by %2",
+                   Message::tr("%1 has no fallback fence method: it depends on %2",
                                {sheet.nameOf(node), domains.first()}),
                    whyOneWayIsFew(domains.first()));
 }
@@ -91,8 +90,8 @@ void judgeAgentName(LintSheet &sheet, int device)
     const QString agent = sheet.at(device).value(u"agent");
     if (!agent.isEmpty() && !isPackagedAgent(agent))
         sheet.tell("fence.agent", Severity::Note, sheet.place(device, u"agent"), "fence-agents 4.0",
-                   Message::tr("“%1” comes with no package", {agent}),
-                   Message::tr("each node must have it in /usr/sbin, else it cannot fence"));
+                   Message::tr("“%1” is not a packaged fence agent", {agent}),
+                   Message::tr("it must be installed in /usr/sbin on each node, or fencing fails"));
 }
 
 void judgeAgents(LintSheet &sheet)
@@ -100,9 +99,10 @@ void judgeAgents(LintSheet &sheet)
     for (const int device : sheet.devices) {
         judgeAgentName(sheet, device);
         if (sheet.at(device).value(u"agent") == u"fence_manual")
-            sheet.tell("C06", Severity::Error, sheet.place(device, u"agent"), "fence_ack_manual(8)",
-                       Message::tr("fence_manual fences nothing"),
-                       Message::tr("it waits for a person; the agent is gone since cluster 3"));
+            sheet.tell(
+                "C06", Severity::Error, sheet.place(device, u"agent"), "fence_ack_manual(8)",
+                Message::tr("fence_manual does not fence the node"),
+                Message::tr("it waits for manual confirmation, and was removed in cluster 3"));
     }
     for (int i = 0; i < sheet.document.elements().size(); ++i) {
         const ConfElement &element = sheet.at(i);
@@ -110,8 +110,8 @@ void judgeAgents(LintSheet &sheet)
         if (device && element.value(u"method") == u"cycle")
             sheet.tell("C06", Severity::Error, sheet.place(i, u"method"), "fence_ipmilan(8)",
                        Message::tr("method “cycle” may report success before the node is off"),
-                       Message::tr("guests start on the other node while the first still writes; "
-                                   "“onoff” looks whether it is off"),
+                       Message::tr("guests can start on the other node while the first is still "
+                                   "writing; “onoff” verifies that it is off"),
                        sheet.setting(i, u"method"_s, u"onoff"_s));
     }
 }
@@ -136,7 +136,7 @@ Fix protecting(const LintSheet &sheet, int node)
     const int use = firstUse(sheet, node);
     const int device = sheet.deviceOf(use);
     const bool onDevice = device >= 0 && sheet.at(device).attribute(u"delay");
-    return {Message::tr("protect %1 by a delay of 15 s", {sheet.nameOf(node)}),
+    return {Message::tr("protect %1 with a 15 s fence delay", {sheet.nameOf(node)}),
             {setAttribute(sheet.document, onDevice ? device : use, u"delay"_s, u"15"_s)}};
 }
 
@@ -156,19 +156,20 @@ void judgeRace(LintSheet &sheet)
     const QString first = sheet.nameOf(sheet.nodes[0]);
     const QString second = sheet.nameOf(sheet.nodes[1]);
     if (delays[0] == delays[1])
-        sheet.tell(
-            "C07", Severity::Warning, sheet.place(firstUse(sheet, sheet.nodes[0])), "fenced(8)",
-            Message::tr("%1 and %2 are fenced without a delay between them", {first, second}),
-            Message::tr("when only the network between them fails, both may switch each other off "
-                        "in the same second"),
-            protecting(sheet, sheet.nodes[oneHolds ? only : 0]));
+        sheet.tell("C07", Severity::Warning, sheet.place(firstUse(sheet, sheet.nodes[0])),
+                   "fenced(8)",
+                   Message::tr("%1 and %2 have the same fence delay, or none", {first, second}),
+                   Message::tr("if only the cluster network fails, the nodes may power each other "
+                               "off at the same time (fence race)"),
+                   protecting(sheet, sheet.nodes[oneHolds ? only : 0]));
     else if (oneHolds && delays[only] < delays[1 - only])
         sheet.tell(
             "C07", Severity::Warning, sheet.place(firstUse(sheet, sheet.nodes[1 - only])),
             "fenced(8)",
             Message::tr("the delay protects %1, but the guests run on %2",
                         {only == 0 ? second : first, only == 0 ? first : second}),
-            Message::tr("after a cut the node with the guests is the one that is switched off"));
+            Message::tr(
+                "after a network split, the node running the guests is the one that gets fenced"));
 }
 
 // --- devices ---
@@ -192,8 +193,8 @@ void judgeSharedBmc(LintSheet &sheet)
                                "fence_ipmilan(8)",
                                Message::tr("%1 and %2 are fenced by the same BMC %3",
                                            {sheet.nameOf(other), sheet.nameOf(node), address}),
-                               Message::tr("a BMC switches one server: one of both would be cut in "
-                                           "the place of the other"));
+                               Message::tr("a BMC controls a single server, so the wrong node "
+                                           "could be powered off"));
             }
         }
     }
@@ -228,10 +229,11 @@ void judgeCipher(LintSheet &sheet, int device)
     if (!saidOf(sheet, device, u"cipher"))
         sheet.tell(
             "fence.cipher", Severity::Warning, sheet.place(device), "fence_ipmilan(8)",
-            Message::tr("“%1” has no cipher: since Proxmox VE 3.3 its agent then asks for suite 0",
-                        {element.value(u"name")}),
-            Message::tr("that one needs no password, so many BMCs have closed it: there the fence "
-                        "fails, and the guests stay down"),
+            Message::tr(
+                "“%1” has no cipher setting: since Proxmox VE 3.3, its agent defaults to suite 0",
+                {element.value(u"name")}),
+            Message::tr("suite 0 requires no password, so many BMCs disable it: fencing then fails "
+                        "and the guests stay down"),
             sheet.setting(device, u"cipher"_s, u"3"_s));
 }
 
@@ -256,15 +258,15 @@ void judgeLanplus(LintSheet &sheet)
         }
         if (agent != u"fence_ipmilan")
             continue;
-        sheet.tell("fence.lanplus", Severity::Warning, sheet.place(device), "fence_ipmilan(8)",
-                   said ? Message::tr(
-                       "“%1” has lanplus=\"%2\": that is off since Proxmox VE 3.3, but on before",
-                       {element.value(u"name"), said->value})
-                        : Message::tr("“%1” speaks IPMI 1.5: lanplus is not set",
-                                      {element.value(u"name")}),
-                   Message::tr("the password passes the network with hardly any protection, and "
-                               "many BMCs no longer answer"),
-                   lanplusFix(sheet, device));
+        sheet.tell(
+            "fence.lanplus", Severity::Warning, sheet.place(device), "fence_ipmilan(8)",
+            said ? Message::tr("“%1” has lanplus=\"%2\", which means off since Proxmox VE 3.3 and "
+                               "on in earlier versions",
+                               {element.value(u"name"), said->value})
+                 : Message::tr("“%1” uses IPMI 1.5: lanplus is not set", {element.value(u"name")}),
+            Message::tr("the password is sent with little protection, and many BMCs no longer "
+                        "support IPMI 1.5"),
+            lanplusFix(sheet, device));
     }
 }
 } // namespace

@@ -26,13 +26,12 @@ void judgeMethodNames(LintSheet &sheet, int node)
     for (const int method : sheet.methodsOf(node)) {
         const QString name = sheet.nameOf(method);
         if (seen.contains(name))
-            sheet.tell(
-                "fence.method", Severity::Error, sheet.place(method, u"name"),
-                "fence/libfence/agent.c",
-                Message::tr("%1 has two methods called “%2”", {sheet.nameOf(node), name}),
-                Message::tr(
-                    "fenced finds methods by name: the second would run the devices of the first"),
-                sheet.setting(method, u"name"_s, freeMethodName(sheet.document, node)));
+            sheet.tell("fence.method", Severity::Error, sheet.place(method, u"name"),
+                       "fence/libfence/agent.c",
+                       Message::tr("%1 has two methods called “%2”", {sheet.nameOf(node), name}),
+                       Message::tr("fenced looks up methods by name, so the second would use the "
+                                   "devices of the first"),
+                       sheet.setting(method, u"name"_s, freeMethodName(sheet.document, node)));
         seen.insert(name);
     }
 }
@@ -41,15 +40,15 @@ void judgeCounts(LintSheet &sheet, int node)
 {
     const QList<int> methods = sheet.methodsOf(node);
     if (methods.size() > mostMethods)
-        sheet.tell("fence.count", Severity::Error, sheet.place(methods.at(mostMethods)),
-                   "fence/libfence/agent.c",
-                   Message::tr("fenced ignores all methods behind the %1th",
-                               {QString::number(mostMethods)}));
+        sheet.tell(
+            "fence.count", Severity::Error, sheet.place(methods.at(mostMethods)),
+            "fence/libfence/agent.c",
+            Message::tr("fenced uses only the first %1 methods", {QString::number(mostMethods)}));
     for (const int method : methods) {
         if (sheet.usesOf(method).size() > mostDevices)
             sheet.tell("fence.count", Severity::Error,
                        sheet.place(sheet.usesOf(method).at(mostDevices)), "fence/libfence/agent.c",
-                       Message::tr("fenced ignores all devices of a method behind the %1th",
+                       Message::tr("fenced uses only the first %1 devices of a method",
                                    {QString::number(mostDevices)}));
     }
 }
@@ -76,16 +75,15 @@ void judgeSupplies(LintSheet &sheet, int method)
             rebooting << use;
         if (action == u"on" && !off && isOutlet(sheet, use))
             sheet.tell("fence.on", Severity::Error, sheet.place(use, u"action"), "fenced(8)",
-                       Message::tr("this method switches on what it never switched off"),
-                       Message::tr("it succeeds while the node goes on running"));
+                       Message::tr("this method has an on action without a preceding off"),
+                       Message::tr("the method reports success while the node keeps running"));
         off = off || action == u"off";
     }
     if (rebooting.size() > 1)
-        sheet.tell(
-            "fence.supplies", Severity::Error, sheet.place(rebooting.first()), "fenced(8)",
-            Message::tr("both supplies are switched off and on one after the other"),
-            Message::tr(
-                "the server never loses its power: all off first, then all on, in one method"));
+        sheet.tell("fence.supplies", Severity::Error, sheet.place(rebooting.first()), "fenced(8)",
+                   Message::tr("the two power supplies are cycled one after the other"),
+                   Message::tr("the server never loses power: turn all outlets off, then all on, "
+                               "in a single method"));
 }
 
 // A method of any agent whose every device only switches on.
@@ -97,8 +95,8 @@ void judgeOnlyOn(LintSheet &sheet, int method)
     });
     if (onlyOn)
         sheet.tell("fence.on", Severity::Error, sheet.place(uses.first(), u"action"), "fenced(8)",
-                   Message::tr("this method only switches on"),
-                   Message::tr("it succeeds while the node goes on running"));
+                   Message::tr("this method only powers on"),
+                   Message::tr("the method reports success while the node keeps running"));
 }
 
 // Two different values for one thing: the agent reads those of <fencedevice> last.
@@ -112,10 +110,10 @@ void judgeOverrides(LintSheet &sheet, int use)
         if (attribute.name != u"name" && other && other->value != attribute.value)
             sheet.tell(
                 "fence.override", Severity::Warning, attribute.range, "fence/libfence/agent.c",
-                Message::tr("“%1” has no effect here: the fence device says something else",
+                Message::tr("“%1” has no effect here: the fence device overrides it",
                             {attribute.name}),
                 Message::tr(
-                    "the agent gets both and keeps the last, which is that of <fencedevice>"),
+                    "the agent receives both values and uses the last one, from <fencedevice>"),
                 sheet.removing(use, attribute.name));
     }
 }
@@ -161,14 +159,14 @@ void judgeFenceDaemon(LintSheet &sheet)
     using namespace std::chrono_literals;
     const int daemon = sheet.document.indexOf({u"fence_daemon"});
     if (daemon >= 0 && sheet.isOn(daemon, u"clean_start"))
-        sheet.tell(
-            "C14", Severity::Error, sheet.place(daemon, u"clean_start"), "fenced(8)",
-            Message::tr("clean_start skips the fencing of nodes that are missing at the start"),
-            Message::tr("such a node may still run its guests: both copies would write"),
-            sheet.removing(daemon, u"clean_start"_s));
+        sheet.tell("C14", Severity::Error, sheet.place(daemon, u"clean_start"), "fenced(8)",
+                   Message::tr("clean_start skips fencing of nodes that are missing at startup"),
+                   Message::tr("a missing node may still be running its guests, so two instances "
+                               "would write to the same disks"),
+                   sheet.removing(daemon, u"clean_start"_s));
     if (daemon >= 0 && sheet.isOn(daemon, u"post_fail_delay"))
         sheet.tell("C14", Severity::Warning, sheet.place(daemon, u"post_fail_delay"), "fenced(8)",
-                   Message::tr("post_fail_delay makes every failover longer by %1 s",
+                   Message::tr("post_fail_delay adds %1 s to every failover",
                                {sheet.at(daemon).value(u"post_fail_delay")}),
                    {}, sheet.removing(daemon, u"post_fail_delay"_s));
     const std::chrono::seconds gap = sheet.context.bootGap.value_or(20s); // of two servers, about
@@ -177,12 +175,13 @@ void judgeFenceDaemon(LintSheet &sheet)
         return;
     sheet.tell(
         "C14", Severity::Warning, sheet.place(std::max(daemon, 0), u"post_join_delay"), "fenced(8)",
-        Message::tr("after its start a node waits %1 s for its peer before it fences it",
+        Message::tr("at startup, a node waits %1 s for its peer before fencing it",
                     {QString::number(delay)}),
         sheet.context.bootGap
-            ? Message::tr("the second node was measured to join %1 s after the first",
+            ? Message::tr("the second node was observed to join %1 s after the first",
                           {QString::number(gap.count())})
-            : Message::tr("servers rarely boot that evenly: the first up switches the other off"),
+            : Message::tr(
+                "boot times often differ by more than that, so the first node up fences the other"),
         sheet.setting(u"fence_daemon"_s, u"post_join_delay"_s,
                       QString::number(std::max<qint64>(30, gap.count()))));
 }

@@ -20,30 +20,30 @@ void judgeSize(LintSheet &sheet)
     const qsizetype size = sheet.document.bytes().size();
     if (size > largestClusterConf)
         sheet.tell("conf.size", Severity::Warning, sheet.place(0), "pmxcfs",
-                   Message::tr("the file has %1, more than the %2 that pmxcfs keeps for sure",
+                   Message::tr("the file size is %1, above the safe pmxcfs limit of %2",
                                {Bytes{size}, Bytes{largestClusterConf}}),
-                   Message::tr("/etc/pve may cut it or refuse it"));
+                   Message::tr("/etc/pve may truncate or reject it"));
 }
 
 void judgeEncoding(LintSheet &sheet)
 {
     if (sheet.document.file().latin1)
         sheet.tell("conf.encoding", Severity::Warning, {0, 1}, "PVE::Cluster",
-                   Message::tr("the file is written in ISO 8859-1"),
-                   Message::tr("Proxmox VE takes it for UTF-8 and writes it back as such"));
+                   Message::tr("the file is encoded in ISO 8859-1"),
+                   Message::tr("Proxmox VE reads it and writes it back as UTF-8"));
     if (sheet.document.file().wide)
         sheet.tell("conf.encoding", Severity::Warning, {0, 1}, "pmxcfs",
-                   Message::tr("the file is written in UTF-16"),
-                   Message::tr("cman reads it, but Proxmox VE does not, and would not hand it to "
-                               "the nodes: save it as UTF-8"));
+                   Message::tr("the file is encoded in UTF-16"),
+                   Message::tr("cman can read it, but Proxmox VE cannot and would not distribute "
+                               "it to the nodes: save it as UTF-8"));
     else if (sheet.document.file().byteOrderMark)
         sheet.tell("conf.mark", Severity::Note, {0, 1}, "XML 1.0",
                    Message::tr("the file begins with a byte order mark"),
-                   Message::tr("not every reader of cluster.conf is known to skip it"));
+                   Message::tr("some programs that read cluster.conf may not support it"));
     if (sheet.document.text().contains(u"\r\n"))
         sheet.tell("conf.lineends", Severity::Note, {sheet.document.text().indexOf(u"\r\n"), 1},
-                   "XML 1.0", Message::tr("lines end in CR LF, as on Windows"),
-                   Message::tr("they are kept as they are; XML readers do not mind"));
+                   "XML 1.0", Message::tr("the file has Windows line endings (CR LF)"),
+                   Message::tr("they are preserved; XML parsers accept them"));
 }
 
 // libxml2 takes all that iconv knows, whose names begin with one of these.
@@ -58,7 +58,7 @@ void judgeDeclaration(LintSheet &sheet)
     const QRegularExpressionMatch match = declared.match(sheet.document.text());
     if (match.hasMatch() && !known.match(match.captured(1)).hasMatch())
         sheet.tell("C01", Severity::Blocker, {match.capturedStart(1), match.capturedLength(1)},
-                   "XML 1.0", Message::tr("“%1” is no encoding", {match.captured(1)}),
+                   "XML 1.0", Message::tr("“%1” is not a valid encoding", {match.captured(1)}),
                    cmanStaysDown());
 }
 
@@ -86,9 +86,9 @@ void judgeProlog(LintSheet &sheet)
     const qsizetype doctype = before.indexOf(u"<!DOCTYPE");
     if (doctype >= 0)
         sheet.tell("conf.doctype", Severity::Warning, {doctype, 9}, "XML 1.0",
-                   Message::tr("the file names a document type"),
-                   Message::tr("no reader of cluster.conf needs one; it is never fetched here, but "
-                               "another program may try"));
+                   Message::tr("the file declares a document type"),
+                   Message::tr("cluster.conf does not need one; Binôme never fetches it, but "
+                               "another program might"));
 }
 
 void judgeComments(LintSheet &sheet)
@@ -97,32 +97,34 @@ void judgeComments(LintSheet &sheet)
     if (comment >= 0)
         sheet.tell(
             "conf.comments", Severity::Note, {comment, 4}, "PVE::Cluster",
-            Message::tr("comments are lost when Proxmox VE's own web interface changes this file"));
+            Message::tr("comments are lost when the Proxmox VE web interface modifies this file"));
 }
 
 // PVE's writer escapes nothing but quotes, and uses three names for itself.
 void judgeAttribute(LintSheet &sheet, const ConfAttribute &attribute)
 {
     if (attribute.value.contains(u'&') || attribute.value.contains(u'<'))
-        sheet.tell("conf.escape", Severity::Warning, attribute.range, "PVE::Cluster",
-                   Message::tr("the value of “%1” holds “&” or “<”", {attribute.name}),
-                   Message::tr("a change by Proxmox VE's own web interface writes it back without "
-                               "its escape, and the file is broken"));
+        sheet.tell(
+            "conf.escape", Severity::Warning, attribute.range, "PVE::Cluster",
+            Message::tr("the value of “%1” contains “&” or “<”", {attribute.name}),
+            Message::tr(
+                "the Proxmox VE web interface writes it back unescaped, which corrupts the file"));
     for (const QStringView reserved : {u"id", u"text", u"children"}) {
         if (attribute.name == reserved)
             sheet.tell("conf.reserved", Severity::Warning, attribute.range, "PVE::Cluster",
-                       Message::tr("an attribute “%1” is dropped by Proxmox VE's own web interface",
+                       Message::tr("the Proxmox VE web interface removes the attribute “%1”",
                                    {attribute.name}));
     }
     if (isBroken(sheet.document, attribute))
         sheet.tell("conf.break", Severity::Error, attribute.range, "XML 1.0",
                    brokenValue(attribute),
-                   Message::tr("every reader puts a space there, which makes it another value"));
+                   Message::tr("XML parsers read a space there, which changes the value"));
     if (isSecret(attribute.name) && !attribute.value.isEmpty())
-        sheet.tell("C27", Severity::Note, attribute.range, "fence_ipmilan(8)",
-                   Message::tr("“%1” is readable here", {attribute.name}),
-                   Message::tr("it is masked in every diff and export; passwd_script would keep it "
-                               "out of the file"));
+        sheet.tell(
+            "C27", Severity::Note, attribute.range, "fence_ipmilan(8)",
+            Message::tr("“%1” is stored in plain text", {attribute.name}),
+            Message::tr(
+                "it is masked in diffs and exports; use passwd_script to keep it out of the file"));
 }
 } // namespace
 

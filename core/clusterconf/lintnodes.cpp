@@ -17,16 +17,15 @@ void judgeNames(LintSheet &sheet)
         const TextRange place = sheet.place(node, u"name");
         if (const auto first = seen.constFind(name); first != seen.constEnd())
             sheet.tell("conf.node.name", Severity::Error, place, "cman(5)",
-                       Message::tr("another node, in line %2, is called %1 too",
+                       Message::tr("duplicate node name %1 (also in line %2)",
                                    {name, QString::number(sheet.document.span(*first).line)}),
-                       Message::tr("which of both a daemon takes is chance"));
+                       Message::tr("a daemon may use either entry"));
         seen.insert(name, place);
         if (name.startsWith(u"127.") || name == u"::1" || name.startsWith(u"localhost"))
             sheet.tell(
                 "conf.node.loopback", Severity::Error, place, "cman-preconfig.c",
-                Message::tr("%1 is this machine itself for every node", {name}),
-                Message::tr(
-                    "cman does not start when the name of its node leads to a loopback address"));
+                Message::tr("%1 refers to the local machine on every node", {name}),
+                Message::tr("cman does not start if the node name resolves to a loopback address"));
     }
 }
 
@@ -43,7 +42,7 @@ void judgeIds(LintSheet &sheet)
                        Message::tr("%1 and %2 both have nodeid %3",
                                    {sheet.nameOf(seen.value(*id)), sheet.nameOf(node),
                                     QString::number(*id)}),
-                       Message::tr("the second to join is refused"));
+                       Message::tr("the second node to join is rejected"));
         seen.insert(*id, node);
     }
     const bool gap = !seen.isEmpty() && seen.lastKey() - seen.firstKey() >= seen.size();
@@ -51,14 +50,14 @@ void judgeIds(LintSheet &sheet)
         sheet.tell(
             "conf.node.gap", Severity::Note, sheet.place(seen.last(), u"nodeid"), "cman(5)",
             message(QT_TRANSLATE_N_NOOP(
-                        "Core", "the node ids leave a gap: the highest is %1 for %n node(s)"),
+                        "Core", "node IDs are not consecutive: the highest is %1 for %n node(s)"),
                     {QString::number(seen.lastKey())}, int(seen.size())),
-            Message::tr("that is allowed"));
+            Message::tr("this is allowed"));
     constexpr int highestOnDisk = 16;
     if (!sheet.all({u"quorumd"}).isEmpty() && !seen.isEmpty() && seen.lastKey() > highestOnDisk)
         sheet.tell("conf.node.disk", Severity::Error, sheet.place(seen.last(), u"nodeid"),
                    "qdisk(5)",
-                   Message::tr("nodeid %1 has no place on a quorum disk, which ends at %2",
+                   Message::tr("nodeid %1 exceeds the quorum disk limit of %2",
                                {QString::number(seen.lastKey()), QString::number(highestOnDisk)}));
 }
 
@@ -69,8 +68,8 @@ void judgeTotem(LintSheet &sheet)
     for (const int totem : sheet.all({u"totem"})) {
         if (sheet.at(totem).attribute(u"transport"))
             sheet.tell("conf.transport", Severity::Error, sheet.place(totem, u"transport"),
-                       "cman-preconfig.c", Message::tr("transport does not belong to <totem>"),
-                       Message::tr("cman does not start with it; it is an attribute of <cman>"),
+                       "cman-preconfig.c", Message::tr("transport is not allowed in <totem>"),
+                       Message::tr("cman will not start; this attribute belongs in <cman>"),
                        sheet.removing(totem, QStringLiteral("transport")));
         const ConfAttribute *token = sheet.at(totem).attribute(u"token");
         if (token && leadingNumber(token->value).value_or(0) <= 0)
@@ -78,7 +77,7 @@ void judgeTotem(LintSheet &sheet)
                        Message::tr("the token “%1” is not a time in milliseconds", {token->value}));
         if (sheet.document.children(totem, u"interface").size() > 2)
             sheet.tell("conf.rings", Severity::Error, sheet.place(totem), "cman-preconfig.c",
-                       Message::tr("corosync has two rings at most"), cmanStaysDown());
+                       Message::tr("corosync supports at most two rings"), cmanStaysDown());
     }
 }
 
@@ -91,7 +90,7 @@ void judgeBroadcast(LintSheet &sheet)
     if (!transport.isEmpty() && transport != u"udpb")
         sheet.tell("conf.broadcast", Severity::Error, sheet.place(cman, u"broadcast"),
                    "cman-preconfig.c",
-                   Message::tr("broadcast and the transport %1 exclude each other", {transport}),
+                   Message::tr("broadcast cannot be used with the transport %1", {transport}),
                    cmanStaysDown(), sheet.removing(cman, QStringLiteral("broadcast")));
 }
 
@@ -105,7 +104,8 @@ void judgeTimeToLive(LintSheet &sheet)
         const int value = ttl ? leadingNumber(ttl->value).value_or(-1) : 0;
         if (value < 0 || value > 255)
             sheet.tell("conf.ttl", Severity::Error, ttl->range, "cman-preconfig.c",
-                       Message::tr("a ttl is 0 to 255, not %1", {ttl->value}), cmanStaysDown());
+                       Message::tr("ttl must be from 0 to 255, not %1", {ttl->value}),
+                       cmanStaysDown());
     }
 }
 
@@ -116,10 +116,10 @@ void judgeBonds(LintSheet &sheet)
         if (bond.mode == u"active-backup")
             continue;
         sheet.tell("C25", Severity::Warning, sheet.place(0), "pvecm(1)",
-                   Message::tr("%1 of %2 carries the cluster's network in mode %3",
+                   Message::tr("%1 on %2 carries the cluster network in mode %3",
                                {bond.interface, bond.node.text(), bond.mode}),
-                   Message::tr("a card that loses packets with its link up then makes the nodes "
-                               "disagree; active-backup does not"));
+                   Message::tr("a NIC that drops packets while its link is up can cause "
+                               "inconsistent membership; active-backup avoids this"));
     }
 }
 } // namespace
@@ -130,8 +130,8 @@ void judgeNodes(LintSheet &sheet)
     judgeIds(sheet);
     if (sheet.nodes.isEmpty() && !sheet.all({u"clusternodes"}).isEmpty())
         sheet.tell("conf.nodes", Severity::Error, sheet.place(sheet.all({u"clusternodes"}).first()),
-                   "cman-preconfig.c", Message::tr("no node is in the cluster"),
-                   Message::tr("no machine finds its own name, so cman starts nowhere"));
+                   "cman-preconfig.c", Message::tr("the cluster has no nodes"),
+                   Message::tr("cman cannot start on any machine, because none is listed"));
 }
 
 void judgeNetwork(LintSheet &sheet)

@@ -19,19 +19,20 @@ void judgePlace(LintSheet &sheet, int disk)
                    Message::tr("the quorum disk has neither label nor device"), qdiskdStaysDown());
     if (!label.isEmpty() && !device.isEmpty())
         sheet.tell("C13", Severity::Warning, sheet.place(disk, u"device"), "qdisk(5)",
-                   Message::tr("label and device are both given; only the label counts"), {},
+                   Message::tr("both label and device are set; only label is used"), {},
                    sheet.removing(disk, u"device"_s));
     if (label.isEmpty() && device.startsWith(u"/dev/sd"))
-        sheet.tell(
-            "qdisk.device", Severity::Warning, sheet.place(disk, u"device"), "qdisk(5), mkqdisk(8)",
-            Message::tr("%1 may be another disk after the next start; a label finds it anywhere",
-                        {device}));
+        sheet.tell("qdisk.device", Severity::Warning, sheet.place(disk, u"device"),
+                   "qdisk(5), mkqdisk(8)",
+                   Message::tr("%1 may refer to another disk after a reboot; use a label instead",
+                               {device}));
     for (const QString &name : {device, sheet.context.quorumDevice}) {
         if (name.startsWith(u"/dev/drbd"))
             sheet.tell(
                 "C26", Severity::Blocker, sheet.place(disk, u"device"), "qdisk(5)",
-                Message::tr("the quorum disk lies on %1, a replicated device", {name}),
-                Message::tr("after a cut each node votes on its own copy, so both are quorate"));
+                Message::tr("the quorum disk is on %1, a replicated device", {name}),
+                Message::tr(
+                    "after a network split, each node uses its own copy, so both have quorum"));
     }
 }
 
@@ -40,20 +41,20 @@ void judgeSwitches(LintSheet &sheet, int disk)
     if (sheet.at(disk).attribute(u"status_file"))
         sheet.tell(
             "C13", Severity::Warning, sheet.place(disk, u"status_file"), "qdisk(5)",
-            Message::tr("status_file is for looking for a mistake"),
-            Message::tr("qdiskd writes it in each interval, and a full or slow disk delays it"),
+            Message::tr("status_file is intended for debugging"),
+            Message::tr("qdiskd writes it at every interval, so a full or slow disk delays qdiskd"),
             sheet.removing(disk, u"status_file"_s));
     const auto off = [&](QStringView name) {
         return sheet.at(disk).attribute(name) && !sheet.isOn(disk, name);
     };
     if (off(u"reboot"))
         sheet.tell("C13", Severity::Note, sheet.place(disk, u"reboot"), "qdisk(5)",
-                   Message::tr("reboot is off: a node that loses its score goes on without quorum "
-                               "instead of restarting"));
+                   Message::tr("reboot is off: a node whose score is too low keeps running without "
+                               "quorum instead of rebooting"));
     if (off(u"allow_kill"))
         sheet.tell("C13", Severity::Note, sheet.place(disk, u"allow_kill"), "qdisk(5)",
-                   Message::tr("allow_kill is off: a node that stops writing to the disk is left "
-                               "alone while totem still hears it"));
+                   Message::tr("allow_kill is off: a node that stops writing to the disk is not "
+                               "evicted while it remains a totem member"));
 }
 
 // Without "votes" qdiskd turns it on by itself for two nodes of one vote each, whatever it says.
@@ -63,19 +64,18 @@ void judgeMasterWins(LintSheet &sheet, int disk)
     const bool on = sheet.isOn(disk, u"master_wins");
     if (on && (heuristics || sheet.nodes.size() > 2))
         sheet.tell("C11", Severity::Error, sheet.place(disk, u"master_wins"), "qdisk(5)",
-                   heuristics ? Message::tr("master_wins and heuristics exclude each other")
-                              : Message::tr("master_wins is for two nodes"),
-                   Message::tr("qdiskd turns it off, so a cut may end in a race"),
+                   heuristics ? Message::tr("master_wins cannot be used with heuristics")
+                              : Message::tr("master_wins requires exactly two nodes"),
+                   Message::tr("qdiskd disables it, so a network split may cause a fence race"),
                    sheet.removing(disk, u"master_wins"_s));
     const bool automatic = !sheet.at(disk).attribute(u"votes");
     if (!on && !heuristics && !automatic && sheet.nodes.size() == 2)
-        sheet.tell(
-            "C11", Severity::Warning, sheet.place(disk, u"votes"), "qdisk(5)",
-            Message::tr(
-                "no heuristic and no master_wins: after a cut both nodes keep the disk's vote"),
-            Message::tr("both stay quorate and fence each other; with master_wins only the master "
-                        "of the disk is"),
-            sheet.setting(disk, u"master_wins"_s, u"1"_s));
+        sheet.tell("C11", Severity::Warning, sheet.place(disk, u"votes"), "qdisk(5)",
+                   Message::tr("no heuristic and no master_wins: both nodes keep the disk's vote "
+                               "after a network split"),
+                   Message::tr("both keep quorum and fence each other; with master_wins, only the "
+                               "qdiskd master keeps quorum"),
+                   sheet.setting(disk, u"master_wins"_s, u"1"_s));
 }
 
 bool pingsWithoutEnd(const QString &program)
@@ -93,12 +93,12 @@ void judgeHeuristic(LintSheet &sheet, int heuristic)
     if (pingsWithoutEnd(sheet.at(heuristic).value(u"program")))
         sheet.tell(
             "C12", Severity::Warning, sheet.place(heuristic, u"program"), "qdisk(5)",
-            Message::tr("this ping has no time limit"),
-            Message::tr("without -w 1 it waits longer than the interval when nobody answers"));
+            Message::tr("this ping has no timeout"),
+            Message::tr("without -w 1, it waits longer than the interval if there is no reply"));
     const int tko = sheet.number(heuristic, u"tko").value_or(0);
     if (sheet.at(heuristic).attribute(u"tko") && tko <= 1)
         sheet.tell("C12", Severity::Warning, sheet.place(heuristic, u"tko"), "qdisk(5)",
-                   Message::tr("one lost answer is enough to lose this heuristic"), {},
+                   Message::tr("a single lost reply makes this heuristic fail"), {},
                    sheet.setting(heuristic, u"tko"_s, u"3"_s));
     const std::optional<QuorumTiming> timing = quorumTiming(sheet.document);
     const qint64 own = qint64(sheet.number(heuristic, u"interval").value_or(2)) * std::max(tko, 1);
@@ -106,9 +106,10 @@ void judgeHeuristic(LintSheet &sheet, int heuristic)
     if (tko > 0 && own > limit)
         sheet.tell(
             "qdisk.heuristic", Severity::Warning, sheet.place(heuristic), "qdisk(5)",
-            Message::tr("this heuristic gives up after %1 s, later than the disk with its %2 s",
+            Message::tr("this heuristic times out after %1 s, later than the quorum disk (%2 s)",
                         {QString::number(own), QString::number(limit)}),
-            Message::tr("a node would be declared dead before it knows that it should give up"));
+            Message::tr(
+                "a node would be declared dead before it detects that its heuristic failed"));
 }
 
 void judgeHeuristics(LintSheet &sheet, int disk)
@@ -121,14 +122,14 @@ void judgeHeuristics(LintSheet &sheet, int disk)
         scores += std::clamp(sheet.number(heuristic, u"score").value_or(1), 0, 1'000'000);
     }
     if (heuristics.size() > mostHeuristics)
-        sheet.tell(
-            "qdisk.heuristics", Severity::Error, sheet.place(heuristics.at(mostHeuristics)),
-            "qdisk(5)",
-            Message::tr("qdiskd takes %1 heuristics at most", {QString::number(mostHeuristics)}));
+        sheet.tell("qdisk.heuristics", Severity::Error, sheet.place(heuristics.at(mostHeuristics)),
+                   "qdisk(5)",
+                   Message::tr("qdiskd supports at most %1 heuristics",
+                               {QString::number(mostHeuristics)}));
     const std::optional<int> least = sheet.number(disk, u"min_score");
     if (least && !heuristics.isEmpty() && *least > scores)
         sheet.tell("qdisk.score", Severity::Error, sheet.place(disk, u"min_score"), "qdisk(5)",
-                   Message::tr("min_score %1 can never be reached: all heuristics together give %2",
+                   Message::tr("min_score %1 cannot be reached: the heuristic scores total %2",
                                {QString::number(*least), QString::number(scores)}),
                    Message::tr("no node would ever have the disk's vote"));
 }
@@ -139,19 +140,19 @@ void judgeCount(LintSheet &sheet, int disk)
     if (sheet.nodes.size() > mostNodes)
         sheet.tell(
             "qdisk.nodes", Severity::Error, sheet.place(disk), "qdisk(5)",
-            Message::tr("a quorum disk serves %1 nodes at most", {QString::number(mostNodes)}));
+            Message::tr("a quorum disk supports at most %1 nodes", {QString::number(mostNodes)}));
     const bool unequal = std::any_of(sheet.nodes.begin(), sheet.nodes.end(),
                                      [&](int node) { return sheet.votesOf(node) != 1; });
     if (!sheet.at(disk).attribute(u"votes") && unequal)
-        sheet.tell(
-            "qdisk.votes", Severity::Error, sheet.place(disk), "qdisk(5)",
-            Message::tr("the quorum disk needs its votes written down, since not every node has 1"),
-            qdiskdStaysDown());
+        sheet.tell("qdisk.votes", Severity::Error, sheet.place(disk), "qdisk(5)",
+                   Message::tr("the votes of the quorum disk must be set explicitly, because not "
+                               "all nodes have 1 vote"),
+                   qdiskdStaysDown());
     const QString name = sheet.at(disk).value(u"label");
     constexpr qsizetype longestLabel = 127;
     if (name.toUtf8().size() > longestLabel)
         sheet.tell("qdisk.label", Severity::Error, sheet.place(disk, u"label"), "mkqdisk(8)",
-                   Message::tr("a label has %1 bytes at most", {QString::number(longestLabel)}));
+                   Message::tr("a label is limited to %1 bytes", {QString::number(longestLabel)}));
 }
 
 // --- its times ---
@@ -181,36 +182,38 @@ void judgeToken(LintSheet &sheet, const QuorumTiming &timing)
     if (timing.token < 10s) {
         sheet.tell(
             "C10", Severity::Blocker, tokenPlace(sheet), "qdisk/main.c",
-            Message::tr("the token of %1 ms is too short for a quorum disk, which asks for %2 ms",
-                        {milliseconds(timing.token), milliseconds(10s)}),
+            Message::tr(
+                "the token timeout of %1 ms is too short for a quorum disk, which requires %2 ms",
+                {milliseconds(timing.token), milliseconds(10s)}),
             qdiskdStaysDown(), tokenFix(sheet, timing));
         return;
     }
     if (timing.refused())
         sheet.tell(
             "C10", Severity::Blocker, tokenPlace(sheet), "qdisk/main.c",
-            Message::tr("the token of %1 ms is not longer than the %2 ms that the quorum disk "
-                        "needs: interval %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)",
+            Message::tr("the token timeout of %1 ms must exceed the %2 ms that the quorum disk "
+                        "requires: interval %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)",
                         {milliseconds(timing.token), milliseconds(timing.settled()),
                          QString::number(timing.interval.count() / 1'000),
                          QString::number(timing.tko), QString::number(timing.masterWait),
                          QString::number(timing.upgradeWait)}),
             qdiskdStaysDown(), tokenFix(sheet, timing));
     else if (timing.token < timing.leastToken())
-        sheet.tell("C10", Severity::Warning, tokenPlace(sheet), "qdisk/main.c",
-                   Message::tr("the token of %1 ms is less than one interval longer than the %2 ms "
-                               "that the quorum disk needs",
-                               {milliseconds(timing.token), milliseconds(timing.settled())}),
-                   Message::tr("qdiskd starts with it, and itself advises %1 ms",
-                               {milliseconds(timing.leastToken())}),
-                   tokenFix(sheet, timing));
+        sheet.tell(
+            "C10", Severity::Warning, tokenPlace(sheet), "qdisk/main.c",
+            Message::tr("the token timeout of %1 ms is less than one interval above the %2 ms that "
+                        "the quorum disk requires",
+                        {milliseconds(timing.token), milliseconds(timing.settled())}),
+            Message::tr("qdiskd starts, but recommends %1 ms", {milliseconds(timing.leastToken())}),
+            tokenFix(sheet, timing));
     else if (timing.tight())
-        sheet.tell("C10", Severity::Warning, tokenPlace(sheet), "Red Hat, qdisk(5)",
-                   Message::tr("the token of %1 ms is not longer than twice interval × tko, %2 ms",
-                               {milliseconds(timing.token), milliseconds(timing.carefulToken())}),
-                   Message::tr("qdiskd accepts it, Red Hat's rule of thumb does not: it leaves "
-                               "little for a slow disk"),
-                   tokenFix(sheet, timing));
+        sheet.tell(
+            "C10", Severity::Warning, tokenPlace(sheet), "Red Hat, qdisk(5)",
+            Message::tr("the token timeout of %1 ms does not exceed twice interval × tko (%2 ms)",
+                        {milliseconds(timing.token), milliseconds(timing.carefulToken())}),
+            Message::tr("qdiskd accepts this, but Red Hat recommends more: it leaves little margin "
+                        "for a slow disk"),
+            tokenFix(sheet, timing));
 }
 
 void judgePoll(LintSheet &sheet, const QuorumTiming &timing)
@@ -223,7 +226,7 @@ void judgePoll(LintSheet &sheet, const QuorumTiming &timing)
             "qdisk.poll", Severity::Warning, sheet.place(cman, u"quorum_dev_poll"), "cman(5)",
             Message::tr("quorum_dev_poll is %1 ms and the token %2 ms: they should be the same",
                         {QString::number(*poll), milliseconds(timing.token)}),
-            Message::tr("without it cman takes the token by itself"),
+            Message::tr("if it is not set, cman uses the token timeout"),
             sheet.removing(cman, u"quorum_dev_poll"_s));
 }
 
@@ -237,16 +240,16 @@ void judgeNumbers(LintSheet &sheet, int disk, const QuorumTiming &timing)
             sheet.tell("qdisk.number", Severity::Error, attribute->range, "qdisk/main.c",
                        Message::tr("“%1” must be a whole number, not “%2”",
                                    {attribute->name, attribute->value}),
-                       least > 0
-                           ? Message::tr("qdiskd takes it for 0 and gives up every node at once")
-                           : Message::tr("qdiskd takes it for 0 or the least it allows"));
+                       least > 0 ? Message::tr(
+                           "qdiskd reads it as 0 and immediately declares every node dead")
+                                 : Message::tr("qdiskd reads it as 0 or as the minimum allowed"));
     }
     if (timing.tko > 0 && timing.tko < 4)
         sheet.tell(
             "qdisk.tko", Severity::Warning, sheet.place(disk, u"tko"), "qdisk(5)",
-            Message::tr("after %1 missed intervals a node is dead: qdiskd itself warns below 4",
+            Message::tr("a node is declared dead after %1 missed intervals: qdiskd warns below 4",
                         {QString::number(timing.tko)}),
-            Message::tr("a short delay of the disk is enough to lose a node"));
+            Message::tr("a brief disk delay is enough to evict a node"));
 }
 } // namespace
 

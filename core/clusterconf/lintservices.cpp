@@ -44,13 +44,13 @@ void judgeGuests(LintSheet &sheet)
         const auto first = seen.constFind(vmid->value);
         if (leadingNumber(vmid->value).value_or(0) <= 0)
             sheet.tell("rm.vmid", Severity::Error, vmid->range, "pvevm",
-                       Message::tr("“%1” is not the number of a guest", {vmid->value}));
+                       Message::tr("“%1” is not a valid guest ID", {vmid->value}));
         else if (first != seen.constEnd())
             sheet.tell(
                 "rm.vmid", Severity::Error, vmid->range, "rgmanager(8)",
-                Message::tr("guest %1 is under HA twice, first in line %2",
+                Message::tr("guest %1 has two HA entries, the first in line %2",
                             {vmid->value, QString::number(sheet.document.span(*first).line)}),
-                Message::tr("rgmanager drops one of both"),
+                Message::tr("rgmanager ignores one of the two"),
                 Fix{Message::tr("remove the second entry of guest %1", {vmid->value}),
                     {removeElement(sheet.document, guest)}});
         seen.insert(vmid->value, vmid->range);
@@ -67,8 +67,8 @@ void judgeDomains(LintSheet &sheet)
             if (!domain.isEmpty() && !domains.contains(domain))
                 sheet.tell("rm.domain", Severity::Error, sheet.place(service, u"domain"),
                            "rgmanager(8)",
-                           Message::tr("no failover domain is called “%1”", {domain}),
-                           Message::tr("the service runs on any node, in no order"));
+                           Message::tr("failover domain “%1” is not defined", {domain}),
+                           Message::tr("the service can run on any node, with no preference"));
         }
     }
 }
@@ -78,15 +78,15 @@ void judgeDomainNode(LintSheet &sheet, int domain, int node, const QSet<QString>
     const QString name = sheet.nameOf(node);
     if (!nodes.contains(name))
         sheet.tell("rm.domainnode", Severity::Error, sheet.place(node, u"name"), "rgmanager(8)",
-                   Message::tr("the failover domain “%1” names %2, which is no node",
+                   Message::tr("failover domain “%1” lists %2, which is not a cluster node",
                                {sheet.nameOf(domain), name}));
     const ConfAttribute *priority = sheet.at(node).attribute(u"priority");
     const int value = priority ? leadingNumber(priority->value).value_or(0) : 1;
     if (sheet.isOn(domain, u"ordered") && (value < 1 || value > 100))
-        sheet.tell(
-            "rm.priority", Severity::Warning, priority->range, "rgmanager(8)",
-            Message::tr("the priority “%1” counts as 0: 1 to 100 are possible", {priority->value}),
-            Message::tr("the order of the nodes is then another than written"));
+        sheet.tell("rm.priority", Severity::Warning, priority->range, "rgmanager(8)",
+                   Message::tr("priority “%1” is treated as 0: the valid range is 1 to 100",
+                               {priority->value}),
+                   Message::tr("the effective node order differs from the configured order"));
 }
 
 void judgeFailoverDomains(LintSheet &sheet)
@@ -97,8 +97,7 @@ void judgeFailoverDomains(LintSheet &sheet)
         const QString name = sheet.nameOf(domain);
         if (seen.contains(name))
             sheet.tell("rm.domainname", Severity::Error, sheet.place(domain, u"name"),
-                       "rgmanager(8)",
-                       Message::tr("another failover domain is called “%1” too", {name}));
+                       "rgmanager(8)", Message::tr("duplicate failover domain name “%1”", {name}));
         seen.insert(name);
         for (const int node : sheet.document.children(domain, u"failoverdomainnode"))
             judgeDomainNode(sheet, domain, node, nodes);
@@ -114,8 +113,8 @@ void judgeServiceNames(LintSheet &sheet)
             const QString whole = kind.toString() + u':' + name;
             if (!name.isEmpty() && seen.contains(whole))
                 sheet.tell("rm.service", Severity::Error, sheet.place(service, u"name"),
-                           "rgmanager(8)", Message::tr("another service is called %1 too", {whole}),
-                           Message::tr("rgmanager drops one of both"));
+                           "rgmanager(8)", Message::tr("duplicate service name %1", {whole}),
+                           Message::tr("rgmanager ignores one of the two"));
             seen.insert(whole);
         }
     }

@@ -82,7 +82,7 @@ Fix LintSheet::removing(int element, const QString &name) const
 
 Message cmanStaysDown()
 {
-    return Message::tr("cman does not start with it");
+    return Message::tr("cman does not start with this setting");
 }
 
 Message qdiskdStaysDown()

@@ -32,11 +32,12 @@ void reportNoNumber(LintSheet &sheet, const QString &value)
 {
     const bool tooLarge = isPlainVersion(value) && !leadingNumber(value);
     sheet.tell("C02", Severity::Blocker, sheet.place(0, version), "pmxcfs dcdb.c, cman",
-               tooLarge ? Message::tr("config_version %1 is beyond %2",
-                                      {value, QString::number(highestVersion)})
-                        : Message::tr("config_version is “%1”, not a number above 0", {value}),
-               Message::tr("cman and pmxcfs keep it in 32 bits; what they cannot read counts as 0 "
-                           "and the file is ignored without a word"),
+               tooLarge
+                   ? Message::tr("config_version %1 exceeds the maximum of %2",
+                                 {value, QString::number(highestVersion)})
+                   : Message::tr("config_version must be a positive integer, not “%1”", {value}),
+               Message::tr("cman and pmxcfs store it in 32 bits; an invalid value is read as 0 and "
+                           "the file is silently ignored"),
                tooLarge ? std::nullopt : raised(sheet, sheet.context.highestKnown()));
 }
 
@@ -60,7 +61,7 @@ void judgeNumber(LintSheet &sheet)
         sheet.tell("C02", Severity::Blocker, attribute->range, "cman_tool(8)",
                    Message::tr("config_version %1 must be above %2",
                                {QString::number(*number), QString::number(known)}),
-                   Message::tr("cman goes on with the old version, though the activation says OK"),
+                   Message::tr("cman keeps the old version, even though the activation reports OK"),
                    raised(sheet, known));
 }
 
@@ -70,7 +71,7 @@ void judgeName(LintSheet &sheet)
     const QString name = sheet.document.root().value(u"name");
     if (name.toUtf8().size() > longest)
         sheet.tell("C03", Severity::Error, sheet.place(0, u"name"), "cman(5)",
-                   Message::tr("the cluster's name “%1” has more than %2 characters",
+                   Message::tr("the cluster name “%1” is longer than %2 characters",
                                {name, QString::number(longest)}),
                    cmanStaysDown());
     else if (sheet.document.root().attribute(u"name") && name.isEmpty())
@@ -81,11 +82,10 @@ void judgeName(LintSheet &sheet)
 void judgeOtherNode(LintSheet &sheet)
 {
     if (sheet.context.otherFile && *sheet.context.otherFile != sheet.document.bytes())
-        sheet.tell(
-            "C15", Severity::Error, sheet.place(0), "pmxcfs",
-            Message::tr("the other node has another file"),
-            Message::tr(
-                "each cman reads its own copy, so both would not agree after the next start"));
+        sheet.tell("C15", Severity::Error, sheet.place(0), "pmxcfs",
+                   Message::tr("the file differs on the other node"),
+                   Message::tr("cman reads the local copy on each node, so the configurations "
+                               "would differ after the next start"));
 }
 } // namespace
 

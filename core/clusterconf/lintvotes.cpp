@@ -81,7 +81,7 @@ void judgeEachVote(LintSheet &sheet)
         if (votes > mostVotes || votes < 0)
             sheet.tell("conf.votes", Severity::Error, sheet.place(node, u"votes"),
                        "cman-preconfig.c",
-                       Message::tr("%1 votes for %2: cman takes 0 to %3",
+                       Message::tr("%1 votes for %2: cman accepts 0 to %3",
                                    {QString::number(votes), sheet.nameOf(node),
                                     QString::number(mostVotes)}),
                        cmanStaysDown());
@@ -98,15 +98,17 @@ void judgeTwoNodeCount(LintSheet &sheet, const Votes &votes)
 {
     const TextRange place = sheet.place(votes.cman, u"two_node");
     if (sheet.nodes.size() != 2)
-        sheet.tell("C08", Severity::Error, place, "cman(5)",
-                   message(QT_TRANSLATE_N_NOOP(
-                               "Core", "two_node is for exactly two nodes, not for %n node(s)"),
-                           {}, int(sheet.nodes.size())),
-                   cmanStaysDown(), sheet.removing(votes.cman, u"two_node"_s));
+        sheet.tell(
+            "C08", Severity::Error, place, "cman(5)",
+            message(
+                QT_TRANSLATE_N_NOOP(
+                    "Core", "two_node requires exactly two nodes, but the cluster has %n node(s)"),
+                {}, int(sheet.nodes.size())),
+            cmanStaysDown(), sheet.removing(votes.cman, u"two_node"_s));
     for (const int node : sheet.nodes) {
         if (sheet.votesOf(node) != 1)
             sheet.tell("C08", Severity::Error, sheet.place(node, u"votes"), "cman(5)",
-                       Message::tr("with two_node each node has 1 vote, and %1 has %2",
+                       Message::tr("two_node requires 1 vote per node, but %1 has %2",
                                    {sheet.nameOf(node), QString::number(sheet.votesOf(node))}),
                        cmanStaysDown(), sheet.setting(node, u"votes"_s, u"1"_s));
     }
@@ -118,19 +120,19 @@ void judgeTwoNode(LintSheet &sheet, const Votes &votes)
         return;
     if (votes.disk >= 0) {
         sheet.tell("C08", Severity::Error, sheet.place(votes.cman, u"two_node"), "qdisk(5)",
-                   Message::tr("two_node and a quorum disk contradict each other"),
-                   Message::tr("with two_node one vote is enough, so the disk decides nothing and "
-                               "both halves go on after a cut"),
+                   Message::tr("two_node cannot be used with a quorum disk"),
+                   Message::tr("with two_node, one vote is enough, so the disk has no effect and "
+                               "both nodes keep running after a network split"),
                    sheet.removing(votes.cman, u"two_node"_s));
         return;
     }
     judgeTwoNodeCount(sheet, votes);
     if (sheet.nodes.size() == 2 && votes.ballot.expected != 1)
-        sheet.tell(
-            "C08", Severity::Warning, sheet.place(votes.cman, u"expected_votes"), "cman(5)",
-            Message::tr("with two_node expected_votes should be 1"),
-            Message::tr("cman(5) asks for it; cman itself is content with one vote all the same"),
-            expectedFix(sheet, 1));
+        sheet.tell("C08", Severity::Warning, sheet.place(votes.cman, u"expected_votes"), "cman(5)",
+                   Message::tr("with two_node expected_votes should be 1"),
+                   Message::tr(
+                       "cman(5) requires it, although cman grants quorum with one vote regardless"),
+                   expectedFix(sheet, 1));
 }
 
 // The sum, so that neither half of a cut counts as the whole.
@@ -142,12 +144,11 @@ void judgeExpected(LintSheet &sheet, const Votes &votes)
             "conf.expected", Severity::Warning, sheet.place(votes.cman, u"expected_votes"),
             "cman(5)",
             Message::tr(
-                "expected_votes is %1, but the nodes have %2 votes together",
+                "expected_votes is %1, but the nodes have %2 votes in total",
                 {QString::number(*votes.ballot.expected), QString::number(votes.ballot.ofNodes())}),
             *votes.ballot.expected < votes.ballot.ofNodes()
-                ? Message::tr(
-                    "a part of the nodes may call itself the whole before the others have joined")
-                : Message::tr("more votes are asked for than there are"),
+                ? Message::tr("a subset of the nodes may gain quorum before the others have joined")
+                : Message::tr("more votes are expected than exist"),
             expectedFix(sheet, votes.ballot.ofNodes()));
 }
 
@@ -163,13 +164,14 @@ void judgeExpectedWithDisk(LintSheet &sheet, const Votes &votes)
     sheet.tell(
         "C09", missing || same ? Severity::Warning : Severity::Error,
         sheet.place(element, u"expected_votes"), "qdisk(5)",
-        Message::tr(
-            "with this quorum disk expected_votes must be %1: %2 of the nodes and %3 of the disk",
-            {QString::number(votes.ballot.total()), QString::number(votes.ballot.ofNodes()),
-             QString::number(votes.ballot.disk.value_or(0))}),
-        missing    ? Message::tr("missing, it counts the nodes alone")
-            : same ? Message::tr("quorum is counted from it; here it comes out the same")
-                   : Message::tr("quorum is counted from it"),
+        Message::tr("with this quorum disk, expected_votes must be %1: %2 for the nodes and %3 for "
+                    "the disk",
+                    {QString::number(votes.ballot.total()), QString::number(votes.ballot.ofNodes()),
+                     QString::number(votes.ballot.disk.value_or(0))}),
+        missing ? Message::tr("if it is not set, only node votes are counted")
+            : same
+            ? Message::tr("quorum is calculated from this value; the result is the same here")
+            : Message::tr("quorum is calculated from this value"),
         expectedFix(sheet, votes.ballot.total()));
 }
 
@@ -180,20 +182,22 @@ void judgeDiskVotes(LintSheet &sheet, const Votes &votes)
     const std::optional<int> ofDisk = sheet.number(votes.disk, u"votes");
     if (ofDisk && *ofDisk != 1)
         sheet.tell("C09", Severity::Error, sheet.place(votes.disk, u"votes"), "qdisk(5)",
-                   Message::tr("the quorum disk of two nodes has 1 vote, not %1",
+                   Message::tr("with two nodes, the quorum disk must have 1 vote, not %1",
                                {QString::number(*ofDisk)}),
-                   *ofDisk > 1 ? Message::tr("a node could be quorate without its peer and the "
-                                             "disk, or both would not be without the disk")
-                               : Message::tr("without a vote it decides nothing"),
+                   *ofDisk > 1
+                       ? Message::tr("a node could have quorum without its peer and the disk, or "
+                                     "both nodes could lose quorum without the disk")
+                       : Message::tr("without a vote, the disk has no effect"),
                    sheet.setting(votes.disk, u"votes"_s, u"1"_s));
     for (const int node : sheet.nodes) {
         if (sheet.votesOf(node) != 1)
             sheet.tell(
                 "C09", Severity::Error, sheet.place(node, u"votes"), "qdisk(5)",
-                Message::tr("beside a quorum disk each of two nodes has 1 vote, and %1 has %2",
-                            {sheet.nameOf(node), QString::number(sheet.votesOf(node))}),
+                Message::tr(
+                    "with a quorum disk, each of the two nodes must have 1 vote, but %1 has %2",
+                    {sheet.nameOf(node), QString::number(sheet.votesOf(node))}),
                 sheet.isOn(votes.disk, u"master_wins")
-                    ? Message::tr("qdiskd turns master_wins off for it")
+                    ? Message::tr("qdiskd then disables master_wins")
                     : Message(),
                 sheet.setting(node, u"votes"_s, u"1"_s));
     }
@@ -210,15 +214,14 @@ void judgeMargin(LintSheet &sheet, const Votes &votes)
     const Ballot::Node &strong = ballot.nodes[first];
     const Ballot::Node &weak = ballot.nodes[1 - first];
     const Message what = strong.votes >= needed
-        ? Message::tr(
-            "%1 has %2 of %3 votes: its loss stops %4, and the loss of %4 does not stop it",
-            {strong.name, QString::number(strong.votes), QString::number(ballot.total()),
-             weak.name})
-        : Message::tr("two nodes without two_node and without a quorum disk: the loss of either "
-                      "stops the other");
+        ? Message::tr("%1 has %2 of %3 votes: it keeps quorum without %4, but %4 stops if it fails",
+                      {strong.name, QString::number(strong.votes), QString::number(ballot.total()),
+                       weak.name})
+        : Message::tr(
+            "two nodes without two_node or a quorum disk: if either fails, the other stops");
     sheet.tell("conf.margin", Severity::Warning,
                votes.cman >= 0 ? sheet.place(votes.cman) : sheet.place(0), "cman(5)", what,
-               Message::tr("rgmanager stops every service it has when the quorum is lost"));
+               Message::tr("rgmanager stops all services when quorum is lost"));
 }
 } // namespace
 

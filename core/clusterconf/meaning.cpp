@@ -186,7 +186,7 @@ private:
         if (std::is_sorted(places.begin(), places.end()))
             return;
         const int subjectElement = after.name == u"fence" ? after.parent : pair.after;
-        m_changes << ConfChange{Message::tr("%1: fencing goes in another order",
+        m_changes << ConfChange{Message::tr("%1: fencing order changed",
                                             {MessageList{subjectOf(m_after, subjectElement)}}),
                                 Effect::Live,
                                 m_before.span(m_before.elements().at(pair.before).startTag),
@@ -213,19 +213,19 @@ Message effectText(Effect effect)
 {
     switch (effect) {
     case Effect::Live:
-        return Message::tr("takes effect at once");
+        return Message::tr("takes effect immediately");
     case Effect::QuorumDaemon:
         return Message::tr("needs a restart of qdiskd on each node");
     case Effect::QuorumDisk:
-        return Message::tr("needs a start of qdiskd on each node");
+        return Message::tr("needs qdiskd to be started on each node");
     case Effect::Cluster:
         return Message::tr("needs a restart of cman on all nodes");
     case Effect::ServiceManager:
-        return Message::tr("needs a start of rgmanager on each node");
+        return Message::tr("needs rgmanager to be started on each node");
     case Effect::Corosync:
         return Message::tr("needs a restart of corosync on each node");
     case Effect::QuorumServer:
-        return Message::tr("needs corosync-qdevice to be started anew on each node");
+        return Message::tr("needs a restart of corosync-qdevice on each node");
     }
     return {};
 }

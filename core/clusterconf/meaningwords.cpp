@@ -176,7 +176,7 @@ Message changeText(const QList<Argument> &subject, const std::optional<QString> 
     if (!before)
         return Message::tr("%1: %2 set to %3", subject + QList<Argument>{*after});
     if (!after)
-        return Message::tr("%1: %2 removed, it was %3", subject + QList<Argument>{*before});
+        return Message::tr("%1: %2 removed (was %3)", subject + QList<Argument>{*before});
     return Message::tr("%1: %2 changed from %3 to %4", subject + QList<Argument>{*before, *after});
 }
 

@@ -247,7 +247,7 @@ Expected<Document> clusterDocument(QByteArrayView text)
     Expected<Document> document = Document::fromBytes(text);
     if (document && document->root().name != u"cluster")
         return failureAt(document->span(document->root().startTag),
-                         Message::tr("the first element of cluster.conf is “<cluster>”"),
+                         Message::tr("the root element of cluster.conf must be “<cluster>”"),
                          document->root().name);
     for (qsizetype i = 0; document && i < document->elements().size(); ++i) {
         for (const ConfAttribute &attribute : document->elements()[i].attributes) {
@@ -268,9 +268,8 @@ bool isBroken(const Document &document, const ConfAttribute &attribute)
 
 Message brokenValue(const ConfAttribute &attribute)
 {
-    return Message::tr(
-        "the value of “%1” runs over two lines, as happens when text is copied from a terminal",
-        {attribute.name});
+    return Message::tr("the value of “%1” spans two lines, possibly from a terminal copy and paste",
+                       {attribute.name});
 }
 
 ClusterConfig clusterConfigOf(const Document &document)

@@ -18,7 +18,7 @@ using Attributes = QList<std::pair<QString, QString>>;
 
 Message activation()
 {
-    return Message::tr("activate this configuration, and see its version on each node");
+    return Message::tr("activate this configuration, and check its version on each node");
 }
 
 // XML wants a letter first, and fence devices are found by this name.
@@ -42,7 +42,7 @@ bool knows(Draft &draft, const NodeName &node)
 {
     if (draft.node(node.text()) >= 0)
         return true;
-    draft.refuse(Message::tr("no node is called %1 here", {node.text()}));
+    draft.refuse(Message::tr("this file has no node named %1", {node.text()}));
     return false;
 }
 
@@ -51,7 +51,7 @@ void addBmc(Draft &draft, const BmcOfNode &bmc)
     if (!knows(draft, bmc.node))
         return;
     if (!draft.methodsOf(draft.node(bmc.node.text())).isEmpty()) {
-        draft.refuse(Message::tr("%1 has a fence method already", {bmc.node.text()}));
+        draft.refuse(Message::tr("%1 already has a fence method", {bmc.node.text()}));
         return;
     }
     const QString name = deviceName(draft, bmc.node.text());
@@ -109,15 +109,16 @@ Expected<Recipe> fencedByBmc(const Document &document, const QList<BmcOfNode> &b
     QList<Message> steps;
     for (const BmcOfNode &bmc : bmcs) {
         addBmc(draft, bmc);
-        steps << Message::tr("ask the BMC %1 of %2 for the power state from the other node, with "
-                             "fence_ipmilan -o status",
+        steps << Message::tr("from the other node, query the power state of %2 from its BMC %1 "
+                             "with fence_ipmilan -o status",
                              {bmc.address, bmc.node.text()});
     }
     steps << Message::tr("set FENCE_JOIN=\"yes\" in /etc/default/redhat-cluster-pve on each node")
           << activation()
-          << Message::tr("let each node join the fence domain (fence_tool join), and see both in "
-                         "fence_tool ls")
-          << Message::tr("fence each node once while it holds no guest, and see it come back");
+          << Message::tr("join each node to the fence domain (fence_tool join), and check that "
+                         "fence_tool ls lists both")
+          << Message::tr(
+                 "test fencing on each node while it runs no guests, and check that it rejoins");
     return draft.finished(highestKnown, steps);
 }
 
@@ -127,12 +128,12 @@ namespace
 void refuseForDisk(Draft &draft)
 {
     if (draft.nodes().size() != 2)
-        draft.refuse(Message::tr("this is for a cluster of two nodes"));
+        draft.refuse(Message::tr("this requires a two-node cluster"));
     if (draft.indexOf({u"quorumd"}) >= 0)
-        draft.refuse(Message::tr("there is a quorum disk already"));
+        draft.refuse(Message::tr("a quorum disk is already configured"));
     for (const int node : draft.nodes()) {
         if (draft.methodsOf(node).isEmpty())
-            draft.refuse(Message::tr("%1 cannot be fenced yet: add its fencing first",
+            draft.refuse(Message::tr("%1 cannot be fenced yet: configure its fencing first",
                                      {draft.at(node).value(u"name")}));
     }
 }
@@ -167,20 +168,22 @@ void raiseToken(Draft &draft, std::chrono::milliseconds token)
 // cman's own start runs it, and nothing else does (cman.in); a reload does not.
 Message startOfTheDaemon()
 {
-    return Message::tr("start the daemon of the quorum disk on each node, with qdiskd -Q");
+    return Message::tr("start the quorum disk daemon on each node with qdiskd -Q");
 }
 
 // Each node tells of the disk's vote.
 QList<Message> restartsInTurn(const Draft &draft)
 {
-    QList<Message> steps{startOfTheDaemon(),
-                         Message::tr("see qdiskd run and “Quorum device votes: 1” in cman_tool "
-                                     "status on both nodes before anything is restarted")};
+    QList<Message> steps{
+        startOfTheDaemon(),
+        Message::tr("before any restart, check on both nodes that qdiskd is running and cman_tool "
+                    "status shows “Quorum device votes: 1”")};
     for (const int node : draft.nodes()) {
         const QString name = draft.at(node).value(u"name");
-        steps << Message::tr("on %1 stop rgmanager and cman, start both again (never cman reload), "
-                             "and see 3 votes of 3 on both nodes before the next",
-                             {name});
+        steps << Message::tr(
+            "on %1, stop rgmanager and cman, start both again (never cman reload), and check that "
+            "both nodes show 3 of 3 votes before you continue",
+            {name});
     }
     return steps;
 }
@@ -189,28 +192,29 @@ QList<Message> restartsInTurn(const Draft &draft)
 // the vote is moved before the master does.
 QList<Message> restartsMasterLast()
 {
-    return {
-        startOfTheDaemon(),
-        Message::tr("see qdiskd run on both nodes, and “Quorum device votes: 1” in cman_tool "
-                    "status of its master (with master_wins the other node does not have it)"),
-        Message::tr("on the node that is not the master stop rgmanager and cman, start both again "
-                    "(never cman reload), and see both nodes quorate"),
-        Message::tr("on the master stop qdiskd and see “Quorum device votes: 1” on the other node; "
-                    "then stop its rgmanager and cman, start both again, and see both quorate")};
+    return {startOfTheDaemon(),
+            Message::tr("check that qdiskd is running on both nodes and that cman_tool status "
+                        "shows “Quorum device votes: 1” on the master (with master_wins, the other "
+                        "node does not get this vote)"),
+            Message::tr("on the node that is not the master, stop rgmanager and cman, start both "
+                        "again (never cman reload), and check that both nodes have quorum"),
+            Message::tr("on the master, stop qdiskd and check that the other node shows “Quorum "
+                        "device votes: 1”; then stop rgmanager and cman on the former master, "
+                        "start both again, and check that both nodes have quorum")};
 }
 
 // Rule 3 of the trade: never by "cman reload", and never without the disk's vote seen.
 QList<Message> stepsOfTheDisk(const Draft &draft, const QuorumDiskRequest &wish)
 {
     QList<Message> steps{
-        Message::tr("see the label %1 on both nodes, with mkqdisk -L", {wish.label}),
-        Message::tr("disable the guests under HA (clusvcadm -d): they stop"),
-        Message::tr("see both nodes online in clustat: from the activation on 2 of 3 votes are "
-                    "needed, and the disk has none yet"),
+        Message::tr("check with mkqdisk -L that both nodes show the label %1", {wish.label}),
+        Message::tr("disable the HA guests (clusvcadm -d), which stops them"),
+        Message::tr("check in clustat that both nodes are online: after activation, 2 of 3 votes "
+                    "are required and the disk does not vote yet"),
         activation()};
     steps += wish.masterWins ? restartsMasterLast() : restartsInTurn(draft);
     steps << Message::tr(
-        "see the quorum disk in clustat, then enable the guests again (clusvcadm -e)");
+        "check that clustat lists the quorum disk, then enable the guests again (clusvcadm -e)");
     return steps;
 }
 } // namespace
@@ -221,7 +225,7 @@ Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskReques
     Draft draft(document);
     refuseForDisk(draft);
     if (wish.label.trimmed().isEmpty())
-        draft.refuse(Message::tr("the quorum disk needs its label"));
+        draft.refuse(Message::tr("the quorum disk requires a label"));
     if (draft.failed())
         return draft.finished(highestKnown, {});
     draft.section("cman");
@@ -242,19 +246,20 @@ Expected<Recipe> withGuestUnderHa(const Document &document, int vmid, quint32 hi
     Draft draft(document);
     const QString number = QString::number(vmid);
     if (vmid <= 0)
-        draft.refuse(Message::tr("“%1” is not the number of a guest", {number}));
+        draft.refuse(Message::tr("“%1” is not a valid guest ID", {number}));
     if (guestIndex(draft, vmid) >= 0)
-        draft.refuse(Message::tr("guest %1 is under HA already", {number}));
+        draft.refuse(Message::tr("guest %1 is already under HA", {number}));
     if (!draft.failed())
         draft.insert(draft.section("rm"),
                      {u"pvevm"_s, {{u"autostart"_s, u"1"_s}, {u"vmid"_s, number}}, {}});
     return draft.finished(
         highestKnown,
         {Message::tr(
-             "see that the disks of guest %1 are on storage of both nodes, and no ISO is attached",
+             "check that the disks of guest %1 are on shared storage and that no ISO is attached",
              {number}),
          activation(),
-         Message::tr("see pvevm:%1 started in clustat, with rgmanager on both nodes", {number})});
+         Message::tr("check that clustat shows pvevm:%1 as started, with rgmanager on both nodes",
+                     {number})});
 }
 
 Expected<Recipe> withoutGuestUnderHa(const Document &document, int vmid, quint32 highestKnown)
@@ -268,8 +273,8 @@ Expected<Recipe> withoutGuestUnderHa(const Document &document, int vmid, quint32
         draft.apply({removeElement(draft.document(), guest)});
     return draft.finished(highestKnown,
                           {activation(),
-                           Message::tr("see whether guest %1 still runs, and start it if not: "
-                                       "rgmanager may stop what it lets go",
+                           Message::tr("check that guest %1 is still running, and start it if not: "
+                                       "rgmanager may stop a guest that is removed from HA",
                                        {number})});
 }
 
@@ -278,7 +283,7 @@ Expected<Recipe> withProtectedNode(const Document &document, const NodeName &nod
 {
     Draft draft(document);
     if (draft.nodes().size() != 2)
-        draft.refuse(Message::tr("this is for a cluster of two nodes"));
+        draft.refuse(Message::tr("this requires a two-node cluster"));
     if (draft.failed() || !knows(draft, node))
         return draft.finished(highestKnown, {});
     for (const qsizetype place : {0, 1}) {
@@ -286,7 +291,8 @@ Expected<Recipe> withProtectedNode(const Document &document, const NodeName &nod
         const int use = firstUse(draft, one);
         const QString name = draft.at(one).value(u"name");
         if (use < 0) {
-            draft.refuse(Message::tr("%1 cannot be fenced yet: add its fencing first", {name}));
+            draft.refuse(
+                Message::tr("%1 cannot be fenced yet: configure its fencing first", {name}));
             break;
         }
         const int device = draft.deviceNamed(draft.at(use).value(u"name"));
@@ -299,8 +305,9 @@ Expected<Recipe> withProtectedNode(const Document &document, const NodeName &nod
     return draft.finished(
         highestKnown,
         {activation(),
-         Message::tr("change it when the guests move: the delay protects %1, wherever they run",
-                     {node.text()})});
+         Message::tr(
+             "update the delay when the guests move: it protects %1 regardless of where they run",
+             {node.text()})});
 }
 
 Expected<Recipe> withSecondMethod(const Document &document, const QList<PowerStrip> &strips,
@@ -331,12 +338,11 @@ Expected<Recipe> withSecondMethod(const Document &document, const QList<PowerStr
         }
         addMethod(draft, node.node.text(), devices);
     }
-    return draft.finished(
-        highestKnown,
-        {Message::tr("ask each power strip for the state of each outlet from both nodes, and see "
-                     "that they are those of the right server"),
-         activation(),
-         Message::tr("fence each node once by the second method while it holds no guest: pull the "
-                     "network of its BMC first")});
+    return draft.finished(highestKnown,
+                          {Message::tr("from both nodes, query each outlet of each PDU, and check "
+                                       "that the outlets feed the right server"),
+                           activation(),
+                           Message::tr("test the second fence method on each node while it runs no "
+                                       "guests: disconnect its BMC from the network first")});
 }
 } // namespace Core

@@ -79,11 +79,12 @@ private:
     void unknown(const ConfElement &element)
     {
         if (element.parent < 0) {
-            add(element.startTag, Message::tr("the first element of cluster.conf is “<cluster>”"));
+            add(element.startTag,
+                Message::tr("the root element of cluster.conf must be “<cluster>”"));
             return;
         }
         add({element.startTag.start, element.name.size() + 1},
-            Message::tr("“<%1>” is not known inside of “<%2>”",
+            Message::tr("unknown element “<%1>” in “<%2>”",
                         {element.name, m_document.elements().at(element.parent).name}));
     }
 
@@ -95,7 +96,7 @@ private:
         for (const VocabularyAttribute &wanted : word(index).attributes) {
             if (wanted.required && !element.attribute(wanted.name))
                 add(element.startTag,
-                    Message::tr("“<%1>” needs the attribute “%2”", {element.name, wanted.name}));
+                    Message::tr("“<%1>” requires the attribute “%2”", {element.name, wanted.name}));
         }
         countChildren(index);
         lookForText(index);
@@ -114,12 +115,11 @@ private:
     {
         Message reason;
         if (attribute.name == u"master_wait")
-            reason = Message::tr("qdiskd would read it, but the schema of the nodes does not know "
-                                 "it and the activation fails");
+            reason = Message::tr("qdiskd supports it, but the schema on the nodes does not, so the "
+                                 "activation fails");
         if (element == u"device" || element == u"fencedevice")
-            reason = Message::tr(
-                "no fence agent of Proxmox VE 3 takes it; an agent of your own brings its "
-                "attributes to the schema of the node where it is installed");
+            reason = Message::tr("no Proxmox VE 3 fence agent accepts it; a custom agent adds its "
+                                 "attributes to the schema of the node where it is installed");
         add(attribute.range, Message::tr("“<%1>” has no attribute “%2”", {element, attribute.name}),
             reason);
     }
@@ -159,12 +159,12 @@ private:
             m_references.insert(name);
         if (!isIdentifier(attribute.value))
             add(attribute.range,
-                Message::tr("“%1” cannot be the name of a fence device", {attribute.value}),
-                Message::tr(
-                    "it must begin with a letter and hold letters, digits, “.”, “-” and “_”"));
+                Message::tr("“%1” is not a valid fence device name", {attribute.value}),
+                Message::tr("it must begin with a letter and contain only letters, digits, “.”, "
+                            "“-” and “_”"));
         else if (own && first != m_identifiers.constEnd())
             add(attribute.range,
-                Message::tr("another fence device, in line %2, is called “%1” too",
+                Message::tr("duplicate fence device name “%1” (also in line %2)",
                             {attribute.value, QString::number(*first)}));
         else if (own)
             m_identifiers.insert(name, m_document.span(attribute.range).line);
@@ -179,12 +179,12 @@ private:
             const VocabularyChild *known = word(index).child(there.name);
             if (known && ++counts[there.name] == 2 && !known->repeats)
                 add({there.startTag.start, there.name.size() + 1},
-                    Message::tr("“<%1>” may stand here only once", {there.name}));
+                    Message::tr("“<%1>” is allowed only once here", {there.name}));
         }
         for (const VocabularyChild &wanted : word(index).children) {
             if (wanted.required && !counts.contains(wanted.name))
                 add(element.startTag,
-                    Message::tr("“<%1>” needs “<%2>” inside", {element.name, wanted.name}));
+                    Message::tr("“<%1>” must contain “<%2>”", {element.name, wanted.name}));
         }
     }
 
@@ -209,7 +209,7 @@ private:
             } else if (text[at].isSpace() && !isFalseBlank(text[at])) {
                 ++at;
             } else {
-                return add({at, 1}, Message::tr("“<%1>” holds no text", {element.name}));
+                return add({at, 1}, Message::tr("“<%1>” cannot contain text", {element.name}));
             }
         }
     }

@@ -29,10 +29,10 @@ XmlFault ofTheEnd(const Progress &p)
 {
     const qsizetype end = p.text.size();
     if (p.open.isEmpty())
-        return {end, Message::tr("the file ends too early")};
+        return {end, Message::tr("unexpected end of file")};
     const ConfElement &open = p.elements.at(p.open.last());
     return {end,
-            Message::tr("the file ends while “<%1>” of line %2 is still open",
+            Message::tr("unexpected end of file: “<%1>” in line %2 is not closed",
                         {open.name, lineOf(p.text, open)})};
 }
 
@@ -47,17 +47,17 @@ MayComplain beforeTheFile(const Progress &p)
         return std::nullopt;
     if (!before.trimmed().isEmpty())
         return XmlFault{firstNonBlank(p.text, 0),
-                        Message::tr("this is no part of the file: it begins with “%1”", {head})};
+                        Message::tr("unexpected text: the file must begin with “%1”", {head})};
     if (!declared)
         return std::nullopt;
-    return XmlFault{0, Message::tr("nothing may stand before “<?xml”, not even an empty line")};
+    return XmlFault{0, Message::tr("nothing may precede “<?xml”, not even an empty line")};
 }
 
 Message lookAlike(QChar c)
 {
     return c.isSpace() || c.category() == QChar::Other_Format
         ? noBreakSpace()
-        : Message::tr("a curved quotation mark stands here: type a plain one");
+        : Message::tr("replace this curly quotation mark with a straight one");
 }
 
 // Browsers and chats put them in the place of blanks and quotes, and they look the same. In a value
@@ -96,7 +96,7 @@ MayComplain ofTheWidth(const Progress &p)
         return XmlFault{
             std::min(end, p.behind) - 1,
             Message::tr(
-                "this line looks cut at column %1, as happens when text is copied from a terminal",
+                "this line appears truncated at column %1, possibly from a terminal copy and paste",
                 {QString::number(width)})};
     }
     return std::nullopt;
@@ -109,7 +109,7 @@ MayComplain outsideOfTheRoot(const Progress &p)
         const qsizetype first = firstNonBlank(p.text, 0);
         if (first < p.text.size() && p.text[first] == u'<')
             return std::nullopt;
-        return XmlFault{first, Message::tr("this is no XML")};
+        return XmlFault{first, Message::tr("this is not XML")};
     }
     if (!p.open.isEmpty())
         return std::nullopt;
@@ -127,7 +127,7 @@ MayComplain closedTwice(const Progress &p, const QString &name, qsizetype start)
     if (closed == p.elements.crend())
         return std::nullopt;
     return XmlFault{start,
-                    Message::tr("“</%1>” closes nothing: the tag of line %2 already ends with “/>”",
+                    Message::tr("unexpected “</%1>”: the tag in line %2 already ends with “/>”",
                                 {name, lineOf(p.text, *closed)})};
 }
 
@@ -144,7 +144,7 @@ MayComplain ofTheEndTag(const Progress &p)
         return twice;
     const ConfElement &open = p.elements.at(p.open.last());
     return XmlFault{start,
-                    Message::tr("“</%1>” stands where “</%2>” of line %3 was expected",
+                    Message::tr("found “</%1>”, expected “</%2>” (opened in line %3)",
                                 {name, open.name, lineOf(p.text, open)})};
 }
 
@@ -186,7 +186,7 @@ MayComplain ofTheTag(const Progress &p)
         if (name.isEmpty())
             return std::nullopt;
         if (names.contains(name))
-            return XmlFault{from, Message::tr("the attribute “%1” is here already", {name})};
+            return XmlFault{from, Message::tr("duplicate attribute “%1”", {name})};
         names.insert(name);
         at = firstNonBlank(text, at);
         const bool assigned = letter(at) == u'=';
@@ -215,8 +215,7 @@ bool isFalseBlank(QChar c)
 
 Message noBreakSpace()
 {
-    return Message::tr(
-        "a no-break space stands here, which only looks like a space: type a plain one");
+    return Message::tr("this is a no-break space: replace it with a plain space");
 }
 
 XmlFault xmlFaultOf(const Progress &progress)

@@ -25,7 +25,7 @@ std::chrono::milliseconds pauseAfter(int failures)
 
 Error noAnswer()
 {
-    return {ErrorKind::Timeout, Message::tr("No answer"), {}};
+    return {ErrorKind::Timeout, Message::tr("No response"), {}};
 }
 } // namespace
 

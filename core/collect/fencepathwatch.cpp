@@ -160,7 +160,7 @@ void FencePathWatch::giveUpLate()
         if (!path->askedAt || m_clock.elapsed() - *path->askedAt < patience)
             continue;
         path->question.reset();
-        take(*path, failure(ErrorKind::Timeout, Message::tr("No answer within %1", {patience})));
+        take(*path, failure(ErrorKind::Timeout, Message::tr("No response within %1", {patience})));
     }
 }
 

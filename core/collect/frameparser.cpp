@@ -13,7 +13,7 @@ constexpr qint64 mostErrors = 4096;
 tl::unexpected<Error> garbage(const QByteArray &bytes)
 {
     return failure(ErrorKind::ParseFailed,
-                   Message::tr("The machine's answer cannot be understood; asking it anew"),
+                   Message::tr("Invalid response from the machine; retrying"),
                    QString::fromLatin1(bytes.left(120).toPercentEncoding(" =!\n")));
 }
 

@@ -46,7 +46,7 @@ QFuture<Expected<T>> NodeSideIpmi::ran(const QStringList &words, std::stop_token
         promise.start();
         promise.addResult(
             Expected<T>(failure(ErrorKind::Unreachable,
-                                Message::tr("The node that would ask the BMC is not connected"))));
+                                Message::tr("The node used to query the BMC is not connected"))));
         promise.finish();
         return promise.future();
     }

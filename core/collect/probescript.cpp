@@ -147,7 +147,8 @@ Expected<MachineFacts> parseLook(const QByteArray &output, const QByteArray &non
         complete = line == "end";
     }
     if (!complete)
-        return failure(ErrorKind::ParseFailed, Message::tr("The answer to the look-around is cut"),
+        return failure(ErrorKind::ParseFailed,
+                       Message::tr("The output of the discovery probe is truncated"),
                        QString::fromUtf8(output.right(200)));
     return facts;
 }

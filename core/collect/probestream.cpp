@@ -21,7 +21,7 @@ QList<qint64> capsOf(const QList<Probe> &probes)
 
 Error tooLate(const Probe &probe)
 {
-    return {ErrorKind::Timeout, Message::tr("No answer within %1", {probe.timeout}), {}};
+    return {ErrorKind::Timeout, Message::tr("No response within %1", {probe.timeout}), {}};
 }
 
 ProbeResult noAnswer(const NodeName &machine, const Probe &probe, const Clock &clock,
@@ -150,8 +150,8 @@ void ProbeStream::takeFrame(const Frame &frame)
             emit started();
         else
             fail({ErrorKind::CommandFailed,
-                  Message::tr("The machine has no `timeout` command, so nothing is asked that "
-                              "could not be ended"),
+                  Message::tr("Probes are disabled because the machine has no `timeout` command to "
+                              "stop them"),
                   {}});
         return;
     case FrameKind::Echo:
@@ -180,8 +180,7 @@ void ProbeStream::takeAnswer(const Frame &frame)
 {
     const bool same = frame.kind == FrameKind::Same;
     if (m_asked.value(0, -1) != frame.index || (same && !m_last.contains(frame.index))) {
-        fail({ErrorKind::ParseFailed,
-              Message::tr("The machine answered something that was not asked"),
+        fail({ErrorKind::ParseFailed, Message::tr("The machine sent an unexpected response"),
               m_setup.probes.at(frame.index).id.text()});
         return;
     }
@@ -230,7 +229,7 @@ Error ProbeStream::endedWith(int status) const
     const QString words = QString::fromUtf8(redacted(m_errorTail)).trimmed();
     if (!greeted() && status != 0)
         return {ErrorKind::CommandFailed,
-                Message::tr("The machine cannot be asked: %1", {words.section(u'\n', -1)}), words};
+                Message::tr("Cannot query the machine: %1", {words.section(u'\n', -1)}), words};
     return {ErrorKind::Unreachable, Message::tr("The channel to the machine was closed"), words};
 }
 

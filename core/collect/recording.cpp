@@ -29,7 +29,7 @@ quint32 checkOf(const QByteArray &data)
 
 Error noRecording()
 {
-    return {ErrorKind::ParseFailed, Message::tr("This is no recording"), {}};
+    return {ErrorKind::ParseFailed, Message::tr("This file is not a recording"), {}};
 }
 
 // The content of the next block; none: the blocks end here, properly when `tag` is the index's.
@@ -190,7 +190,8 @@ Expected<Recording> readRecording(QIODevice &device)
         return tl::unexpected(noRecording());
     from >> found;
     if (found != version)
-        return failure(ErrorKind::ParseFailed, Message::tr("This recording is of a newer release"));
+        return failure(ErrorKind::ParseFailed,
+                       Message::tr("This recording was made by a newer release"));
     Recording recording;
     LastResults last;
     bool understood = true;

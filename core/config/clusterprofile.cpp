@@ -85,7 +85,7 @@ void checkMachine(const ProfileMachine &machine, JsonObjectReader &reader)
         reader.fail(QStringLiteral("address"),
                     Message::tr("“%1” is not an address or a host name."));
     if (!isLogin(machine.user))
-        reader.fail(QStringLiteral("user"), Message::tr("“%1” is not a login."));
+        reader.fail(QStringLiteral("user"), Message::tr("“%1” is not a valid login."));
     if (!machine.rootPrefix.isEmpty() && !machine.rootPrefix.startsWith(u'/'))
         reader.fail(QStringLiteral("rootPrefix"),
                     Message::tr("“%1” must be empty or an absolute path."));
@@ -147,11 +147,11 @@ void checkTogether(const QList<ProfileMachine> &machines, JsonObjectReader &read
     for (qsizetype i = 0; i < machines.size(); ++i) {
         if (names.contains(machines.at(i).name))
             reader.fail(place(i) + QStringLiteral("name"),
-                        Message::tr("“%1” is the name of another machine too."));
+                        Message::tr("“%1” duplicates the name of another machine."));
         names.insert(machines.at(i).name);
         if (jumpsInACircle(machines, machines.at(i)))
             reader.fail(place(i) + QStringLiteral("jumpHost"),
-                        Message::tr("“%1” leads back to the same machine."));
+                        Message::tr("“%1” creates a loop of jump hosts."));
     }
 }
 
@@ -255,8 +255,9 @@ Expected<ClusterProfile> profileFromJson(const QByteArray &json)
     ClusterProfile profile;
     profile.name = reader.requiredText(QStringLiteral("name"));
     if (profile.name.size() > 64 || profile.name != profile.name.trimmed())
-        reader.fail(QStringLiteral("name"),
-                    Message::tr("“%1” is longer than 64 characters or has a blank at an end."));
+        reader.fail(
+            QStringLiteral("name"),
+            Message::tr("“%1” is longer than 64 characters, or starts or ends with a space."));
     profile.ipmiFromWorkstation = reader.flag(QStringLiteral("ipmiFromWorkstation"), true);
     profile.role = UserRole(reader.word(QStringLiteral("role"), roles, 0));
     profile.acceptedRisks = reader.texts(QStringLiteral("acceptedRisks"));
@@ -320,8 +321,8 @@ Expected<LoadedProfile> loadProfile(const QString &path)
     const Expected<ClusterProfile> before = readSmallFile(backupOf(path)).and_then(profileFromJson);
     if (!before)
         return tl::unexpected(profile.error()); // what is wrong with the file itself
-    const Message what = Message::tr("The cluster profile %1 is damaged: the one before its last "
-                                     "change is used. The damaged file will be kept as %2.",
+    const Message what = Message::tr("The cluster profile %1 is damaged, so its previous version "
+                                     "is used. The damaged file will be kept as %2.",
                                      {path, damagedOf(path)});
     return LoadedProfile{*before, path, Error{ErrorKind::ParseFailed, what, {}}};
 }

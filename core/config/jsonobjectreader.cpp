@@ -40,7 +40,7 @@ QString JsonObjectReader::text(const QString &key, const QString &absent)
     if (value.isUndefined())
         return absent;
     if (!value.isString() || hasControlCharacter(value.toString())) {
-        fail(key, Message::tr("“%1” must be a text on one line."));
+        fail(key, Message::tr("“%1” must be a single-line string."));
         return absent;
     }
     return value.toString();
@@ -63,7 +63,7 @@ int JsonObjectReader::integer(const QString &key, int absent, int smallest, int 
     const bool whole = value.isDouble() && number >= smallest && number <= largest
         && double(int(number)) == number;
     if (!whole) {
-        fail(key, Message::tr("“%1” is not a number it can be."));
+        fail(key, Message::tr("“%1” must be an integer in the allowed range."));
         return absent;
     }
     return int(number);
@@ -84,7 +84,7 @@ int JsonObjectReader::word(const QString &key, const QStringList &words, int abs
         return absent;
     const qsizetype found = value.isString() ? words.indexOf(value.toString()) : -1;
     if (found < 0)
-        fail(key, Message::tr("“%1” has a value that this release does not know."));
+        fail(key, Message::tr("“%1” has a value that this release does not support."));
     return found < 0 ? absent : int(found);
 }
 

@@ -38,20 +38,20 @@ Expected<ReleaseNotice> readReleaseNotice(const QByteArray &document)
 {
     if (document.size() > largestReleaseNotice.value)
         return failure(ErrorKind::ParseFailed,
-                       Message::tr("The answer is larger than %1.", {largestReleaseNotice}));
+                       Message::tr("The response is larger than %1.", {largestReleaseNotice}));
     QJsonParseError error;
     const QJsonDocument json = QJsonDocument::fromJson(document, &error);
     if (!json.isObject())
         return failure(
             ErrorKind::ParseFailed,
-            Message::tr("The answer does not tell a version: it is not the JSON that is expected."),
+            Message::tr("The response is not the expected JSON and contains no version."),
             error.errorString());
     JsonObjectReader reader(json.object(), {});
     ReleaseNotice notice{versionOf(reader.requiredText(QStringLiteral("version"))),
                          QUrl(reader.requiredText(QStringLiteral("page")), QUrl::StrictMode)};
     if (notice.version.isNull())
         reader.fail(QStringLiteral("version"),
-                    Message::tr("“%1” is not a version that this release understands."));
+                    Message::tr("“%1” is not a recognized version number."));
     if (!isHttps(notice.page))
         reader.fail(QStringLiteral("page"), Message::tr("“%1” is not an https address."));
     if (reader.failed())
@@ -68,13 +68,13 @@ Expected<QUrl> updateAddress(const QString &text)
 {
     const QUrl url(text.trimmed(), QUrl::StrictMode);
     if (text.trimmed().isEmpty())
-        return failure(ErrorKind::Refused, Message::tr("No address to ask is set."));
+        return failure(ErrorKind::Refused, Message::tr("No update address is configured."));
     if (!url.userInfo().isEmpty())
-        return failure(ErrorKind::Refused, Message::tr("The address may not carry a login."));
+        return failure(ErrorKind::Refused, Message::tr("The address must not contain a login."));
     if (isHttps(url) || (isPlain(url) && isOwnComputer(url)))
         return url;
     return failure(ErrorKind::Refused,
-                   Message::tr("Only a whole address that begins with https:// is asked."));
+                   Message::tr("The address must be a full URL starting with https://."));
 }
 
 bool isOwnComputer(const QUrl &address)

@@ -19,20 +19,21 @@ const QString service = QStringLiteral("binome");
 
 Error noKeychain(const QString &detail)
 {
-    return {ErrorKind::Storage,
-            Message::tr(
-                "This system has no keychain that can be used; passwords are asked for each time."),
-            detail};
+    return {
+        ErrorKind::Storage,
+        Message::tr("No keychain is available on this system. Passwords are requested each time."),
+        detail};
 }
 
 Error errorOf(const QKeychain::Job &job)
 {
     const QKeychain::Error error = job.error();
     if (error == QKeychain::AccessDeniedByUser || error == QKeychain::AccessDenied)
-        return {ErrorKind::Refused, Message::tr("The keychain was not opened."), job.errorString()};
+        return {ErrorKind::Refused, Message::tr("Access to the keychain was denied."),
+                job.errorString()};
     if (error == QKeychain::NoBackendAvailable || error == QKeychain::NotImplemented)
         return noKeychain(job.errorString());
-    return {ErrorKind::Storage, Message::tr("The keychain failed."), job.errorString()};
+    return {ErrorKind::Storage, Message::tr("The keychain returned an error."), job.errorString()};
 }
 
 // The keychains of Linux desktops live on the session bus. Without one, the library would start one
@@ -77,7 +78,7 @@ QFuture<Expected<T>> KeychainStore::run(const SecretKey &key, std::function<void
         return future;
     }
     QTimer::singleShot(m_patience, QCoreApplication::instance(), [once] {
-        once->give(failure(ErrorKind::Timeout, Message::tr("The keychain does not answer.")));
+        once->give(failure(ErrorKind::Timeout, Message::tr("The keychain is not responding.")));
     });
     postToKeychain([once, name = key.text(), prepare, result] {
         auto *job = new Job(service); // deletes itself when it ends, however late

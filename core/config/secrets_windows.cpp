@@ -34,9 +34,9 @@ tl::unexpected<Error> failed(DWORD code)
         return failure(
             ErrorKind::Storage,
             Message::tr(
-                "This system has no keychain that can be used; passwords are asked for each time."),
+                "No keychain is available on this system. Passwords are requested each time."),
             detail);
-    return failure(ErrorKind::Storage, Message::tr("The keychain failed."), detail);
+    return failure(ErrorKind::Storage, Message::tr("The keychain returned an error."), detail);
 }
 
 Expected<Secret> readCredential(const std::wstring &name)

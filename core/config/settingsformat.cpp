@@ -31,8 +31,8 @@ void take(SettingsContent &content, const QJsonObject &values, const QString &pa
     content.trouble = Error{
         ErrorKind::Refused,
         Message::tr(
-            "The settings in %1 are of a newer release of Binôme: they are read as far as they are "
-            "understood, and left as they are. What is changed here lasts until the program ends.",
+            "The settings in %1 were written by a newer release of Binôme. Supported settings are "
+            "loaded and the file is left unchanged. Changes made here are lost on exit.",
             {path}),
         QStringLiteral("formatVersion %1").arg(version)};
 }
@@ -52,11 +52,11 @@ SettingsContent readDamaged(const QByteArray &json, const QString &path)
         return content;
     const char *const what = values
         ? QT_TRANSLATE_NOOP("Core",
-                            "The settings in %1 are damaged: those before the last change are "
-                            "used. The damaged file is kept as %2.")
+                            "The settings in %1 are damaged, so the previous settings are used. "
+                            "The damaged file is kept as %2.")
         : QT_TRANSLATE_NOOP("Core",
-                            "The settings in %1 are damaged: the program starts without them. The "
-                            "damaged file is kept as %2.");
+                            "The settings in %1 are damaged, so the defaults are used. The damaged "
+                            "file is kept as %2.");
     content.trouble = Error{ErrorKind::ParseFailed, message(what, {path, content.keptAs}), {}};
     return content;
 }

@@ -109,7 +109,8 @@ private:
             return NotAllowed;
         }
         if (m_options.yes && m_plan.confirmation.reason && m_options.reason.isEmpty())
-            return wrongUsage(Message::tr("this needs --reason TEXT, for the journal"), m_command);
+            return wrongUsage(Message::tr("--reason TEXT is required for the audit log"),
+                              m_command);
         const Expected<Approval> approval = approvalOf(m_plan, m_options);
         if (approval) {
             follow(actions().run(planner, m_plan, *approval));
@@ -156,8 +157,8 @@ private:
     void interrupt()
     {
         m_interrupted = true;
-        complain(Message::tr("Interrupted: it ends as soon as it can, and says how. Once more ends "
-                             "this program at once"));
+        complain(Message::tr("Interrupted. The action will stop as soon as possible and report its "
+                             "result. Interrupt again to exit immediately"));
         stop();
     }
 
@@ -232,11 +233,13 @@ QString outcomeText(const Outcome &outcome)
 {
     static constexpr std::array sentences{
         QT_TRANSLATE_NOOP("Core", "Done and verified."),
-        QT_TRANSLATE_NOOP("Core", "Not confirmed: it was sent, and what it should do is not seen."),
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Not confirmed: the command was sent, but the expected result was not observed."),
         QT_TRANSLATE_NOOP("Core", "Failed."),
         QT_TRANSLATE_NOOP("Core", "Cancelled before the point of no return."),
         QT_TRANSLATE_NOOP("Core", "Refused: nothing was sent."),
-        QT_TRANSLATE_NOOP("Core", "Not known how it ended.")};
+        QT_TRANSLATE_NOOP("Core", "Result unknown.")};
     static_assert(sentences.size() == size_t(OutcomeKind::Unknown) + 1);
     return rendered(message(sentences[size_t(outcome.kind)]));
 }
@@ -250,7 +253,7 @@ QString planText(const ActionPlan &plan, const EndState &end)
     for (const NodeName &node : plan.touches)
         touched << node.text();
     if (!touched.isEmpty())
-        text += rendered(Message::tr("touches: %1", {touched.join(QStringLiteral(", "))})) + u'\n';
+        text += rendered(Message::tr("affects: %1", {touched.join(QStringLiteral(", "))})) + u'\n';
     for (const Finding &finding : plan.findings)
         text += QStringLiteral("  %1  %2  (%3)\n")
                     .arg(rendered(message(word(finding.severity))), rendered(finding.text),
@@ -258,8 +261,7 @@ QString planText(const ActionPlan &plan, const EndState &end)
     for (int i = 0; i < int(plan.steps.size()); ++i) {
         const StepInfo &info = plan.steps[size_t(i)].info;
         if (i == plan.noReturn())
-            text
-                += QStringLiteral("  -- ") + rendered(Message::tr("no way back from here")) + u'\n';
+            text += QStringLiteral("  -- ") + rendered(Message::tr("point of no return")) + u'\n';
         text += QStringLiteral("  %1. %2\n       %3\n")
                     .arg(i + 1)
                     .arg(rendered(info.title),

@@ -29,11 +29,11 @@ std::optional<QString> typedByYes(const ActionPlan &plan)
 std::optional<QString> typedByPerson(const ActionPlan &plan)
 {
     if (plan.confirmation.kind == ConfirmationKind::TypeName)
-        return answerTo(Message::tr("Type %1 to do it:", {plan.confirmation.expected}));
+        return answerTo(Message::tr("Type %1 to confirm:", {plan.confirmation.expected}));
     const bool asks = std::any_of(plan.steps.cbegin(), plan.steps.cend(),
                                   [](const Step &step) { return step.info.pointOfNoReturn; });
     const QString yes = rendered(Message::tr("yes"));
-    if (asks && answerTo(Message::tr("Type “%1” to do it:", {yes})) != yes)
+    if (asks && answerTo(Message::tr("Type “%1” to confirm:", {yes})) != yes)
         return std::nullopt;
     return QString();
 }
@@ -58,7 +58,7 @@ std::optional<int> takeActionOptions(QStringList &arguments, ActionOptions &opti
     for (const auto &[option, text] : {std::pair(QStringLiteral("--reason"), &reason),
                                        std::pair(QStringLiteral("--confirm"), &options.confirm)}) {
         if (!takeText(arguments, option, *text))
-            return wrongUsage(Message::tr("%1 needs a text", {option}), commandName);
+            return wrongUsage(Message::tr("%1 requires a value", {option}), commandName);
     }
     options.reason = reason.value_or(QString());
     options.plan = arguments.removeAll(QStringLiteral("--plan")) > 0;
@@ -71,7 +71,7 @@ Expected<Approval> approvalOf(const ActionPlan &plan, const ActionOptions &optio
 {
     Approval approval{{}, options.reason};
     if (!options.yes && plan.confirmation.reason && approval.reason.isEmpty())
-        approval.reason = answerTo(Message::tr("Why?"));
+        approval.reason = answerTo(Message::tr("Reason for this action:"));
     std::optional<QString> typed;
     if (plan.confirmation.kind == ConfirmationKind::TypeName)
         typed = options.confirm;
@@ -84,8 +84,8 @@ Expected<Approval> approvalOf(const ActionPlan &plan, const ActionOptions &optio
     if (!options.yes)
         return failure(ErrorKind::Cancelled, Message::tr("Cancelled"));
     return failure(ErrorKind::Refused,
-                   Message::tr("This overrides what protects the cluster, and --yes alone does not "
-                               "confirm that: add --confirm \"%1\"",
+                   Message::tr("This action overrides a cluster safeguard, so --yes is not enough. "
+                               "Add --confirm \"%1\"",
                                {plan.confirmation.expected}));
 }
 } // namespace Ctl

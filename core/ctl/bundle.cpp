@@ -18,7 +18,7 @@ namespace
 int saved(const Expected<void> &result, const QString &file)
 {
     if (result) {
-        sayLine(Message::tr("Saved in %1; passwords were taken out.", {file}));
+        sayLine(Message::tr("Saved to %1. Passwords were removed.", {file}));
         return Done;
     }
     complain(rendered(result.error().what) + QStringLiteral(": ") + result.error().detail);
@@ -32,7 +32,7 @@ int runBundle(const QStringList &arguments)
     if (const std::optional<int> wrong = unknownOption(arguments, "bundle"))
         return *wrong;
     if (arguments.size() != 2)
-        return wrongUsage(Message::tr("one CLUSTER and one FILE are needed"), "bundle");
+        return wrongUsage(Message::tr("expected CLUSTER and FILE"), "bundle");
     const std::variant<ClusterProfile, int> profile = profileOf(arguments.at(0), "bundle");
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;

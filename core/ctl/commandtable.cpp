@@ -27,12 +27,12 @@ constexpr std::array commands{
                                  "Reads FILE, or standard input when FILE is missing or -, and "
                                  "prints it as one JSON document.")},
     Subcommand{"status", runStatus,
-               QT_TRANSLATE_NOOP("Core", "observe a cluster once and say how it is"),
+               QT_TRANSLATE_NOOP("Core", "poll a cluster once and show its status"),
                "status CLUSTER [--json] [--watch]",
-               QT_TRANSLATE_NOOP(
-                   "Core",
-                   "CLUSTER is the name of a saved cluster or the file of its profile. --watch "
-                   "goes on and prints one JSON line a change. Exit status 0: healthy, 1: not.")},
+               QT_TRANSLATE_NOOP("Core",
+                                 "CLUSTER is the name of a saved cluster or the path of its "
+                                 "profile. --watch keeps running and prints one JSON line per "
+                                 "change. Exit status: 0 if healthy, 1 otherwise.")},
     Subcommand{"risk", runRisk, QT_TRANSLATE_NOOP("Core", "accept or reopen a design risk"),
                "risk CLUSTER accept|reopen ID",
                QT_TRANSLATE_NOOP(
@@ -40,85 +40,87 @@ constexpr std::array commands{
                    "An accepted risk stays listed, but the Failover verdict no longer counts it. "
                    "The status command shows the ID of each risk. Only the profile is changed.")},
     Subcommand{
-        "lint", runLint,
-        QT_TRANSLATE_NOOP("Core", "check a cluster.conf or corosync.conf off line"),
+        "lint", runLint, QT_TRANSLATE_NOOP("Core", "check a cluster.conf or corosync.conf offline"),
         "lint FILE [--against RUNNING] [--corosync VERSION] [--stack pacemaker|pve] [--json]",
-        QT_TRANSLATE_NOOP("Core",
-                          "Says what is wrong in a cluster.conf, where and why. RUNNING is the "
-                          "file that runs now: the version must be above its own, and each change "
-                          "is said with when it takes effect. Exit status 1: there is an error.")},
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Reports each problem in a cluster.conf with its location and cause. RUNNING is the "
+            "active file: the new version number must be higher, and each change is listed with "
+            "when it takes effect. Exit status 1 means that an error was found.")},
     Subcommand{
         "conf", runConf,
-        QT_TRANSLATE_NOOP("Core", "compare, activate and look back at versions of cluster.conf"),
+        QT_TRANSLATE_NOOP("Core", "compare, activate and list versions of cluster.conf"),
         "conf diff A B [--json] | diff CLUSTER FROM TO [--json] | history CLUSTER [--offline] "
         "[--json] | activate|rescue CLUSTER FILE | rollback CLUSTER VERSION [--plan] [--yes] "
         "[--confirm TEXT] [--reason TEXT] [--json]",
         QT_TRANSLATE_NOOP(
             "Core",
-            "diff compares two files, or two versions of a cluster's, by line and by what they "
-            "say; passwords are masked. FROM and TO are a version (12, or @5 by its number in the "
-            "history), committed, local, pending, one of these on one node (node2:local), or a "
-            "file. history lists every version that was ever seen; --offline does not ask the "
-            "cluster first. activate writes FILE beside cluster.conf, lets the node validate it, "
-            "activates it and looks for it on every member; rollback does so with an earlier "
-            "version, under the next number and with the passwords that the nodes have now; rescue "
-            "restores FILE where no node has quorum.")},
-    Subcommand{
-        "fence", runFence, QT_TRANSLATE_NOOP("Core", "let the cluster fence a node"),
-        "fence CLUSTER NODE [--acknowledge] [--plan] [--yes] [--confirm TEXT] [--reason "
-        "TEXT] [--json]",
-        QT_TRANSLATE_NOOP(
-            "Core",
-            "The node that stays fences NODE; it is then seen to leave, and to come back or to "
-            "stay off. --acknowledge tells the cluster that NODE is dead (fence_ack_manual), while "
-            "fencing it fails and after its power was seen to be off.")},
-    Subcommand{"power", runPower, QT_TRANSLATE_NOOP("Core", "switch a machine by its BMC"),
+            "diff compares two files, or two configuration versions of a cluster, by line and by "
+            "meaning; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in "
+            "the history), committed, local, pending, one of these on a given node (node2:local), "
+            "or a file. history lists all recorded versions; --offline skips polling the cluster. "
+            "activate writes FILE next to cluster.conf, validates it on the node, activates it and "
+            "verifies it on every member. rollback does the same with an earlier version, using "
+            "the next version number and the nodes' current passwords. rescue restores FILE when "
+            "no node has quorum.")},
+    Subcommand{"fence", runFence, QT_TRANSLATE_NOOP("Core", "fence a node through the cluster"),
+               "fence CLUSTER NODE [--acknowledge] [--plan] [--yes] [--confirm TEXT] [--reason "
+               "TEXT] [--json]",
+               QT_TRANSLATE_NOOP(
+                   "Core",
+                   "The remaining node fences NODE. The command then checks that NODE leaves the "
+                   "cluster and either rejoins or stays off. --acknowledge confirms to the cluster "
+                   "that NODE is down (fence_ack_manual). Use it only when fencing is failing and "
+                   "you have verified that NODE is powered off.")},
+    Subcommand{"power", runPower,
+               QT_TRANSLATE_NOOP("Core", "control a machine's power through its BMC"),
                "power CLUSTER NODE status [--json] | on|off|cycle|reset|soft|identify [--plan] "
                "[--yes] [--confirm TEXT] [--reason TEXT] [--json]",
                QT_TRANSLATE_NOOP(
                    "Core",
-                   "status asks the BMC by this computer's own session and by ipmitool on every "
-                   "other node, and says what each was told. Orders go by this computer's own "
-                   "session, or by ipmitool on the other node where that fails; the state is read "
-                   "twice. A member of the cluster is never switched off; reset is for one that "
-                   "hangs, soft presses the power button, identify lights the lamp.")},
+                   "status queries the BMC directly from this computer and with ipmitool from "
+                   "every other node, and shows each result. Commands are sent from this computer, "
+                   "or with ipmitool from the other node if that fails; the power state is read "
+                   "twice. A cluster member is never powered off. reset is for a hung node, soft "
+                   "presses the power button, and identify turns on the identification LED.")},
     Subcommand{
         "node", runNode,
-        QT_TRANSLATE_NOOP("Core", "take a node out of the cluster and back, or down"),
+        QT_TRANSLATE_NOOP("Core", "manage node maintenance, membership and shutdown"),
         "node CLUSTER ACTION NODE [--plan] [--yes] [--confirm TEXT] [--reason TEXT] [--json]",
         QT_TRANSLATE_NOOP(
             "Core",
-            "ACTION is maintenance (emptied, then out of the cluster), end-maintenance, leave, "
-            "join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE goes down "
-            "first), cold-start (NODE, which went down last, is switched on first), quorum-alone "
-            "(pvecm expected 1 on NODE, the others off), test-power-loss (the power of NODE is cut "
-            "to see the failover, and comes back), test-network-loss (its network is, likewise), "
-            "or on today's clusters disarm-ha and arm-ha, for the whole of it.")},
-    Subcommand{"migrate", runMigrate,
-               QT_TRANSLATE_NOOP("Core", "move running guests to the other node"),
-               "migrate CLUSTER VMID [NODE] | CLUSTER --empty NODE [--plan] [--yes] [--json]",
-               QT_TRANSLATE_NOOP("Core",
-                                 "Without stopping them: by rgmanager where it runs the guest, "
-                                 "else by qm. --empty moves every guest that runs on NODE.")},
+            "ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, "
+            "leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops "
+            "first), cold-start (NODE, which stopped last, is powered on first), quorum-alone "
+            "(pvecm expected 1 on NODE, with the other nodes off), test-power-loss (power NODE off "
+            "to test failover, then on again) or test-network-loss (the same with its network). On "
+            "Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster.")},
+    Subcommand{
+        "migrate", runMigrate, QT_TRANSLATE_NOOP("Core", "move running guests to the other node"),
+        "migrate CLUSTER VMID [NODE] | CLUSTER --empty NODE [--plan] [--yes] [--json]",
+        QT_TRANSLATE_NOOP("Core",
+                          "Migrates guests live, with rgmanager if it manages the guest and with "
+                          "qm otherwise. --empty migrates all guests running on NODE.")},
     Subcommand{
         "ha", runHa, QT_TRANSLATE_NOOP("Core", "start and stop guests and their HA services"),
         "ha CLUSTER ACTION VMID [NODE] [--plan] [--yes] [--confirm TEXT] [--reason TEXT] [--json]",
         QT_TRANSLATE_NOOP(
             "Core",
-            "ACTION of the HA service: enable, disable, relocate, restart, freeze, thaw, or "
-            "recover, out of failed. ACTION of a guest that is not under HA: start, shutdown, "
-            "stop, reset. On Proxmox VE 4 to 9 add puts a guest under HA, and remove takes it out; "
-            "under Pacemaker clear takes away what bans it from a node.")},
+            "For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or "
+            "recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, "
+            "stop or reset. On Proxmox VE 4 to 9, add puts a guest under HA and remove takes it "
+            "out. On Pacemaker, clear removes the constraints that ban it from a node.")},
     Subcommand{
-        "drbd", runDrbd, QT_TRANSLATE_NOOP("Core", "act on one side of a DRBD resource"),
+        "drbd", runDrbd, QT_TRANSLATE_NOOP("Core", "manage a DRBD resource on one node"),
         "drbd CLUSTER ACTION RESOURCE NODE [KIB] [--plan] [--yes] [--confirm TEXT] [--reason TEXT] "
         "[--json]",
         QT_TRANSLATE_NOOP(
             "Core",
             "ACTION is connect, disconnect, pause-sync, resume-sync, verify, repair (after a "
-            "verify: the blocks that differ are copied to NODE), invalidate (the copy of NODE is "
-            "thrown away and made again), primary, secondary, attach, detach, adjust, or rate: of "
-            "the resync, KIB a second until the next adjust, or without KIB the configured one.")},
+            "verify, copy the out-of-sync blocks to NODE), invalidate (discard the copy on NODE "
+            "and resync it in full), primary, secondary, attach, detach, adjust or rate. rate sets "
+            "the resync rate to KIB per second until the next adjust; without KIB, it restores the "
+            "configured rate.")},
     Subcommand{
         "split-brain", runSplitBrain,
         QT_TRANSLATE_NOOP("Core", "show and repair a split brain, and restore saved copies"),
@@ -139,21 +141,21 @@ constexpr std::array commands{
             "repair. "
             "--acknowledge clears the warning about writes that DRBD discarded. --leave-copies is "
             "the default.")},
-    Subcommand{
-        "journal", runJournal,
-        QT_TRANSLATE_NOOP("Core", "list what was done to a cluster from this computer"),
-        "journal CLUSTER [--json]",
-        QT_TRANSLATE_NOOP("Core",
-                          "The newest first, with who, why and how it ended. Every line of the "
-                          "journal is checked. Exit status 1: one was changed or is missing.")},
+    Subcommand{"journal", runJournal,
+               QT_TRANSLATE_NOOP("Core", "show this computer's audit log for a cluster"),
+               "journal CLUSTER [--json]",
+               QT_TRANSLATE_NOOP("Core",
+                                 "Lists actions, newest first, with user, reason and result. The "
+                                 "integrity of every audit log line is verified. Exit status 1 "
+                                 "means that a line was modified or is missing.")},
     Subcommand{"bundle", runBundle,
-               QT_TRANSLATE_NOOP("Core", "save a diagnostic bundle for somebody who helps"),
+               QT_TRANSLATE_NOOP("Core", "save a diagnostic bundle for support"),
                "bundle CLUSTER FILE",
                QT_TRANSLATE_NOOP(
                    "Core",
-                   "Observes the cluster once and writes FILE, a ZIP archive: the snapshot, the "
-                   "last output of every question, cluster.conf, the timeline, the journal, "
-                   "versions. Passwords are taken out; names and addresses are in it.")},
+                   "Polls the cluster once and writes FILE, a ZIP archive with the snapshot, the "
+                   "last output of every probe, cluster.conf, the timeline, the audit log and "
+                   "versions. Passwords are removed; names and addresses are included.")},
 };
 
 QString translated(const char *text)
@@ -174,9 +176,9 @@ QString helpText(const Subcommand &command)
     if (QByteArrayView(command.usage).contains("--plan"))
         text += translated(QT_TRANSLATE_NOOP(
                     "Core",
-                    "--plan prints the plan and does nothing; --yes asks nothing. --confirm gives "
-                    "what has to be typed: where a plan overrides what protects the cluster, --yes "
-                    "alone is not enough. --json prints one document."))
+                    "--plan prints the plan without running it. --yes skips the prompts. --confirm "
+                    "supplies the confirmation text, which is required in addition to --yes when a "
+                    "plan overrides a cluster safeguard. --json prints one JSON document."))
             + u'\n';
     if (command.run == runParse) {
         QStringList names;

@@ -67,8 +67,8 @@ std::variant<QByteArray, int> restored(Session &session, const QString &name)
         return ended(rollback.error().kind == ErrorKind::ParseFailed ? BadInput : NotWell,
                      rollback.error().what);
     for (const SecretPlace &place : rollback->missing)
-        complain(Message::tr("%1 is not in any file on the nodes, and passwords are not kept: roll "
-                             "back in the window, which asks for it",
+        complain(Message::tr("%1 is not in any file on the nodes, and passwords are not stored. "
+                             "Roll back in the graphical interface, which prompts for it",
                              {MessageList{placeText(place)}}));
     return rollback->missing.isEmpty() ? std::variant<QByteArray, int>(rollback->text)
                                        : std::variant<QByteArray, int>(int(NotAllowed));
@@ -106,8 +106,9 @@ MakePlanner rescue(const ConfCall &call)
         const std::optional<Planner> planner = rescueOf(
             {.text = call.text, .rootPrefixes = wishFor(call.profile).rootPrefixes}, now);
         if (!planner)
-            return ended(NotAllowed,
-                         Message::tr("nothing to rescue: a node has quorum, or none answers"));
+            return ended(
+                NotAllowed,
+                Message::tr("rescue does not apply: a node has quorum, or no node is reachable"));
         return *planner;
     };
 }
@@ -131,8 +132,8 @@ int act(QStringList arguments, bool byFile, MakePlanner (*make)(const ConfCall &
     if (const std::optional<int> wrong = takeActionOptions(arguments, options, "conf"))
         return *wrong;
     if (arguments.size() != 2)
-        return wrongUsage(byFile ? Message::tr("one CLUSTER and one FILE are needed")
-                                 : Message::tr("one CLUSTER and one VERSION are needed"),
+        return wrongUsage(byFile ? Message::tr("expected CLUSTER and FILE")
+                                 : Message::tr("expected CLUSTER and VERSION"),
                           "conf");
     const std::variant<ClusterProfile, int> profile = profileOf(arguments.at(0), "conf");
     if (const int *wrong = std::get_if<int>(&profile))
@@ -163,6 +164,6 @@ int runConf(const QStringList &arguments)
         return diffConf(rest);
     if (arguments.value(0) == QStringLiteral("history"))
         return historyOfConf(rest);
-    return wrongUsage(Message::tr("conf does what?"), "conf");
+    return wrongUsage(Message::tr("missing or unknown conf subcommand"), "conf");
 }
 } // namespace Ctl

@@ -87,7 +87,7 @@ void sayLines(const Comparison &diff, const ConfSide &before, const ConfSide &af
 void sayMeaning(const QList<ConfChange> &changes)
 {
     if (changes.isEmpty())
-        sayLine(Message::tr("Both say the same."));
+        sayLine(Message::tr("The configurations are equivalent."));
     for (const ConfChange &change : changes)
         sayLine(Message::tr("* %1 (%2)",
                             {MessageList{change.text}, MessageList{effectText(change.effect)}}));

@@ -121,7 +121,7 @@ void sayVersion(const ConfVersion &version)
 void sayText(const ConfVersions &versions)
 {
     if (versions.isEmpty())
-        sayLine(Message::tr("No version was seen yet."));
+        sayLine(Message::tr("No version has been recorded yet."));
     for (const ConfVersion &version : versions)
         sayVersion(version);
 }
@@ -145,7 +145,7 @@ int historyOfConf(const QStringList &arguments)
     if (const std::optional<int> wrong = unknownOption(names, "conf"))
         return *wrong;
     if (names.size() != 1)
-        return wrongUsage(Message::tr("one CLUSTER is needed"), "conf");
+        return wrongUsage(Message::tr("expected one CLUSTER"), "conf");
     const std::variant<ClusterProfile, int> profile = profileOf(names.constFirst(), "conf");
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
@@ -158,7 +158,8 @@ int historyOfConf(const QStringList &arguments)
         // Behind everything that was seen: the calls are answered in their order.
         int code = tell(known.name, json, cluster.session().confHistory().versions().result());
         if (code == Done && cluster.session().conf().texts().isEmpty()) {
-            complain(Message::tr("no node tells its configuration: this is what was seen before"));
+            complain(Message::tr(
+                "no node returned its configuration; showing previously recorded versions"));
             code = CannotReach;
         }
         QCoreApplication::exit(code);

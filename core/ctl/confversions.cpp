@@ -62,7 +62,7 @@ std::variant<QByteArray, int> bytesOf(const Name &name, const ConfVersions &vers
         if (const auto bytes = session->conf().text(machine.name, *name.place))
             return *bytes;
     }
-    complain(Message::tr("no node shows such a file: %1", {name.text}));
+    complain(Message::tr("file not found on any node: %1", {name.text}));
     return int(CannotReach);
 }
 

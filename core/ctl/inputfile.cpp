@@ -61,7 +61,7 @@ int complainAbout(const QString &name, const Core::Error &error, const char *com
         return wrongUsage(sentence, commandName);
     complain(sentence);
     if (!error.detail.isEmpty())
-        complain(Core::Message::tr("there stands: %1", {error.detail}));
+        complain(Core::Message::tr("found: %1", {error.detail}));
     return BadInput;
 }
 

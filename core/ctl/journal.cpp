@@ -90,7 +90,8 @@ void sayJson(const QString &cluster, const Found &found)
 QString endOf(const JournalEntry &entry)
 {
     if (!entry.outcome)
-        return rendered(Message::tr("Not concluded: it runs, or the program that did it ended."));
+        return rendered(
+            Message::tr("Not finished: the action is still running, or its program has exited."));
     const std::optional<Error> &error = entry.outcome->error;
     return outcomeText(*entry.outcome) + (error ? u' ' + rendered(error->what) : QString());
 }
@@ -105,7 +106,7 @@ void sayText(const Found &found)
                      entry.user, entry.host, rendered(entry.title) + reason, endOf(entry)));
     }
     if (found.entries.isEmpty())
-        sayLine(Message::tr("Nothing was done to this cluster from this computer."));
+        sayLine(Message::tr("No actions have been run on this cluster from this computer."));
 }
 } // namespace
 
@@ -116,7 +117,7 @@ int runJournal(const QStringList &arguments)
     if (const std::optional<int> wrong = unknownOption(names, "journal"))
         return *wrong;
     if (names.size() != 1)
-        return wrongUsage(Message::tr("one CLUSTER is needed"), "journal");
+        return wrongUsage(Message::tr("expected one CLUSTER"), "journal");
     const std::variant<ClusterProfile, int> profile = profileOf(names.constFirst(), "journal");
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;

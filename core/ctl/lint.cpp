@@ -57,12 +57,12 @@ std::optional<int> understand(const QStringList &arguments, LintRequest &wish)
         else if (argument.startsWith(u'-') && argument != QStringLiteral("-"))
             return wrongUsage(Message::tr("unknown option %1", {argument}), "lint");
         else if (!wish.file.isEmpty())
-            return wrongUsage(Message::tr("one FILE at a time, not %1", {argument}), "lint");
+            return wrongUsage(Message::tr("expected one FILE, got %1", {argument}), "lint");
         else
             wish.file = argument;
     }
     if (wish.file.isEmpty())
-        return wrongUsage(Message::tr("which FILE?"), "lint");
+        return wrongUsage(Message::tr("missing FILE"), "lint");
     return std::nullopt;
 }
 

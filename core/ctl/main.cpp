@@ -48,20 +48,21 @@ QString programHelp()
 {
     QString text = rendered(Core::Message::tr("Usage:"))
         + QStringLiteral(" binomectl [--lang fr|en] COMMAND ...\n")
-        + rendered(Core::Message::tr("The console for two-node clusters, without its window."))
+        + rendered(Core::Message::tr(
+            "Command-line interface of the console for two-node clusters."))
         + QStringLiteral("\n\n");
     for (const Subcommand &command : subcommands())
         text += QStringLiteral("  %1  %2\n")
                     .arg(QString::fromLatin1(command.name), -11)
                     .arg(rendered(message(command.summary)));
-    return text + u'\n' + rendered(Core::Message::tr("binomectl COMMAND --help says more."))
+    return text + u'\n' + rendered(Core::Message::tr("Run binomectl COMMAND --help for details."))
         + u'\n';
 }
 
 int dispatch(QStringList arguments)
 {
     if (arguments.isEmpty())
-        return wrongUsage(Core::Message::tr("which COMMAND?"));
+        return wrongUsage(Core::Message::tr("missing COMMAND"));
     const QString name = arguments.takeFirst();
     const auto asksForHelp = [](const QString &word) {
         return word == QStringLiteral("--help") || word == QStringLiteral("-h");

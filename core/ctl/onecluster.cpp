@@ -21,19 +21,19 @@ void declineQuestions(Session &session)
     QObject::connect(
         &session, &Session::hostKeyAsked, &session, [&session](const HostKeyQuestion &asked) {
             complain(Message::tr(
-                "%1: the host key %2 is not known yet; connect once with the window to compare it",
+                "%1: unknown host key %2; connect once in the graphical interface to verify it",
                 {asked.machine.text(), asked.sha256}));
             session.answerHostKey(asked.id, false);
         });
     QObject::connect(
         &session, &Session::secretAsked, &session, [&session](const SecretQuestion &asked) {
             const char *words = asked.kind == SecretKind::BmcPassword
-                ? QT_TRANSLATE_NOOP(
-                    "Core",
-                    "%1: the password of its BMC is not in the keychain; give it to the window")
+                ? QT_TRANSLATE_NOOP("Core",
+                                    "%1: the BMC password is not in the keychain; enter it in the "
+                                    "graphical interface")
                 : QT_TRANSLATE_NOOP("Core",
-                                    "%1: a password is asked for; use a key, an agent, or let the "
-                                    "window remember it");
+                                    "%1: a password is required; use a key or an agent, or save "
+                                    "the password in the graphical interface");
             complain(message(words, {asked.machine.text()}));
             session.answerSecret(asked.id, std::nullopt, false);
         });
@@ -50,7 +50,7 @@ std::variant<ClusterProfile, int> profileOf(const QString &cluster, const char *
 {
     const QString file = profileFileOf(cluster);
     if (!QFileInfo(file).isFile())
-        return wrongUsage(Message::tr("no cluster is called %1", {cluster}), commandName);
+        return wrongUsage(Message::tr("no cluster named %1", {cluster}), commandName);
     const Expected<LoadedProfile> loaded = loadProfile(file);
     if (loaded) {
         if (loaded->trouble)

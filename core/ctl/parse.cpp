@@ -35,14 +35,14 @@ int parseFile(const Format &format, const QString &name)
 int runParse(const QStringList &arguments)
 {
     if (arguments.isEmpty())
-        return wrongUsage(Core::Message::tr("which FORMAT?"), "parse");
+        return wrongUsage(Core::Message::tr("missing FORMAT"), "parse");
     if (const std::optional<int> wrong = unknownOption(arguments, "parse", true))
         return *wrong;
     const Format *format = formatNamed(arguments.first());
     if (!format)
         return wrongUsage(Core::Message::tr("unknown format %1", {arguments.first()}), "parse");
     if (arguments.size() > 2)
-        return wrongUsage(Core::Message::tr("one FILE at a time, not %1", {arguments[2]}), "parse");
+        return wrongUsage(Core::Message::tr("expected one FILE, got %1", {arguments[2]}), "parse");
     return parseFile(*format, arguments.value(1, QStringLiteral("-")));
 }
 } // namespace Ctl

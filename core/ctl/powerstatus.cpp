@@ -40,8 +40,8 @@ private:
         const SnapshotPtr picture = m_cluster.session().store().current();
         if (picture->machines.value(m_node).kind != MachineKind::Node
             || !picture->machines.contains(m_node))
-            return QCoreApplication::exit(
-                wrongUsage(Message::tr("%1 is no node of this cluster", {m_node.text()}), "power"));
+            return QCoreApplication::exit(wrongUsage(
+                Message::tr("%1 is not a node of this cluster", {m_node.text()}), "power"));
         m_views << PowerView{m_node, {}, {}};
         for (const Machine &machine : picture->machines) {
             if (machine.kind == MachineKind::Node && machine.name != m_node)

@@ -52,7 +52,7 @@ std::optional<int> takeSplitBrainOptions(QStringList &arguments, SplitBrainOptio
         {u"--from"_s, &options.from}};
     for (const auto &[option, text] : texts) {
         if (!takeText(arguments, option, *text))
-            return wrongUsage(Message::tr("%1 needs a text", {option}), splitBrainCommand);
+            return wrongUsage(Message::tr("%1 requires a value", {option}), splitBrainCommand);
     }
     options.finish = arguments.removeAll(u"--finish"_s) > 0;
     options.acknowledge = arguments.removeAll(u"--acknowledge"_s) > 0;
@@ -73,7 +73,7 @@ Message usageProblem(const SplitBrainOptions &options, qsizetype operands)
     if ((options.force || options.from) && !options.actsOnCopy())
         return Message::tr("--force and --from require --restore or --drop");
     if (options.discard && options.discard->isEmpty())
-        return Message::tr("%1 needs a text", {u"--discard"_s});
+        return Message::tr("%1 requires a value", {u"--discard"_s});
     return {};
 }
 

@@ -114,9 +114,9 @@ int runStatus(const QStringList &arguments)
     if (const std::optional<int> wrong = unknownOption(names, "status"))
         return *wrong;
     if (names.size() > 1)
-        return wrongUsage(Message::tr("one CLUSTER at a time, not %1", {names[1]}), "status");
+        return wrongUsage(Message::tr("expected one CLUSTER, got %1", {names[1]}), "status");
     if (names.value(0).isEmpty())
-        return wrongUsage(Message::tr("which CLUSTER?"), "status");
+        return wrongUsage(Message::tr("missing CLUSTER"), "status");
     const std::variant<ClusterProfile, int> profile = profileOf(names[0], "status");
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;

@@ -38,10 +38,10 @@ QString contactText(const Contact &contact)
         return rendered(Message::tr("connected"));
     case ContactState::Silent:
     case ContactState::Lost:
-        return contact.since ? rendered(Message::tr("no answer since %1", {since(contact)}))
+        return contact.since ? rendered(Message::tr("no response since %1", {since(contact)}))
                              : rendered(Message::tr("cannot be reached"));
     case ContactState::NeedsAnswer:
-        return rendered(Message::tr("waits for an answer"));
+        return rendered(Message::tr("waiting for user input"));
     case ContactState::Refused:
         break;
     }
@@ -136,7 +136,7 @@ QString failuresText(const Health &health, const ClusterSnapshot &snapshot)
                             rendered(outcomeOf(pair))};
     return rows.isEmpty()
         ? QString()
-        : u'\n' + rendered(Message::tr("What would happen next:")) + u'\n' + table(rows);
+        : u'\n' + rendered(Message::tr("Failure scenarios:")) + u'\n' + table(rows);
 }
 
 QString risksText(const Health &health)

@@ -64,7 +64,7 @@ int runFence(const QStringList &given)
     const bool acknowledged = arguments.removeAll(QStringLiteral("--acknowledge")) > 0;
     return runOrder("fence", arguments, [acknowledged](const QStringList &words) -> Order {
         if (words.size() != 2)
-            return Message::tr("one CLUSTER and one NODE are needed");
+            return Message::tr("expected CLUSTER and NODE");
         return Verb{.kind = acknowledged ? VerbKind::AckFence : VerbKind::Fence,
                     .node = NodeName(words.at(1))};
     });
@@ -79,8 +79,8 @@ int runPower(const QStringList &given)
     const auto order = [](const QStringList &words) -> Order {
         const std::optional<VerbKind> kind = kindIn("power", words.value(2));
         if (words.size() != 3 || !kind)
-            return Message::tr("one CLUSTER, one NODE, and status, on, off, cycle, reset, soft or "
-                               "identify are needed");
+            return Message::tr("expected CLUSTER, NODE and one of status, on, off, cycle, reset, "
+                               "soft or identify");
         return Verb{.kind = *kind, .node = NodeName(words.at(1))};
     };
     return runOrder("power", arguments, order, json);
@@ -91,7 +91,7 @@ int runNode(const QStringList &arguments)
     return runOrder("node", arguments, [](const QStringList &words) -> Order {
         const std::optional<VerbKind> kind = kindIn("node", words.value(1));
         if (words.size() != 3 || !kind)
-            return Message::tr("one CLUSTER, an ACTION and one NODE are needed");
+            return Message::tr("expected CLUSTER, ACTION and NODE");
         return Verb{.kind = *kind, .node = NodeName(words.at(2))};
     });
 }
@@ -105,8 +105,7 @@ int runMigrate(const QStringList &given)
         const int guest = empties ? 0 : guestIn(what);
         const bool enough = words.size() == 2 || (words.size() == 3 && !empties);
         if (!enough || (empties ? what.isEmpty() : guest == 0))
-            return Message::tr(
-                "one CLUSTER and a guest's number are needed, or --empty and a NODE");
+            return Message::tr("expected CLUSTER and either a guest ID or --empty NODE");
         if (empties)
             return Verb{.kind = VerbKind::EmptyNode, .node = NodeName(what)};
         return Verb{.kind = VerbKind::Migrate, .target = NodeName(words.value(2)), .vmid = guest};
@@ -119,7 +118,7 @@ int runHa(const QStringList &arguments)
         const std::optional<VerbKind> kind = kindIn("ha", words.value(1));
         const int guest = guestIn(words.value(2));
         if (words.size() < 3 || words.size() > 4 || !kind || guest == 0)
-            return Message::tr("one CLUSTER, an ACTION and a guest's number are needed");
+            return Message::tr("expected CLUSTER, ACTION and a guest ID");
         return Verb{.kind = *kind, .target = NodeName(words.value(3)), .vmid = guest};
     });
 }
@@ -130,10 +129,10 @@ int runDrbd(const QStringList &arguments)
         const std::optional<VerbKind> kind = kindIn("drbd", words.value(1));
         const bool rated = words.size() == 5 && kind == VerbKind::SetRate;
         if ((words.size() != 4 && !rated) || !kind)
-            return Message::tr("one CLUSTER, an ACTION, one RESOURCE and one NODE are needed");
+            return Message::tr("expected CLUSTER, ACTION, RESOURCE and NODE");
         const int kib = rated ? words.at(4).toInt() : 0; // a second, as DRBD counts them
         if (rated && kib <= 0)
-            return Message::tr("“%1” is no rate in KiB/s", {words.at(4)});
+            return Message::tr("“%1” is not a valid rate in KiB/s", {words.at(4)});
         return Verb{.kind = *kind,
                     .node = NodeName(words.at(3)),
                     .resource = ResourceName(words.at(2)),

@@ -68,7 +68,7 @@ void LogFollower::end(const Expected<int> &exitCode)
         return;
     }
     emit ended({ErrorKind::CommandFailed,
-                Message::tr("The log of %1 has stopped", {m_machine.text()}),
+                Message::tr("The log stream from %1 has stopped", {m_machine.text()}),
                 QString::fromUtf8(m_redactor(m_complaint)).trimmed()});
 }
 } // namespace Core

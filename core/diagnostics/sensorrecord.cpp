@@ -99,7 +99,7 @@ SensorHealth healthOfThresholds(quint8 state)
 Error unreadable(const char *what, QByteArrayView bytes)
 {
     return {ErrorKind::ParseFailed,
-            Message::tr("The BMC answered something that is no %1", {QString::fromLatin1(what)}),
+            Message::tr("The BMC returned an invalid %1", {QString::fromLatin1(what)}),
             QString::fromLatin1(bytes.toByteArray().left(64).toHex(' '))};
 }
 

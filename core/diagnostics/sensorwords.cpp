@@ -41,7 +41,7 @@ constexpr Word types[] = {
     {0x12, QT_TRANSLATE_NOOP("Core", "system event")},
     {0x13, QT_TRANSLATE_NOOP("Core", "critical interrupt")},
     {0x14, QT_TRANSLATE_NOOP("Core", "button")},
-    {0x1d, QT_TRANSLATE_NOOP("Core", "start of the machine")},
+    {0x1d, QT_TRANSLATE_NOOP("Core", "system boot")},
     {0x20, QT_TRANSLATE_NOOP("Core", "operating system")},
     {0x22, QT_TRANSLATE_NOOP("Core", "ACPI power state")},
     {0x23, QT_TRANSLATE_NOOP("Core", "watchdog")},
@@ -53,12 +53,12 @@ constexpr Word units[]
 
 constexpr Word supplyStates[] = {
     {0, QT_TRANSLATE_NOOP("Core", "present")},
-    {1, QT_TRANSLATE_NOOP("Core", "has failed")},
-    {2, QT_TRANSLATE_NOOP("Core", "about to fail")},
+    {1, QT_TRANSLATE_NOOP("Core", "failure detected")},
+    {2, QT_TRANSLATE_NOOP("Core", "predictive failure")},
     {3, QT_TRANSLATE_NOOP("Core", "input lost")},
     {4, QT_TRANSLATE_NOOP("Core", "input lost or out of range")},
     {5, QT_TRANSLATE_NOOP("Core", "input out of range")},
-    {6, QT_TRANSLATE_NOOP("Core", "wrongly configured")},
+    {6, QT_TRANSLATE_NOOP("Core", "configuration error")},
 };
 
 // Offsets of a threshold event, two a threshold: going low and going high.
@@ -100,17 +100,17 @@ QString sensorUnitText(const SensorRecord &sensor)
 Message selMeaning(const SelRecord &record)
 {
     if (record.oem)
-        return Message::tr("the maker's own: %1", {hex(record.data)});
+        return Message::tr("OEM-specific: %1", {hex(record.data)});
     const char *known = nullptr;
     if (record.eventType == 0x01)
         known = wordOf(thresholdEvents, record.offset);
     else if (record.eventType == ownStates && record.sensorType == powerSupply)
         known = wordOf(supplyStates, record.offset);
     if (known && record.ended)
-        return Message::tr("no longer: %1", {MessageList{message(known)}});
+        return Message::tr("cleared: %1", {MessageList{message(known)}});
     if (known)
         return message(known);
-    return message(record.ended ? QT_TRANSLATE_NOOP("Core", "state %1 ended (%2)")
+    return message(record.ended ? QT_TRANSLATE_NOOP("Core", "state %1 cleared (%2)")
                                 : QT_TRANSLATE_NOOP("Core", "state %1 (%2)"),
                    {qint64(record.offset), hex(record.data)});
 }

@@ -25,7 +25,7 @@ public:
                         const ClusterSnapshot &) const override
     {
         return fencingIs(VerdictState::Unknown,
-                         QT_TRANSLATE_NOOP("Core", "whether %1 can fence %2"),
+                         QT_TRANSLATE_NOOP("Core", "fencing of %2 by %1 is not verified"),
                          {by.text(), victim.text()}, {});
     }
     GuestFate recovery(const GuestView &, const NodeName &, const ClusterSnapshot &) const override
@@ -41,7 +41,10 @@ public:
     }
 
 private:
-    static Message missing() { return Message::tr("which HA manager the cluster uses"); }
+    static Message missing()
+    {
+        return Message::tr("the HA manager of the cluster is not identified");
+    }
     static GuestFate unchecked() { return {.fate = Fate::Unknown, .why = missing()}; }
 };
 } // namespace

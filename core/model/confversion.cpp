@@ -47,14 +47,15 @@ Expected<ConfVersion> versionNamed(const ConfVersions &versions, QStringView nam
     if (found.size() == 1)
         return found.constFirst();
     if (found.isEmpty())
-        return failure(ErrorKind::Refused,
-                       Message::tr("no version %1 of cluster.conf is kept", {name.toString()}));
+        return failure(
+            ErrorKind::Refused,
+            Message::tr("version %1 of cluster.conf is not in the history", {name.toString()}));
     QStringList ids;
     for (const ConfVersion &version : std::as_const(found))
         ids << u'@' + QString::number(version.id);
     return failure(
         ErrorKind::Refused,
-        Message::tr("%1 different files had version %2: name one of %3",
+        Message::tr("%1 different files had version %2; specify one of %3",
                     {qint64(found.size()), name.toString(), ids.join(QStringLiteral(", "))}));
 }
 } // namespace Core

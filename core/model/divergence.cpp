@@ -90,15 +90,15 @@ struct Sign {
 constexpr std::array signs{
     Sign{DrbdLogKind::SplitBrain, ApartKind::SplitBrain,
          QT_TRANSLATE_NOOP("Core",
-                           "split brain: %1 refused the peer, each side has gone its own way")},
+                           "split brain: %1 rejected the peer because the copies have diverged")},
     Sign{DrbdLogKind::UnrelatedData, ApartKind::UnrelatedData,
          QT_TRANSLATE_NOOP("Core",
-                           "%1 found that the copies never were one: one side needs a full sync, "
-                           "discarding its changes does not help")},
+                           "%1 detected unrelated data: one side needs a full sync, and discarding "
+                           "its changes is not enough")},
     Sign{DrbdLogKind::SecretMismatch, ApartKind::SecretMismatch,
          QT_TRANSLATE_NOOP(
              "Core",
-             "%1 refused the peer's shared secret: compare the configuration of both sides")},
+             "%1 rejected the peer's shared secret; compare the configuration on both nodes")},
 };
 
 bool judgeByLog(Apart &apart, const QList<Told> &all, const Sign &sign)
@@ -124,8 +124,8 @@ bool judgeByGenerations(Apart &apart, const QList<Told> &all)
     apart.kind = diverged ? ApartKind::SplitBrain : ApartKind::UnrelatedData;
     apart.reason = message(
         diverged ? QT_TRANSLATE_NOOP(
-            "Core", "split brain: both sides went on from a common generation of the data")
-                 : QT_TRANSLATE_NOOP("Core", "the sides have no generation of the data in common"));
+            "Core", "split brain: both copies have changed since their last common data generation")
+                 : QT_TRANSLATE_NOOP("Core", "the copies have no data generation in common"));
     for (const Told &told : all)
         apart.evidence << told.machine->drbdGenerations.evidence;
     return true;
@@ -158,9 +158,9 @@ void judgeStates(Apart &apart, const QList<Told> &all)
     apart.kind = alone ? ApartKind::Unknown : ApartKind::NetworkDown;
     apart.reason = message(
         alone ? QT_TRANSLATE_NOOP("Core",
-                                  "StandAlone, and nothing tells why: a split brain, a disconnect, "
-                                  "a wrong secret or unrelated data")
-              : QT_TRANSLATE_NOOP("Core", "the peer is not reached over the replication link"));
+                                  "StandAlone, cause unknown: split brain, manual disconnect, "
+                                  "wrong secret or unrelated data")
+              : QT_TRANSLATE_NOOP("Core", "the peer is unreachable over the replication link"));
 }
 
 void setSince(Apart &apart, const QList<Told> &all)

@@ -93,11 +93,11 @@ Expected<void> DrawnParts::rename(const Part &part, const QString &name)
     if (wanted.isEmpty())
         return failure(ErrorKind::Refused, Message::tr("The name is missing."));
     if (wanted.contains(u','))
-        return failure(ErrorKind::Refused, Message::tr("A name cannot have a comma in it."));
+        return failure(ErrorKind::Refused, Message::tr("A name cannot contain a comma."));
     const QList<Part> all = parts();
     if (firstWith(all, &Part::name, wanted))
         return failure(ErrorKind::Refused,
-                       Message::tr("“%1” is the name of another one.", {wanted}));
+                       Message::tr("The name “%1” is already in use.", {wanted}));
     std::ranges::replace(m_added, part, Part{part.kind, wanted});
     for (HangsOn &on : m_told) {
         for (const bool bmc : {false, true})

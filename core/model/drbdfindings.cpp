@@ -52,33 +52,32 @@ void judgeResource(QList<Finding> &findings, const DrbdResourceConfig &resource,
                             evidence);
     };
     if (dualPrimary(resource) && !fences(resource))
-        find(
-            "C20", Severity::Warning,
-            QT_TRANSLATE_NOOP("Core",
-                              "%1 allows two Primary sides without DRBD's own fencing: when the "
-                              "replication link fails both go on writing (fencing "
-                              "resource-and-stonith with a tested fence-peer handler stops that)"));
+        find("C20", Severity::Warning,
+             QT_TRANSLATE_NOOP("Core",
+                               "%1 allows dual-primary without DRBD fencing, so both nodes keep "
+                               "writing if the replication link fails. Use fencing "
+                               "resource-and-stonith with a tested fence-peer handler"));
     const QString protocol = valueOf(resource, "net/protocol");
     if (dualPrimary(resource) && !protocol.isEmpty() && protocol != QStringLiteral("C"))
         find("C21", Severity::Blocker,
              QT_TRANSLATE_NOOP("Core",
-                               "%1 allows two Primary sides with protocol %2: only protocol C "
-                               "keeps both copies equal"),
+                               "%1 allows dual-primary with protocol %2. Only protocol C keeps "
+                               "both copies identical"),
              {protocol});
     const QString policy = valueOf(resource, "net/after-sb-2pri");
     if (!policy.isEmpty() && policy != QStringLiteral("disconnect"))
         find("C22", Severity::Warning,
              QT_TRANSLATE_NOOP("Core",
-                               "%1 resolves a split brain of two Primary sides by itself "
-                               "(after-sb-2pri %2): writes are lost without a question"),
+                               "%1 resolves a dual-primary split brain automatically "
+                               "(after-sb-2pri %2). Writes are discarded without confirmation"),
              {policy});
     // Never with a finite time as advice: it starts a side alone on what may be the older copy.
     const QString wait = valueOf(resource, "startup/wfc-timeout");
     if (wait.isEmpty() || wait == QStringLiteral("0"))
         find("C23", Severity::Warning,
              QT_TRANSLATE_NOOP("Core",
-                               "A node that boots alone waits for the peer of %1 for ever: keep a "
-                               "console that needs no network, such as serial over LAN"));
+                               "A node that boots alone waits indefinitely for the peer of %1. "
+                               "Keep an out-of-band console available, such as Serial over LAN"));
 }
 
 bool guestsOnBothNodes(const ClusterSnapshot &snapshot)
@@ -98,10 +97,9 @@ void judge(QList<Finding> &findings, const Teller<DrbdConfig> &node,
     if (resources.size() == 1 && dualPrimary(resources.first()) && guestsOnBothNodes(snapshot))
         findings << finding(
             "C24", Severity::Warning,
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "%1 is the only resource and guests run on both nodes: after a split brain either "
-                "choice loses writes. Two resources, one a home node, have a clear side each"),
+            QT_TRANSLATE_NOOP("Core",
+                              "%1 is the only resource and guests run on both nodes, so any "
+                              "split-brain recovery loses writes. Use one resource per node"),
             {resources.first().name.text()}, node.evidence);
 }
 

@@ -20,70 +20,71 @@ struct Meaning {
 constexpr std::array meanings{
     Meaning{"net/protocol", "A",
             QT_TRANSLATE_NOOP("Core",
-                              "protocol A: a write is done once it is on the way; the last ones "
-                              "can be lost with a node")},
-    Meaning{
-        "net/protocol", "B",
-        QT_TRANSLATE_NOOP("Core", "protocol B: a write is done once the peer has it in memory")},
+                              "protocol A: a write completes once it is sent; the latest writes "
+                              "can be lost if a node fails")},
+    Meaning{"net/protocol", "B",
+            QT_TRANSLATE_NOOP("Core",
+                              "protocol B: a write completes once it reaches the peer's memory")},
     Meaning{"net/protocol", "C",
-            QT_TRANSLATE_NOOP("Core", "protocol C: a write is done once both disks have it")},
+            QT_TRANSLATE_NOOP("Core", "protocol C: a write completes once it is on both disks")},
     Meaning{"net/after-sb-0pri", "disconnect",
-            QT_TRANSLATE_NOOP("Core", "split brain, no side Primary: they stay apart")},
+            QT_TRANSLATE_NOOP("Core", "split brain, no Primary: the nodes stay disconnected")},
     Meaning{"net/after-sb-0pri", "discard-zero-changes",
             QT_TRANSLATE_NOOP("Core",
-                              "split brain, no side Primary: a side that wrote nothing follows the "
-                              "other; if both wrote they stay apart")},
-    Meaning{"net/after-sb-0pri", "discard-least-changes",
-            QT_TRANSLATE_NOOP("Core",
-                              "split brain, no side Primary: the side that wrote less loses its "
-                              "writes without a question")},
+                              "split brain, no Primary: a node without changes syncs from the "
+                              "other; if both have changes, they stay disconnected")},
+    Meaning{
+        "net/after-sb-0pri", "discard-least-changes",
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "split brain, no Primary: the node with fewer changes discards them automatically")},
     Meaning{"net/after-sb-0pri", "discard-younger-primary",
             QT_TRANSLATE_NOOP("Core",
-                              "split brain, no side Primary: the side that was Primary last loses "
-                              "its writes without a question")},
+                              "split brain, no Primary: the node that became Primary last discards "
+                              "its changes automatically")},
     Meaning{"net/after-sb-0pri", "discard-older-primary",
             QT_TRANSLATE_NOOP("Core",
-                              "split brain, no side Primary: the side that was Primary first loses "
-                              "its writes without a question")},
+                              "split brain, no Primary: the node that became Primary first "
+                              "discards its changes automatically")},
     Meaning{"net/after-sb-1pri", "disconnect",
-            QT_TRANSLATE_NOOP("Core", "split brain, one side Primary: they stay apart")},
+            QT_TRANSLATE_NOOP("Core", "split brain, one Primary: the nodes stay disconnected")},
     Meaning{"net/after-sb-1pri", "consensus",
             QT_TRANSLATE_NOOP("Core",
-                              "split brain, one side Primary: the Secondary loses its writes if "
-                              "the rule without Primary says so too")},
+                              "split brain, one Primary: the Secondary discards its changes if the "
+                              "after-sb-0pri policy also selects it")},
     Meaning{
         "net/after-sb-1pri", "discard-secondary",
         QT_TRANSLATE_NOOP(
+            "Core", "split brain, one Primary: the Secondary discards its changes automatically")},
+    Meaning{
+        "net/after-sb-1pri", "call-pri-lost-after-sb",
+        QT_TRANSLATE_NOOP(
             "Core",
-            "split brain, one side Primary: the Secondary loses its writes without a question")},
-    Meaning{"net/after-sb-1pri", "call-pri-lost-after-sb",
-            QT_TRANSLATE_NOOP("Core",
-                              "split brain, one side Primary: the loser's handler is called, which "
-                              "usually reboots the node")},
+            "split brain, one Primary: the losing node runs a handler, which usually reboots it")},
     Meaning{"net/after-sb-2pri", "disconnect",
-            QT_TRANSLATE_NOOP("Core", "split brain, both sides Primary: they stay apart")},
+            QT_TRANSLATE_NOOP("Core", "split brain, two Primaries: the nodes stay disconnected")},
     Meaning{"net/after-sb-2pri", "call-pri-lost-after-sb",
             QT_TRANSLATE_NOOP("Core",
-                              "split brain, both sides Primary: the loser's handler is called, "
-                              "which usually reboots the node")},
+                              "split brain, two Primaries: the losing node runs a handler, which "
+                              "usually reboots it")},
     Meaning{"disk/fencing", "dont-care",
-            QT_TRANSLATE_NOOP("Core", "no fencing: after a failed link both sides go on writing")},
-    Meaning{"disk/fencing", "resource-only",
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "fencing: the handler marks the peer's copy Outdated, the writes go on meanwhile")},
+            QT_TRANSLATE_NOOP("Core", "no fencing: both nodes keep writing after a link failure")},
+    Meaning{
+        "disk/fencing", "resource-only",
+        QT_TRANSLATE_NOOP(
+            "Core", "fencing: the handler marks the peer's copy Outdated while writes continue")},
     Meaning{
         "disk/fencing", "resource-and-stonith",
         QT_TRANSLATE_NOOP("Core", "fencing: writes wait until the handler has fenced the peer")},
     Meaning{"disk/on-io-error", "detach",
             QT_TRANSLATE_NOOP(
-                "Core", "an error of the disk drops it: the node goes on with the peer's copy")},
+                "Core", "on I/O error: the disk is detached and the node uses the peer's copy")},
     Meaning{"disk/on-io-error", "pass_on",
-            QT_TRANSLATE_NOOP("Core", "an error of the disk is handed on to the guest")},
+            QT_TRANSLATE_NOOP("Core", "on I/O error: the error is passed on to the guest")},
     Meaning{"disk/on-io-error", "call-local-io-error",
-            QT_TRANSLATE_NOOP("Core", "an error of the disk calls the local-io-error handler")},
+            QT_TRANSLATE_NOOP("Core", "on I/O error: the local-io-error handler is called")},
     Meaning{"startup/wfc-timeout", "0",
-            QT_TRANSLATE_NOOP("Core", "at boot the node waits for its peer for ever")},
+            QT_TRANSLATE_NOOP("Core", "at boot the node waits indefinitely for its peer")},
     Meaning{"startup/become-primary-on", "both",
             QT_TRANSLATE_NOOP("Core", "at boot both sides become Primary")},
 };
@@ -92,25 +93,26 @@ constexpr std::array meanings{
 constexpr std::array options{
     Meaning{"net/protocol", "", QT_TRANSLATE_NOOP("Core", "protocol %1")},
     Meaning{"net/after-sb-0pri", "disconnect",
-            QT_TRANSLATE_NOOP("Core", "split brain, no side Primary: %1")},
+            QT_TRANSLATE_NOOP("Core", "split brain, no Primary: %1")},
     Meaning{"net/after-sb-1pri", "disconnect",
-            QT_TRANSLATE_NOOP("Core", "split brain, one side Primary: %1")},
+            QT_TRANSLATE_NOOP("Core", "split brain, one Primary: %1")},
     Meaning{"net/after-sb-2pri", "disconnect",
-            QT_TRANSLATE_NOOP("Core", "split brain, both sides Primary: %1")},
+            QT_TRANSLATE_NOOP("Core", "split brain, two Primaries: %1")},
     Meaning{"disk/fencing", "dont-care", QT_TRANSLATE_NOOP("Core", "fencing: %1")},
-    Meaning{"disk/on-io-error", "", QT_TRANSLATE_NOOP("Core", "an error of the disk: %1")},
-    Meaning{"disk/resync-rate", "", QT_TRANSLATE_NOOP("Core", "resync at %1 a second")},
-    Meaning{"syncer/rate", "", QT_TRANSLATE_NOOP("Core", "resync at %1 a second")},
-    Meaning{"disk/c-plan-ahead", "",
-            QT_TRANSLATE_NOOP(
-                "Core", "the rate is controlled, planning %1 tenths of a second ahead (0: fixed)")},
+    Meaning{"disk/on-io-error", "", QT_TRANSLATE_NOOP("Core", "on I/O error: %1")},
+    Meaning{"disk/resync-rate", "", QT_TRANSLATE_NOOP("Core", "resync rate: %1 per second")},
+    Meaning{"syncer/rate", "", QT_TRANSLATE_NOOP("Core", "resync rate: %1 per second")},
+    Meaning{
+        "disk/c-plan-ahead", "",
+        QT_TRANSLATE_NOOP(
+            "Core", "dynamic resync rate, planned %1 tenths of a second ahead (0: fixed rate)")},
     Meaning{"disk/c-min-rate", "",
-            QT_TRANSLATE_NOOP("Core", "while guests write the resync is held at %1 a second")},
-    Meaning{"disk/c-max-rate", "", QT_TRANSLATE_NOOP("Core", "resync at %1 a second at most")},
+            QT_TRANSLATE_NOOP("Core", "resync is throttled to %1 per second while guests write")},
+    Meaning{"disk/c-max-rate", "", QT_TRANSLATE_NOOP("Core", "maximum resync rate: %1 per second")},
     Meaning{"startup/wfc-timeout", "0",
             QT_TRANSLATE_NOOP("Core", "at boot the node waits %1 s for its peer")},
     Meaning{"startup/degr-wfc-timeout", "",
-            QT_TRANSLATE_NOOP("Core", "at boot after having been alone it waits %1 s")},
+            QT_TRANSLATE_NOOP("Core", "at boot the node waits %1 s if the cluster was degraded")},
     Meaning{"startup/become-primary-on", "",
             QT_TRANSLATE_NOOP("Core", "at boot %1 becomes Primary")},
 };
@@ -128,8 +130,8 @@ DrbdPolicy dualPrimaryPolicy(const DrbdResourceConfig &resource)
     const QString key = QStringLiteral("net/allow-two-primaries");
     const DrbdSetting *setting = settingOf(resource, key);
     return {key, setting ? std::optional(*setting) : std::nullopt,
-            isSet(resource, key) ? Message::tr("both sides may be Primary at once")
-                                 : Message::tr("one side alone may be Primary")};
+            isSet(resource, key) ? Message::tr("both nodes can be Primary at the same time")
+                                 : Message::tr("only one node can be Primary")};
 }
 
 std::optional<Rate> rateOf(const DrbdResourceConfig &resource, const char *key)

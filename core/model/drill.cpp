@@ -18,8 +18,8 @@ constexpr std::chrono::milliseconds boots = 15s;
 constexpr std::chrono::milliseconds shortest = 30s; // where nothing has a time of its own
 
 // isAsPredicted() relies on the codes of these two: reword them with `messagecodes.py reword`.
-constexpr const char *asPredicted = QT_TRANSLATE_NOOP("Core", "as foretold, %1");
-constexpr const char *notAsPredicted = QT_TRANSLATE_NOOP("Core", "not as foretold, %1");
+constexpr const char *asPredicted = QT_TRANSLATE_NOOP("Core", "as predicted, %1");
+constexpr const char *notAsPredicted = QT_TRANSLATE_NOOP("Core", "not as predicted, %1");
 
 bool isWithin(const DrillGuest &guest)
 {
@@ -43,13 +43,13 @@ Message cameOf(const DrillGuest &guest, const QDateTime &seen)
 {
     const QString &name = guest.prediction.name;
     if (!guest.down)
-        return Message::tr("%1 was never down", {name});
+        return Message::tr("%1 had no outage", {name});
     const bool ended = guest.down->until.isValid();
     const Argument lasted = exactly(
         std::chrono::milliseconds(guest.down->from.msecsTo(ended ? guest.down->until : seen)));
     const char *words = guest.heard
-        ? (ended ? QT_TRANSLATE_NOOP("Core", "%1 did not answer this computer for %2")
-                 : QT_TRANSLATE_NOOP("Core", "%1 has not answered this computer for %2"))
+        ? (ended ? QT_TRANSLATE_NOOP("Core", "%1 was unreachable from this computer for %2")
+                 : QT_TRANSLATE_NOOP("Core", "%1 has been unreachable from this computer for %2"))
         : (ended ? QT_TRANSLATE_NOOP("Core", "%1 was down for %2")
                  : QT_TRANSLATE_NOOP("Core", "%1 is still down after %2"));
     return message(words, {name, lasted});
@@ -60,7 +60,7 @@ Message wantedOf(const DrillGuest &guest)
     if (guest.expected)
         return Message::tr("%1 to %2",
                            {exactly(guest.expected->least), exactly(guest.expected->most)});
-    return guest.prediction.why.isEmpty() ? Message::tr("goes on") : guest.prediction.why;
+    return guest.prediction.why.isEmpty() ? Message::tr("no outage") : guest.prediction.why;
 }
 } // namespace
 
@@ -147,11 +147,11 @@ Message resultOf(const Drill &drill)
     for (const DrillGuest &guest : drill.guests()) {
         if (guest.down || guest.prediction.fate != Fate::GoesOn)
             (guest.heard ? all : unheard) << Message::tr(
-                "%1 (foretold: %2)",
+                "%1 (predicted: %2)",
                 {MessageList{cameOf(guest, drill.lastSeen())}, MessageList{wantedOf(guest)}});
     }
     if (!unheard.isEmpty())
-        all << Message::tr("by the cluster's word %1", {unheard});
+        all << Message::tr("according to the cluster, %1", {unheard});
     if (all.isEmpty())
         all << Message::tr("no guest was down");
     return message(drill.state() == VerdictState::Ok ? asPredicted : notAsPredicted, {all});

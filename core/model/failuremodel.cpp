@@ -92,7 +92,7 @@ Prediction FailureModel::predict(const QList<Failure> &failures) const
     if (!two)
         told.timeline << timelineEntry(
             VerdictState::Unknown, "",
-            QT_TRANSLATE_NOOP("Core", "what a cluster does that has not two nodes"));
+            QT_TRANSLATE_NOOP("Core", "predictions require a two-node cluster"));
     else if (loss.nodes.isEmpty())
         keepNodes(told, loss);
     else
@@ -120,7 +120,7 @@ void FailureModel::keepNodes(Prediction &told, const LostParts &loss) const
     for (const NodeName &node : loss.bmcs)
         told.timeline << timelineEntry(
             VerdictState::Ok, "rule 9",
-            QT_TRANSLATE_NOOP("Core", "nothing stops, but nobody could fence %1"), {node.text()});
+            QT_TRANSLATE_NOOP("Core", "no outage, but %1 could not be fenced"), {node.text()});
     appendGuestOutcomes(told, {});
 }
 
@@ -135,7 +135,8 @@ void FailureModel::cutClusterLink(Prediction &told) const
                               "node powered off until the link is repaired"));
         return;
     }
-    const char *const missing = QT_TRANSLATE_NOOP("Core", "which node keeps the deciding vote");
+    const char *const missing
+        = QT_TRANSLATE_NOOP("Core", "either node could keep the deciding vote");
     told.timeline << timelineEntry(VerdictState::Unknown, "rule 2", missing);
     for (GuestFate &fate : told.guests)
         setFate(fate, Fate::Unknown, "rule 2", missing);
@@ -149,7 +150,7 @@ void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nod
     if (nodes.size() > 1) {
         // A switch that they share may carry the other link as well.
         const char *const missing
-            = QT_TRANSLATE_NOOP("Core", "whether the other link between the nodes goes with it");
+            = QT_TRANSLATE_NOOP("Core", "the other link between the nodes may fail too");
         told.timeline << timelineEntry(VerdictState::Unknown, "rule 2", missing);
         for (GuestFate &guest : told.guests)
             setFate(guest, Fate::Unknown, "rule 2", missing);
@@ -175,8 +176,8 @@ void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nod
     told.timeline << timelineEntry(
         VerdictState::Warning, "rule 2",
         QT_TRANSLATE_NOOP("Core",
-                          "the cluster goes on over another link: what runs on %1 stays "
-                          "there, out of its users' reach"),
+                          "the cluster continues over another link; guests stay on %1, unreachable "
+                          "for their users"),
         {nodes.first().text()});
 }
 
@@ -201,10 +202,10 @@ void FailureModel::countAlone(Prediction &told, bool apart) const
             if (quorum.state == VerdictState::Warning
                 && m_kind.stopsWithoutQuorum(guest, m_snapshot))
                 setFate(fate, Fate::StaysDown, "rule 1",
-                        QT_TRANSLATE_NOOP("Core", "down until there is quorum again"));
+                        QT_TRANSLATE_NOOP("Core", "down until quorum is restored"));
             else if (apart)
                 setFate(fate, Fate::Unprotected, "rule 20",
-                        QT_TRANSLATE_NOOP("Core", "runs, out of reach without a network"));
+                        QT_TRANSLATE_NOOP("Core", "running, but unreachable without a network"));
         });
     }
     if (apart && quorate.size() > 1)

@@ -84,9 +84,9 @@ struct FlagCause {
 constexpr std::array flagCauses{
     FlagCause{3, u'u', QT_TRANSLATE_NOOP("Core", "paused on this side (pause-sync)")},
     FlagCause{2, u'p', QT_TRANSLATE_NOOP("Core", "paused on the other side (pause-sync)")},
-    FlagCause{1, u'a', QT_TRANSLATE_NOOP("Core", "another resource goes first (resync-after)")},
-    FlagCause{0, u's', QT_TRANSLATE_NOOP("Core", "its input and output are suspended")},
-    FlagCause{4, u'd', QT_TRANSLATE_NOOP("Core", "its input and output are suspended")},
+    FlagCause{1, u'a', QT_TRANSLATE_NOOP("Core", "waiting for another resource (resync-after)")},
+    FlagCause{0, u's', QT_TRANSLATE_NOOP("Core", "I/O is suspended")},
+    FlagCause{4, u'd', QT_TRANSLATE_NOOP("Core", "I/O is suspended")},
     FlagCause{4, u'n', QT_TRANSLATE_NOOP("Core", "the replication link is congested")},
     FlagCause{4, u'a', QT_TRANSLATE_NOOP("Core", "the replication link is congested")},
     FlagCause{4, u'b', QT_TRANSLATE_NOOP("Core", "the disk is congested")}};
@@ -100,10 +100,10 @@ Message causeOf(const SyncConditions &conditions, const Forecast &forecast)
             return message(one.words);
     }
     if (forecast.state == ForecastState::Stalled)
-        return Message::tr("for a reason that DRBD does not tell");
+        return Message::tr("DRBD reports no reason");
     const double least = conditions.minimum.value_or(Rate()).bytesPerSecond;
     if (conditions.guestsWrite && forecast.rate.bytesPerSecond <= least * 1.25)
-        return Message::tr("held at c-min-rate while the guests write");
+        return Message::tr("throttled to c-min-rate while guests write");
     return {};
 }
 
@@ -151,7 +151,7 @@ Message noticeOf(const QList<SyncSample> &samples, const SyncConditions &conditi
             += std::max<qint64>(0, samples[before].left.value - samples[before - 1].left.value);
     }
     if (more.value > 0)
-        return Message::tr("%1 more to copy: new writes were added", {more});
+        return Message::tr("%1 more to sync because of new writes", {more});
     const Forecast then = withoutNotice(samples.first(before), conditions);
     if (!said.remaining || !then.remaining)
         return {};
@@ -159,8 +159,8 @@ Message noticeOf(const QList<SyncSample> &samples, const SyncConditions &conditi
     if (double(std::abs(later.count())) <= double(said.remaining->count()) * surprise + 2000)
         return {};
     return message(later > 0ms
-                       ? QT_TRANSLATE_NOOP("Core", "later than said by %1: the rate is %2 now")
-                       : QT_TRANSLATE_NOOP("Core", "sooner than said by %1: the rate is %2 now"),
+                       ? QT_TRANSLATE_NOOP("Core", "%1 later than estimated; the rate is now %2")
+                       : QT_TRANSLATE_NOOP("Core", "%1 earlier than estimated; the rate is now %2"),
                    {std::chrono::abs(later), said.rate});
 }
 } // namespace

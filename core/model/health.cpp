@@ -27,20 +27,21 @@ QString label(const GuestView &guest)
 Message serviceWord(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     if (!guest.service && !guest.fellWith.isEmpty())
-        return Message::tr("it ran on %1, which is off", {guest.fellWith.text()});
+        return Message::tr("it was running on %1, which is powered off", {guest.fellWith.text()});
     if (!guest.service && guest.startsAtBoot && guest.state == GuestState::Stopped)
-        return Message::tr("it should run: it starts with its node");
+        return Message::tr("it is set to start at boot and should be running");
     if (!guest.service)
         return guest.state == GuestState::Stopped
             ? Message::tr("no process on any node")
-            : Message::tr("no process on the nodes that answer");
-    return Message::tr("%1 says %2", {kindOf(snapshot).words().haManager, word(*guest.service)});
+            : Message::tr("no process on the reachable nodes");
+    return Message::tr("%1 reports %2", {kindOf(snapshot).words().haManager, word(*guest.service)});
 }
 
 Verdict onBothNodes(const GuestView &guest)
 {
-    return {VerdictState::Bad, Message::tr("Guest %1 has a process on both nodes", {label(guest)}),
-            Message::tr("it runs twice, and no migration is under way"), guest.evidence};
+    return {VerdictState::Bad, Message::tr("Guest %1 running on both nodes", {label(guest)}),
+            Message::tr("two instances are running and no migration is in progress"),
+            guest.evidence};
 }
 
 // Nobody wishes an error of the disk; to pause a guest that need not run is somebody's wish.
@@ -54,7 +55,7 @@ Verdict halted(const GuestView &guest)
 {
     return {VerdictState::Bad, Message::tr("Guest %1 is paused", {label(guest)}),
             guest.state == GuestState::IoError ? Message::tr("its disk reported an error")
-                                               : Message::tr("it answers nobody"),
+                                               : Message::tr("it is not responding"),
             guest.evidence};
 }
 
@@ -70,10 +71,10 @@ Verdict absence(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     if (guest.state == GuestState::Stopped)
         return {guest.byOrder ? VerdictState::Warning : VerdictState::Bad,
-                Message::tr("Guest %1 does not run", {label(guest)}), serviceWord(guest, snapshot),
-                guest.evidence};
-    return {VerdictState::Unknown, Message::tr("Not known whether guest %1 runs", {label(guest)}),
-            guest.ownerLost ? Message::tr("unknown, owner lost: %1 does not answer",
+                Message::tr("Guest %1 is not running", {label(guest)}),
+                serviceWord(guest, snapshot), guest.evidence};
+    return {VerdictState::Unknown, Message::tr("Guest %1: state unknown", {label(guest)}),
+            guest.ownerLost ? Message::tr("its node %1 is unreachable",
                                           {guest.service->owner.value_or(NodeName()).text()})
                             : serviceWord(guest, snapshot),
             guest.evidence};
@@ -82,11 +83,12 @@ Verdict absence(const GuestView &guest, const ClusterSnapshot &snapshot)
 // It has a process, and nobody looks into it.
 Verdict unwatched(const GuestView &guest)
 {
-    return {VerdictState::Unknown,
-            Message::tr("Not known whether guest %1 is paused", {label(guest)}),
-            Message::tr("pvestatd on %1 is silent, as it is while a storage does not answer",
-                        {guest.hosts.constFirst().text()}),
-            guest.evidence};
+    return {
+        VerdictState::Unknown, Message::tr("Guest %1 may be paused", {label(guest)}),
+        Message::tr(
+            "pvestatd on %1 has stopped reporting, possibly because a storage is not responding",
+            {guest.hosts.constFirst().text()}),
+        guest.evidence};
 }
 
 // Several are counted and named: none of them may hide behind the first.
@@ -111,14 +113,14 @@ Verdict absences(const QList<GuestView> &guests, const ClusterSnapshot &snapshot
     return together(
         guests, [&snapshot](const GuestView &guest) { return absence(guest, snapshot); },
         guests.first().state == GuestState::Stopped
-            ? QT_TRANSLATE_N_NOOP("Core", "%n guest(s) do not run")
-            : QT_TRANSLATE_N_NOOP("Core", "Not known whether %n guest(s) run"));
+            ? QT_TRANSLATE_N_NOOP("Core", "%n guest(s) not running")
+            : QT_TRANSLATE_N_NOOP("Core", "State of %n guest(s) unknown"));
 }
 
 Verdict frozen(const GuestView &guest)
 {
     return {VerdictState::Warning, Message::tr("Guest %1 is frozen", {label(guest)}),
-            Message::tr("it is not recovered if its node dies"), guest.evidence};
+            Message::tr("it will not be recovered if its node fails"), guest.evidence};
 }
 
 Verdict countVerdict(const QList<GuestView> &guests)
@@ -133,15 +135,15 @@ Verdict countVerdict(const QList<GuestView> &guests)
         addEvidence(evidence, guest.evidence);
     }
     if (expected == 0)
-        return {VerdictState::Ok, Message::tr("No guest has to run"), {}, evidence};
+        return {VerdictState::Ok, Message::tr("No guests expected to run"), {}, evidence};
     const GuestView *moving
         = firstOf(guests, [](const GuestView &guest) { return !guest.movingTo.isEmpty(); });
-    return {
-        VerdictState::Ok,
-        message(QT_TRANSLATE_N_NOOP("Core", "%1 of %n guest(s) run"), {qint64(running)}, expected),
-        moving ? Message::tr("%1 is moving to %2", {label(*moving), moving->movingTo.text()})
-               : Message::tr("each on one node"),
-        evidence};
+    return {VerdictState::Ok,
+            message(QT_TRANSLATE_N_NOOP("Core", "%1 of %n guest(s) running"), {qint64(running)},
+                    expected),
+            moving ? Message::tr("%1 is moving to %2", {label(*moving), moving->movingTo.text()})
+                   : Message::tr("each running on a single node"),
+            evidence};
 }
 
 // A guest still has its process while DRBD holds back its writes.
@@ -233,10 +235,10 @@ Verdict guestsVerdict(const QList<GuestView> &guests, const ClusterSnapshot &sna
         });
     };
     if (!anyNode([](const Machine &) { return true; }))
-        return notKnown(Message::tr("no node answers"));
+        return notKnown(Message::tr("no node is reachable"));
     // By processes or by `qm list`.
     if (!anyNode([](const Machine &node) { return node.running.known() || node.vms.known(); }))
-        return notKnown(Message::tr("no node tells which guests run"));
+        return notKnown(Message::tr("no node reports its running guests"));
     Verdict result = countVerdict(guests);
     QList<GuestView> still;
     for (const GuestView &guest : guests) {
@@ -261,8 +263,7 @@ Verdict guestsVerdict(const QList<GuestView> &guests, const ClusterSnapshot &sna
     if (!blind.isEmpty())
         result = worse(
             std::move(result),
-            together(blind, unwatched,
-                     QT_TRANSLATE_N_NOOP("Core", "Not known whether %n guest(s) are paused")));
+            together(blind, unwatched, QT_TRANSLATE_N_NOOP("Core", "%n guest(s) may be paused")));
     for (const QList<GuestView> &lost : {stopped, unseen})
         result = lost.isEmpty() ? result : worse(std::move(result), absences(lost, snapshot));
     for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum)) {

@@ -76,11 +76,11 @@ MaybeIncident runningTwice(const Scene &scene)
     if (!guest)
         return std::nullopt;
     return Incident{.kind = IncidentKind::RunsTwice,
-                    .what
-                    = Message::tr("Guest %1 runs on %2 and on %3 at once: both write to its disk",
-                                  {shortGuestName(guest->id, guest->name), guest->hosts[0].text(),
-                                   guest->hosts[1].text()}),
-                    .next = Message::tr("Stop it on one of them now"),
+                    .what = Message::tr(
+                        "Guest %1 is running on both %2 and %3: both instances write to its disk",
+                        {shortGuestName(guest->id, guest->name), guest->hosts[0].text(),
+                         guest->hosts[1].text()}),
+                    .next = Message::tr("Stop it on one node immediately"),
                     .guest = guest->id};
 }
 
@@ -91,12 +91,13 @@ Message afterQuorum(const Scene &scene, const NodeName &node, const NodeName &pe
     const auto reset = kindOf(scene.snapshot).resetsAt(node, scene.snapshot);
     if (reset && scene.now < *reset)
         return Message::tr(
-            "It resets itself at about %1, unless it sees %2 or the third vote before",
+            "The node will self-fence at about %1 unless it reconnects to %2 or the quorum server",
             {*reset, peer.text()});
     const auto &config = scene.snapshot.configuration;
     if (config && !config->quorumDisk && !config->quorumServer)
-        return Message::tr("It resumes when it sees %1 again", {peer.text()});
-    return Message::tr("It goes on when it sees %1 or the third vote again", {peer.text()});
+        return Message::tr("The node resumes when it reconnects to %1", {peer.text()});
+    return Message::tr("The node resumes when it reconnects to %1 or the quorum server",
+                       {peer.text()});
 }
 
 MaybeIncident quorumLost(const Scene &scene)
@@ -109,10 +110,10 @@ MaybeIncident quorumLost(const Scene &scene)
         const bool peerOff = !peer.isEmpty() && isProvenOff(scene.machine(peer), scene.snapshot);
         return Incident{
             .kind = IncidentKind::QuorumLost,
-            .what = Message::tr("%1 has no quorum, %2 of %3 votes: %4",
+            .what = Message::tr("%1 has no quorum (%2 of %3 votes): %4",
                                 {name.text(), qint64(quorum->totalVotes), qint64(quorum->quorum),
                                  MessageList{kindOf(scene.snapshot).words().withoutQuorum}}),
-            .next = peerOff ? Message::tr("%1 is off: start it, or give %2 quorum on its own",
+            .next = peerOff ? Message::tr("%1 is powered off. Power it on, or force quorum on %2",
                                           {peer.text(), name.text()})
                             : afterQuorum(scene, name, peer),
             .remedy = peerOff ? Remedy::LowerVotes : Remedy::None,
@@ -142,16 +143,16 @@ Incident fencingFails(const Scene &scene, const Machine &dead, const Machine &ob
         .what = down.count > 0
             ? message(
                 QT_TRANSLATE_N_NOOP(
-                    "Core",
-                    "%1 cannot fence %2: %n guest(s) stay down (%3) until %2 is known to be off"),
+                    "Core", "%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off"),
                 names, down.count)
-            : Message::tr("%1 cannot fence %2: HA does nothing until %2 is known to be off", names),
-        .next = message(
-            isProvenOff(dead, scene.snapshot)
-                ? QT_TRANSLATE_NOOP("Core", "The BMC of %2 says that it is off: acknowledge that")
-                : QT_TRANSLATE_NOOP("Core",
-                                    "Make sure that %2 has no power, then acknowledge that"),
-            names),
+            : Message::tr("%1 cannot fence %2: HA is blocked until %2 is confirmed off", names),
+        .next
+        = message(isProvenOff(dead, scene.snapshot)
+                      ? QT_TRANSLATE_NOOP(
+                          "Core", "The BMC reports that %2 is powered off. Acknowledge the fencing")
+                      : QT_TRANSLATE_NOOP(
+                          "Core", "Make sure that %2 is powered off, then acknowledge the fencing"),
+                  names),
         .remedy = Remedy::AckFence,
         .node = dead.name};
 }
@@ -159,7 +160,7 @@ Incident fencingFails(const Scene &scene, const Machine &dead, const Machine &ob
 Message startsAgainAt(const Machine &dead, const Machine &observer, std::chrono::milliseconds takes)
 {
     return dead.contact.since
-        ? Message::tr("They start again on %1 at about %2",
+        ? Message::tr("Restart on %1 expected at about %2",
                       {observer.name.text(), dead.contact.since->addMSecs(takes.count())})
         : Message();
 }
@@ -170,14 +171,12 @@ Incident fencing(const Scene &scene, const Machine &dead, const Machine &observe
     const QList<Argument> names{observer.name.text(), dead.name.text(), down.ids};
     if (down.count == 0)
         return {.kind = IncidentKind::Fencing,
-                .what = Message::tr("%2 is lost and %1 is fencing it", names),
+                .what = Message::tr("%2 unreachable, %1 is fencing it", names),
                 .node = dead.name};
     return {.kind = IncidentKind::Fencing,
-            .what
-            = message(QT_TRANSLATE_N_NOOP(
-                          "Core",
-                          "%2 is lost and %1 is fencing it: %n guest(s) are down until then (%3)"),
-                      names, down.count),
+            .what = message(QT_TRANSLATE_N_NOOP(
+                                "Core", "%2 unreachable, %1 is fencing it; %n guest(s) down (%3)"),
+                            names, down.count),
             .next = startsAgainAt(dead, observer, scene.token() + agentTakes + startTakes),
             .node = dead.name};
 }
@@ -192,11 +191,10 @@ MaybeIncident waitedFor(const Scene &scene, const Machine &dead, const Machine &
     const std::optional<FailoverTimes> times = kindOf(scene.snapshot).times(scene.snapshot);
     return Incident{
         .kind = IncidentKind::Fencing,
-        .what = message(
-            QT_TRANSLATE_N_NOOP(
-                "Core",
-                "%1 is lost: %n guest(s) are down (%2) until its watchdog has surely reset it"),
-            {dead.name.text(), down.ids}, down.count),
+        .what
+        = message(QT_TRANSLATE_N_NOOP(
+                      "Core", "%1 unreachable; %n guest(s) down (%2) until its watchdog expires"),
+                  {dead.name.text(), down.ids}, down.count),
         .next = times ? startsAgainAt(dead, observer, times->noticed.most + times->fenced.most)
                       : Message(),
         .node = dead.name};
@@ -215,13 +213,14 @@ Incident afterwards(const Scene &scene, const Machine &dead, const Machine &obse
     if (down.count > 0)
         return {.kind = IncidentKind::Starting,
                 .what = message(
-                    QT_TRANSLATE_N_NOOP("Core", "%2 was fenced: %n guest(s) start on %1 now (%3)"),
+                    QT_TRANSLATE_N_NOOP("Core", "%2 was fenced; %n guest(s) starting on %1 (%3)"),
                     names, down.count)};
     const bool off = isProvenOff(dead, scene.snapshot);
     return {.kind = IncidentKind::NodeLost,
             .state = VerdictState::Warning,
-            .what = Message::tr("%2 is out of the cluster: %1 carries everything alone", names),
-            .next = off ? Message::tr("It is off: find out why, then start it") : Message(),
+            .what = Message::tr("No redundancy: %2 is offline, running on %1 only", names),
+            .next = off ? Message::tr("The node is powered off. Find the cause, then power it on")
+                        : Message(),
             .remedy = off ? Remedy::PowerOn : Remedy::None,
             .node = dead.name};
 }
@@ -237,22 +236,25 @@ MaybeIncident silence(const Scene &scene, const Machine &silent, const Machine &
         return std::nullopt; // the cluster sees it: only our way there is cut
     const char *next = isProvenOff(silent, scene.snapshot)
         ? QT_TRANSLATE_NOOP(
-            "Core", "Its BMC says that it is off: %1 notices at about %2 and tries to fence it")
-        : QT_TRANSLATE_NOOP("Core", "If it is dead, %1 notices at about %2 and tries to fence it");
-    return Incident{.kind = IncidentKind::NodeSilent,
-                    .state = VerdictState::Warning,
-                    .what = Message::tr("%1 has not answered since %2",
-                                        {silent.name.text(), *silent.contact.since}),
-                    .next = message(next, {observer.name.text(), noticed}),
-                    .node = silent.name};
+            "Core",
+            "Its BMC reports power off. %1 will detect the failure at about %2 and try to fence it")
+        : QT_TRANSLATE_NOOP(
+            "Core", "If it has failed, %1 will detect this at about %2 and try to fence it");
+    return Incident{
+        .kind = IncidentKind::NodeSilent,
+        .state = VerdictState::Warning,
+        .what = Message::tr("%1 unreachable since %2", {silent.name.text(), *silent.contact.since}),
+        .next = message(next, {observer.name.text(), noticed}),
+        .node = silent.name};
 }
 
 Incident switchedOff(const Machine &machine, const Machine &observer)
 {
     return {.kind = IncidentKind::SwitchedOff,
             .state = VerdictState::Warning,
-            .what = Message::tr("%1 was switched off from here at %2: %3 carries everything alone",
-                                {machine.name.text(), machine.order->at, observer.name.text()}),
+            .what = Message::tr(
+                "No redundancy: %1 was powered off from this console at %2, running on %3 only",
+                {machine.name.text(), machine.order->at, observer.name.text()}),
             .remedy = Remedy::PowerOn,
             .node = machine.name};
 }
@@ -305,24 +307,25 @@ MaybeIncident apartSides(const Scene &scene)
     split.removeDuplicates(); // each volume of a resource is apart
     drifting.removeDuplicates();
     if (!split.isEmpty())
-        return Incident{.kind = IncidentKind::SplitBrain,
-                        .what = Message::tr("Split brain of %1: each node went on alone, and they "
-                                            "will not reconnect by themselves",
-                                            {split.join(QStringLiteral(", "))}),
-                        .next = linkDown ? Message::tr(
-                                    "Restore the replication link, then choose the side to keep")
-                                         : Message::tr("Choose the side to keep"),
-                        .remedy = Remedy::RepairSplitBrain,
-                        .resource = ResourceName(split.first())};
+        return Incident{
+            .kind = IncidentKind::SplitBrain,
+            .what = Message::tr(
+                "Split brain on %1: the copies have diverged and will not reconnect automatically",
+                {split.join(QStringLiteral(", "))}),
+            .next = linkDown
+                ? Message::tr("Restore the replication link, then choose the side to keep")
+                : Message::tr("Choose the side to keep"),
+            .remedy = Remedy::RepairSplitBrain,
+            .resource = ResourceName(split.first())};
     if (drifting.isEmpty())
         return std::nullopt;
     return Incident{
         .kind = IncidentKind::Drifting,
         .what
-        = Message::tr("%1 is not replicated while both nodes write to it: the copies drift apart",
+        = Message::tr("%1 is not replicating and both nodes write to it: the copies are diverging",
                       {drifting.join(QStringLiteral(", "))}),
         .next = Message::tr(
-            "Stop its guests on one node: what is written there now is lost in the repair"),
+            "Stop its guests on one node. New writes on that node will be lost in the repair"),
         .resource = ResourceName(drifting.first())};
 }
 
@@ -354,11 +357,10 @@ MaybeIncident guestFailed(const Scene &scene)
         return std::nullopt;
     return Incident{
         .kind = IncidentKind::GuestFailed,
-        .what
-        = message(QT_TRANSLATE_N_NOOP(
-                      "Core",
-                      "HA gave up on %n guest(s) (%1): they stay down until their state is reset"),
-                  {failed.ids}, failed.count),
+        .what = message(
+            QT_TRANSLATE_N_NOOP(
+                "Core", "HA failed to recover %n guest(s) (%1): down until the HA state is reset"),
+            {failed.ids}, failed.count),
         .remedy = Remedy::ResetService,
         .guest = failed.first};
 }

@@ -126,7 +126,7 @@ QList<Finding> nextFailureUnder(const ClusterConfig &next, const ClusterSnapshot
         findings << Finding{
             QStringLiteral("conf.nextfailure"),
             change > 0 ? Severity::Warning : Severity::Note,
-            Message::tr("Next failure with this file, “%1”: %2. Today: %3",
+            Message::tr("Failover with this file (%1): %2. Currently: %3",
                         {MessageList{sentenceOf(then)}, MessageList{outcomeOf(then)},
                          MessageList{outcomeOf(*now)}}),
             causeOf(then) ? causeOf(then)->evidence : QList<EvidenceRef>(),

@@ -38,12 +38,12 @@ void addWeakness(QList<Verdict> &found, const Machine &node, const ClusterSnapsh
              QT_TRANSLATE_NOOP("Core", "if %2 fails, %1 does not fence it and starts nothing"),
              node.fenceDomain.evidence);
     else if (isWithoutHaManager(node, snapshot))
-        weak(QT_TRANSLATE_NOOP("Core", "%3 does not run on %1"),
+        weak(QT_TRANSLATE_NOOP("Core", "%3 is not running on %1"),
              QT_TRANSLATE_NOOP("Core", "if %2 fails, its HA guests do not start on %1"),
              node.ha.evidence);
     else if (!answers(node) && isDeniedByPeer(node, snapshot))
-        weak(QT_TRANSLATE_NOOP("Core", "%1 is lost, %2 is alone"),
-             QT_TRANSLATE_NOOP("Core", "if %2 fails, too, everything stands still"),
+        weak(QT_TRANSLATE_NOOP("Core", "No redundancy: %1 down, %2 alone"),
+             QT_TRANSLATE_NOOP("Core", "if %2 also fails, all guests stop"),
              machineOf(snapshot, peer).members.evidence);
 }
 
@@ -129,9 +129,9 @@ QList<EvidenceRef> proofsOf(const QList<Prediction> &failures)
 Message missing(const EvidenceRef &proof, std::chrono::milliseconds age)
 {
     if (const auto victim = powerProbeOf(proof.probe))
-        return Message::tr("whether %1 still reaches the BMC of %2: tried %3 ago",
+        return Message::tr("access from %1 to the BMC of %2 was last tested %3 ago",
                            {proof.machine.text(), victim->text(), age});
-    return Message::tr("whether what %1 told %2 ago is still so", {proof.machine.text(), age});
+    return Message::tr("the data from %1 is %2 old", {proof.machine.text(), age});
 }
 
 // Guests outside HA go down with their node, whichever that is (rule 20).
@@ -157,12 +157,10 @@ Message oldestProof(const QList<Prediction> &failures, std::chrono::milliseconds
     };
     const bool supplies = looked(FailureKind::PowerLoss);
     const bool switches = looked(FailureKind::Network);
-    const char *text = supplies && switches ? QT_TRANSLATE_NOOP("Core", "oldest proof: %1 ago")
-        : supplies ? QT_TRANSLATE_NOOP("Core", "oldest proof: %1 ago; switches are not looked at")
-        : switches
-        ? QT_TRANSLATE_NOOP("Core", "oldest proof: %1 ago; power supplies are not looked at")
-        : QT_TRANSLATE_NOOP("Core",
-                            "oldest proof: %1 ago; switches and power supplies are not looked at");
+    const char *text = supplies && switches ? QT_TRANSLATE_NOOP("Core", "checked %1 ago")
+        : supplies ? QT_TRANSLATE_NOOP("Core", "checked %1 ago; switches not modelled")
+        : switches ? QT_TRANSLATE_NOOP("Core", "checked %1 ago; power not modelled")
+                   : QT_TRANSLATE_NOOP("Core", "checked %1 ago; power and switches not modelled");
     return message(text, {oldest});
 }
 
@@ -174,8 +172,8 @@ Verdict survives(const QList<Prediction> &failures, const AgeOf &age, int openRi
     for (const EvidenceRef &proof : proofs) {
         const auto told = age ? age(proof) : std::nullopt;
         if (!told)
-            return notKnown(Message::tr("how old the facts of %1 are", {proof.machine.text()}),
-                            {proof});
+            return notKnown(
+                Message::tr("the data from %1 has no timestamp", {proof.machine.text()}), {proof});
         if (*told > (powerProbeOf(proof.probe) ? pathIsFresh : factIsFresh))
             return notKnown(missing(proof, *told), {proof});
         oldest = std::max(oldest, *told);
@@ -206,7 +204,7 @@ Verdict nextFailureVerdict(QList<Prediction> failures, const AgeOf &age, int ope
     const auto worst = std::ranges::max_element(
         failures, {}, [](const Prediction &one) { return rank(one.state); });
     if (worst == failures.end())
-        return notKnown(Message::tr("no node answers"));
+        return notKnown(Message::tr("no node is reachable"));
     if (worst->state == VerdictState::Ok && protectsNoGuest(failures))
         return {VerdictState::Warning, Message::tr("No guest is under HA"),
                 Message::tr("no guest restarts if its node fails"), proofsOf(failures)};

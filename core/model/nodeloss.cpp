@@ -22,7 +22,7 @@ Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
         : std::nullopt;
     if (!votes)
         return timelineEntry(VerdictState::Unknown, "rule 2",
-                             QT_TRANSLATE_NOOP("Core", "how many votes %1 would have"),
+                             QT_TRANSLATE_NOOP("Core", "the votes left to %1 cannot be determined"),
                              {observer.text()}, evidence);
     // With wait_for_all, a node can have enough votes and still no quorum.
     if (!machine.quorum.value->quorate && votes->left >= votes->needed) {
@@ -38,10 +38,9 @@ Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
     const auto alone = votesLeft(observer, {loss.nodes.value(0), true}, snapshot);
     if (!loss.disk && !server.isEmpty() && votes->left >= votes->needed && alone
         && alone->left < alone->needed)
-        return timelineEntry(
-            VerdictState::Unknown, "rule 22",
-            QT_TRANSLATE_NOOP("Core", "whether the vote of %1 lasts: it is silent"),
-            {server.text()}, evidence);
+        return timelineEntry(VerdictState::Unknown, "rule 22",
+                             QT_TRANSLATE_NOOP("Core", "the quorum server %1 is unreachable"),
+                             {server.text()}, evidence);
     const QList<Argument> words{observer.text(), qint64(votes->left), qint64(votes->needed)};
     if (votes->left >= votes->needed)
         return timelineEntry(
@@ -62,11 +61,12 @@ void fenceEachOther(Prediction &told)
     told.designRisk = true;
     told.timeline << timelineEntry(
         VerdictState::Warning, "rule 20",
-        QT_TRANSLATE_NOOP("Core",
-                          "both nodes keep quorum and fence each other: the faster one lives"));
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "fence race: both nodes keep quorum and fence each other; the faster one survives"));
     for (GuestFate &fate : told.guests)
         setFate(fate, Fate::Unknown, "rule 20",
-                QT_TRANSLATE_NOOP("Core", "which of the nodes lives"));
+                QT_TRANSLATE_NOOP("Core", "either node could survive"));
 }
 
 // A line that is good when the node that stays is there, by its own word.
@@ -78,21 +78,23 @@ Consequence NodeLoss::survivor(const NodeName &lost, const NodeName &stays) cons
     if (isOutsideCluster(left))
         return timelineEntry(
             VerdictState::Warning, "rule 20",
-            QT_TRANSLATE_NOOP("Core", "%1 is not in the cluster: nothing starts there"), names,
+            QT_TRANSLATE_NOOP("Core", "%1 is not in the cluster and cannot start guests"), names,
             {left.quorum.evidence});
     if (!answers(left) && isDeniedByPeer(left, m_snapshot))
-        return timelineEntry(VerdictState::Warning, "rule 20",
-                             QT_TRANSLATE_NOOP("Core", "%1 is lost already: nobody takes over"),
-                             names, {gone.members.evidence});
+        return timelineEntry(
+            VerdictState::Warning, "rule 20",
+            QT_TRANSLATE_NOOP("Core", "%1 is already down, so no node can take over"), names,
+            {gone.members.evidence});
     for (const Machine *silent : {&left, &gone}) {
         if (!answers(*silent))
             return timelineEntry(VerdictState::Unknown, "rule 21",
-                                 QT_TRANSLATE_NOOP("Core", "how %1 is, which does not answer"),
+                                 QT_TRANSLATE_NOOP("Core", "node %1 is unreachable"),
                                  {silent->name.text()});
     }
     if (!freshFact(gone, gone.running) && !freshFact(gone, gone.vms))
         return timelineEntry(VerdictState::Unknown, "rule 19",
-                             QT_TRANSLATE_NOOP("Core", "which guests run on %1"), {lost.text()});
+                             QT_TRANSLATE_NOOP("Core", "%1 has not reported its running guests"),
+                             {lost.text()});
     return {};
 }
 
@@ -158,7 +160,7 @@ void NodeLoss::withoutSurvivor(Prediction &told, const LostParts &loss,
             setFate(fate, Fate::Unknown, "rule 21", why.text.source, why.text.args);
         else if (loss.nodes.contains(guest.hosts.first()))
             setFate(fate, Fate::StaysDown, "rule 20",
-                    QT_TRANSLATE_NOOP("Core", "down until somebody helps"));
+                    QT_TRANSLATE_NOOP("Core", "down until an administrator intervenes"));
     });
     if (why.state == VerdictState::Warning)
         appendGuestOutcomes(told, {});
@@ -193,7 +195,7 @@ void NodeLoss::loseQuorum(Prediction &told, const NodeName &lost, const NodeName
     decide(told, [&](const GuestView &guest, GuestFate &fate) {
         if (m_kind.stopsWithoutQuorum(guest, m_snapshot))
             setFate(fate, Fate::StaysDown, "rule 1",
-                    QT_TRANSLATE_NOOP("Core", "down until there is quorum again"));
+                    QT_TRANSLATE_NOOP("Core", "down until quorum is restored"));
         else if (guest.hosts.contains(lost))
             setFate(fate, Fate::Unprotected, "rule 20",
                     QT_TRANSLATE_NOOP("Core", "not under HA, down until its node is back"));

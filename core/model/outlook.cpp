@@ -17,9 +17,8 @@ Message wouldHappen(const Prediction &loss)
     const Message outcome = outcomeOf(loss);
     const Message cause = sentenceOf(*causeOf(loss));
     if (outcome == cause) // no guest runs that could stay down
-        return Message::tr("should %1 fail now, %2",
-                           {MessageList{nameOf(loss)}, MessageList{cause}});
-    return Message::tr("should %1 fail now, %2, because %3",
+        return Message::tr("if %1 fails now, %2", {MessageList{nameOf(loss)}, MessageList{cause}});
+    return Message::tr("if %1 fails now, %2, because %3",
                        {MessageList{nameOf(loss)}, MessageList{outcome}, MessageList{cause}});
 }
 } // namespace
@@ -41,7 +40,7 @@ std::optional<Event> Outlook::record(const ClusterSnapshot &snapshot)
     });
     Message text = verdict.headline;
     if (good)
-        text = Message::tr("the cluster would survive its next failure again");
+        text = Message::tr("failover is ready again");
     else if (worst)
         text = wouldHappen(*worst);
     return Event{EventKind::Service, verdict.state, {}, {}, text, verdict.evidence.value(0)};

@@ -21,24 +21,24 @@ struct FailureWords {
 };
 constexpr std::array failureWords{
     FailureWords{"node-hangs", QT_TRANSLATE_NOOP("Core", "%1 hangs"), "%1",
-                 QT_TRANSLATE_NOOP("Core", "Not %2: %1")},
-    FailureWords{"node-power", QT_TRANSLATE_NOOP("Core", "%1 without power"), "%1",
-                 QT_TRANSLATE_NOOP("Core", "Not %2: %1")},
-    FailureWords{"node-network", QT_TRANSLATE_NOOP("Core", "%1 without its network"),
+                 QT_TRANSLATE_NOOP("Core", "No failover if %2 fails: %1")},
+    FailureWords{"node-power", QT_TRANSLATE_NOOP("Core", "%1 loses power"), "%1",
+                 QT_TRANSLATE_NOOP("Core", "No failover if %2 fails: %1")},
+    FailureWords{"node-network", QT_TRANSLATE_NOOP("Core", "%1 loses its network"),
                  QT_TRANSLATE_NOOP("Core", "the network of %1"),
-                 QT_TRANSLATE_NOOP("Core", "Not the network of %2: %1")},
-    FailureWords{"quorum-disk", QT_TRANSLATE_NOOP("Core", "third vote lost"),
-                 QT_TRANSLATE_NOOP("Core", "the third vote"),
-                 QT_TRANSLATE_NOOP("Core", "Not the third vote: %1")},
-    FailureWords{"replication-link", QT_TRANSLATE_NOOP("Core", "replication link cut"),
+                 QT_TRANSLATE_NOOP("Core", "No failover if %2 loses its network: %1")},
+    FailureWords{"quorum-disk", QT_TRANSLATE_NOOP("Core", "quorum server lost"),
+                 QT_TRANSLATE_NOOP("Core", "the quorum server"),
+                 QT_TRANSLATE_NOOP("Core", "Quorum server failure not tolerated: %1")},
+    FailureWords{"replication-link", QT_TRANSLATE_NOOP("Core", "replication link down"),
                  QT_TRANSLATE_NOOP("Core", "the replication link"),
-                 QT_TRANSLATE_NOOP("Core", "Not the replication link: %1")},
-    FailureWords{"cluster-link", QT_TRANSLATE_NOOP("Core", "cluster link cut"),
+                 QT_TRANSLATE_NOOP("Core", "Replication link failure not tolerated: %1")},
+    FailureWords{"cluster-link", QT_TRANSLATE_NOOP("Core", "cluster link down"),
                  QT_TRANSLATE_NOOP("Core", "the cluster link"),
                  QT_TRANSLATE_NOOP("Core", "No failover if the cluster link fails: %1")},
-    FailureWords{"bmc", QT_TRANSLATE_NOOP("Core", "BMC of %1 dead"),
+    FailureWords{"bmc", QT_TRANSLATE_NOOP("Core", "BMC of %1 down"),
                  QT_TRANSLATE_NOOP("Core", "the BMC of %1"),
-                 QT_TRANSLATE_NOOP("Core", "Not the BMC of %2: %1")},
+                 QT_TRANSLATE_NOOP("Core", "BMC failure on %2 not tolerated: %1")},
 };
 static_assert(failureWords.size() == size_t(FailureKind::Bmc) + 1);
 
@@ -99,7 +99,7 @@ Message notSurvived(const Prediction &prediction)
     const bool alone = prediction.shared.isEmpty();
     return message(
         alone ? failureWords[size_t(failure.kind)].notSurvived
-              : QT_TRANSLATE_NOOP("Core", "Not %2: %1"),
+              : QT_TRANSLATE_NOOP("Core", "No failover if %2 fails: %1"),
         {MessageList{outcomeOf(prediction)}, alone ? failure.node.text() : prediction.shared});
 }
 
@@ -122,7 +122,7 @@ Message timeOf(const Consequence &line)
 Message sentenceOf(const Consequence &line)
 {
     return line.state == VerdictState::Unknown
-        ? Message::tr("not known: %1", {MessageList{line.text}})
+        ? Message::tr("unknown: %1", {MessageList{line.text}})
         : line.text;
 }
 

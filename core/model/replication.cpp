@@ -50,7 +50,7 @@ bool judgeDisks(ReplicationView &view, const Sides &sides)
               {broken->node.text(), word(broken->resource->disk)});
     else if (noGoodCopy)
         judge(view, VerdictState::Bad,
-              QT_TRANSLATE_NOOP("Core", "no good copy: both sides are Inconsistent"));
+              QT_TRANSLATE_NOOP("Core", "no valid copy: both sides are Inconsistent"));
     return broken || noGoodCopy;
 }
 
@@ -74,7 +74,7 @@ bool judgeSync(ReplicationView &view, const Sides &sides, const NodeName &absent
         const Bytes left = view.sync ? view.sync->left : side.outOfSync();
         judge(view, VerdictState::Warning,
               left.value > 0 ? QT_TRANSLATE_NOOP("Core", "%1 is %2 behind")
-                             : QT_TRANSLATE_NOOP("Core", "%1 is about to be up to date"),
+                             : QT_TRANSLATE_NOOP("Core", "%1 is almost in sync"),
               {view.target->text(), left});
     }
     return view.target.has_value();
@@ -108,11 +108,9 @@ void judgeOwnWays(ReplicationView &view, const Side &a, const Side &b)
               QT_TRANSLATE_NOOP("Core", "diverged: %1 only on %2, %3 only on %4"),
               {a.outOfSync(), a.node.text(), b.outOfSync(), b.node.text()});
     else
-        judge(
-            view, VerdictState::Bad,
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "link down while both sides were Primary: they will not reconnect by themselves"));
+        judge(view, VerdictState::Bad,
+              QT_TRANSLATE_NOOP(
+                  "Core", "link lost in dual-primary: the nodes will not reconnect automatically"));
 }
 
 // Which of two sides that do not replicate has the older copy; null: nothing tells.
@@ -147,8 +145,7 @@ void judgeApart(ReplicationView &view, const Side &a, const Side &b, const Apart
               {older->node.text(), differs});
     } else if (differs.value > 0) {
         judge(view, VerdictState::Warning,
-              QT_TRANSLATE_NOOP("Core", "%1 differ between the copies, not replicating"),
-              {differs});
+              QT_TRANSLATE_NOOP("Core", "%1 out of sync, not replicating"), {differs});
     } else {
         judge(view, VerdictState::Warning,
               QT_TRANSLATE_NOOP("Core", "not replicating (%1 on %2, %3 on %4)"),
@@ -162,15 +159,15 @@ void judgeConnected(ReplicationView &view, const Side &a, const Side &b)
     view.sync = a.sync() ? a.sync() : b.sync();
     if (!upToDate(a) || !upToDate(b)) {
         const Side &poor = upToDate(a) ? b : a;
-        judge(view, VerdictState::Warning, QT_TRANSLATE_NOOP("Core", "the copy of %1 is %2"),
+        judge(view, VerdictState::Warning, QT_TRANSLATE_NOOP("Core", "the copy on %1 is %2"),
               {poor.node.text(), word(poor.resource->disk)});
     } else if (differs.value > 0) {
         judge(view, VerdictState::Warning,
-              view.sync ? QT_TRANSLATE_NOOP("Core", "%1 differ so far, still verifying")
-                        : QT_TRANSLATE_NOOP("Core", "connected, but %1 differ between the copies"),
+              view.sync ? QT_TRANSLATE_NOOP("Core", "verifying, %1 out of sync so far")
+                        : QT_TRANSLATE_NOOP("Core", "connected, but %1 out of sync"),
               {differs});
     } else {
-        judge(view, VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "both copies are the same"), {});
+        judge(view, VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "in sync"), {});
     }
 }
 
@@ -190,7 +187,7 @@ void judgeAlone(ReplicationView &view, const Side &side, const NodeName &absent)
 {
     if (isConnected(side.connection())) {
         judge(view, VerdictState::Unknown,
-              QT_TRANSLATE_NOOP("Core", "%1 says %2, %3 does not answer"),
+              QT_TRANSLATE_NOOP("Core", "%1 reports %2, %3 is unreachable"),
               {side.node.text(), word(side.connection()), absent.text()});
     } else if (const NodeName waits = unfinishedCopy(side, absent); !waits.isEmpty()) {
         judge(view, VerdictState::Warning,
@@ -198,11 +195,11 @@ void judgeAlone(ReplicationView &view, const Side &side, const NodeName &absent)
               {waits.text(), side.outOfSync()});
     } else if (side.outOfSync().value == 0) {
         judge(view, VerdictState::Warning,
-              QT_TRANSLATE_NOOP("Core", "not replicating, %1 does not answer"), {absent.text()});
+              QT_TRANSLATE_NOOP("Core", "not replicating, %1 is unreachable"), {absent.text()});
     } else {
         // DRBD counts together what a verification found and what was written since.
         judge(view, VerdictState::Warning,
-              QT_TRANSLATE_NOOP("Core", "%1 is at least %2 behind, and does not answer"),
+              QT_TRANSLATE_NOOP("Core", "%1 is unreachable and at least %2 behind"),
               {absent.text(), side.outOfSync()});
     }
 }
@@ -215,7 +212,7 @@ void judgeSplitBrain(ReplicationView &view, const Side &side, const NodeName &ab
     if (apart.kind != ApartKind::SplitBrain)
         return;
     judge(view, VerdictState::Bad,
-          QT_TRANSLATE_NOOP("Core", "split brain: %1 only on %2, %3 does not answer"),
+          QT_TRANSLATE_NOOP("Core", "split brain: %1 only on %2, %3 is unreachable"),
           {side.outOfSync(), side.node.text(), absent.text()});
     view.evidence << apart.evidence;
 }
@@ -224,7 +221,7 @@ void judgeBoth(ReplicationView &view, const Side &a, const Side &b, const Apart 
 {
     if (isConnected(a.connection()) != isConnected(b.connection())) {
         judge(view, VerdictState::Warning,
-              QT_TRANSLATE_NOOP("Core", "the sides disagree: %1 on %2, %3 on %4"),
+              QT_TRANSLATE_NOOP("Core", "conflicting states: %1 on %2, %3 on %4"),
               {word(a.connection()), a.node.text(), word(b.connection()), b.node.text()});
     } else if (isConnected(a.connection())) {
         judgeConnected(view, a, b);
@@ -238,7 +235,7 @@ void judgeSides(ReplicationView &view, const Sides &sides, const NodeName &absen
 {
     if (sides.isEmpty()) {
         judge(view, VerdictState::Unknown,
-              QT_TRANSLATE_NOOP("Core", "no node that holds it answers"), {});
+              QT_TRANSLATE_NOOP("Core", "no node with this resource is reachable"), {});
     } else if (judgeDisks(view, sides) || judgeSync(view, sides, absent)) {
         return;
     } else if (sides.size() == 1) {

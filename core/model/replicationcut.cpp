@@ -87,21 +87,21 @@ QList<Consequence> afterCut(const QList<GuestView> &guests, const QList<Replicat
     QList<Consequence> lines;
     contested.tell(lines, VerdictState::Warning, "rule 18",
                    QT_TRANSLATE_NOOP("Core",
-                                     "guests of both nodes write to %1: of what they write after "
-                                     "the cut only one side can be kept"));
+                                     "split-brain risk: guests on both nodes write to %1, and only "
+                                     "one node's writes can be kept"));
     if (!diverging.names.isEmpty()) {
         Copies unplaced{writers.unplaced, diverging.evidence};
-        unplaced.tell(lines, VerdictState::Unknown, "rule 18",
-                      QT_TRANSLATE_NOOP("Core", "to which resources %1 write"));
+        unplaced.tell(
+            lines, VerdictState::Unknown, "rule 18",
+            QT_TRANSLATE_NOOP("Core", "the DRBD resources used by %1 are not identified"));
     }
     diverging.tell(lines, VerdictState::Ok, "rule 14",
                    QT_TRANSLATE_NOOP("Core",
-                                     "both nodes go on, but the copies of %1 diverge: somebody has "
-                                     "to repair the split brain"));
-    behind.tell(
-        lines, VerdictState::Ok, "rule 16",
-        QT_TRANSLATE_NOOP(
-            "Core", "both nodes go on, and what is written to %1 is copied when the link is back"));
+                                     "both nodes keep running, but the copies of %1 diverge; the "
+                                     "split brain needs a manual repair"));
+    behind.tell(lines, VerdictState::Ok, "rule 16",
+                QT_TRANSLATE_NOOP(
+                    "Core", "both nodes keep running, and %1 resyncs when the link is restored"));
     return lines;
 }
 } // namespace Core

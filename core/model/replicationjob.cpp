@@ -45,7 +45,8 @@ void judgeAge(ReplicationJob &judged, const GuestCopy &job, const PveCopy &copy)
     if (!judged.age)
         return;
     if (!allowed) {
-        judged.detail = Message::tr("when the replication schedule “%1” is due", {job.schedule});
+        judged.detail
+            = Message::tr("the replication schedule “%1” cannot be evaluated", {job.schedule});
     } else if (*judged.age > *allowed) {
         judged.state = ReplicaState::Overdue;
         judged.detail
@@ -157,7 +158,7 @@ Verdict someReplicasBehind(QList<ReplicationJob> jobs)
         if (job.state == worst)
             guests << guest;
         const Message detail = job.state == ReplicaState::Unknown
-            ? Message::tr("not known: %1", {MessageList{job.detail}})
+            ? Message::tr("unknown: %1", {MessageList{job.detail}})
             : job.detail;
         if (details.size() < mostDetails)
             details << Message::tr("%1: %2", {guest, MessageList{detail}});
@@ -182,9 +183,9 @@ const GuestCopy *replicationTo(int guest, const NodeName &target, const GuestSto
 
 ReplicationJob judgeReplication(const GuestCopy &job, const ClusterSnapshot &snapshot)
 {
-    ReplicationJob judged{.guest = job.guest,
-                          .detail
-                          = Message::tr("when it was last replicated to %1", {job.target.text()})};
+    ReplicationJob judged{
+        .guest = job.guest,
+        .detail = Message::tr("the last replication to %1 is not reported", {job.target.text()})};
     for (const Teller<PveCopies> &node : tellersOf(snapshot, &Machine::pveCopies)) {
         const PveCopy *copy = firstOf(node.told, [&job](const PveCopy &one) {
             return one.guest == job.guest && one.target == job.target;

@@ -50,11 +50,11 @@ GuestFate afterFencing(GuestFate fate, const SurvivorChecks &survivor, const Nod
         return fate;
     if (survivor.fencing.state == VerdictState::Warning) {
         fate.fate = Fate::StaysDown;
-        fate.why = Message::tr("down until %1 is known to be off", {lost.text()});
+        fate.why = Message::tr("down until %1 is confirmed off", {lost.text()});
         fate.rule = QStringLiteral("rule 7");
     } else if (survivor.fencing.state == VerdictState::Unknown && fate.fate == Fate::Restarts) {
         fate.fate = Fate::Unknown;
-        fate.why = Message::tr("whether %1 can be fenced", {lost.text()});
+        fate.why = Message::tr("fencing of %1 is not verified", {lost.text()});
         fate.rule = QStringLiteral("rule 7");
     }
     return fate;

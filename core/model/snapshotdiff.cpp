@@ -36,21 +36,21 @@ void contactEvents(const Change &change)
     if (old == now.state)
         return;
     if (now.state == ContactState::Connected)
-        change.add(EventKind::Contact, VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "%1 answers"));
+        change.add(EventKind::Contact, VerdictState::Ok,
+                   QT_TRANSLATE_NOOP("Core", "%1 is reachable"));
     else if (now.state == ContactState::Refused)
         change.add(EventKind::Contact, VerdictState::Bad,
                    QT_TRANSLATE_NOOP("Core", "%1: login refused"));
     else if (old == ContactState::Connected)
         change.add(EventKind::Contact, VerdictState::Unknown,
-                   QT_TRANSLATE_NOOP("Core", "%1 has not answered since %2"),
+                   QT_TRANSLATE_NOOP("Core", "%1 unreachable since %2"),
                    {now.since.value_or(QDateTime())});
 }
 
-constexpr std::array powerTexts{
-    QT_TRANSLATE_NOOP("Core", "%1: its BMC does not tell the power state"),
-    QT_TRANSLATE_NOOP("Core", "%1: its BMC says the power is off"),
-    QT_TRANSLATE_NOOP("Core", "%1: its BMC says the power is on"),
-    QT_TRANSLATE_NOOP("Core", "%1: its BMC says the power is cycling")};
+constexpr std::array powerTexts{QT_TRANSLATE_NOOP("Core", "%1: BMC reports no power state"),
+                                QT_TRANSLATE_NOOP("Core", "%1: BMC reports power off"),
+                                QT_TRANSLATE_NOOP("Core", "%1: BMC reports power on"),
+                                QT_TRANSLATE_NOOP("Core", "%1: BMC reports a power cycle")};
 static_assert(powerTexts.size() == size_t(PowerState::Cycling) + 1);
 
 void powerEvents(const Change &change)
@@ -66,7 +66,7 @@ void powerEvents(const Change &change)
                        powerTexts[size_t(view->value->power)], {}, view->evidence);
         else if (view->error && !old.error)
             change.add(EventKind::Power, VerdictState::Unknown,
-                       QT_TRANSLATE_NOOP("Core", "the BMC of %1 does not answer any more"), {},
+                       QT_TRANSLATE_NOOP("Core", "the BMC of %1 stopped responding"), {},
                        view->evidence);
     }
 }
@@ -87,8 +87,8 @@ void quorumEvents(const Change &change)
     const bool counts = now.quorumDeviceVotes.has_value();
     if (old.quorumDeviceVotes.has_value() != counts)
         change.add(EventKind::Quorum, counts ? VerdictState::Ok : VerdictState::Warning,
-                   counts ? QT_TRANSLATE_NOOP("Core", "%1 counts the quorum disk")
-                          : QT_TRANSLATE_NOOP("Core", "%1 no longer counts the quorum disk"),
+                   counts ? QT_TRANSLATE_NOOP("Core", "%1 has the quorum disk vote")
+                          : QT_TRANSLATE_NOOP("Core", "%1 lost the quorum disk vote"),
                    {}, evidence);
     if (old.configVersion != now.configVersion)
         change.add(EventKind::Configuration, VerdictState::Ok,
@@ -128,7 +128,7 @@ void fenceEvents(const Change &change)
     if (old != now)
         change.add(EventKind::Fencing, now != 0 ? VerdictState::Bad : VerdictState::Ok,
                    now != 0 ? QT_TRANSLATE_NOOP("Core", "%1 is fencing %2")
-                            : QT_TRANSLATE_NOOP("Core", "%1 is done with fencing %2"),
+                            : QT_TRANSLATE_NOOP("Core", "%1 is no longer fencing %2"),
                    {nodeNumbered(now != 0 ? now : old, change.after)},
                    change.after.fenceDomain.evidence);
 }
@@ -193,7 +193,7 @@ Event guestEvent(const GuestView &guest)
         QStringList hosts;
         for (const NodeName &host : guest.hosts)
             hosts << host.text();
-        return event(VerdictState::Bad, QT_TRANSLATE_NOOP("Core", "guest %1 has a process on %2"),
+        return event(VerdictState::Bad, QT_TRANSLATE_NOOP("Core", "guest %1 is now running on %2"),
                      hosts.join(QStringLiteral(", ")));
     }
     if (guest.state == GuestState::IoError)
@@ -205,13 +205,13 @@ Event guestEvent(const GuestView &guest)
         return event(shouldRun(guest) ? VerdictState::Bad : VerdictState::Warning,
                      QT_TRANSLATE_NOOP("Core", "guest %1 is paused on %2"), where.text());
     if (guest.hosts.size() == 1)
-        return event(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "guest %1 runs on %2"),
+        return event(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "guest %1 is running on %2"),
                      where.text());
     if (guest.state == GuestState::Stopped)
         return event(guest.highlyAvailable ? VerdictState::Bad : VerdictState::Warning,
-                     QT_TRANSLATE_NOOP("Core", "guest %1 runs nowhere"), {});
+                     QT_TRANSLATE_NOOP("Core", "guest %1 is not running on any node"), {});
     return event(VerdictState::Unknown,
-                 QT_TRANSLATE_NOOP("Core", "it is not known whether guest %1 runs"), {});
+                 QT_TRANSLATE_NOOP("Core", "the state of guest %1 is unknown"), {});
 }
 
 void serviceEvent(Events &events, const GuestView &before, const GuestView &after,
@@ -224,13 +224,13 @@ void serviceEvent(Events &events, const GuestView &before, const GuestView &afte
     const VerdictState severity = well  ? VerdictState::Ok
         : state == ServiceState::Failed ? VerdictState::Bad
                                         : VerdictState::Warning;
-    events << Event{
-        EventKind::Service,
-        severity,
-        after.service->owner.value_or(NodeName()),
-        QString::number(after.id),
-        Message::tr("%1: %2 says %3", {after.service->name.text(), manager, word(*after.service)}),
-        after.evidence.value(0)};
+    events << Event{EventKind::Service,
+                    severity,
+                    after.service->owner.value_or(NodeName()),
+                    QString::number(after.id),
+                    Message::tr("%1: %2 reports %3",
+                                {after.service->name.text(), manager, word(*after.service)}),
+                    after.evidence.value(0)};
 }
 
 // Guests are told once for the cluster, not once an observer.

@@ -50,8 +50,9 @@ void checkDrbdQuorum(GuestFate &fate, const Machine &machine, const DrbdResource
     const DrbdConfig *files = freshFact(machine, machine.drbdConfig);
     const DrbdResourceConfig *resource = files ? resourceNamed(*files, side.name) : nullptr;
     if (!resource)
-        return worsen(fate, Fate::Unknown, "rule 20",
-                      QT_TRANSLATE_NOOP("Core", "the DRBD quorum setting of %1 on %2"), names);
+        return worsen(
+            fate, Fate::Unknown, "rule 20",
+            QT_TRANSLATE_NOOP("Core", "%2 has not reported the DRBD quorum setting of %1"), names);
     fate.evidence << machine.drbdConfig.evidence;
     const DrbdSetting *quorum = settingOf(*resource, QStringLiteral("options/quorum"));
     if (!quorum)
@@ -148,15 +149,16 @@ void Takeover::seeCopy(GuestFate &fate, const ReplicationView &copy, const NodeN
     const auto side = copy.sides.constFind(to);
     if (side == copy.sides.cend() || !freshFact(machine, machine.drbd))
         return worsen(fate, Fate::Unknown, "rule 13",
-                      QT_TRANSLATE_NOOP("Core", "the state of %1 on %2"), {name, to.text()});
+                      QT_TRANSLATE_NOOP("Core", "%2 has not reported the state of %1"),
+                      {name, to.text()});
     fate.evidence << evidenceOf(machine, *side);
     if (side->disk != DiskState::UpToDate)
         return worsen(fate, Fate::StaysDown, "rule 8",
-                      QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: nothing can start from it"),
+                      QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: no guest can start from it"),
                       {name, word(side->disk), to.text()});
     if (side->role != Role::Primary && !becomesPrimary(m_snapshot, to, side->name))
         return worsen(fate, Fate::StaysDown, "rule 20",
-                      QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: nothing can start from it"),
+                      QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: no guest can start from it"),
                       {name, word(side->role), to.text()});
     checkDrbdQuorum(fate, machine, *side);
     const DrbdConnection connection = connectionOf(*side);
@@ -164,7 +166,7 @@ void Takeover::seeCopy(GuestFate &fate, const ReplicationView &copy, const NodeN
     if (!isConnected(connection) && since.isValid())
         return worsen(
             fate, Fate::RestartsOnOldData, "rule 13",
-            QT_TRANSLATE_NOOP("Core", "restart on %1 with data of %2"),
+            QT_TRANSLATE_NOOP("Core", "restart on %1 with data from %2"),
             {to.text(), since.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm"))});
     const bool differs = connection == DrbdConnection::Connected
         && side->counters.outOfSync.value_or(Bytes()).value > 0;
@@ -201,7 +203,7 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
     const Storage storage = m_storages.value(disk.storage);
     if (!isOn(storage, to))
         return worsen(fate, Fate::StaysDown, "rule 20",
-                      QT_TRANSLATE_NOOP("Core", "storage.cfg does not give %1 to %2"),
+                      QT_TRANSLATE_NOOP("Core", "storage %1 is not enabled for %2 in storage.cfg"),
                       {disk.storage, to.text()});
     if (isCloudInit(disk))
         return;
@@ -211,21 +213,22 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
         return seeCopy(fate, *copy, to, apart);
     if (const ResourceName own = linstorResourceOf(disk, storage); !own.isEmpty())
         return worsen(fate, Fate::Unknown, "rule 13",
-                      QT_TRANSLATE_NOOP("Core", "the state of %1 on %2"), {own.text(), to.text()});
+                      QT_TRANSLATE_NOOP("Core", "%2 has not reported the state of %1"),
+                      {own.text(), to.text()});
     if (!storage.volumeGroup.isEmpty() && !m_groups.contains(storage.volumeGroup))
         return worsen(fate, Fate::Unknown, "rule 20",
-                      QT_TRANSLATE_NOOP("Core", "on which device the volume group %1 lies"),
+                      QT_TRANSLATE_NOOP("Core", "the device of volume group %1 is not identified"),
                       {storage.volumeGroup});
     if (isLocal(disk, storage) && isReplicable(disk, storage) && isCopied(disk.guest, to))
         return seeReplicated(fate, to);
     if (isLocal(disk, storage))
         return worsen(
             fate, Fate::StaysDown, "rule 20",
-            QT_TRANSLATE_NOOP("Core", "the drive %1 is on its node alone: %2"),
+            QT_TRANSLATE_NOOP("Core", "drive %1 is on local storage: %2"),
             {disk.slot, disk.storage.isEmpty() ? disk.volume : disk.storage + u':' + disk.volume});
     if (!storage.volumeGroup.isEmpty())
         worsen(fate, Fate::Unknown, "rule 20",
-               QT_TRANSLATE_NOOP("Core", "whether both nodes see the same volume group %1"),
+               QT_TRANSLATE_NOOP("Core", "volume group %1 may not be shared by both nodes"),
                {storage.volumeGroup});
 }
 
@@ -245,7 +248,8 @@ void Takeover::seeBridges(GuestFate &fate, const NodeName &to) const
                    QT_TRANSLATE_NOOP("Core", "%1 has no bridge %2"), {to.text(), bridge});
         else
             worsen(fate, Fate::Unknown, "rule 20",
-                   QT_TRANSLATE_NOOP("Core", "whether %1 has the bridge %2"), {to.text(), bridge});
+                   QT_TRANSLATE_NOOP("Core", "bridge %2 is not verified on %1"),
+                   {to.text(), bridge});
     }
 }
 
@@ -261,7 +265,7 @@ GuestFate Takeover::disksOn(const NodeName &to, const GuestView &guest, bool apa
 {
     GuestFate fate = restarting(guest, Message::tr("restart on %1 with current data", {to.text()}));
     if (!m_files || !m_files->settings.contains(guest.id)) {
-        worsen(fate, Fate::Unknown, "rule 20", QT_TRANSLATE_NOOP("Core", "where the disks lie"));
+        worsen(fate, Fate::Unknown, "rule 20", QT_TRANSLATE_NOOP("Core", "storage not identified"));
         return fate;
     }
     fate.evidence << m_filesSeen;
@@ -272,10 +276,9 @@ GuestFate Takeover::disksOn(const NodeName &to, const GuestView &guest, bool apa
 
 GuestFate Takeover::networksOn(const NodeName &to, const GuestView &guest) const
 {
-    GuestFate fate
-        = restarting(guest, Message::tr("%1 has every bridge that it uses", {to.text()}));
+    GuestFate fate = restarting(guest, Message::tr("%1 has all required bridges", {to.text()}));
     if (!m_files || !m_files->settings.contains(guest.id)) {
-        worsen(fate, Fate::Unknown, "rule 20", QT_TRANSLATE_NOOP("Core", "which bridges it uses"));
+        worsen(fate, Fate::Unknown, "rule 20", QT_TRANSLATE_NOOP("Core", "bridges not identified"));
         return fate;
     }
     fate.evidence << m_filesSeen;
@@ -283,7 +286,7 @@ GuestFate Takeover::networksOn(const NodeName &to, const GuestView &guest) const
     for (const QString &device : m_files->settings.value(guest.id).devices) {
         if (device.startsWith(QStringLiteral("hostpci")))
             worsen(fate, Fate::Unknown, "rule 20",
-                   QT_TRANSLATE_NOOP("Core", "whether %1 has the device for %2"),
+                   QT_TRANSLATE_NOOP("Core", "the device for %2 is not verified on %1"),
                    {to.text(), device});
     }
     return fate;
@@ -317,7 +320,7 @@ Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &
     const auto line = [&](VerdictState state, const char *text, const QList<Argument> &words) {
         return Consequence{state, message(text, words), QStringLiteral("rule 20"), evidence};
     };
-    const char *const unknown = QT_TRANSLATE_NOOP("Core", "whether %1 has memory for them");
+    const char *const unknown = QT_TRANSLATE_NOOP("Core", "free memory on %1 is not verified");
     if (!there)
         return line(VerdictState::Unknown, unknown, {to.text()});
     if (m_files) {
@@ -325,10 +328,10 @@ Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &
         for (const GuestView &guest : guests)
             needed.value += m_files->settings.value(guest.id).memory.value_or(usualMemory).value;
         return needed <= there->freeMemory
-            ? line(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "%1 has memory for them"),
-                   {to.text()})
+            ? line(VerdictState::Ok,
+                   QT_TRANSLATE_NOOP("Core", "%1 has enough memory for these guests"), {to.text()})
             : line(VerdictState::Warning,
-                   QT_TRANSLATE_NOOP("Core", "%1 has %2 of memory free, they need %3"),
+                   QT_TRANSLATE_NOOP("Core", "%1 has %2 of free memory; %3 required"),
                    {to.text(), there->freeMemory, needed});
     }
     // Nobody tells what each of them takes: no more than all that the other node uses now.
@@ -339,11 +342,11 @@ Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &
         evidence << other.capacity.evidence;
         return *used.usedMemory <= there->freeMemory
             ? line(VerdictState::Ok,
-                   QT_TRANSLATE_NOOP("Core", "%1 has memory for all that %2 uses"),
+                   QT_TRANSLATE_NOOP("Core", "%1 has enough memory for the load of %2"),
                    {to.text(), other.name.text()})
             : line(VerdictState::Unknown,
                    QT_TRANSLATE_NOOP("Core",
-                                     "whether the VMs fit on %1: it has %2 free, and %3 uses %4"),
+                                     "the VMs may not fit on %1: it has %2 free, and %3 uses %4"),
                    {to.text(), there->freeMemory, other.name.text(), *used.usedMemory});
     }
     return line(VerdictState::Unknown, unknown, {to.text()});

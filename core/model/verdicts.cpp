@@ -23,7 +23,7 @@ Verdict worse(Verdict a, Verdict b)
 
 Verdict notKnown(Message reason, const QList<EvidenceRef> &evidence)
 {
-    return {VerdictState::Unknown, Message::tr("Not known"), std::move(reason), evidence};
+    return {VerdictState::Unknown, Message::tr("Unknown"), std::move(reason), evidence};
 }
 
 void addEvidence(QList<EvidenceRef> &all, const QList<EvidenceRef> &more)
@@ -54,7 +54,7 @@ Message syncReason(const ReplicationView &view)
     if (!view.sync || view.sync->left.value == 0)
         return {};
     if (view.sync->stalled)
-        return Message::tr("the resync makes no progress");
+        return Message::tr("the resync is stalled");
     const Bytes speed = view.sync->speed.value_or(Bytes());
     const Rate rate{static_cast<double>(speed.value)};
     if (view.sync->finish && view.source)
@@ -76,7 +76,7 @@ Verdict allTheSame(const QList<ReplicationView> &views)
     for (const ReplicationView &view : views)
         resources << view.name.text().section(u'/', 0, 0);
     Verdict verdict{VerdictState::Ok,
-                    Message::tr("Both copies are the same"),
+                    Message::tr("Both copies are in sync"),
                     message(QT_TRANSLATE_N_NOOP("Core", "%n resource(s), both sides UpToDate"), {},
                             static_cast<int>(resources.size())),
                     {}};
@@ -90,7 +90,7 @@ Verdict allTheSame(const QList<ReplicationView> &views)
 Verdict dataVerdict(const QList<ReplicationView> &views)
 {
     if (views.isEmpty())
-        return notKnown(Message::tr("no replicated resource was seen"));
+        return notKnown(Message::tr("no replicated resource found"));
     const auto worst = std::ranges::max_element(
         views, {}, [](const ReplicationView &view) { return rank(view.state); });
     if (worst->state == VerdictState::Ok)
@@ -105,7 +105,7 @@ Verdict dataVerdict(const QList<ReplicationView> &views)
     }
     if (others.isEmpty())
         return result;
-    const Message also = Message::tr("%1 as well", {others.join(QStringLiteral(", "))});
+    const Message also = Message::tr("also affected: %1", {others.join(QStringLiteral(", "))});
     result.reason = result.reason.isEmpty()
         ? also
         : Message::tr("%1; %2", {MessageList{result.reason}, MessageList{also}});
@@ -136,8 +136,8 @@ QList<Finding> fencePathFindings(const ClusterSnapshot &snapshot)
                 continue;
             findings << findingOf(
                 "fence.path", fences ? Severity::Error : Severity::Warning,
-                fences ? QT_TRANSLATE_NOOP("Core", "%1 could not fence %2 now: %3")
-                       : QT_TRANSLATE_NOOP("Core", "%1 does not reach the BMC of %2: %3"),
+                fences ? QT_TRANSLATE_NOOP("Core", "%1 is currently unable to fence %2: %3")
+                       : QT_TRANSLATE_NOOP("Core", "%1 cannot reach the BMC of %2: %3"),
                 {asker->text(), machine.name.text(), MessageList{view->error->what}},
                 view->evidence);
             findings.last().source = QStringLiteral("rule 9");

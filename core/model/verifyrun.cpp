@@ -60,20 +60,20 @@ VerifyHistory historyOf(const Teller<DrbdLog> &node, const ResourceName &resourc
 Message foundWords(const VerifyRun &run)
 {
     if (run.ranges.isEmpty())
-        return Message::tr("no block differs");
-    return message(QT_TRANSLATE_N_NOOP("Core", "%1 differ between the copies, in %n place(s)"),
+        return Message::tr("no differing blocks");
+    return message(QT_TRANSLATE_N_NOOP("Core", "%1 out of sync in %n range(s)"),
                    {sizeOf(run.ranges)}, int(run.ranges.size()));
 }
 
 Message comparedWords(const BlockRanges &now, const BlockRanges &again)
 {
     if (again.isEmpty())
-        return Message::tr("none of it differed at the run before: rather buffers that guests "
-                           "changed while they were sent than a bad disk");
+        return Message::tr("none of these blocks differed in the previous run; buffers modified in "
+                           "flight by guests are a more likely cause than a faulty disk");
     if (sizeOf(again) == sizeOf(now))
-        return Message::tr(
-            "all of it differed at the run before, too: suspect the storage of a node");
-    return Message::tr("%1 of it differed at the run before, too", {sizeOf(again)});
+        return Message::tr("all of these blocks also differed in the previous run; check the "
+                           "storage on both nodes");
+    return Message::tr("%1 also differed in the previous run", {sizeOf(again)});
 }
 } // namespace
 
@@ -140,7 +140,7 @@ VerifyHistory verifyHistory(const ClusterSnapshot &snapshot, const ResourceName 
 Message verifyWords(const VerifyHistory &history)
 {
     if (!history.last)
-        return Message::tr("no complete verification is known");
+        return Message::tr("no completed verification on record");
     const Message found = foundWords(*history.last);
     const BlockRanges &now = history.last->ranges;
     if (now.isEmpty() || !history.before)

@@ -77,7 +77,7 @@ ClustatNode readMember(const Lines &lines, bool withId)
         throw lines.failure(int(lines.line().size()) + 1, Message::tr("“Online” or “Offline”"));
     for (qsizetype next = status + 1; next < words.size(); ++next) {
         if (isStatusWord(words[next].text))
-            throw lines.failure(words[next].column, Message::tr("one member a line"));
+            throw lines.failure(words[next].column, Message::tr("one member per line"));
     }
     ClustatNode node;
     qsizetype nameEnd = status;
@@ -228,7 +228,7 @@ private:
             m_quorumSeen = true;
             m_status.quorate = readQuorate(m_lines.cursor());
         } else {
-            throw m_lines.failure(1, Message::tr("the head of clustat"));
+            throw m_lines.failure(1, Message::tr("the clustat header"));
         }
     }
 

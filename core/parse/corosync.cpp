@@ -213,7 +213,7 @@ Expected<CorosyncVersions> parseCorosyncVersions(QByteArrayView text)
             versions.running.insert(*id, nextCount(cursor));
         }
         if (versions.running.isEmpty())
-            throw lines.failure(1, Message::tr("the versions of the members"));
+            throw lines.failure(1, Message::tr("the members' configuration versions"));
         return versions;
     });
 }
@@ -256,7 +256,7 @@ Expected<QdeviceTool> parseQdeviceTool(QByteArrayView text)
     while (lines.nextFilled()) {
         if (lines.line().contains("is QDevice running?"))
             return lines.failure(
-                1, Message::tr("a status: corosync-qdevice does not run on this node"));
+                1, Message::tr("a status, but corosync-qdevice is not running on this node"));
         const std::optional<KeyValue> pair = keyValue(lines.line());
         for (const QdeviceLine &line : qdeviceLines) {
             if (pair && pair->key == line.key)

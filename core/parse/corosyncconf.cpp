@@ -119,7 +119,7 @@ Expected<ClusterConfig> parseCorosyncConf(QByteArrayView text)
                 config.nodes << ConfiguredNode();
         } else if (line == QByteArrayView("}")) {
             if (sections.isEmpty())
-                return lines.failure(1, Message::tr("no “}” where no section is open"));
+                return lines.failure(1, Message::tr("unexpected “}”: no section is open"));
             sections.removeLast();
         } else if (const std::optional<KeyValue> pair = keyValue(line)) {
             takePair(config, sections.join('/'), *pair);
@@ -129,7 +129,7 @@ Expected<ClusterConfig> parseCorosyncConf(QByteArrayView text)
     }
     if (!sections.isEmpty())
         return lines.failure(
-            1, Message::tr("“}” behind the section %1", {QString::fromUtf8(sections.last())}));
+            1, Message::tr("“}” to close the section %1", {QString::fromUtf8(sections.last())}));
     finish(config);
     if (!hasTotem && config.nodes.isEmpty())
         return lines.failure(1, Message::tr("the lines of corosync.conf"));

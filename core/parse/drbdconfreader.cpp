@@ -37,8 +37,7 @@ bool isWordByte(char c)
 Message foreignByte(QByteArrayView rest)
 {
     if (rest.startsWith("\xC2\xA0") || rest.startsWith("\xE2\x80\xAF"))
-        return Message::tr(
-            "a plain space: there stands a no-break space, which only looks like one");
+        return Message::tr("a regular space, but found a no-break space");
     return Message::tr("a letter, a digit or one of / . _ -, or quotes");
 }
 
@@ -85,7 +84,7 @@ void DrbdConfReader::take(const DrbdConfFile &file, const Tokens &tokens, const 
     case Tokens::Kind::Semicolon:
         return set(file, tokens, token);
     case Tokens::Kind::OpenQuote:
-        throw tokens.failure(token, Message::tr("a closing quote in the line"));
+        throw tokens.failure(token, Message::tr("a closing quote on the same line"));
     case Tokens::Kind::End:
         return;
     }
@@ -252,7 +251,7 @@ void DrbdConfReader::openAtTop(const Tokens &tokens)
         const ResourceName name(m_words[1]);
         if (m_names.contains(name))
             throw tokens.failure(m_places.first(),
-                                 Message::tr("a resource that is not described yet"));
+                                 Message::tr("a resource that is not already defined"));
         m_names.insert(name);
         m_inCommon = false;
         m_drafts.append(DrbdConfDraft());
@@ -293,7 +292,7 @@ DrbdConfFrame DrbdConfReader::inside(const Tokens &tokens)
         throw tokens.failure(m_places.first(), Message::tr("the name of a node"));
     for (qsizetype i = 1; word == QStringLiteral("on") && i < m_words.size(); ++i) {
         if (draft().hosts.has(NodeName(m_words[i])))
-            throw tokens.failure(m_places[i], Message::tr("a node that is not described yet"));
+            throw tokens.failure(m_places[i], Message::tr("a node that is not already defined"));
     }
     return hostFrame();
 }

@@ -140,7 +140,8 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
             const bool ofCopies = file == QByteArrayView("replication.cfg");
             if ((!guest && !ofStorages && !ofCopies) || !cursor.skip(':'))
                 throw lines.failure(1,
-                                    Message::tr("storage.cfg or the file of a guest, and a line"));
+                                    Message::tr("a line from storage.cfg or a guest configuration, "
+                                                "prefixed with its file name"));
             if (ofStorages || ofCopies)
                 takeLine(ofStorages ? storages : copies, cursor.rest());
             else if (cursor.peek() == '[')

@@ -53,7 +53,7 @@ Expected<IscsiSessions> parseIscsiSessions(QByteArrayView text)
             sessions << readSession(lines.cursor());
             if (ids.contains(sessions.last().id)) // of another machine
                 throw lines.failure(1,
-                                    Message::tr("one answer at a time: a second one begins here"));
+                                    Message::tr("a single output, but a second one starts here"));
             ids << sessions.last().id;
         }
         return sessions;

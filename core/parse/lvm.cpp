@@ -32,7 +32,7 @@ public:
         const Cursor place = m_cursor;
         const QString name = text();
         if (name.contains(u' ') && name != QStringLiteral("unknown device"))
-            m_badName = place.failure(Message::tr("a name without blanks"));
+            m_badName = place.failure(Message::tr("a name without spaces"));
         return name;
     }
 

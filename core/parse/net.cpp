@@ -49,7 +49,7 @@ void readBond(Cursor cursor, NetInterfaces &interfaces)
     const QString name = QString::fromUtf8(nextWord(cursor));
     const QByteArrayView mode = nextWord(cursor);
     if (interfaces.isEmpty() || interfaces.last().name != name || mode.isEmpty())
-        throw cursor.failure(Message::tr("the mode of the interface before it"));
+        throw cursor.failure(Message::tr("the mode of the preceding interface"));
     interfaces.last().bondMode = QString::fromUtf8(mode);
     for (QByteArrayView bridge = nextWord(cursor); !bridge.isEmpty(); bridge = nextWord(cursor))
         interfaces.last().bridges << QString::fromUtf8(bridge);
@@ -101,7 +101,7 @@ Expected<Uptime> parseUptime(QByteArrayView text)
     Cursor cursor = lines.cursor();
     const std::optional<qint64> seconds = cursor.number<qint64>();
     if (!seconds || *seconds < 0 || !cursor.skip('.'))
-        return cursor.failure(Message::tr("seconds since the start"));
+        return cursor.failure(Message::tr("the uptime in seconds"));
     return Uptime{std::chrono::seconds(*seconds)};
 }
 } // namespace Core

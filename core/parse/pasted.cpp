@@ -43,7 +43,7 @@ bool isBeforePrompt(QByteArrayView text)
 
 tl::unexpected<Error> secondAnswer(int line, QByteArrayView text)
 {
-    return parseFailure(line, 1, Message::tr("one answer at a time: a second one begins here"),
+    return parseFailure(line, 1, Message::tr("a single output, but a second one starts here"),
                         text);
 }
 } // namespace
@@ -260,7 +260,7 @@ Expected<void> Mender::checkNames() const
         if (names.contains(name))
             return parseFailure(
                 int(&line - m_lines.data()) + 1, 1,
-                Message::tr("one machine at a time: “%1” stands here for the second time",
+                Message::tr("output from one machine, but “%1” appears a second time",
                             {excerpt(name)}),
                 line.text);
         names.insert(name);
@@ -365,10 +365,10 @@ Error explained(const Error &error, QByteArrayView text)
                                    [](char c) { return isBlank(c) || c == '\n' || c == '\r'; });
     if (!blank)
         return error;
-    return parseFailure(
-               1, 1,
-               Message::tr("an output: the command printed nothing, or only its line was copied"),
-               {})
+    return parseFailure(1, 1,
+                        Message::tr("command output, but the command printed nothing or only the "
+                                    "command line was copied"),
+                        {})
         .value();
 }
 } // namespace Core

@@ -66,7 +66,7 @@ void Reader::addDevice(Cursor &cursor, int minor)
         throw m_lines.failure(1, Message::tr("the rest of the counters"));
     const int last = m_file.devices.isEmpty() ? -1 : m_file.devices.constLast().minor;
     if (minor <= last || minor > highestMinor || m_file.devices.size() >= maximumRows)
-        throw m_lines.failure(1, Message::tr("a minor number above the one before"));
+        throw m_lines.failure(1, Message::tr("a minor number higher than the previous one"));
     ProcDrbdDevice &device = m_file.devices.emplaceBack();
     device.minor = minor;
     device.lines = {m_lines.number(), m_lines.number()};

@@ -71,14 +71,14 @@ void readStates(Cursor &cursor, ProcDrbdDevice &device)
 {
     cursor.skipBlanks();
     if (!cursor.skip("ro:") && !cursor.skip("st:"))
-        throw cursor.failure(Message::tr("the roles behind %1 or %2",
+        throw cursor.failure(Message::tr("the roles after %1 or %2",
                                          {QStringLiteral("ro:"), QStringLiteral("st:")}));
     readPair(cursor, device.localRole, device.peerRole, false);
     cursor.skipBlanks();
     if (cursor.skip("ld:"))
         return readPair(cursor, device.localDisk, device.peerDisk, true);
     if (!cursor.skip("ds:"))
-        throw cursor.failure(Message::tr("the disk states behind %1 or %2",
+        throw cursor.failure(Message::tr("the disk states after %1 or %2",
                                          {QStringLiteral("ds:"), QStringLiteral("ld:")}));
     readPair(cursor, device.localDisk, device.peerDisk, false);
     readProtocolAndFlags(cursor, device);
@@ -176,7 +176,7 @@ void readCounters(Cursor &cursor, DrbdCounters &counters, bool &complete)
         complete = cursor.rest().startsWith("ap:") || cursor.rest().startsWith("oos:");
         readCounter(cursor, counters);
         if (!cursor.atEnd() && !isBlank(cursor.peek()))
-            throw cursor.failure(Message::tr("a blank"));
+            throw cursor.failure(Message::tr("a space"));
     }
 }
 

@@ -180,7 +180,8 @@ Expected<PveCopies> parsePveCopies(QByteArrayView text)
                 copies << copyOf(guest.key(), job.key(), job->toObject());
                 copies.last().readAt = now;
                 if (copies.last().guest <= 0 || copies.last().target.isEmpty())
-                    throw failureAtKey(text, guest.key(), Message::tr("a guest's job"));
+                    throw failureAtKey(text, guest.key(),
+                                       Message::tr("a replication job of a guest"));
             }
         }
         return copies;

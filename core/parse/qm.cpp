@@ -173,7 +173,7 @@ Expected<QmStatus> parseQmStatus(QByteArrayView text)
             continue;
         const bool word = pair->key == QByteArrayView("status");
         if (told && word)
-            return lines.failure(1, Message::tr("one answer at a time: a second one begins here"));
+            return lines.failure(1, Message::tr("a single output, but a second one starts here"));
         told = told || word;
         readStatusLine(status, *pair, byQemu);
     }
@@ -252,7 +252,8 @@ Expected<BootGuests> parseBootGuests(QByteArrayView text)
         Cursor cursor = lines.cursor();
         const std::optional<int> id = guestOfFile(cursor.until(':'));
         if (!id || !cursor.skip(':') || guests.size() >= maximumRows)
-            return lines.failure(1, Message::tr("the file of a guest and a line of it"));
+            return lines.failure(
+                1, Message::tr("a line from a guest configuration, prefixed with its file name"));
         if (cursor.peek() == '[')
             inSnapshot = *id;
         else if (inSnapshot != *id && startsAtBoot(cursor.rest()))
@@ -267,7 +268,7 @@ Expected<RunningGuests> parseRunningGuests(QByteArrayView text)
                   [](const Lines &lines) {
                       const std::optional<int> id = guestId(withoutBlanks(lines.line()));
                       if (!id)
-                          throw lines.failure(1, Message::tr("the id of a guest"));
+                          throw lines.failure(1, Message::tr("a guest ID"));
                       return *id;
                   })
         .map([](const QList<int> &ids) { return RunningGuests{eachOnce(ids)}; });

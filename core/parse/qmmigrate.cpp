@@ -224,7 +224,7 @@ Expected<Migration> LogReader::read()
 {
     while (m_lines.next()) {
         if (!readLine() && !(m_cutShort && isLastLine()))
-            return m_lines.failure(1, Message::tr("the amounts of a migration's progress"));
+            return m_lines.failure(1, Message::tr("migration progress figures"));
     }
     if (!m_isLog)
         return parseFailure(1, 1, Message::tr("the log of a migration"),

@@ -49,7 +49,7 @@ Message stopText(StoppedUntil until, const MessageList &names)
     case StoppedUntil::Started:
         break;
     }
-    return Message::tr("Stopped, and started nowhere: %1", {names});
+    return Message::tr("Stopped without failover: %1", {names});
 }
 
 Message restartText(const NodeName &to, const MessageList &names,

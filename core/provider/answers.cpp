@@ -67,7 +67,7 @@ Message sentenceOf(const ProbeResult &result, const char *refusal)
     const int status = result.exitCode;
     const QList<Argument> machine{result.machine.text()};
     if (status == endedByTimeout)
-        return Message::tr("The command did not end in time on %1", machine);
+        return Message::tr("The command timed out on %1", machine);
     if (status == notInstalled)
         return Message::tr("The command is not installed on %1", machine);
     if (status >= firstSignal && status <= lastSignal)

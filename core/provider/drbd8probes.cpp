@@ -143,13 +143,13 @@ QList<Probe> drbd8Probes(const MachineContext &context)
         state,
         rareProbe<parseDrbdNames>(
             u"drbd-names"_s, u"drbdadm sh-resources"_s, namesScript,
-            QT_TRANSLATE_NOOP("Core", "drbdadm cannot tell the resources of %1")),
+            QT_TRANSLATE_NOOP("Core", "drbdadm cannot list the resources on %1")),
         rareProbe<parseDrbdConf>(
             u"drbd-config"_s, u"/etc/drbd.d"_s, configScript(context),
-            QT_TRANSLATE_NOOP("Core", "The configuration of DRBD cannot be read on %1")),
+            QT_TRANSLATE_NOOP("Core", "Cannot read the DRBD configuration on %1")),
         rareProbe<parseDrbdGenerations>(
             u"drbd-generations"_s, u"drbdsetup show-gi"_s, generationsScript,
-            QT_TRANSLATE_NOOP("Core", "drbdadm cannot tell the data generations of %1")),
+            QT_TRANSLATE_NOOP("Core", "drbdadm cannot read the generation identifiers on %1")),
         rareProbe<parseDrbdLog>(u"drbd-log"_s, u"dmesg"_s, logScript(context),
                                 QT_TRANSLATE_NOOP("Core", "The kernel log of %1 cannot be read")),
         rareProbe<parseSplitPolicies>(u"drbd-policies"_s, u"drbdsetup show"_s, policiesScript,

@@ -48,7 +48,7 @@ QList<Probe> drbd9Probes(const MachineContext &context)
     status.traces = ownLog(context, u"/dev/kmsg"_s, clusterLogs(context));
     status.traces.underWay = counting;
     status.facts = statusFacts;
-    status.refusal = QT_TRANSLATE_NOOP("Core", "drbdsetup does not answer on %1");
+    status.refusal = QT_TRANSLATE_NOOP("Core", "drbdsetup is not responding on %1");
     return {status};
 }
 } // namespace Core

@@ -37,8 +37,8 @@ QList<Probe> iscsiProbes(const MachineContext &context)
     probe.timeout = 15s;
     probe.channel = ProbeChannel::Heavy;
     probe.facts = server ? factsBy<parseTgtTargets> : sessionsFacts;
-    probe.refusal = server ? QT_TRANSLATE_NOOP("Core", "tgtd does not answer on %1")
-                           : QT_TRANSLATE_NOOP("Core", "open-iscsi does not answer on %1");
+    probe.refusal = server ? QT_TRANSLATE_NOOP("Core", "tgtd is not responding on %1")
+                           : QT_TRANSLATE_NOOP("Core", "open-iscsi is not responding on %1");
     return {probe};
 }
 } // namespace Core

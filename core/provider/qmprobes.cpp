@@ -149,7 +149,7 @@ QList<Probe> qmProbes(const MachineContext &context)
     boot.period = 10s;
     boot.setting = true;
     boot.facts = factsBy<parseBootGuests>;
-    boot.refusal = QT_TRANSLATE_NOOP("Core", "The guests' files cannot be read on %1");
+    boot.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read the guest configuration files on %1");
     Probe storage = boot;
     storage.id = ProbeId(u"guest-storage"_s);
     storage.source = u"/etc/pve"_s;
@@ -171,8 +171,7 @@ QList<Probe> qmProbes(const MachineContext &context)
     states.period = boot.period;
     states.channel = boot.channel;
     states.facts = factsBy<parseQemuStates>;
-    states.refusal
-        = QT_TRANSLATE_NOOP("Core", "pmxcfs does not tell the state of the guests of %1");
+    states.refusal = QT_TRANSLATE_NOOP("Core", "pmxcfs does not report the guest states on %1");
     return {placements,
             running,
             boot,

@@ -88,8 +88,8 @@ Expected<NodeKnowledge> readDiscovery(const CommandOutput &output)
                        QString::fromUtf8(output.err));
     if (!found)
         return failure(ErrorKind::Refused,
-                       Message::tr("This machine has neither a cluster.conf nor a corosync.conf: "
-                                   "it is no node of a cluster."));
+                       Message::tr("This machine is not a cluster node: it has neither "
+                                   "cluster.conf nor corosync.conf."));
     return found->peersIn(own).map([&answers](const Peers &peers) {
         return NodeKnowledge{
             peers, selfIn(peers.configuration, QString::fromUtf8(answers.at(0)).trimmed()),

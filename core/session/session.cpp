@@ -141,11 +141,10 @@ QFuture<Expected<PowerState>> Session::power(const BmcWay &way)
     Error error = noWayToBmc(way);
     if (!unused)
         error.what = message(
-            told
-                ? QT_TRANSLATE_NOOP("Core", "%1 has no BMC that can be asked")
-                : QT_TRANSLATE_NOOP(
-                    "Core",
-                    "Not known yet how to reach the BMC of %1: no node has told its configuration"),
+            told ? QT_TRANSLATE_NOOP("Core", "%1 has no BMC to query")
+                 : QT_TRANSLATE_NOOP(
+                     "Core",
+                     "Cannot reach the BMC of %1 yet: no node has returned its configuration"),
             {way.of.text()});
     return QtFuture::makeReadyFuture(Expected<PowerState>(tl::unexpected(error)));
 }
@@ -165,7 +164,7 @@ QFuture<Expected<ConfFiles>> Session::readConf(const NodeName &node)
                 return tl::unexpected(output.error());
             if (output->exitCode != 0)
                 return failure(ErrorKind::CommandFailed,
-                               Message::tr("%2 of %1 cannot be read", {node.text(), name}),
+                               Message::tr("Cannot read %2 on %1", {node.text(), name}),
                                QString::fromUtf8(output->err));
             return parseConfFiles(node, output->out);
         });

@@ -21,7 +21,7 @@ MachineKind kindOf(const ProfileMachine &machine)
 Error unknownMachine(const NodeName &machine)
 {
     return {ErrorKind::Unreachable,
-            Message::tr("%1 is no machine of this cluster", {machine.text()}),
+            Message::tr("%1 is not a machine in this cluster", {machine.text()}),
             {}};
 }
 

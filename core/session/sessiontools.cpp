@@ -124,7 +124,7 @@ std::unique_ptr<BmcReader> SessionTools::bmcReader(const NodeName &node)
             return bmc->query(function, command, data);
         return QtFuture::makeReadyFuture(Expected<QByteArray>(failure(
             ErrorKind::Unreachable,
-            Message::tr("This computer knows no way of its own to a BMC of %1", {node.text()}))));
+            Message::tr("This computer has no direct access to the BMC of %1", {node.text()}))));
     });
 }
 

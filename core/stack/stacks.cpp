@@ -68,10 +68,11 @@ ActionPlan planVerb(const Verb &verb, const ClusterSnapshot &snapshot)
     const Stack &stack = stackOf(snapshot);
     if (const PlanOfVerb plan = stack.planOf(verb.kind))
         return plan(verb, snapshot);
-    ActionPlan plan = planFor(verb, snapshot, Message::tr("Not on this kind of cluster"));
+    ActionPlan plan = planFor(verb, snapshot, Message::tr("Not supported on this cluster type"));
     plan.confirmation = {};
     block(plan, "cluster.kind",
-          Message::tr("A cluster of %1 has no such action", {stack.words().haManager}));
+          Message::tr("This action is not available on clusters managed by %1",
+                      {stack.words().haManager}));
     return plan;
 }
 

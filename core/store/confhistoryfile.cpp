@@ -26,9 +26,8 @@ const QString current = QStringLiteral("SELECT conf FROM sight WHERE conf IS NOT
 } // namespace
 
 ConfHistoryFile::ConfHistoryFile(const QString &path, ConfHistoryLimits limits)
-    : m_database(
-        path,
-        QT_TRANSLATE_NOOP("Core", "The versions of the configuration cannot be kept or read: %1")),
+    : m_database(path,
+                 QT_TRANSLATE_NOOP("Core", "Cannot read or write the configuration history: %1")),
       m_limits(limits)
 {
 }
@@ -37,8 +36,7 @@ Expected<void> ConfHistoryFile::open()
 {
     return m_database.openOrBegin(QStringLiteral("QSQLITE_BUSY_TIMEOUT=5000"), [this] {
         return m_database.layOut(
-            QT_TRANSLATE_NOOP("Core",
-                              "The versions of the configuration are kept by a newer release"),
+            QT_TRANSLATE_NOOP("Core", "The configuration history was written by a newer release"),
             {"PRAGMA journal_mode=DELETE", "PRAGMA synchronous=FULL",
              "CREATE TABLE IF NOT EXISTS conf(id INTEGER PRIMARY KEY AUTOINCREMENT, sum BLOB NOT "
              "NULL UNIQUE, number INTEGER, wellFormed INTEGER NOT NULL, bytes INTEGER NOT NULL, "
@@ -203,7 +201,7 @@ Expected<QByteArray> ConfHistoryFile::text(qint64 id)
     text = text.isEmpty() ? text : qUncompress(text);
     if (text.isEmpty())
         return failure(ErrorKind::Storage,
-                       Message::tr("The text of this version of the configuration is not kept"));
+                       Message::tr("The content of this configuration version is not stored"));
     return text;
 }
 } // namespace Core

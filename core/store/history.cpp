@@ -102,8 +102,8 @@ Expected<void> History::locked()
         return {};
     return failure(ErrorKind::Storage,
                    m_lock.error() == QLockFile::LockFailedError
-                       ? Message::tr("Another console keeps the history of this cluster")
-                       : Message::tr("The history cannot be kept: %1", {m_path}));
+                       ? Message::tr("Another console is recording the history of this cluster")
+                       : Message::tr("Cannot record the history: %1", {m_path}));
 }
 
 void History::watch(qint64 at)

@@ -18,7 +18,7 @@ constexpr int mostNotes = 10'000; // of one answer, the newest
 } // namespace
 
 HistoryFile::HistoryFile(QString path)
-    : m_sqlite(std::move(path), QT_TRANSLATE_NOOP("Core", "The history cannot be kept: %1"))
+    : m_sqlite(std::move(path), QT_TRANSLATE_NOOP("Core", "Cannot record the history: %1"))
 {
 }
 
@@ -34,7 +34,7 @@ Expected<void> HistoryFile::connectTo(Access access)
         return m_sqlite.open(QStringLiteral("QSQLITE_BUSY_TIMEOUT=2000;QSQLITE_OPEN_READONLY"));
     return m_sqlite.open(QStringLiteral("QSQLITE_BUSY_TIMEOUT=2000")).and_then([this] {
         return m_sqlite.layOut(
-            QT_TRANSLATE_NOOP("Core", "The history is of a newer release"),
+            QT_TRANSLATE_NOOP("Core", "The history was written by a newer release"),
             {"PRAGMA auto_vacuum=INCREMENTAL", "PRAGMA journal_mode=WAL",
              "PRAGMA synchronous=NORMAL", "PRAGMA journal_size_limit=16777216",
              "CREATE TABLE IF NOT EXISTS series(id INTEGER PRIMARY KEY, node TEXT NOT NULL, "

@@ -42,11 +42,10 @@ Expected<qint64> Journal::begin(const QByteArray &line)
     if (const Expected<void> done = opened(); !done)
         return tl::unexpected(done.error());
     if (const QString aside = std::exchange(m_untold, {}); !aside.isEmpty())
-        return failure(
-            ErrorKind::Storage,
-            Message::tr(
-                "The journal was damaged and is now %1; a new one was begun. Nothing was sent",
-                {aside}));
+        return failure(ErrorKind::Storage,
+                       Message::tr("The audit log was damaged. It was renamed to %1 and a new one "
+                                   "was started. Nothing was sent",
+                                   {aside}));
     const Expected<qint64> id = append(line);
     if (id)
         m_given << *id;
@@ -59,7 +58,7 @@ Expected<qint64> Journal::append(const QByteArray &line, qint64 of)
         return tl::unexpected(done.error());
     if (m_gone.contains(of))
         return failure(ErrorKind::Storage,
-                       Message::tr("The journal was damaged while this action ran"));
+                       Message::tr("The audit log was damaged during this action"));
     const Expected<qint64> id = m_file.append(line);
     if (id) {
         emit written(of == 0 ? *id : of);

@@ -20,7 +20,7 @@ QByteArray chained(const QByteArray &before, const QByteArray &body)
 } // namespace
 
 JournalFile::JournalFile(QString path)
-    : m_sqlite(std::move(path), QT_TRANSLATE_NOOP("Core", "The journal cannot be written: %1"))
+    : m_sqlite(std::move(path), QT_TRANSLATE_NOOP("Core", "Cannot write the audit log: %1"))
 {
 }
 
@@ -38,14 +38,15 @@ Expected<void> JournalFile::open()
     // FULL a loss of power may bring the rollback journal back, which then undoes the last line.
     const Expected<void> done = m_sqlite.openOrBegin(
         QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(qint64(m_patience.count())), [this] {
-            return m_sqlite.layOut(QT_TRANSLATE_NOOP("Core", "The journal is of a newer release"),
-                                   {"PRAGMA journal_mode=DELETE", "PRAGMA synchronous=EXTRA",
-                                    "CREATE TABLE IF NOT EXISTS line(id INTEGER PRIMARY KEY "
-                                    "AUTOINCREMENT, body BLOB NOT NULL, hash BLOB NOT NULL)",
-                                    "CREATE TRIGGER IF NOT EXISTS kept BEFORE DELETE ON line BEGIN "
-                                    "SELECT RAISE(ABORT, 'the journal only grows'); END",
-                                    "CREATE TRIGGER IF NOT EXISTS unchanged BEFORE UPDATE ON line "
-                                    "BEGIN SELECT RAISE(ABORT, 'the journal only grows'); END"});
+            return m_sqlite.layOut(
+                QT_TRANSLATE_NOOP("Core", "The audit log was written by a newer release"),
+                {"PRAGMA journal_mode=DELETE", "PRAGMA synchronous=EXTRA",
+                 "CREATE TABLE IF NOT EXISTS line(id INTEGER PRIMARY KEY "
+                 "AUTOINCREMENT, body BLOB NOT NULL, hash BLOB NOT NULL)",
+                 "CREATE TRIGGER IF NOT EXISTS kept BEFORE DELETE ON line BEGIN "
+                 "SELECT RAISE(ABORT, 'the journal only grows'); END",
+                 "CREATE TRIGGER IF NOT EXISTS unchanged BEFORE UPDATE ON line "
+                 "BEGIN SELECT RAISE(ABORT, 'the journal only grows'); END"});
         });
     if (!done || putAsideAs().isEmpty())
         return done;
@@ -87,7 +88,7 @@ Expected<JournalCheck> JournalFile::check()
         found.firstBad = found.lines + 1;
         found.what = message(what, {found.lines + 1});
     };
-    const char *const missing = QT_TRANSLATE_NOOP("Core", "Line %1 of the journal is missing");
+    const char *const missing = QT_TRANSLATE_NOOP("Core", "Line %1 of the audit log is missing");
     QByteArray before;
     const Expected<void> read = m_sqlite.read(
         QStringLiteral("SELECT id, body, hash FROM line ORDER BY id"), {},
@@ -98,7 +99,7 @@ Expected<JournalCheck> JournalFile::check()
             if (row.value(0).toLongLong() != found.lines + 1)
                 tell(missing);
             else if (before != row.value(2).toByteArray())
-                tell(QT_TRANSLATE_NOOP("Core", "Line %1 of the journal was changed"));
+                tell(QT_TRANSLATE_NOOP("Core", "Line %1 of the audit log was modified"));
             else
                 ++found.lines;
         });

@@ -144,7 +144,7 @@ Expected<QString> Sqlite::putAside()
         aside = m_path + QStringLiteral(".bad-%1-%2").arg(stamp).arg(i);
     if (!QFile::rename(m_path, aside))
         return failure(ErrorKind::Storage,
-                       Message::tr("%1 is damaged and cannot be put aside", {m_path}));
+                       Message::tr("%1 is damaged and cannot be renamed", {m_path}));
     QFile::rename(m_path + QStringLiteral("-journal"), aside + QStringLiteral("-journal"));
     return aside;
 }

@@ -119,10 +119,9 @@ Expected<std::optional<Line>> parsedLine(const QByteArray &text, int number)
     line.key.blob = *blob;
     if (words.size() < 3 || !blob || line.key.type().isEmpty() || !isWhole(*blob)
         || line.key.type() != words[1]) {
-        return failure(
-            ErrorKind::Storage,
-            Message::tr("Line %1 of the known hosts file cannot be understood", {qint64(number)}),
-            QString::fromUtf8(text.left(80)), {.line = int(number)});
+        return failure(ErrorKind::Storage,
+                       Message::tr("Line %1 of the known hosts file is invalid", {qint64(number)}),
+                       QString::fromUtf8(text.left(80)), {.line = int(number)});
     }
     return line;
 }

@@ -40,28 +40,29 @@ const char *sentenceFor(const RefusedLogin &login)
     const bool secretTried = std::any_of(login.tried.cbegin(), login.tried.cend(), isSecret);
     const bool keyTried = !std::all_of(login.tried.cbegin(), login.tried.cend(), isSecret);
     if (login.oldSignatures == OldSignatures::NotAllowed)
-        return QT_TRANSLATE_NOOP("Core",
-                                 "%1 refused the login of %2. Tried: %3. It accepts: %4, RSA keys "
-                                 "only with old algorithms: allow old algorithms for this machine");
-    if (login.oldSignatures == OldSignatures::PerhapsForbidden && keyTried)
         return QT_TRANSLATE_NOOP(
             "Core",
-            "%1 refused the login of %2. Tried: %3. It accepts: %4. The system of this computer "
-            "may forbid the old signature of RSA keys: use an ECDSA key, or run "
-            "update-crypto-policies --set DEFAULT:SHA1");
+            "Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. The server accepts RSA "
+            "keys only with old algorithms. Allow old algorithms for this machine");
+    if (login.oldSignatures == OldSignatures::PerhapsForbidden && keyTried)
+        return QT_TRANSLATE_NOOP("Core",
+                                 "Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. This "
+                                 "computer's crypto policy may forbid old RSA signatures. Use an "
+                                 "ECDSA key, or run update-crypto-policies --set DEFAULT:SHA1");
     if (login.detail.contains(QLatin1String("Too many authentication failures")))
         return QT_TRANSLATE_NOOP(
             "Core",
-            "%1 refused the login of %2 after too many tries. Tried: %3. It accepts: %4. Choose "
-            "the key file for this machine: it is then offered first");
+            "Login to %1 as %2 failed after too many attempts. Tried: %3. Accepted methods: %4. "
+            "Choose a key file for this machine so that it is offered first");
     if (secretTried)
         return QT_TRANSLATE_NOOP(
             "Core",
-            "%1 refused the login of %2. Tried: %3. It accepts: %4. Check the login name, and "
-            "whether sshd there lets it in this way (PermitRootLogin)");
-    return QT_TRANSLATE_NOOP("Core",
-                             "%1 refused the login of %2. Tried: %3. It accepts: %4. Choose "
-                             "another key file, or add this key to ~/.ssh/authorized_keys there");
+            "Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Check the user name, and "
+            "that sshd allows this login method (PermitRootLogin)");
+    return QT_TRANSLATE_NOOP(
+        "Core",
+        "Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Choose another key file, or "
+        "add this key to ~/.ssh/authorized_keys on the server");
 }
 } // namespace
 
@@ -82,8 +83,8 @@ Error refusedLogin(const RefusedLogin &login)
                 "Core",
                 "%1 accepts only keys (%2), and none was found on this computer: choose a key file")
                       : QT_TRANSLATE_NOOP("Core",
-                                          "%1 accepts only %2, which Binôme cannot do: allow keys "
-                                          "or passwords in its sshd_config"),
+                                          "%1 accepts only %2, which Binôme does not support. "
+                                          "Allow keys or passwords in its sshd_config"),
             {login.host, accepted});
     return {ErrorKind::AuthRefused, what, login.detail};
 }
@@ -93,13 +94,13 @@ Error unprovenHostKey(const QString &host, bool hasPolicy, const QString &detail
     return {
         ErrorKind::Refused,
         message(
-            hasPolicy
-                ? QT_TRANSLATE_NOOP(
-                    "Core",
-                    "The signature of %1's host key cannot be checked. The system of this computer "
-                    "may forbid old signatures: run update-crypto-policies --set DEFAULT:SHA1")
-                : QT_TRANSLATE_NOOP(
-                    "Core", "The signature of %1's host key is wrong: somebody may be in between"),
+            hasPolicy ? QT_TRANSLATE_NOOP(
+                "Core",
+                "The host key signature of %1 cannot be verified. This computer's crypto policy "
+                "may forbid old signatures. Run update-crypto-policies --set DEFAULT:SHA1")
+                      : QT_TRANSLATE_NOOP("Core",
+                                          "The host key signature of %1 is invalid. This may be a "
+                                          "man-in-the-middle attack"),
             {host}),
         detail};
 }

@@ -173,7 +173,7 @@ void SshChannel::end(const Expected<int> &result)
 void SshChannel::refuse()
 {
     m_phase = Phase::Failed;
-    end(failure(ErrorKind::Refused, Message::tr("The SSH server declined to start the command"),
+    end(failure(ErrorKind::Refused, Message::tr("The SSH server refused to run the command"),
                 libraryError(m_session)));
 }
 } // namespace Core

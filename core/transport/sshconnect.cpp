@@ -31,11 +31,12 @@ Error dialError(const SshEndpoint &endpoint, const SocketResult &result)
     case SocketFailure::Refused:
         return error(
             ErrorKind::Unreachable,
-            Message::tr("%1 is there but nothing listens on port %2 (connection refused)"));
+            Message::tr(
+                "%1 is reachable, but nothing is listening on port %2 (connection refused)"));
     case SocketFailure::NoRoute:
-        return error(ErrorKind::Unreachable, Message::tr("There is no route to %1"));
+        return error(ErrorKind::Unreachable, Message::tr("No route to %1"));
     case SocketFailure::Timeout:
-        return error(ErrorKind::Timeout, Message::tr("No answer from %1, port %2"));
+        return error(ErrorKind::Timeout, Message::tr("No response from %1, port %2"));
     case SocketFailure::Stopped:
         return cancelled();
     case SocketFailure::Other:
@@ -87,21 +88,22 @@ Error exchangeError(const SshEndpoint &endpoint, ssh_session session, const QByt
     const bool named = ssh_get_serverbanner(session) != nullptr;
     if (!named && !greeting.isEmpty())
         return sshError(endpoint, ErrorKind::Unreachable,
-                        Message::tr("What answers on %1, port %2 is no SSH server"),
+                        Message::tr("The service on %1, port %2 is not an SSH server"),
                         QString::fromUtf8(greeting.left(80).simplified()));
     if (detail.startsWith(QLatin1String("Timeout")))
         return error(ErrorKind::Timeout,
-                     Message::tr("The SSH server on %1, port %2 does not answer"));
+                     Message::tr("The SSH server on %1, port %2 is not responding"));
     if (!named)
-        return error(ErrorKind::Unreachable,
-                     Message::tr("%1, port %2 closed the connection before the SSH greeting"));
+        return error(
+            ErrorKind::Unreachable,
+            Message::tr("%1, port %2 closed the connection before sending the SSH banner"));
     const bool noCommon = detail.contains(noMatch) || detail.contains(QLatin1String("RSA key"));
     if (noCommon)
         return error(ErrorKind::Refused,
                      endpoint.legacyAlgorithms
-                         ? Message::tr("%1 and this program have no algorithm in common")
-                         : Message::tr("%1 offers only old algorithms; to connect all the same, "
-                                       "allow old algorithms for this machine"));
+                         ? Message::tr("%1 and Binôme have no algorithm in common")
+                         : Message::tr("%1 offers only old algorithms. To connect anyway, allow "
+                                       "old algorithms for this machine"));
     if (detail.contains(badSignature))
         return unprovenHostKey(endpoint.host, hasCryptoPolicy(), detail);
     return error(ErrorKind::Unreachable,
@@ -137,8 +139,8 @@ Error changed(const SshEndpoint &endpoint, const HostKey &key, const HostKeyChec
         ? QT_TRANSLATE_NOOP("Core", "The host key of %1 is marked as revoked in %2: %3")
         : QT_TRANSLATE_NOOP(
             "Core",
-            "The host key of %1 is not the one on record in %2. On record: %3. Shown now: %4. "
-            "Somebody may be in between, or the machine was installed anew");
+            "The host key of %1 does not match the one stored in %2. Stored: %3. Received: %4. "
+            "This may be a man-in-the-middle attack, or the machine was reinstalled");
     return {ErrorKind::HostKeyChanged,
             message(sentence,
                     {endpoint.host, QDir::toNativeSeparators(endpoint.knownHostsFile),
@@ -196,7 +198,8 @@ Expected<SshHandle> keysExchanged(const SshEndpoint &endpoint, const QByteArrayL
     SshHandle session(ssh_new());
     if (!session || !setOptions(session.get(), endpoint)
         || !setAlgorithms(session.get(), endpoint.legacyAlgorithms, keyTypes))
-        return failure(ErrorKind::Internal, Message::tr("The SSH library refused its settings"),
+        return failure(ErrorKind::Internal,
+                       Message::tr("The SSH library rejected the connection settings"),
                        libraryError(session.get()));
     control.guard(socket.fd());
     const QByteArray greeting = greetingOf(socket.fd(), control, endpoint.times.connect / 5);

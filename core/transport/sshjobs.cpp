@@ -17,7 +17,7 @@ namespace
 {
 Error outOfTime(std::chrono::milliseconds time)
 {
-    return {ErrorKind::Timeout, Message::tr("The command did not end within %1", {time}), {}};
+    return {ErrorKind::Timeout, Message::tr("The command timed out after %1", {time}), {}};
 }
 } // namespace
 

@@ -319,10 +319,10 @@ Error SshLogin::refusal(Outcome outcome) const
     const QString detail = m_farewell.reason(m_session);
     if (outcome == Outcome::GivenUp)
         return sshError(m_endpoint, ErrorKind::Cancelled,
-                        Message::tr("The login on %1 was given up"));
+                        Message::tr("The login to %1 was cancelled"));
     if (m_silent)
         return sshError(m_endpoint, ErrorKind::Timeout,
-                        Message::tr("The SSH server on %1, port %2 does not answer"), detail);
+                        Message::tr("The SSH server on %1, port %2 is not responding"), detail);
     // A server that refuses by ending the connection says so (RFC 4253, 11.1). One that hangs up
     // without a word did not judge: sshd does when LoginGraceTime ran out while somebody typed.
     if (outcome == Outcome::Broken && (m_tried.isEmpty() || !m_farewell.found()))

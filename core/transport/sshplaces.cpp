@@ -31,17 +31,18 @@ bool mayWait(Claim claim)
 
 Error noPlace(const QString &host)
 {
-    return {ErrorKind::Refused,
-            Message::tr("Too much is open on %1 at the same time: close one of its logs or "
-                        "consoles, then try again",
-                        {host}),
-            {}};
+    return {
+        ErrorKind::Refused,
+        Message::tr(
+            "Too many sessions are open on %1. Close one of its logs or consoles, then try again",
+            {host}),
+        {}};
 }
 
 Error neverSent(const QString &host, std::chrono::milliseconds time, bool hadPlace)
 {
     const char *const sentence = hadPlace
-        ? QT_TRANSLATE_NOOP("Core", "%1 took no command within %2: nothing was sent")
+        ? QT_TRANSLATE_NOOP("Core", "%1 did not accept a command within %2. Nothing was sent")
         : QT_TRANSLATE_NOOP("Core", "%1 was busy with other commands for %2: nothing was sent");
     return {ErrorKind::Unreachable, message(sentence, {host, time}), {}};
 }

@@ -18,7 +18,7 @@ Error closedByUs()
 Error noWayOn(const SshEndpoint &jump, const SshEndpoint &machine, const QString &detail)
 {
     return {ErrorKind::Unreachable,
-            Message::tr("The jump host %1 opens no way to %2, port %3",
+            Message::tr("The jump host %1 cannot connect to %2, port %3",
                         {jump.host, machine.host, QString::number(machine.port)}),
             detail};
 }

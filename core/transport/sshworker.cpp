@@ -89,8 +89,7 @@ void SshWorker::connectOver(const std::shared_ptr<OwnedSocket> &socket)
     if (!socket->isOpen())
         return lose(sshError(
             m_endpoint, ErrorKind::Unreachable,
-            Message::tr(
-                "This computer has no socket left for the way to %1 through its jump host")));
+            Message::tr("No local socket is available to reach %1 through its jump host")));
     establish(std::move(*socket));
 }
 
@@ -198,10 +197,10 @@ void SshWorker::tell()
 void SshWorker::keepAlive()
 {
     if (m_silent.hasExpired(m_endpoint.times.silence.count())) {
-        return lose(
-            {ErrorKind::Unreachable,
-             Message::tr("%1 has not answered for %2", {m_endpoint.host, m_endpoint.times.silence}),
-             {}});
+        return lose({ErrorKind::Unreachable,
+                     Message::tr("%1 has not responded for %2",
+                                 {m_endpoint.host, m_endpoint.times.silence}),
+                     {}});
     }
     if (!m_silent.hasExpired(m_endpoint.times.keepalive.count() * 9 / 10))
         return;

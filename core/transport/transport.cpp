@@ -49,7 +49,7 @@ private:
         if (m_output.out.size() > m_command.outputCap) {
             finish(failure(
                 ErrorKind::ParseFailed,
-                Message::tr("The command printed more than %1", {Bytes{m_command.outputCap}})));
+                Message::tr("The command output exceeded %1", {Bytes{m_command.outputCap}})));
         }
     }
 

@@ -48,7 +48,8 @@ Expected<void> awaited(Shell &on, const std::function<Expected<void>()> &look)
 Step fileStep(StepInfo info, const Command &command, LeftFile left, LookAt look)
 {
     if (left.otherwise.isEmpty())
-        left.otherwise = Message::tr("%1 on %2 is not the new file", {left.path, left.node.text()});
+        left.otherwise
+            = Message::tr("%1 on %2 does not match the new file", {left.path, left.node.text()});
     Step step = commandStep(std::move(info), left.node, command);
     step.verify = [left, look](Shell &on) {
         const auto seen

@@ -36,7 +36,7 @@ void DrbdDraft::blockNothing(const QString &state)
 void DrbdDraft::blockNoConfig(const NodeName &on)
 {
     block("drbd.config",
-          Message::tr("not known: the configuration of %1 on %2", {name().text(), on.text()}));
+          Message::tr("the configuration of %1 on %2 is unknown", {name().text(), on.text()}));
 }
 
 bool DrbdDraft::blockedWhileBothPrimary(const char *id)
@@ -44,15 +44,15 @@ bool DrbdDraft::blockedWhileBothPrimary(const char *id)
     const std::optional<bool> both = pair.bothPrimary();
     if (!both)
         block(id,
-              Message::tr("not known: whether %1 is Primary on %2, too. While both sides are "
-                          "Primary this would make a split brain",
+              Message::tr("%1 may also be Primary on %2. With both nodes Primary, this would cause "
+                          "a split brain",
                           {name().text(), peer().text()}),
               "rule 14");
     else if (*both)
         block(id,
-              Message::tr("Both sides of %1 are Primary: this would make a split brain, even if "
-                          "nothing is written. First move the guests of one side away, deactivate "
-                          "its volumes (vgchange -an) and make that side Secondary",
+              Message::tr("%1 is Primary on both nodes, so this would cause a split brain, even "
+                          "without writes. First migrate the guests off one node, deactivate its "
+                          "volumes (vgchange -an) and make it Secondary",
                           {name().text()}),
               "rule 14");
     return !both || *both;

@@ -61,20 +61,21 @@ std::optional<DrbdResource> worstOf(const QList<DrbdResource> &volumes)
 Message notKnown(const DrbdSide &own, const DrbdStatus &status, const ResourceName &resource)
 {
     if (status.stub)
-        return Message::tr("not known: the state of DRBD on %1", {own.node.text()});
+        return Message::tr("the DRBD state on %1 is unknown", {own.node.text()});
     const bool nameless = std::ranges::any_of(
         status.resources, [](const DrbdResource &one) { return one.name.isEmpty(); });
     if (!own.state && nameless)
-        return Message::tr("not known: drbdadm on %1 has not told the names of its devices yet",
+        return Message::tr("drbdadm on %1 has not reported its device names yet",
                            {own.node.text()});
     if (!own.state)
         return Message::tr("%1 has no resource %2", {own.node.text(), resource.text()});
     if (!own.syntax)
-        return Message::tr("not known: the release of DRBD on %1, and so the words of its commands",
-                           {own.node.text()});
+        return Message::tr(
+            "the DRBD version on %1 is unknown, so the command syntax cannot be determined",
+            {own.node.text()});
     if (own.connection() == DrbdConnection::Unknown || own.role() == Role::Unknown
         || own.disk() == DiskState::Unknown)
-        return Message::tr("not known: the state of %1 on %2", {resource.text(), own.node.text()});
+        return Message::tr("the state of %1 on %2 is unknown", {resource.text(), own.node.text()});
     return {};
 }
 
@@ -82,12 +83,12 @@ Message troubleOf(const ClusterSnapshot &snapshot, const DrbdSide &own,
                   const ResourceName &resource)
 {
     if (!snapshot.machines.contains(own.node))
-        return Message::tr("%1 is no machine of this cluster", {own.node.text()});
+        return Message::tr("%1 is not a machine in this cluster", {own.node.text()});
     if (!answers(snapshot.machines.value(own.node)))
-        return Message::tr("not known: %1 does not answer", {own.node.text()});
+        return Message::tr("unknown: %1 is unreachable", {own.node.text()});
     const DrbdStatus *status = freshFact(snapshot, own.node, &Machine::drbd);
     if (!status)
-        return Message::tr("not known: the state of DRBD on %1", {own.node.text()});
+        return Message::tr("the DRBD state on %1 is unknown", {own.node.text()});
     return notKnown(own, *status, resource);
 }
 
@@ -106,9 +107,9 @@ Message troubleWith9(const DrbdPair &pair)
         if (side->syntax != DrbdSyntax::Since9)
             continue;
         if (!isFirstPeer(*side, side == &pair.own ? pair.peer.node : pair.own.node))
-            return Message::tr("%1 has several peers on %2, and the first of them is not the other "
-                               "node of this cluster",
-                               {pair.name.text(), side->node.text()});
+            return Message::tr(
+                "%1 has several peers on %2, and the first is not the other node of this cluster",
+                {pair.name.text(), side->node.text()});
     }
     return {};
 }

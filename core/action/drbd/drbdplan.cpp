@@ -26,17 +26,17 @@ constexpr Planned planners[]{
     {VerbKind::Disconnect, QT_TRANSLATE_NOOP("Core", "Disconnect %1 on %2"), planDisconnect, false},
     {VerbKind::PauseSync, QT_TRANSLATE_NOOP("Core", "Pause the resync of %1 on %2"), planPaused},
     {VerbKind::ResumeSync, QT_TRANSLATE_NOOP("Core", "Resume the resync of %1 on %2"), planPaused},
-    {VerbKind::Verify, QT_TRANSLATE_NOOP("Core", "Verify %1, started on %2"), planVerify},
+    {VerbKind::Verify, QT_TRANSLATE_NOOP("Core", "Verify %1 from %2"), planVerify},
     {VerbKind::Repair, QT_TRANSLATE_NOOP("Core", "Repair the differing blocks of %1 on %2"),
      planRepair, false},
-    {VerbKind::Invalidate, QT_TRANSLATE_NOOP("Core", "Throw away the copy of %1 on %2"),
+    {VerbKind::Invalidate, QT_TRANSLATE_NOOP("Core", "Invalidate the copy of %1 on %2"),
      planInvalidate},
     {VerbKind::Primary, QT_TRANSLATE_NOOP("Core", "Make %1 Primary on %2"), planPrimary, false},
     {VerbKind::Secondary, QT_TRANSLATE_NOOP("Core", "Make %1 Secondary on %2"), planSecondary,
      false},
     {VerbKind::Attach, QT_TRANSLATE_NOOP("Core", "Attach the disk of %1 on %2"), planAttach},
     {VerbKind::Detach, QT_TRANSLATE_NOOP("Core", "Detach the disk of %1 on %2"), planDetach},
-    {VerbKind::Adjust, QT_TRANSLATE_NOOP("Core", "Adjust %1 on %2 to its files"), planAdjust,
+    {VerbKind::Adjust, QT_TRANSLATE_NOOP("Core", "Apply the configuration of %1 on %2"), planAdjust,
      false},
     {VerbKind::SetRate, QT_TRANSLATE_NOOP("Core", "Set the resync rate of %1"), planSetRate},
 };
@@ -46,7 +46,7 @@ Message rateTitle(const Verb &verb)
 {
     return verb.rate.bytesPerSecond > 0
         ? Message::tr("Set the resync rate of %1 to %2", {verb.resource.text(), verb.rate})
-        : Message::tr("Return to the configured resync rate of %1", {verb.resource.text()});
+        : Message::tr("Restore the configured resync rate of %1", {verb.resource.text()});
 }
 } // namespace
 
@@ -65,7 +65,7 @@ ActionPlan planDrbd(const Verb &verb, const ClusterSnapshot &snapshot)
         draft.plan.touches << draft.peer();
     const Planned *planner = rowOf(verb.kind, planners);
     if (!planner) {
-        draft.block("drbd.verb", Message::tr("This is no action of DRBD"));
+        draft.block("drbd.verb", Message::tr("Not a DRBD action"));
         return draft.plan;
     }
     draft.plan.title = verb.kind == VerbKind::SetRate
@@ -77,7 +77,7 @@ ActionPlan planDrbd(const Verb &verb, const ClusterSnapshot &snapshot)
     }
     if (!planner->ofVolumes && withoutVolume(verb.resource) != verb.resource) {
         draft.block("drbd.volume",
-                    Message::tr("All volumes of %1 have this in common: do it to %1",
+                    Message::tr("This action affects all volumes of %1. Run it on %1",
                                 {withoutVolume(verb.resource).text()}));
         return draft.plan;
     }

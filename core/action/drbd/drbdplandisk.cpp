@@ -17,8 +17,8 @@ void judgeLastCopy(DrbdDraft &draft)
     const bool reached = isConnected(draft.pair.own.connection());
     if (!reached || draft.pair.peerDisk() != DiskState::UpToDate)
         draft.block("drbd.onlycopy",
-                    Message::tr("%1 is not connected to an UpToDate copy on %2: without this disk "
-                                "nothing can be read any more",
+                    Message::tr("%1 is not connected to an UpToDate copy on %2. Detaching this "
+                                "disk would make the data unavailable",
                                 {draft.name().text(), draft.peer().text()}),
                     "rule 8");
 }
@@ -42,8 +42,8 @@ void judgeAdjust(DrbdDraft &draft, const DrbdSide &side)
 {
     if (side.connection() == DrbdConnection::StandAlone)
         draft.block("drbd.connection",
-                    Message::tr("%1 on %2 is %3, and adjusting would connect it: connect it first, "
-                                "which looks at why",
+                    Message::tr("%1 on %2 is %3, and adjusting would connect it. Use Connect "
+                                "first, which checks why it is disconnected",
                                 {draft.name().text(), side.node.text(), word(side.connection())}));
 }
 
@@ -52,15 +52,16 @@ Step dryAdjustStep(const DrbdDraft &draft, const NodeName &on)
     const Command look{QStringLiteral("drbdadm"),
                        {QStringLiteral("--dry-run"), QStringLiteral("adjust"),
                         withoutVolume(draft.name()).text()}};
-    const StepInfo info{Message::tr("Look what would change on %1", {on.text()}), previewOf(look)};
+    const StepInfo info{Message::tr("Preview the changes on %1", {on.text()}), previewOf(look)};
     return lookStep(info, [on, look](Shell &shell) -> Expected<void> {
         const Expected<CommandOutput> said = ran(shell, on, look);
         if (!said)
             return tl::unexpected(said.error());
         if (reconnects(said->out))
             return refused(
-                Message::tr("The files changed the connection or the disk: adjusting would "
-                            "disconnect while both sides are Primary, a split brain"),
+                Message::tr(
+                    "The connection or disk configuration has changed. Adjusting would disconnect "
+                    "the resource while both nodes are Primary and cause a split brain"),
                 QString::fromUtf8(said->out));
         return {};
     });
@@ -70,9 +71,10 @@ void planAttach(DrbdDraft &draft)
 {
     if (attached(draft.pair.own.disk()))
         draft.blockNothing(word(draft.pair.own.disk()));
-    draft.note("drbd.resync", Message::tr("What changed meanwhile is copied from the other side"));
+    draft.note("drbd.resync",
+               Message::tr("Blocks changed in the meantime are resynced from the peer"));
     draft.order(QT_TRANSLATE_NOOP("Core", "Attach the disk on %1"), "attach",
-                sees(draft.node(), draft.name(), Message::tr("attached to its disk"),
+                sees(draft.node(), draft.name(), Message::tr("disk attached"),
                      [](const DrbdResource &side) { return attached(side.disk); }));
 }
 
@@ -83,7 +85,7 @@ void planDetach(DrbdDraft &draft)
     judgeLastCopy(draft);
     draft.noteSlowdown();
     draft.warn("drbd.diskless",
-               Message::tr("%1 then works over the network on the only copy: if %2 or the "
+               Message::tr("%1 will access the only remaining copy over the network. If %2 or the "
                            "replication link fails, its guests stop",
                            {draft.node().text(), draft.peer().text()}),
                "rule 16");
@@ -99,13 +101,14 @@ void planAdjust(DrbdDraft &draft)
         draft.blockNoConfig(draft.node());
     judgeAdjust(draft, draft.pair.own);
     draft.note("drbd.adjust",
-               Message::tr("What its files say takes effect on this node: a changed connection is "
-                           "taken down and made again"));
+               Message::tr("The configuration files are applied on this node. A modified "
+                           "connection is closed and re-established"));
     if (draft.pair.bothPrimary().value_or(true)) {
-        draft.warn("drbd.bothprimary",
-                   Message::tr("Both sides may be Primary: it is only done if it does not take the "
-                               "connection down"),
-                   "rule 14");
+        draft.warn(
+            "drbd.bothprimary",
+            Message::tr(
+                "Both nodes may be Primary. The action aborts if it would close the connection"),
+            "rule 14");
         draft.add(dryAdjustStep(draft, draft.node()));
     }
     draft.order(QT_TRANSLATE_NOOP("Core", "Adjust on %1"), "adjust",

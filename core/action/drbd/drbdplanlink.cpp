@@ -39,21 +39,22 @@ void judgeApart(DrbdDraft &draft, const Apart &apart)
     switch (apart.kind) {
     case ApartKind::SplitBrain:
         return block(draft.plan, "drbd.splitbrain",
-                     Message::tr("The copies of %1 have gone their own ways (%2): repair the split "
-                                 "brain, which chooses the side to keep",
+                     Message::tr("The copies of %1 have diverged (%2). Repair the split brain to "
+                                 "choose which copy to keep",
                                  {draft.name().text(), MessageList{apart.reason}}),
                      "rule 15", apart.evidence);
     case ApartKind::UnrelatedData:
     case ApartKind::SecretMismatch:
-        return block(draft.plan, "drbd.apart",
-                     Message::tr("DRBD would refuse again: %1", {MessageList{apart.reason}}), "",
-                     apart.evidence);
+        return block(
+            draft.plan, "drbd.apart",
+            Message::tr("DRBD would refuse the connection again: %1", {MessageList{apart.reason}}),
+            "", apart.evidence);
     case ApartKind::Unknown:
         return warn(
             draft.plan, "drbd.apart",
             Message::tr(
-                "Why the sides parted is not known: after a split brain DRBD drops the connection "
-                "again, or follows after-sb-0pri to after-sb-2pri of its configuration"),
+                "The cause of the disconnection is unknown. After a split brain, DRBD drops the "
+                "connection again or applies its after-sb-0pri to after-sb-2pri policies"),
             "rule 15", apart.evidence);
     case ApartKind::Disconnected:
     case ApartKind::NetworkDown:
@@ -66,8 +67,8 @@ void judgeRolesApart(DrbdDraft &draft)
 {
     if (draft.pair.bothPrimary().value_or(true))
         draft.warn("drbd.bothprimary",
-                   Message::tr("Both sides may be Primary while they are apart: what each wrote "
-                               "alone is a split brain, and DRBD drops the connection again"),
+                   Message::tr("Both nodes may be Primary while disconnected. Independent writes "
+                               "cause a split brain, and DRBD then drops the connection again"),
                    "rule 14");
 }
 
@@ -87,8 +88,8 @@ void judgeStaleRestart(DrbdDraft &draft)
     if (!draft.use.guestsKnown) {
         draft.warn(
             "drbd.stale",
-            Message::tr("not known: which guests lie on %1. From now on only one copy is current; "
-                        "a guest restarted on the other node would start on old data",
+            Message::tr("the guests stored on %1 are unknown. Only one copy will stay up to date, "
+                        "so a guest restarted on the other node would use outdated data",
                         {draft.name().text()}),
             "rule 13");
         return;
@@ -101,8 +102,8 @@ void judgeStaleRestart(DrbdDraft &draft)
     if (restarted.isEmpty())
         return;
     draft.warn("drbd.stale",
-               Message::tr("From now on only one copy is current. If its node fails, %2 may "
-                           "restart guest %1 on the old one without a word",
+               Message::tr("Only one copy will stay up to date. If its node fails, %2 may restart "
+                           "guest %1 on the outdated copy without warning",
                            {numbersOf(restarted), kindOf(draft.snapshot).words().haManager}),
                "rule 13");
     reportHowToKeepOff(draft.plan, draft.snapshot);
@@ -115,8 +116,8 @@ void reportForgotten(DrbdDraft &draft)
     const bool connected = draft.pair.own.connection() == DrbdConnection::Connected;
     if (draft.isDrbd9() && connected && differs.value > 0)
         draft.warn("drbd.forgotten",
-                   Message::tr("%1 differ between the copies. DRBD 9 may forget where, once they "
-                               "are connected again: verify them then",
+                   Message::tr("The copies differ by %1. DRBD 9 may lose track of the differing "
+                               "blocks on reconnection, so verify again afterwards",
                                {differs}));
 }
 } // namespace
@@ -144,9 +145,10 @@ void planDisconnect(DrbdDraft &draft)
         draft.blockNothing(word(now));
     draft.blockedWhileBothPrimary("drbd.bothprimary");
     if (isSyncing(now))
-        draft.warn("drbd.resync",
-                   Message::tr("The resync stops in the middle: the copy that is being written "
-                               "stays Inconsistent, and useless"));
+        draft.warn(
+            "drbd.resync",
+            Message::tr(
+                "The resync will be interrupted. The target copy stays Inconsistent and unusable"));
     judgeStaleRestart(draft);
     reportForgotten(draft);
     draft.askName(draft.name().text());

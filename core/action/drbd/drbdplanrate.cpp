@@ -64,7 +64,8 @@ Expected<void> showsRate(Shell &shell, const NodeName &node, const Command &show
     const std::optional<Rate> now = runningRate(said->out);
     const double off = wanted && now ? std::abs(now->bytesPerSecond - wanted->bytesPerSecond) : 0;
     if ((wanted && !now) || off > 1024)
-        return failure(ErrorKind::Stale, Message::tr("%1 shows another resync rate", {node.text()}),
+        return failure(ErrorKind::Stale,
+                       Message::tr("%1 reports a different resync rate", {node.text()}),
                        QString::fromUtf8(said->out));
     return {};
 }
@@ -73,7 +74,7 @@ Step rateStep(const DrbdDraft &draft, const DrbdSide &side, const std::optional<
 {
     const bool back = draft.verb.rate.bytesPerSecond <= 0;
     Step step
-        = commandStep(back ? Message::tr("Return to the configured rate on %1", {side.node.text()})
+        = commandStep(back ? Message::tr("Restore the configured rate on %1", {side.node.text()})
                            : Message::tr("Set the rate on %1", {side.node.text()}),
                       side.node, back ? backCommand(draft, side) : rateCommand(draft, side));
     step.verify = [node = side.node, show = showCommand(side, draft.name(), draft.pair.minor),
@@ -92,9 +93,9 @@ void reportForecast(DrbdDraft &draft, Rate wished)
     const DrbdSide &side = draft.pair.own;
     const DrbdPeer peer = side.state->peers.isEmpty() ? DrbdPeer() : side.state->peers.first();
     if (!peer.sync || peer.sync->kind != SyncKind::Resync)
-        return draft.note(
-            "drbd.noresync",
-            Message::tr("No resync runs: the rate holds for the next one, until somebody adjusts"));
+        return draft.note("drbd.noresync",
+                          Message::tr("No resync is running. The rate applies to the next one, "
+                                      "until the resource is adjusted"));
     const Bytes left = peer.sync->left;
     const Rate now = asRate(peer.sync->speed);
     const Rate seen{std::max(now.bytesPerSecond, asRate(peer.sync->average).bytesPerSecond)};
@@ -104,15 +105,15 @@ void reportForecast(DrbdDraft &draft, Rate wished)
         return;
     if (still)
         draft.note("drbd.forecast",
-                   Message::tr("At %1 the remaining %2 take %3, instead of %4 now",
+                   Message::tr("At %1, the remaining %2 will take %3 instead of %4",
                                {wished, left, *then, *still}));
     else
         draft.note("drbd.forecast",
-                   Message::tr("At %1 the remaining %2 take %3", {wished, left, *then}));
+                   Message::tr("At %1, the remaining %2 will take %3", {wished, left, *then}));
     if (wished.bytesPerSecond > seen.bytesPerSecond && seen.bytesPerSecond > 0)
         draft.note(
             "drbd.hope",
-            Message::tr("No more than %1 has been seen yet: the network or a disk may not allow it",
+            Message::tr("The highest rate observed is %1. The network or a disk may limit it",
                         {seen}));
 }
 
@@ -148,16 +149,17 @@ void planSetRate(DrbdDraft &draft)
     const double wished = draft.verb.rate.bytesPerSecond;
     if (wished < 0 || !std::isfinite(wished) || wished > fastest
         || (wished > 0 && wished < slowest))
-        return draft.block("drbd.rate",
-                           Message::tr("A rate between %1 and %2", {Rate{slowest}, Rate{fastest}}));
+        return draft.block(
+            "drbd.rate",
+            Message::tr("The rate must be between %1 and %2", {Rate{slowest}, Rate{fastest}}));
     const bool risky = draft.pair.bothPrimary().value_or(true);
     for (const DrbdSide *side : {&draft.pair.own, &draft.pair.peer}) {
         if (side->state && side->syntax)
             planOn(draft, *side, risky);
         else
             draft.warn("drbd.oneside",
-                       Message::tr("%1 does not answer: it keeps its rate, and the side that "
-                                   "receives sets the pace",
+                       Message::tr("%1 is unreachable and keeps its current rate. The sync target "
+                                   "determines the effective rate",
                                    {side->node.text()}));
     }
 }

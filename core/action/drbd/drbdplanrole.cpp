@@ -42,8 +42,8 @@ void reportPromotion(DrbdDraft &draft)
     draft.configured("options/auto-promote", "options/auto-promote", &promotes);
     if (draft.isDrbd9() && promotes != u"no")
         draft.note("drbd.promotes",
-                   Message::tr("DRBD 9 makes a side Primary by itself as soon as something writes "
-                               "there, such as a guest that starts (auto-promote)"));
+                   Message::tr("DRBD 9 promotes a node automatically on write access, for example "
+                               "when a guest starts (auto-promote)"));
 }
 
 // Pain point P28: the kernel refuses, or the second writer is one too many.
@@ -58,14 +58,13 @@ void judgeTwoPrimaries(DrbdDraft &draft)
                                 {draft.name().text(), draft.peer().text()}),
                     "P28");
     if (protocolOf(draft) != u"C")
-        draft.block("drbd.protocol", Message::tr("Two Primaries need protocol C"), "P28");
+        draft.block("drbd.protocol", Message::tr("Dual-primary mode requires protocol C"), "P28");
     for (const DiskState disk : {draft.pair.own.disk(), draft.pair.peerDisk()}) {
         if (disk != DiskState::UpToDate)
-            return draft.block(
-                "drbd.disk",
-                Message::tr(
-                    "Two Primaries need two UpToDate copies: wait for the end of the resync"),
-                "P28");
+            return draft.block("drbd.disk",
+                               Message::tr("Dual-primary mode requires two UpToDate copies. Wait "
+                                           "for the resync to finish"),
+                               "P28");
     }
 }
 
@@ -86,27 +85,27 @@ void judgeAlone(DrbdDraft &draft)
 {
     const Role peer = draft.pair.peerRole();
     if (peer == Role::Unknown)
-        return draft.block("drbd.peer",
-                           Message::tr("not known: whether %1 is Primary on %2. Not connected, "
-                                       "both would write, each alone",
-                                       {draft.name().text(), draft.peer().text()}),
-                           "rule 14");
+        return draft.block(
+            "drbd.peer",
+            Message::tr(
+                "%1 may be Primary on %2. While disconnected, both nodes would write independently",
+                {draft.name().text(), draft.peer().text()}),
+            "rule 14");
     if (peer == Role::Primary)
         return draft.block("drbd.peer",
-                           Message::tr("%1 is Primary on %2 and not connected: this would make a "
-                                       "split brain. Connect first",
+                           Message::tr("%1 is Primary on %2 and disconnected, so this would cause "
+                                       "a split brain. Connect it first",
                                        {draft.name().text(), draft.peer().text()}),
                            "rule 14");
     if (peerIsNewer(draft))
         return draft.block(
             "drbd.stale",
-            Message::tr(
-                "The copy of %1 is the newer one: connect first, or what is written here diverges",
-                {draft.peer().text()}),
+            Message::tr("The copy on %1 is newer. Connect first, or the copies will diverge",
+                        {draft.peer().text()}),
             "rule 13");
     draft.warn("drbd.alone",
-               Message::tr("The sides are not connected: what is written here is on one copy only, "
-                           "and diverges if %1 becomes Primary, too",
+               Message::tr("The resource is disconnected. Writes on this node are not replicated, "
+                           "and the copies diverge if %1 also becomes Primary",
                            {draft.peer().text()}),
                "rule 13");
     draft.askName(draft.name().text());
@@ -117,7 +116,7 @@ void judgeOwnDisk(DrbdDraft &draft)
     const bool throughPeer = connectedNow(draft) && draft.pair.peerDisk() == DiskState::UpToDate;
     if (draft.pair.own.disk() != DiskState::UpToDate && !throughPeer)
         draft.block("drbd.disk",
-                    Message::tr("No UpToDate copy: the one of %1 is %2",
+                    Message::tr("No UpToDate copy: the copy on %1 is %2",
                                 {draft.node().text(), word(draft.pair.own.disk())}));
 }
 
@@ -128,14 +127,15 @@ void judgeGuests(DrbdDraft &draft)
     // Clusters of today need not tell it, and DRBD refuses while a guest writes.
     if (!running)
         draft.find(draft.isDrbd9() ? Severity::Warning : Severity::Blocker, "drbd.guests",
-                   Message::tr("not known: which guests on %1 have their disks on %2",
+                   Message::tr("cannot determine which guests on %1 have disks on %2",
                                {draft.node().text(), draft.name().text()}),
                    "rule 17");
     else if (!running->isEmpty())
         draft.block(
             "drbd.guests",
-            Message::tr("Guest %1 runs on %2 and writes to it: move it away or stop it first",
-                        {numbersOf(*running), draft.node().text()}),
+            Message::tr(
+                "Guest %1 is running on %2 and writes to this resource. Migrate or stop it first",
+                {numbersOf(*running), draft.node().text()}),
             "rule 17");
 }
 
@@ -145,18 +145,17 @@ void judgeVolumes(DrbdDraft &draft)
         = volumesOn(draft.snapshot.machines.value(draft.node()), draft.use);
     if (!active)
         return draft.warn("drbd.volumes",
-                          Message::tr("not known: whether volumes on %1 are active. DRBD refuses "
-                                      "while the device is held open, and nothing is lost then",
+                          Message::tr("volumes on %1 may be active. If the device is in use, DRBD "
+                                      "rejects the command and no data is lost",
                                       {draft.name().text()}),
                           "rule 17");
     active->removeIf([](const LogicalVolume &volume) { return !isActive(volume); });
     if (!active->isEmpty())
-        draft.block(
-            "drbd.volumes",
-            Message::tr("Held open by the active volumes %1. Deactivate them: vgchange -an %2",
-                        {listOf(*active, &LogicalVolume::name),
-                         draft.use.groups.join(QStringLiteral(" "))}),
-            "rule 17");
+        draft.block("drbd.volumes",
+                    Message::tr("In use by the active volumes %1. Deactivate them: vgchange -an %2",
+                                {listOf(*active, &LogicalVolume::name),
+                                 draft.use.groups.join(QStringLiteral(" "))}),
+                    "rule 17");
 }
 
 // The after-sb policy may discard a Secondary's writes as soon as the sides connect.
@@ -185,19 +184,20 @@ void judgeVictim(DrbdDraft &draft)
 {
     if (draft.pair.own.role() == Role::Primary)
         draft.block("drbd.primary",
-                    Message::tr("%1 is Primary on %2: it is in use, or may be at any moment. Make "
-                                "it Secondary first",
+                    Message::tr("%1 is Primary on %2 and may be in use. Make it Secondary first",
                                 {draft.name().text(), draft.node().text()}),
                     "rule 15");
     if (!connectedNow(draft) || draft.pair.own.connection() != DrbdConnection::Connected)
-        draft.block("drbd.connection",
-                    Message::tr("Only while %1 is Connected and nothing else runs on it; it is %2",
-                                {draft.name().text(), word(draft.pair.own.connection())}));
+        draft.block(
+            "drbd.connection",
+            Message::tr("%1 must be Connected, with no other operation running. Its state is %2",
+                        {draft.name().text(), word(draft.pair.own.connection())}));
     if (draft.pair.peerDisk() != DiskState::UpToDate)
         draft.block(
             "drbd.onlycopy",
-            Message::tr("The copy of %1 is not known to be UpToDate: this may be the only good one",
-                        {draft.peer().text()}),
+            Message::tr(
+                "The copy on %1 is not confirmed UpToDate. This copy may be the only valid one",
+                {draft.peer().text()}),
             "rule 8");
 }
 
@@ -209,14 +209,14 @@ void reportSize(DrbdDraft &draft)
             if (draft.use.groups.contains(volume.group))
                 return draft.warn(
                     "drbd.overwrites",
-                    Message::tr("All of the copy of %1 (%2) is thrown away and copied again from "
-                                "%3; until then there is one good copy only",
+                    Message::tr("The entire copy on %1 (%2) is discarded and resynced from %3. "
+                                "Only one copy is valid until the resync ends",
                                 {draft.node().text(), volume.size, draft.peer().text()}));
         }
     }
     draft.warn("drbd.overwrites",
-               Message::tr("All of the copy of %1 is thrown away and copied again from %2; until "
-                           "then there is one good copy only",
+               Message::tr("The entire copy on %1 is discarded and resynced from %2. Only one copy "
+                           "is valid until the resync ends",
                            {draft.node().text(), draft.peer().text()}));
 }
 
@@ -226,7 +226,7 @@ Step invalidateStep(const DrbdDraft &draft)
     const NodeName &peer = draft.peer();
     const ResourceName &resource = draft.name();
     Step step = commandStep(
-        Message::tr("Throw the copy of %1 away", {node.text()}), node,
+        Message::tr("Invalidate the copy on %1", {node.text()}), node,
         // Where the source is named, DRBD 9 throws nothing away when it is gone just then.
         drbdadm(draft.syntax(), QStringLiteral("invalidate"), withPeer(draft.pair.own, resource)),
         seesTogether(node, peer, resource));
@@ -252,11 +252,11 @@ void planPrimary(DrbdDraft &draft)
         judgeAlone(draft);
     else if (draft.pair.peerRole() == Role::Unknown)
         draft.block("drbd.peer",
-                    Message::tr("not known: the role of %1 on %2",
+                    Message::tr("the role of %1 on %2 is unknown",
                                 {draft.name().text(), draft.peer().text()}));
     else if (draft.pair.peerRole() == Role::Primary)
         judgeTwoPrimaries(draft);
-    draft.order(QT_TRANSLATE_NOOP("Core", "Make it Primary on %1"), "primary",
+    draft.order(QT_TRANSLATE_NOOP("Core", "Promote to Primary on %1"), "primary",
                 seesRole(draft.node(), draft.name(), Role::Primary));
 }
 
@@ -269,7 +269,7 @@ void planSecondary(DrbdDraft &draft)
     judgeGuests(draft);
     judgeVolumes(draft);
     judgeDiscarding(draft);
-    draft.order(QT_TRANSLATE_NOOP("Core", "Make it Secondary on %1"), "secondary",
+    draft.order(QT_TRANSLATE_NOOP("Core", "Demote to Secondary on %1"), "secondary",
                 seesRole(draft.node(), draft.name(), Role::Secondary));
 }
 
@@ -281,7 +281,7 @@ void planInvalidate(DrbdDraft &draft)
     reportSize(draft);
     draft.askName(draft.node().text());
     draft.add(invalidateStep(draft));
-    draft.add(syncStep(Message::tr("Follow the copying until both are the same"), draft.pair));
+    draft.add(syncStep(Message::tr("Wait until both copies are in sync"), draft.pair));
     draft.plan.steps.back().info.preview = draft.pair.look();
 }
 } // namespace Core

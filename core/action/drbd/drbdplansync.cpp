@@ -58,14 +58,15 @@ QList<ResourceName> notYet(const DrbdDraft &draft, bool paused)
 void judgeCopies(DrbdDraft &draft)
 {
     if (draft.pair.own.connection() != DrbdConnection::Connected)
-        draft.block("drbd.connection",
-                    Message::tr("Only while %1 is Connected and nothing else runs on it; it is %2",
-                                {draft.name().text(), word(draft.pair.own.connection())}));
+        draft.block(
+            "drbd.connection",
+            Message::tr("%1 must be Connected, with no other operation running. Its state is %2",
+                        {draft.name().text(), word(draft.pair.own.connection())}));
     for (const auto &[node, disk] : {std::pair(draft.node(), draft.pair.own.disk()),
                                      std::pair(draft.peer(), draft.pair.peerDisk())}) {
         if (disk != DiskState::UpToDate)
             draft.block("drbd.disk",
-                        Message::tr("The copy of %1 is %2, not UpToDate",
+                        Message::tr("The copy on %1 is %2, not UpToDate",
                                     {node.text(),
                                      disk == DiskState::Unknown
                                          ? Argument(MessageList{Message::tr("not known")})
@@ -81,11 +82,10 @@ void judgeAlgorithm(DrbdDraft &draft)
     if (!known)
         draft.blockNoConfig(draft.node());
     else if (!draft.configured("net/verify-alg", "syncer/verify-alg"))
-        draft.block(
-            "drbd.verifyalg",
-            Message::tr(
-                "No verify-alg is configured for %1: set one (sha1, md5) in its file, then adjust",
-                {draft.name().text()}));
+        draft.block("drbd.verifyalg",
+                    Message::tr("No verify-alg is configured for %1. Set one (sha1, md5) in the "
+                                "resource file, then adjust the resource",
+                                {draft.name().text()}));
 }
 
 void reportLastRun(DrbdDraft &draft)
@@ -123,9 +123,8 @@ Expected<void> awaitResult(Shell &shell, const ResourceName &resource, int minor
         if (!shell.sleepFor(1s))
             break;
     }
-    return failure(
-        ErrorKind::Timeout,
-        Message::tr("The verification ended, but the kernel log does not tell what it found"));
+    return failure(ErrorKind::Timeout,
+                   Message::tr("The verification finished, but the kernel log shows no result"));
 }
 
 // DRBD 9 counts what it found in its status.
@@ -134,9 +133,9 @@ Expected<void> reportDifference(Shell &shell, const ClusterSnapshot &seen, const
 {
     const std::optional<Bytes> differs = outOfSync(volumesOf(seen, node, resource));
     if (!differs)
-        return untold(Message::tr("not known: how much of %1 differs", {resource.text()}));
-    shell.tell({differs->value > 0 ? Message::tr("%1 differ between the copies", {*differs})
-                                   : Message::tr("no block differs"),
+        return untold(Message::tr("the out-of-sync amount of %1 is unknown", {resource.text()}));
+    shell.tell({differs->value > 0 ? Message::tr("the copies differ by %1", {*differs})
+                                   : Message::tr("no differing blocks"),
                 1.0});
     return {};
 }
@@ -163,7 +162,7 @@ Step resultStep(const DrbdDraft &draft)
 {
     const VerifyHistory before = verifyHistory(draft.snapshot, draft.name(), draft.pair.minor);
     return watchStep(
-        {.title = Message::tr("Follow it and read what it found"),
+        {.title = Message::tr("Wait for the verification result"),
          .preview = draft.pair.look(),
          .timeout = verificationTakes,
          .mayStopWatching = true},
@@ -185,16 +184,17 @@ void judgeRepairRoles(DrbdDraft &draft)
         return;
     if (draft.pair.own.role() != Role::Secondary)
         draft.block("drbd.victim",
-                    Message::tr("%1 is Primary on %2, whose blocks would be overwritten: make it "
-                                "Secondary, or repair the other side",
+                    Message::tr("%1 is Primary on %2, where blocks would be overwritten. Make it "
+                                "Secondary, or repair the other node",
                                 {draft.name().text(), draft.node().text()}),
                     "rule 14");
     else if (!kept)
-        draft.block("drbd.kept",
-                    Message::tr("%1 is not Primary on %2: without a Primary DRBD copies nothing "
-                                "when it connects again",
-                                {draft.name().text(), draft.peer().text()}),
-                    "rule 14");
+        draft.block(
+            "drbd.kept",
+            Message::tr(
+                "%1 is not Primary on %2. Without a Primary, DRBD does not resync on reconnection",
+                {draft.name().text(), draft.peer().text()}),
+            "rule 14");
 }
 
 void judgeDifference(DrbdDraft &draft)
@@ -202,14 +202,14 @@ void judgeDifference(DrbdDraft &draft)
     const std::optional<Bytes> differs = outOfSync(draft.pair.volumes);
     if (!differs)
         draft.block("drbd.unknown",
-                    Message::tr("not known: how much of %1 differs", {draft.name().text()}));
+                    Message::tr("the out-of-sync amount of %1 is unknown", {draft.name().text()}));
     else if (differs->value == 0)
         draft.block("drbd.nothing",
-                    Message::tr("No block of %1 is marked as different: verify it first",
+                    Message::tr("No blocks of %1 are marked out of sync. Verify it first",
                                 {draft.name().text()}));
     else
         draft.warn("drbd.overwrites",
-                   Message::tr("%1 on %2 are overwritten with what %3 has",
+                   Message::tr("%1 on %2 will be overwritten with data from %3",
                                {*differs, draft.node().text(), draft.peer().text()}),
                    "rule 14");
 }
@@ -220,8 +220,8 @@ Step reconnectStep(const DrbdDraft &draft)
     const NodeName &kept = draft.peer();
     const ResourceName &resource = draft.name();
     Step step = commandStep(
-        Message::tr("Connect again: %1's differing blocks are overwritten", {victim.text()}),
-        victim, drbdadm(draft.syntax(), QStringLiteral("connect"), resource),
+        Message::tr("Reconnect and overwrite the differing blocks on %1", {victim.text()}), victim,
+        drbdadm(draft.syntax(), QStringLiteral("connect"), resource),
         seesTogether(victim, kept, resource));
     step.info.pointOfNoReturn = true;
     // Just before the copies meet again: who is overwritten must still be who was named.
@@ -237,29 +237,30 @@ void planPaused(DrbdDraft &draft)
     const auto isTold = [](const DrbdResource &one) { return one.flags.size() > userFlag; };
     if (!std::ranges::all_of(draft.pair.volumes, isTold))
         return draft.block("drbd.unknown",
-                           Message::tr("not known: whether %1 is paused on %2",
+                           Message::tr("cannot determine whether %1 is paused on %2",
                                        {draft.name().text(), draft.node().text()}));
     const QList<ResourceName> left = notYet(draft, pauses);
     if (left.isEmpty())
         draft.block("drbd.nothing",
-                    pauses ? Message::tr("Nothing to do: %1 is paused on %2 already",
+                    pauses ? Message::tr("Nothing to do: %1 is already paused on %2",
                                          {draft.name().text(), draft.node().text()})
-                           : Message::tr("Nothing to do: nobody paused %1 on %2",
+                           : Message::tr("Nothing to do: %1 was not paused on %2",
                                          {draft.name().text(), draft.node().text()}));
     if (pauses && isSyncing(draft.pair.own.connection()))
         draft.warn("drbd.margin",
-                   Message::tr("Until it is resumed only one copy is good: if its node fails, the "
-                               "other cannot take over"),
+                   Message::tr("Only one copy is valid while the resync is paused. If its node "
+                               "fails, the other node cannot take over"),
                    "rule 16");
     else if (pauses)
-        draft.note("drbd.noresync", Message::tr("No resync runs: the next one will wait"));
+        draft.note("drbd.noresync",
+                   Message::tr("No resync is running. The next one will start paused"));
     if (!pauses && anyHas(draft, peerFlag, u'p'))
         draft.warn("drbd.paused",
-                   Message::tr("It stays paused by %1 until it is resumed there, too",
+                   Message::tr("The resync stays paused until it is also resumed on %1",
                                {draft.peer().text()}));
     if (!pauses && anyHas(draft, dependencyFlag, u'a'))
         draft.warn("drbd.paused",
-                   Message::tr("It goes on waiting for another resource (resync-after)"));
+                   Message::tr("The resync is still waiting for another resource (resync-after)"));
     for (const ResourceName &one : left)
         draft.order(pauses ? QT_TRANSLATE_NOOP("Core", "Pause on %1")
                            : QT_TRANSLATE_NOOP("Core", "Resume on %1"),
@@ -274,8 +275,8 @@ void planVerify(DrbdDraft &draft)
     reportLastRun(draft);
     draft.noteSlowdown();
     draft.note("drbd.onlyreports",
-               Message::tr("It only reports and repairs nothing, and it reads both disks whole: "
-                           "guests are slower meanwhile"),
+               Message::tr("Verification reports differences but does not repair them. It reads "
+                           "both disks in full, which slows down guests"),
                "rule 14");
     draft.order(QT_TRANSLATE_NOOP("Core", "Start the verification on %1"), "verify",
                 seesVerifying(draft.node(), draft.name()), draft.link());
@@ -287,8 +288,8 @@ void planRepair(DrbdDraft &draft)
     if (draft.isDrbd9())
         return draft.block(
             "drbd.release",
-            Message::tr("DRBD 9 may forget the differing blocks when it connects again, and copy "
-                        "none. Throw one copy away instead, which is copied whole"));
+            Message::tr("DRBD 9 may lose track of the differing blocks on reconnection and resync "
+                        "nothing. Invalidate one copy instead to force a full resync"));
     judgeCopies(draft);
     judgeRepairRoles(draft);
     judgeDifference(draft);
@@ -297,6 +298,6 @@ void planRepair(DrbdDraft &draft)
     draft.order(QT_TRANSLATE_NOOP("Core", "Disconnect on %1"), "disconnect",
                 seesStandAlone(draft.node(), draft.name()));
     draft.add(reconnectStep(draft));
-    draft.add(syncStep(Message::tr("Follow the copying until both are the same"), draft.pair));
+    draft.add(syncStep(Message::tr("Wait until both copies are in sync"), draft.pair));
 }
 } // namespace Core

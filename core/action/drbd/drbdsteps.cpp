@@ -14,7 +14,7 @@ constexpr auto resyncTakes = 72h; // at most; a person may cancel the watching b
 
 tl::unexpected<Error> notTold(const NodeName &node, const ResourceName &resource)
 {
-    return untold(Message::tr("not known: the state of %1 on %2", {resource.text(), node.text()}));
+    return untold(Message::tr("the state of %1 on %2 is unknown", {resource.text(), node.text()}));
 }
 
 struct Sides {
@@ -48,8 +48,8 @@ void reportSync(Shell &shell, const Sides &sides)
             {message("%1 / %2", {word(connectionOf(*sides.a)), word(connectionOf(*sides.b))}),
              std::nullopt});
     else
-        shell.tell({Message::tr("A node does not answer; the copying goes on without being seen"),
-                    std::nullopt});
+        shell.tell(
+            {Message::tr("A node is unreachable. The resync continues unmonitored"), std::nullopt});
 }
 
 Condition seesWhole(const NodeName &node, const ResourceName &resource)
@@ -67,11 +67,11 @@ Expected<void> followSync(Shell &shell, const ResourceName &resource, const Node
             return safe;
         const Sides sides{sideOf(*now, a, resource), sideOf(*now, b, resource)};
         if (dropped(sides.a) || dropped(sides.b))
-            return unseen(Message::tr("%1 dropped the connection of %2 again: a new split brain, "
-                                      "or somebody disconnected it",
+            return unseen(Message::tr("%1 dropped the connection of %2 again, after a new split "
+                                      "brain or a manual disconnect",
                                       {dropped(sides.a) ? a.text() : b.text(), resource.text()}));
         if (sides.a && sides.b && whole(*sides.a) && whole(*sides.b)) {
-            shell.tell({Message::tr("Both copies are the same"), 1.0});
+            shell.tell({Message::tr("Both copies are in sync"), 1.0});
             return {};
         }
         reportSync(shell, sides);
@@ -119,7 +119,7 @@ Condition sees(const NodeName &node, const ResourceName &resource, const Message
             return notTold(node, resource);
         const auto other = std::find_if_not(volumes.cbegin(), volumes.cend(), is);
         if (other != volumes.cend())
-            return unseen(Message::tr("%1 on %2 is %3, %4, %5; wanted: %6",
+            return unseen(Message::tr("%1 on %2 is %3, %4, %5; expected: %6",
                                       {resource.text(), node.text(), word(connectionOf(*other)),
                                        word(other->role), word(other->disk), MessageList{wanted}}));
         return {};

@@ -24,8 +24,8 @@ Outcome unknownAfter(const JournalEntry &entry)
             outcome.step = line.step;
     }
     outcome.error = Error{ErrorKind::Internal,
-                          Message::tr("Binôme ended in the middle of it (found at start): look at "
-                                      "the cluster for what it did"),
+                          Message::tr("Binôme exited during this action (detected at startup). "
+                                      "Check the state of the cluster"),
                           {}};
     return outcome;
 }
@@ -95,12 +95,12 @@ std::optional<Error> ActionRunner::refusal(const ActionPlan &shown, const Approv
         return Error{ErrorKind::Refused, std::move(text), {}};
     };
     if (m_running)
-        return refused(Message::tr("Another action runs on this cluster: %1",
+        return refused(Message::tr("Another action is running on this cluster: %1",
                                    {MessageList{m_running->run->plan().title}}));
     if (m_setup.role == UserRole::Viewer)
-        return refused(Message::tr("An observer changes nothing"));
+        return refused(Message::tr("Not allowed in read-only mode"));
     if (m_setup.role < shown.needs)
-        return refused(Message::tr("Only an administrator may do this"));
+        return refused(Message::tr("This action requires the administrator role"));
     return approvalTrouble(shown.confirmation, approval);
 }
 
@@ -177,7 +177,7 @@ void ActionRunner::lookUp(const ClusterSnapshot &snapshot)
         line.event = JournalEvent::Note;
         line.at = m_setup.clock->now();
         line.message
-            = verb ? aftermath(*verb, snapshot) : Message::tr("Look at it on the cluster itself");
+            = verb ? aftermath(*verb, snapshot) : Message::tr("Check the result on the cluster");
         entry.lines << line;
         m_setup.journal->add(entry.id, line);
     }

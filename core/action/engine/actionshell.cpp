@@ -28,7 +28,7 @@ const QString around
 tl::unexpected<Error> noWay(const NodeName &to)
 {
     return failure(ErrorKind::Unreachable,
-                   Message::tr("%1 is not connected: nothing was sent to it", {to.text()}));
+                   Message::tr("%1 is not connected. No command was sent", {to.text()}));
 }
 
 // Cuts what arrives into lines.
@@ -133,7 +133,7 @@ Error ActionShell::giveUp()
     if (m_stop.stop_requested())
         return {ErrorKind::Cancelled, Message::tr("Cancelled"), {}};
     m_expired = true;
-    return {ErrorKind::Timeout, Message::tr("The time allowed for this step is over"), {}};
+    return {ErrorKind::Timeout, Message::tr("This step timed out"), {}};
 }
 
 // left: for its machine. answered: so that what it did is known.
@@ -233,7 +233,8 @@ void ActionShell::reportRunningCommand(const NodeName &on, Dispatch &dispatch, E
 {
     const bool givenUp = error.kind == ErrorKind::Timeout || error.kind == ErrorKind::Cancelled;
     if (givenUp && dispatch.awaitEnd(steady_clock::now() + endsWithin, m_told.closed) == false)
-        error.what = Message::tr("The command was told to end and still runs on %1", {on.text()});
+        error.what = Message::tr(
+            "The command is still running on %1 despite a request to terminate", {on.text()});
 }
 
 Expected<PowerState> ActionShell::power(const BmcWay &of)

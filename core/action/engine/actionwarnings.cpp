@@ -11,12 +11,11 @@ Finding fromError(const QString &id, const Error &error)
 
 Finding endUnseen(const Error &error)
 {
-    return {
-        .id = QStringLiteral("action.unseen"),
-        .severity = Severity::Warning,
-        .text = Message::tr(
-            "It was sent, and its end was not seen (%1): what follows shows whether it was done",
-            {MessageList{error.what}})};
+    return {.id = QStringLiteral("action.unseen"),
+            .severity = Severity::Warning,
+            .text = Message::tr("The command was sent, but its completion was not confirmed (%1). "
+                                "The following checks show whether it succeeded",
+                                {MessageList{error.what}})};
 }
 
 Finding unwritten(const Error &error)

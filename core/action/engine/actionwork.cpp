@@ -40,15 +40,16 @@ bool complete(const ActionPlan &plan)
 
 Error noAnswerAfterwards()
 {
-    return error(ErrorKind::Timeout, Message::tr("The machines could not be asked afterwards"));
+    return error(ErrorKind::Timeout,
+                 Message::tr("The machines could not be polled after the action"));
 }
 
 Outcome noLongerWatched(int step)
 {
     return {OutcomeKind::NotConfirmed, step,
             error(ErrorKind::Cancelled,
-                  Message::tr("No longer watched, as requested. Commands already sent continue, "
-                              "and any remaining steps were not run."))};
+                  Message::tr("Monitoring stopped on request. Commands already sent continue, and "
+                              "any remaining steps were not run."))};
 }
 } // namespace
 
@@ -73,7 +74,7 @@ bool ActionWork::recalled(int step)
         return false;
     if (m_recallTold.exchange(step) != step)
         note({.id = QStringLiteral("action.recall"),
-              .text = Message::tr("It was asked to call this step back")});
+              .text = Message::tr("Cancellation of this step was requested")});
     return true;
 }
 
@@ -203,17 +204,18 @@ std::optional<Error> ActionWork::refusal(const ActionPlan &now)
 {
     if (m_shell.blind())
         return error(ErrorKind::Timeout,
-                     Message::tr("The machines could not be asked again: nothing was sent"));
+                     Message::tr("The cluster state could not be refreshed. No command was sent"));
     if (!now.sameAs(m_run.plan())) {
         post([now](ActionRun &run) { emit run.changed(now); });
-        return error(ErrorKind::Stale,
-                     Message::tr("The cluster changed since the plan was shown: nothing was sent"));
+        return error(
+            ErrorKind::Stale,
+            Message::tr("The cluster has changed since the plan was shown. No command was sent"));
     }
     if (now.blocked())
-        return error(ErrorKind::Refused, Message::tr("The plan is blocked: nothing was sent"));
+        return error(ErrorKind::Refused, Message::tr("The plan is blocked. No command was sent"));
     if (!complete(now))
         return error(ErrorKind::Internal,
-                     Message::tr("The plan has no step, or one that cannot be verified"));
+                     Message::tr("The plan is empty or contains a step that cannot be verified"));
     return std::nullopt;
 }
 
@@ -282,10 +284,11 @@ std::optional<Outcome> ActionWork::unbegun(int index, const ActionPlan &plan)
     if (m_gate->cancelled() || (info.pointOfNoReturn && !m_gate->commit()))
         return Outcome{OutcomeKind::Cancelled, index, {}};
     if (m_gate->stopsBetween() && info.mayBeLeftOut)
-        return Outcome{OutcomeKind::Cancelled, index,
-                       error(ErrorKind::Cancelled,
-                             Message::tr("Stopped between two steps, as it was asked: what was "
-                                         "done before stays, this one was not sent"))};
+        return Outcome{
+            OutcomeKind::Cancelled, index,
+            error(ErrorKind::Cancelled,
+                  Message::tr(
+                      "Stopped on request before this step. Completed steps are not rolled back"))};
     if (m_gate->unwatched())
         return noLongerWatched(index);
     // Half of an action is worse than one that the journal cannot follow to its end.

@@ -7,10 +7,11 @@ namespace Core
 std::optional<Error> approvalTrouble(const Confirmation &wanted, const Approval &given)
 {
     if (wanted.kind == ConfirmationKind::TypeName && given.typed != wanted.expected)
-        return Error{
-            ErrorKind::Refused, Message::tr("What was typed is not “%1”", {wanted.expected}), {}};
+        return Error{ErrorKind::Refused,
+                     Message::tr("The confirmation text does not match “%1”", {wanted.expected}),
+                     {}};
     if (wanted.reason && given.reason.trimmed().isEmpty())
-        return Error{ErrorKind::Refused, Message::tr("A reason has to be given"), {}};
+        return Error{ErrorKind::Refused, Message::tr("A reason is required"), {}};
     return std::nullopt;
 }
 } // namespace Core

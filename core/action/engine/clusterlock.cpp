@@ -65,9 +65,9 @@ Finding notLocked(const NodeName &node, const QString &why)
 {
     return {.id = QStringLiteral("action.notLocked"),
             .severity = Severity::Note,
-            .text
-            = Message::tr("%1 could not be told that an action runs: another console could act",
-                          {node.text()}),
+            .text = Message::tr("The action lock could not be set on %1. Another console could run "
+                                "an action at the same time",
+                                {node.text()}),
             .source = why};
 }
 
@@ -85,7 +85,8 @@ QString keyOf(const QString &lockFile)
 tl::unexpected<Error> heldBy(const LeaseReply &reply, const NodeName &node)
 {
     return failure(ErrorKind::Refused,
-                   Message::tr("%1 acts on this cluster since %2, as %3 says: nothing was sent",
+                   Message::tr("%1 has been running an action on this cluster since %2 (reported "
+                               "by %3). No command was sent",
                                {reply.owner, reply.since, node.text()}));
 }
 } // namespace
@@ -131,10 +132,10 @@ Expected<void> ClusterLock::lockFile()
     m_file->getLockInfo(&pid, &host, &program);
     m_file.reset();
     if (held)
-        return failure(
-            ErrorKind::Refused,
-            Message::tr("Another Binôme acts on this cluster (process %1 on %2): nothing was sent",
-                        {QString::number(pid), host}));
+        return failure(ErrorKind::Refused,
+                       Message::tr("Another Binôme instance is running an action on this cluster "
+                                   "(process %1 on %2). No command was sent",
+                                   {QString::number(pid), host}));
     return failure(ErrorKind::Storage,
                    Message::tr("The lock file cannot be written: %1", {m_setup.file}));
 }

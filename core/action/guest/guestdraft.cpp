@@ -37,7 +37,7 @@ GuestDraft guestDraft(const Verb &verb, const ClusterSnapshot &snapshot, const c
     if (guest)
         draft.plan.touches = {draft.node()};
     else
-        draft.block("guest.none", Message::tr("There is no guest %1", {draft.name()}));
+        draft.block("guest.none", Message::tr("Guest %1 does not exist", {draft.name()}));
     return draft;
 }
 

@@ -47,11 +47,11 @@ void checkNotManaged(GuestDraft &draft)
     if (left && draft.verb.kind != VerbKind::StartGuest)
         return;
     if (draft.guest.highlyAvailable)
-        draft.block(
-            "guest.managed",
-            Message::tr("HA runs %1 and would undo it: enable or disable its service instead",
-                        {draft.name()}),
-            "rule 15");
+        draft.block("guest.managed",
+                    Message::tr("%1 is managed by HA, which would undo this action. Enable or "
+                                "disable its HA service instead",
+                                {draft.name()}),
+                    "rule 15");
 }
 
 void askWhatIsLost(GuestDraft &draft, const char *what)
@@ -77,7 +77,7 @@ void planShutdown(GuestDraft &draft)
     checkNotManaged(draft);
     checkProcesses(draft.plan, draft.guest, 1, draft.snapshot);
     draft.askNumber();
-    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Let %1 on %2 shut itself down"),
+    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Shut down %1 on %2"),
                      {QStringLiteral("shutdown")}, shuttingDown, seesGuestOn(draft.guest.id, {})));
 }
 
@@ -101,10 +101,10 @@ void planStop(GuestDraft &draft)
     checkProcesses(draft.plan, draft.guest, 1, draft.snapshot);
     askWhatIsLost(draft,
                   QT_TRANSLATE_NOOP("Core",
-                                    "As by its mains plug: what %1 has not written is lost. Shut "
-                                    "it down where it still answers"));
-    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Cut the power of %1 on %2"),
-                     stopWords(draft), stopping, seesGuestOn(draft.guest.id, {})));
+                                    "%1 is powered off immediately and loses any unwritten data. "
+                                    "Use Shut down if it still responds"));
+    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Force stop %1 on %2"), stopWords(draft),
+                     stopping, seesGuestOn(draft.guest.id, {})));
 }
 
 void planReset(GuestDraft &draft)
@@ -112,22 +112,20 @@ void planReset(GuestDraft &draft)
     expectRestart(draft.plan, {draft.guest}, draft.node());
     checkProcesses(draft.plan, draft.guest, 1, draft.snapshot);
     if (draft.isContainer())
-        draft.block(
-            "guest.container",
-            Message::tr("%1 is a container, which has no reset button: stop it and start it",
-                        {draft.name()}));
+        draft.block("guest.container",
+                    Message::tr("%1 is a container and cannot be reset. Stop it, then start it",
+                                {draft.name()}));
     askWhatIsLost(
-        draft,
-        QT_TRANSLATE_NOOP("Core", "As by its reset button: what %1 has not written is lost"));
-    draft.add(provenByAnswer(
-        qmStep(draft, QT_TRANSLATE_NOOP("Core", "Press the reset button of %1 on %2"),
-               {QStringLiteral("reset")}, stopping, seesGuestOn(draft.guest.id, {draft.node()}))));
+        draft, QT_TRANSLATE_NOOP("Core", "%1 is reset immediately and loses any unwritten data"));
+    draft.add(provenByAnswer(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Reset %1 on %2"),
+                                    {QStringLiteral("reset")}, stopping,
+                                    seesGuestOn(draft.guest.id, {draft.node()}))));
 }
 
 constexpr VerbRow<GuestDraft> guestVerbs[] = {
     {VerbKind::StartGuest, QT_TRANSLATE_NOOP("Core", "Start %1"), planStart},
-    {VerbKind::ShutdownGuest, QT_TRANSLATE_NOOP("Core", "Shut %1 down"), planShutdown},
-    {VerbKind::StopGuest, QT_TRANSLATE_NOOP("Core", "Stop %1 hard"), planStop},
+    {VerbKind::ShutdownGuest, QT_TRANSLATE_NOOP("Core", "Shut down %1"), planShutdown},
+    {VerbKind::StopGuest, QT_TRANSLATE_NOOP("Core", "Force stop %1"), planStop},
     {VerbKind::ResetGuest, QT_TRANSLATE_NOOP("Core", "Reset %1"), planReset},
 };
 } // namespace

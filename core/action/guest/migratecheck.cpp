@@ -40,7 +40,7 @@ void checkService(const Draft &draft, const GuestView &guest)
     if (!guest.service) {
         if (guest.highlyAvailable)
             draft.block("migrate.service",
-                        Message::tr("Not known: whether %2 runs %1, which is an HA guest",
+                        Message::tr("Cannot determine whether %2 is running HA guest %1",
                                     {move.name, manager}),
                         "P22");
         return;
@@ -49,12 +49,12 @@ void checkService(const Draft &draft, const GuestView &guest)
     if (service.state != ServiceState::Started || service.owner != move.source)
         draft.block(
             "migrate.service",
-            Message::tr("%4 has %1 as %2: it migrates only what it has started on %3",
+            Message::tr("%4 reports %1 as %2. It can only migrate a service that it started on %3",
                         {guest.service->name.text(), word(service), move.source.text(), manager}),
             "P22");
     if (service.frozen)
         draft.block("migrate.frozen",
-                    Message::tr("%1 is frozen: thaw it first", {guest.service->name.text()}),
+                    Message::tr("%1 is frozen. Unfreeze it first", {guest.service->name.text()}),
                     "P22");
     if (hasHaManager(move.target, draft.snapshot) != true)
         addFinding(draft.plan, Severity::Blocker, "migrate.rgmanager",
@@ -73,7 +73,7 @@ void checkRoles(const Draft &draft, const ReplicationView &view, const DrbdResou
         || becomesPrimary(draft.snapshot, draft.move.target, there.name);
     if (here.role != Role::Primary || !opens)
         draft.block("migrate.primary",
-                    Message::tr("%1 is not Primary on both nodes: a migration opens it on both",
+                    Message::tr("%1 must be Primary on both nodes for a live migration",
                                 {view.name.text()}),
                     "P28");
 }
@@ -88,7 +88,8 @@ void checkResource(const Draft &draft, const ReplicationView &view)
         || !freshFact(draft.snapshot, draft.move.target, &Machine::drbd))
         return draft.block(
             "migrate.drbd",
-            Message::tr("Not known: the state of %1 on both nodes", {view.name.text()}), "P28");
+            Message::tr("Cannot determine the state of %1 on both nodes", {view.name.text()}),
+            "P28");
     const auto connected = [](const DrbdResource &side) {
         return !side.peers.isEmpty()
             && side.peers.constFirst().connection == DrbdConnection::Connected;
@@ -100,11 +101,10 @@ void checkResource(const Draft &draft, const ReplicationView &view)
                                  word(there->disk), draft.move.target.text()}),
                     "P28");
     else if (!connected(*here) || !connected(*there))
-        draft.block(
-            "migrate.connected",
-            Message::tr("%1 is not Connected, or a resync of it runs: the copies are not one",
-                        {view.name.text()}),
-            "P28");
+        draft.block("migrate.connected",
+                    Message::tr("%1 is not in sync: it is not Connected, or a resync is running",
+                                {view.name.text()}),
+                    "P28");
     checkRoles(draft, view, *here, *there);
 }
 
@@ -119,9 +119,9 @@ void blockLocal(const Draft &draft, const GuestDisk &disk)
 {
     const bool image = disk.volume.endsWith(QStringLiteral(".iso"), Qt::CaseInsensitive);
     block(draft.plan, "migrate.local",
-          image ? Message::tr("The drive %1 of %2 holds %3, which is on its node alone: eject it",
+          image ? Message::tr("Drive %1 of %2 contains the local medium %3. Eject it first",
                               {disk.slot, draft.move.name, nameOf(disk)})
-                : Message::tr("The disk %1 of %2 is on its node alone: %3",
+                : Message::tr("Disk %1 of %2 is on local storage: %3",
                               {disk.slot, draft.move.name, nameOf(disk)}),
           "P29", {draft.evidenceOf(disk)});
 }
@@ -129,8 +129,8 @@ void blockLocal(const Draft &draft, const GuestDisk &disk)
 void blockKept(const Draft &draft, const GuestDisk &disk)
 {
     block(draft.plan, "migrate.kept",
-          Message::tr("%1 keeps %2 on its node alone, for a snapshot or unused: qm does not "
-                      "migrate it live before that is deleted",
+          Message::tr("%1 has the local volume %2, unused or held by a snapshot. qm cannot migrate "
+                      "the guest live until that volume is deleted",
                       {draft.move.name, nameOf(disk)}),
           "P29", {draft.evidenceOf(disk)});
 }
@@ -156,15 +156,14 @@ const ReplicationView *resourceBelow(const QList<ReplicationView> &views, const 
 void checkMark(const Draft &draft, const GuestDisk &disk, const Storage *storage)
 {
     if (disk.storage.isEmpty())
-        draft.block(
-            "migrate.path",
-            Message::tr(
-                "The disk %1 of %2 is given by its path, %3: qm migrates only disks of a storage",
-                {disk.slot, draft.move.name, disk.volume}));
+        draft.block("migrate.path",
+                    Message::tr("Disk %1 of %2 is specified by path (%3). qm only migrates disks "
+                                "that belong to a storage",
+                                {disk.slot, draft.move.name, disk.volume}));
     else if (storage && !isShared(*storage))
         draft.block("migrate.unshared",
-                    Message::tr("The storage %1 of %2 is not marked as shared, so qm takes its "
-                                "disks for local ones: pvesm set %1 --shared 1",
+                    Message::tr("Storage %1 of %2 is not marked as shared, so qm treats its disks "
+                                "as local. Run: pvesm set %1 --shared 1",
                                 {disk.storage, draft.move.name}));
 }
 
@@ -175,14 +174,15 @@ void checkElsewhere(const Draft &draft, const GuestDisk &disk, const Storage *st
     if (storage->type != QStringLiteral("lvm"))
         return;
     if (!sees(draft.move.target, storage->volumeGroup, draft.snapshot))
-        draft.block("migrate.volumes",
-                    Message::tr("%1 is not known to see the volume group %2 with the disk %3 of %4",
-                                {draft.move.target.text(), storage->volumeGroup, disk.slot,
-                                 draft.move.name}));
+        draft.block(
+            "migrate.volumes",
+            Message::tr(
+                "Cannot confirm that %1 has access to volume group %2, which holds disk %3 of %4",
+                {draft.move.target.text(), storage->volumeGroup, disk.slot, draft.move.name}));
     else
         warn(draft.plan, "migrate.volumes",
-             Message::tr("The disk %1 of %2 is in the volume group %3, which is on no DRBD "
-                         "resource: it must be the same on both nodes",
+             Message::tr("Disk %1 of %2 is in volume group %3, which is not on a DRBD resource. "
+                         "Both nodes must share this volume group",
                          {disk.slot, draft.move.name, storage->volumeGroup}),
              "P29");
 }
@@ -193,8 +193,8 @@ void checkPermitted(const Draft &draft, const GuestDisk &disk, const Storage *st
     for (const NodeName &node : {draft.move.source, draft.move.target}) {
         if (storage && !isOn(*storage, node))
             draft.block("migrate.storage",
-                        Message::tr("storage.cfg does not give the storage %1 of %2 to %3 (nodes, "
-                                    "disable): qm refuses the move",
+                        Message::tr("Storage %1 of %2 is not enabled for %3 in storage.cfg (nodes, "
+                                    "disable), so qm rejects the migration",
                                     {disk.storage, draft.move.name, node.text()}));
     }
 }
@@ -246,8 +246,8 @@ void reportCopied(const Draft &draft, const QList<GuestDisk> &disks)
     }
     if (!names.isEmpty())
         warn(draft.plan, "migrate.copied",
-             Message::tr("Disks of %1 are on %2 alone and are copied to %3 first: %4. That can "
-                         "take long, and it can be called back only afterwards",
+             Message::tr("%1 has local disks on %2 that are copied to %3 first: %4. This can take "
+                         "a long time, and the migration cannot be cancelled during the copy",
                          {draft.move.name, draft.move.source.text(), draft.move.target.text(),
                           names.join(QStringLiteral(", "))}),
              "P29", evidence);
@@ -272,7 +272,7 @@ void checkDisks(const Draft &draft)
         = freshFact(draft.snapshot, draft.move.source, &Machine::guestStorage);
     if (!files)
         return draft.block("migrate.disks",
-                           Message::tr("Not known: where the disks of %1 lie", {draft.move.name}));
+                           Message::tr("The storage used by %1 is unknown", {draft.move.name}));
     const QList<ReplicationView> views = replicationOf(draft.snapshot);
     QList<int> checked; // by minor
     QList<GuestDisk> copied;
@@ -319,13 +319,13 @@ void checkMove(ActionPlan &plan, const Move &move, const GuestView &guest,
         return draft.block(
             "migrate.container",
             Message::tr(
-                "%1 is a container, and what its move needs is not checked here. To move it all "
-                "the same, type on %2: pvectl migrate %3 %4 --online",
+                "%1 is a container, and Binôme does not check container migrations. To migrate it "
+                "anyway, run on %2: pvectl migrate %3 %4 --online",
                 {move.name, move.source.text(), QString::number(move.vmid), move.target.text()}));
     checkService(draft, guest);
     checkDisks(draft);
     if (guest.state == GuestState::IoError)
         warn(draft.plan, "migrate.ioerror",
-             Message::tr("%1 stands still after an I/O error", {move.name}), "rule 19");
+             Message::tr("%1 is paused after an I/O error", {move.name}), "rule 19");
 }
 } // namespace Core

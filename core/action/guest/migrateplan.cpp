@@ -32,7 +32,7 @@ void checkPair(ActionPlan &plan, const NodeName &source, const NodeName &target,
 {
     const QList<NodeName> nodes = nodesOf(snapshot);
     if (!nodes.contains(source) || !nodes.contains(target) || source == target)
-        return block(plan, "migrate.target", Message::tr("There is no other node to go to"));
+        return block(plan, "migrate.target", Message::tr("No target node is available"));
     checkNode(plan, source, snapshot);
     checkNode(plan, target, snapshot);
 }
@@ -45,14 +45,14 @@ void reportRecall(ActionPlan &plan, const QList<Move> &moves, const ClusterSnaps
                                kindOf(snapshot).words().haManager};
     if (!std::ranges::all_of(moves, managed))
         note(plan, "migrate.recall",
-             Message::tr("A migration by qm can be called back while it runs, until its last pass: "
-                         "the guest then goes on on %2; too late, it ends on %1",
+             Message::tr("A qm migration can be cancelled until its final pass, and the guest "
+                         "keeps running on %2. After that, it completes on %1",
                          ends),
              "P29");
     if (std::ranges::any_of(moves, managed))
         note(plan, "migrate.nocancel",
-             Message::tr("Once started, it cannot be cancelled: %3 has no cancel. It ends on %1, "
-                         "or the guest stays on %2 when qm gives up",
+             Message::tr("%3 cannot cancel a migration once it has started. The guest moves to %1, "
+                         "or stays on %2 if qm aborts",
                          ends),
              "P29");
 }
@@ -66,8 +66,8 @@ void addSteps(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot 
         return;
     if (moves.size() > 1)
         note(plan, "migrate.between",
-             Message::tr("A cancel between two guests keeps the next one where it is; those that "
-                         "moved stay there"));
+             Message::tr("Cancelling between two guests skips the remaining ones. Migrated guests "
+                         "are not moved back"));
     reportRecall(plan, moves, snapshot);
     plan.steps.push_back(roomStep(moves));
     for (const Move &move : moves)
@@ -101,14 +101,16 @@ ActionPlan planEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
     plan.touches = {verb.node, target};
     checkPair(plan, verb.node, target, snapshot);
     if (!freshFact(snapshot, verb.node, &Machine::running))
-        block(plan, "guest.unknown", Message::tr("Not known: what runs on %1", {verb.node.text()}));
+        block(plan, "guest.unknown",
+              Message::tr("The guests running on %1 are unknown", {verb.node.text()}));
     QList<Move> moves;
     for (const GuestView &guest : guestsOn(verb.node, snapshot)) {
         moves << moveOf(guest, verb.node, target, snapshot);
         checkMove(plan, moves.constLast(), guest, snapshot);
     }
     if (moves.isEmpty() && !plan.blocked())
-        block(plan, "migrate.empty", Message::tr("No guest runs on %1", {verb.node.text()}));
+        block(plan, "migrate.empty",
+              Message::tr("No guests are running on %1", {verb.node.text()}));
     addSteps(plan, moves, snapshot);
     return plan;
 }

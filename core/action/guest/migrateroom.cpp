@@ -28,15 +28,15 @@ void checkSettings(ActionPlan &plan, const Move &move, const GuestSettings &gues
 {
     if (!guest.lock.isEmpty())
         block(plan, "migrate.locked",
-              Message::tr("%1 is locked: %2. The lock goes with the task that took it; only when "
-                          "no such task runs any more, on either node: qm unlock %3",
+              Message::tr("%1 is locked (%2). The lock is released when its task ends. Only if no "
+                          "such task is running on either node, run: qm unlock %3",
                           {move.name, guest.lock, QString::number(move.vmid)}),
               rule, {lineOf(source.guestStorage, guest.lockLine)});
     if (!guest.devices.isEmpty())
         block(
             plan, "migrate.devices",
-            Message::tr("%1 uses devices of %2: %3. Take them out of its hardware; what it cannot "
-                        "do without keeps it there",
+            Message::tr("%1 uses local devices of %2: %3. Remove them from its hardware. If it "
+                        "needs them, it cannot be migrated",
                         {move.name, move.source.text(), guest.devices.join(QStringLiteral(", "))}),
             rule, {lineOf(source.guestStorage, guest.deviceLine)});
 }
@@ -61,15 +61,15 @@ void checkProcessors(ActionPlan &plan, const Move &move, const GuestSettings &gu
                                       source.capacity.evidence, target.capacity.evidence};
     if (usesHostProcessor(guest))
         block(plan, "migrate.processor",
-              Message::tr("%1 uses the processor as it is (cpu: %2), and the nodes have different "
-                          "ones: %3, %4. Give it the type kvm64, which counts from its next start; "
-                          "or shut it down and start it there",
+              Message::tr("%1 uses the host CPU (cpu: %2), and the nodes have different CPUs: %3, "
+                          "%4. Set its CPU type to kvm64 (effective at its next start), or shut it "
+                          "down and start it on the target node",
                           words),
               rule, evidence);
     else
         warn(plan, "migrate.processor",
-             Message::tr("%1 is given a processor of the type %2, and the nodes have different "
-                         "ones: %3, %4. It breaks if the second lacks what that type has",
+             Message::tr("%1 uses CPU type %2, and the nodes have different CPUs: %3, %4. The "
+                         "guest crashes if the target CPU lacks a feature of that type",
                          words),
              rule, evidence);
 }
@@ -81,13 +81,13 @@ void checkMemory(ActionPlan &plan, const Machine &target, Bytes needed)
     const QList<EvidenceRef> evidence{target.capacity.evidence};
     if (free < needed)
         block(plan, "migrate.memory",
-              Message::tr(
-                  "%1 has %2 of memory free, %3 are needed: move fewer guests, or stop one there",
-                  words),
+              Message::tr("%1 has %2 of free memory, but %3 is required. Migrate fewer guests, or "
+                          "stop one on that node",
+                          words),
               rule, evidence);
     else
-        note(plan, "migrate.memory", Message::tr("%1 has %2 of memory free, %3 are needed", words),
-             rule, evidence);
+        note(plan, "migrate.memory",
+             Message::tr("%1 has %2 of free memory, but %3 is required", words), rule, evidence);
 }
 } // namespace
 
@@ -114,15 +114,14 @@ void checkRoom(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot
     // The picture may be ten seconds old.
     if (sourceTold && targetTold && guestsTold)
         note(plan, "migrate.asked",
-             Message::tr("The first step asks once more for locks, devices, processors and memory. "
-                         "Nothing moves if one of them speaks against it by then"),
+             Message::tr("The first step rechecks locks, devices, CPUs and memory. The migration "
+                         "aborts if a pre-check fails"),
              rule);
     else
         note(plan, "migrate.asked",
-             Message::tr(
-                 "Not known before the first step asks: locks, devices and processors, and whether "
-                 "%1 has enough memory free. Nothing moves if one of them speaks against it",
-                 {target.name.text()}),
+             Message::tr("The first step checks locks, devices, CPUs and free memory on %1. The "
+                         "migration aborts if a pre-check fails",
+                         {target.name.text()}),
              rule);
 }
 
@@ -155,7 +154,7 @@ Expected<GuestSettings> settingsNow(Shell &shell, const Move &move)
         return refused(Message::tr("%1 is locked: %2", {move.name, guest->lock}));
     if (guest && !guest->devices.isEmpty())
         return refused(Message::tr(
-            "%1 uses devices of %2: %3",
+            "%1 uses local devices of %2: %3",
             {move.name, move.source.text(), guest->devices.join(QStringLiteral(", "))}));
     return guest;
 }
@@ -168,9 +167,9 @@ Expected<void> checkProcessor(Shell &shell, const Move &move, const Capacity &ta
         return tl::unexpected(source.error());
     if (source->processor == target.processor && !target.processor.isEmpty())
         return {};
-    return refused(Message::tr(
-        "%1 uses the processor as it is (cpu: host), and the nodes have different ones: %2, %3",
-        {move.name, source->processor, target.processor}));
+    return refused(
+        Message::tr("%1 uses the host CPU (cpu: host), and the nodes have different CPUs: %2, %3",
+                    {move.name, source->processor, target.processor}));
 }
 
 Expected<Bytes> checkGuest(Shell &shell, const Move &move, const Capacity &target)
@@ -197,7 +196,7 @@ Expected<void> askRoom(Shell &shell, const QList<Move> &moves)
         needed.value += memory->value;
     }
     if (capacity->freeMemory < needed)
-        return refused(Message::tr("%1 has %2 of memory free, %3 are needed",
+        return refused(Message::tr("%1 has %2 of free memory, but %3 is required",
                                    {target.text(), capacity->freeMemory, needed}));
     return {};
 }
@@ -210,7 +209,7 @@ Step roomStep(const QList<Move> &moves)
         lines << previewOf(qmConfig(move.vmid));
     lines << QStringLiteral("cat /proc/meminfo /proc/cpuinfo");
     return lookStep(
-        {Message::tr("Ask for locks, devices and processor on %1, for free memory on %2",
+        {Message::tr("Check locks, devices and CPU on %1, and free memory on %2",
                      {moves.constFirst().source.text(), moves.constFirst().target.text()}),
          lines.join(u'\n'), asking},
         [moves](Shell &shell) { return askRoom(shell, moves); });

@@ -52,7 +52,7 @@ Condition seesUnlocked(const Move &move)
     return [move](const ClusterSnapshot &now) -> Expected<void> {
         const GuestSettings *guest = settingsOf(move, now);
         if (!guest)
-            return unseen(Message::tr("not known: whether %1 is locked", {move.name}));
+            return unseen(Message::tr("cannot determine whether %1 is locked", {move.name}));
         if (guest->lock.isEmpty())
             return {};
         return unseen(Message::tr("%1 is locked: %2", {move.name, guest->lock}));
@@ -94,8 +94,9 @@ Expected<void> afterTrouble(Shell &shell, const Move &move, const CommandOutput 
 void reportTooLate(Shell &shell, const Move &move)
 {
     shell.tell(
-        {Message::tr("It was too late to call %1 back: it had gone through, and %1 runs on %2",
-                     {move.name, move.target.text()}),
+        {Message::tr(
+             "Too late to cancel: the migration of %1 had completed, and %1 is running on %2",
+             {move.name, move.target.text()}),
          1.0});
 }
 
@@ -107,15 +108,18 @@ Expected<void> afterRecall(Shell &shell, const Move &move)
     if (back)
         return failure(
             ErrorKind::Cancelled,
-            Message::tr("%1 was called back: it runs on %2 and only there, and is not locked",
-                        {move.name, move.source.text()}));
+            Message::tr(
+                "Migration of %1 cancelled. The guest is running on %2 only and is not locked",
+                {move.name, move.source.text()}));
     if (awaitSoon(shell, seesMoved(move), 2s)) {
         reportTooLate(shell, move);
         return {};
     }
-    return failure(ErrorKind::Timeout,
-                   Message::tr("%1 was called back, but is not seen whole on %2: %3",
-                               {move.name, move.source.text(), MessageList{back.error().what}}));
+    return failure(
+        ErrorKind::Timeout,
+        Message::tr(
+            "Migration of %1 cancelled, but the guest is not confirmed back to normal on %2: %3",
+            {move.name, move.source.text(), MessageList{back.error().what}}));
 }
 
 Expected<void> migrate(Shell &shell, const Move &move)
@@ -173,7 +177,7 @@ Step moveStep(const Move &move)
                   .mayStopWatching = move.copiesDisks, // for hours, perhaps
                   .goesOnAlone = move.copiesDisks};
     if (move.manager)
-        info.noRecall = Message::tr("HA moves it, and has no cancel");
+        info.noRecall = Message::tr("HA migrations cannot be cancelled");
     else
         info.recall = QStringLiteral("echo migrate_cancel | ") + previewOf(recallOf(move));
     return {std::move(info), [move](Shell &shell) { return migrate(shell, move); },

@@ -122,9 +122,9 @@ StepProgress MigrationWatch::told(const Point &now) const
         progress.text = Message::tr("%1 sent, %2 of %3 left",
                                     {now.progress.transferred, left, now.progress.total});
     } else if (!converges()) {
-        progress.text
-            = Message::tr("Does not converge: the guest writes %1, the line carries %2, %3 is left",
-                          {Rate{dirtiedPerSecond(now)}, Rate{rate}, left});
+        progress.text = Message::tr(
+            "Not converging: the guest writes %1, the link transfers %2, %3 remaining",
+            {Rate{dirtiedPerSecond(now)}, Rate{rate}, left});
     } else {
         const double net = std::max(rate - dirtiedPerSecond(now), rate / 100);
         progress.text = Message::tr("%1 sent, %2 of %3 left, %4, about %5",
@@ -144,8 +144,8 @@ std::optional<StepProgress> migrationSummary(const Migration &migration)
     const auto took
         = std::chrono::milliseconds(migration.duration.value_or(std::chrono::seconds()));
     summary.text = migration.downtime
-        ? Message::tr("moved in %1, frozen for %2", {took, *migration.downtime})
-        : Message::tr("moved in %1", {took});
+        ? Message::tr("migrated in %1, downtime %2", {took, *migration.downtime})
+        : Message::tr("migrated in %1", {took});
     return summary;
 }
 } // namespace Core

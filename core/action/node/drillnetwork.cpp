@@ -16,17 +16,18 @@ struct Refusal {
 };
 constexpr Refusal refusals[] = {
     {65,
-     QT_TRANSLATE_NOOP(
-         "Core",
-         "%1 does not reach %3 by %2: without that it would not be cut off. Nothing was changed")},
-    {66, QT_TRANSLATE_NOOP("Core", "%2 of %1 has no port that leads out. Nothing was changed")},
+     QT_TRANSLATE_NOOP("Core",
+                       "%1 does not reach %3 through %2, so disabling that interface would not "
+                       "isolate it. Nothing was changed")},
+    {66, QT_TRANSLATE_NOOP("Core", "%2 on %1 has no uplink port. Nothing was changed")},
     {67,
      QT_TRANSLATE_NOOP("Core",
-                       "With its link %2 of %1 would lose IPv6 addresses or routes of its own "
-                       "tables, until the next boot. Nothing was changed")},
+                       "Taking down %2 on %1 would remove IPv6 addresses or routes in custom "
+                       "tables until the next boot. Nothing was changed")},
     {noTimer,
      QT_TRANSLATE_NOOP(
-         "Core", "On %1 nothing runs that would bring its network back. Nothing was changed")},
+         "Core",
+         "The process that restores the network is not running on %1. Nothing was changed")},
 };
 
 // $1 interface, $2 seconds; behind them what has to be reached by it. Of a bridge the ports are
@@ -100,7 +101,7 @@ tl::unexpected<Error> refusedBy(const NetworkCut &cut, const CommandOutput &outp
     }
     return failure(
         ErrorKind::CommandFailed,
-        Message::tr("%1 could not get ready to lose its network. Nothing was changed", names),
+        Message::tr("%1 could not be prepared for the network outage. Nothing was changed", names),
         words);
 }
 } // namespace
@@ -120,12 +121,12 @@ Expected<NetworkCut> networkCutOf(const NodeName &node, const ClusterSnapshot &s
             cut.interface = one.name;
     }
     if (cut.interface.isEmpty() || !others || others->nodeAddresses.isEmpty())
-        return refused(Message::tr("It is not known by which interface %1 reaches the cluster",
-                                   {node.text()}));
+        return refused(
+            Message::tr("The cluster network interface of %1 is unknown", {node.text()}));
     cut.over << others->nodeAddresses.constFirst();
     if (own->quorumDeviceVotes.value_or(0) > 0 && (!disks || disks->isEmpty()))
-        return refused(Message::tr("It is not known that %1 loses the quorum disk with its "
-                                   "network: both nodes could fence each other",
+        return refused(Message::tr("%1 may keep access to the quorum disk without its network, so "
+                                   "the nodes could fence each other",
                                    {node.text()}));
     for (const IscsiSession &disk : disks ? *disks : IscsiSessions())
         cut.over << disk.portal.left(disk.portal.lastIndexOf(u':')).remove(u'[').remove(u']');

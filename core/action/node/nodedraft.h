@@ -23,7 +23,7 @@ inline ActionPlan nodePlan(const Verb &verb, const ClusterSnapshot &snapshot, co
     plan.confirmation = {ConfirmationKind::TypeName, verb.node.text(), true};
     if (!nodesOf(snapshot).contains(verb.node))
         block(plan, "node.unknown",
-              Message::tr("%1 is no node of this cluster", {verb.node.text()}));
+              Message::tr("%1 is not a node of this cluster", {verb.node.text()}));
     return plan;
 }
 

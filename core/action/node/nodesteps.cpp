@@ -26,12 +26,12 @@ Command shutdownNow(const char *how)
 
 Step haltStep(const BmcWay &way)
 {
-    Step step = commandStep(
-        {.title = Message::tr("Shut %1 down and see its power go off", {way.of.text()}),
-         .timeout = haltTakes,
-         .pointOfNoReturn = true,
-         .mayStopWatching = true},
-        way.of, shutdownNow("-h"));
+    Step step
+        = commandStep({.title = Message::tr("Shut down %1 and wait for power-off", {way.of.text()}),
+                       .timeout = haltTakes,
+                       .pointOfNoReturn = true,
+                       .mayStopWatching = true},
+                      way.of, shutdownNow("-h"));
     step.verify = [way](Shell &shell) { return readTwice(shell, way, PowerState::Off); };
     return step;
 }
@@ -44,7 +44,7 @@ Step rebootStep(const NodeName &node)
         return !answers(now.machines.value(node)) || (up && *before && up->up < (*before)->up);
     };
     Step step
-        = commandStep({.title = Message::tr("Reboot %1 from within", {node.text()}),
+        = commandStep({.title = Message::tr("Reboot %1 from its operating system", {node.text()}),
                        .timeout = haltTakes,
                        .pointOfNoReturn = true,
                        .mayStopWatching = true},
@@ -66,8 +66,8 @@ Step bootStep(const NodeName &node, const ClusterSnapshot &snapshot)
         const Uptime *up = freshFact(now, node, &Machine::uptime);
         return up && (!before || up->up < before->up);
     };
-    return conditionStep(Message::tr("See %1 boot and answer", {node.text()}), "cat /proc/uptime",
-                         bootTakes,
+    return conditionStep(Message::tr("Wait for %1 to boot and respond", {node.text()}),
+                         "cat /proc/uptime", bootTakes,
                          seesThat(isUpAnew, Message::tr("%1 has not booted yet", {node.text()})));
 }
 } // namespace Core

@@ -19,23 +19,25 @@ void checkDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sn
 {
     const QList<Argument> name{node.text()};
     if (answers(snapshot.machines.value(node)))
-        block(plan, "dead.answers", Message::tr("%1 answers: it is alive", name), rule);
+        block(plan, "dead.answers", Message::tr("%1 is still running and responding", name), rule);
     switch (powerProof(node, snapshot)) {
     case PowerProof::On:
         return block(plan, "dead.on",
-                     Message::tr("The BMC of %1 says that it is on: two nodes that write to the "
-                                 "same disks destroy them",
+                     Message::tr("The BMC reports that %1 is powered on. Two nodes writing to the "
+                                 "same disks would corrupt the data",
                                  name),
                      rule);
     case PowerProof::Off:
-        return note(plan, "dead.off", Message::tr("The BMC of %1 says that it is off", name), rule);
+        return note(plan, "dead.off", Message::tr("The BMC reports that %1 is powered off", name),
+                    rule);
     case PowerProof::NotTold:
         plan.confirmation.expected = QStringLiteral("absolutely ") + node.text();
         return addFinding(
             plan, Severity::Error, "dead.attested",
-            Message::tr("No BMC tells whether %1 is off: you vouch for having seen it off, or "
-                        "without power. Should it run, two nodes write to the same disks",
-                        name),
+            Message::tr(
+                "No BMC reports the power state of %1. You confirm that you have seen it powered "
+                "off or unplugged. If it is still running, both nodes will write to the same disks",
+                name),
             rule);
     }
 }
@@ -60,21 +62,20 @@ namespace
 void checkAlone(ActionPlan &plan, const Machine &machine, const ClusterSnapshot &snapshot)
 {
     if (!freshFact(machine, machine.quorum))
-        return block(plan, "votes.cman",
-                     Message::tr("%2 does not answer on %1: there are no votes to lower",
-                                 {machine.name.text(), kindOf(snapshot).words().membership}),
-                     votesRule);
+        return block(
+            plan, "votes.cman",
+            Message::tr("%2 is not responding on %1, so the expected votes cannot be lowered",
+                        {machine.name.text(), kindOf(snapshot).words().membership}),
+            votesRule);
     if (machine.quorum.value->quorate)
-        block(plan, "votes.quorate",
-              Message::tr("%1 has quorum: there is nothing to lower", {machine.name.text()}),
+        block(plan, "votes.quorate", Message::tr("%1 already has quorum", {machine.name.text()}),
               votesRule);
 }
 } // namespace
 
 ActionPlan planLowerVotes(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    ActionPlan plan
-        = nodePlan(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Give %1 quorum on its own"));
+    ActionPlan plan = nodePlan(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Force quorum on %1"));
     askOverride(plan, VerbKind::LowerVotes);
     if (plan.blocked())
         return plan;

@@ -28,7 +28,7 @@ void take(Copies &copies, const ReplicationView &view, const DrbdResource &side)
     if (!isConnected(connection)) {
         copies.alone = copies.alone || connection == DrbdConnection::StandAlone;
         copies.apart
-            = Message::tr("%1 is not connected again: %2", {view.name.text(), word(connection)});
+            = Message::tr("%1 has not reconnected: %2", {view.name.text(), word(connection)});
         return;
     }
     const bool same = side.disk == DiskState::UpToDate && !side.peers.isEmpty()
@@ -42,7 +42,7 @@ Copies copiesOn(const NodeName &stayed, const ClusterSnapshot &now)
 {
     Copies copies;
     if (!freshFact(now, stayed, &Machine::drbd))
-        copies.apart = Message::tr("not known: DRBD's state on %1", {stayed.text()});
+        copies.apart = Message::tr("%1 does not report its DRBD state", {stayed.text()});
     for (const ReplicationView &view : replicationOf(now)) {
         const auto side = view.sides.constFind(stayed);
         if (side != view.sides.cend() && !side->peers.isEmpty())
@@ -69,7 +69,7 @@ Expected<void> follow(Shell &shell, const NodeName &stayed)
         if (!shell.sleepFor(500ms))
             return !copies.apart.isEmpty()
                 ? unseen(copies.apart)
-                : failure(ErrorKind::Timeout, Message::tr("The copies are not the same yet"));
+                : failure(ErrorKind::Timeout, Message::tr("The copies are not in sync yet"));
     }
 }
 } // namespace
@@ -77,7 +77,7 @@ Expected<void> follow(Shell &shell, const NodeName &stayed)
 Step copiesStep(const NodeName &back, const NodeName &stayed)
 {
     return watchStep(
-        {.title = Message::tr("See the copies of %1 connect and catch up", {back.text()}),
+        {.title = Message::tr("Wait for the copies of %1 to reconnect and resync", {back.text()}),
          .preview = QStringLiteral("cat /proc/drbd"),
          .timeout = connecting,
          .mayStopWatching = true},

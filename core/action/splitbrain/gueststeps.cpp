@@ -20,16 +20,16 @@ Expected<void> guestIs(const ClusterSnapshot &now, const SplitGuest &guest, cons
 {
     const RunningGuests *running = freshFact(now, on, &Machine::running);
     if (!running)
-        return untold(Message::tr("not known: which guests run on %1", {on.text()}));
+        return untold(Message::tr("the guests running on %1 are unknown", {on.text()}));
     bool so = running->ids.contains(guest.id) == runs;
     const HaStatus *ha = guest.highlyAvailable && !runs ? haView(now) : nullptr;
     for (const HaService &service : ha ? ha->services : QList<HaService>())
         so = so && (service.guest != guest.id || service.state == ServiceState::Disabled);
     if (so)
         return {};
-    return unseen(runs ? Message::tr("Guest %1 does not run on %2 yet",
+    return unseen(runs ? Message::tr("Guest %1 is not running on %2 yet",
                                      {QString::number(guest.id), on.text()})
-                       : Message::tr("Guest %1 is not stopped yet on %2",
+                       : Message::tr("Guest %1 has not stopped on %2 yet",
                                      {QString::number(guest.id), on.text()}));
 }
 
@@ -42,7 +42,7 @@ Condition seesItBeside(const SplitGuest &guest, const NodeName &on)
             if (node != on && (runs || runs.error().kind == ErrorKind::Unreachable))
                 return runs;
         }
-        return unseen(Message::tr("Guest %1 runs on %2 alone now: plan it again",
+        return unseen(Message::tr("Guest %1 is now running on %2 only. Plan the repair again.",
                                   {QString::number(guest.id), on.text()}));
     };
 }
@@ -70,7 +70,7 @@ Step endProcessStep(SplitGuest guest, const NodeName &on)
 {
     const QString id = QString::number(guest.id);
     guest.highlyAvailable = false; // its manager has no part in it
-    return guestStep(Message::tr("End the process of guest %1", {id}), guest, on,
+    return guestStep(Message::tr("Kill the process of guest %1", {id}), guest, on,
                      Command{u"start-stop-daemon"_s,
                              {u"--stop"_s, u"--retry"_s, u"TERM/60/KILL/5"_s, u"--pidfile"_s,
                               u"/var/run/qemu-server/%1.pid"_s.arg(id), u"--name"_s, u"kvm"_s}},
@@ -86,7 +86,7 @@ Step stopStep(const SplitGuest &guest, const NodeName &on, const HaTool &tool)
         return serviceStep(Message::tr("Disable guest %1 (HA)", {id}), guest, on, tool,
                            ServiceOrder::Disable);
     return guestStep(
-        Message::tr("Shut guest %1 down", {id}), guest, on,
+        Message::tr("Shut down guest %1", {id}), guest, on,
         Command{u"qm"_s, {u"shutdown"_s, id, u"-timeout"_s, u"120"_s, u"-forceStop"_s, u"1"_s}},
         false);
 }

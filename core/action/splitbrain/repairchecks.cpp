@@ -43,9 +43,10 @@ void checkService(ActionPlan &plan, const Repair &repair, const SplitGuest &gues
     const QString id = QString::number(guest.id);
     const HaStatus *ha = haView(snapshot);
     if (!ha || !ha->quorate || !ha->managerAnswers)
-        return block(plan, "splitbrain.ha",
-                     Message::tr("Guest %1 cannot be disabled: no %2 with quorum answers",
-                                 {id, kindOf(snapshot).words().haManager}));
+        return block(
+            plan, "splitbrain.ha",
+            Message::tr("Guest %1 cannot be disabled: %2 is not responding on any node with quorum",
+                        {id, kindOf(snapshot).words().haManager}));
     const HaService *service = firstWith(ha->services, &HaService::guest, guest.id);
     if (service && service->frozen)
         block(plan, "splitbrain.ha",
@@ -181,7 +182,7 @@ void describeGivenUp(ActionPlan &plan, const Repair &repair)
         addFinding(plan,
                    {.id = QStringLiteral("splitbrain.givenup"),
                     .severity = Severity::Warning,
-                    .text = Message::tr("Given up without a copy: the writes of %1 to %2",
+                    .text = Message::tr("Discarded without a copy: the writes of %1 to %2",
                                         {repair.victimNode().text(), volume.path()}),
                     .source = QString::fromLatin1(repairRule),
                     .guest = guest});
@@ -217,7 +218,7 @@ void describeChoice(ActionPlan &plan, const Repair &repair, const SplitBrain &br
              Message::tr("No side is recommended: each has writes that the other lacks"));
     else if (*brain.proposed != repair.victimNode())
         warn(plan, "splitbrain.choice",
-             Message::tr("The other side would be recommended: %1", {MessageList{brain.why}}));
+             Message::tr("Keeping the other node is recommended: %1", {MessageList{brain.why}}));
     else
         note(plan, "splitbrain.choice", Message::tr("Recommended: %1", {MessageList{brain.why}}));
 }
@@ -257,7 +258,7 @@ void checkSides(ActionPlan &plan, const Repair &repair)
         return block(plan, "splitbrain.unknown", pair.trouble);
     if (!pair.peer.state || !pair.peer.syntax)
         return block(plan, "splitbrain.unknown",
-                     Message::tr("not known: the state of %1 on %2",
+                     Message::tr("the state of %1 on %2 is unknown",
                                  {repair.resource().text(), repair.keptNode().text()}));
     if (pair.own.disk() < DiskState::Inconsistent)
         block(plan, "splitbrain.victim",
@@ -270,7 +271,7 @@ void checkDisconnected(ActionPlan &plan, const Repair &repair)
     for (const DrbdSide *side : {&repair.pair.own, &repair.pair.peer}) {
         if (isConnected(side->connection()))
             block(plan, "splitbrain.unknown",
-                  Message::tr("not known: %1 still says %2",
+                  Message::tr("unknown: %1 still reports %2",
                               {side->node.text(), word(side->connection())}));
     }
 }

@@ -60,7 +60,7 @@ Message nothingToRepair(const QString &resource, const ClusterSnapshot &snapshot
 {
     for (const NodeName &node : nodesOf(snapshot)) {
         if (!freshFact(snapshot, node, &Machine::drbd))
-            return Message::tr("not known: the state of DRBD on %1", {node.text()});
+            return Message::tr("the DRBD state on %1 is unknown", {node.text()});
     }
     return Message::tr("%1 has no split brain and no unfinished repair", {resource});
 }

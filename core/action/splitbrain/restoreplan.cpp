@@ -105,9 +105,10 @@ void checkRecommendation(ActionPlan &plan, const Restore &restore, const CopyReq
 {
     const Message objection = objectionTo(restore.version, snapshot);
     if (objection.isEmpty())
-        return note(plan, "restore.recommended",
-                    Message::tr("Recommended: it was written on %1 only, and not since the repair",
-                                {restore.node().text()}));
+        return note(
+            plan, "restore.recommended",
+            Message::tr("Recommended: the data was written on %1 only, and not since the repair",
+                        {restore.node().text()}));
     addOwnerFinding(plan, request.force ? Severity::Warning : Severity::Blocker,
                     "restore.notRecommended", restore.version.owner,
                     Message::tr("Not recommended. %1", {MessageList{objection}}));

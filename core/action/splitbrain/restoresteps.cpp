@@ -36,7 +36,7 @@ Expected<void> guestIsIdle(const Restore &restore, const ClusterSnapshot &now)
 {
     for (const NodeName &node : restore.decision.nodes) {
         if (restore.guest() > 0 && !freshFact(now, node, &Machine::running))
-            return untold(Message::tr("not known: which guests run on %1", {node.text()}));
+            return untold(Message::tr("the guests running on %1 are unknown", {node.text()}));
     }
     if (isRunningAnywhere(restore.guest(), now)
         || hasStartedSince(restore.lastStarts, restore.guest(), now))

@@ -218,20 +218,19 @@ void propose(SplitBrain &brain, const Weight &victim, Message why)
 Message missingFact(const SplitBrain &brain)
 {
     if (brain.apart.kind != ApartKind::SplitBrain)
-        return Message::tr("this is not known to be a split brain: %1",
-                           {MessageList{brain.apart.reason}});
+        return Message::tr("no split brain is confirmed: %1", {MessageList{brain.apart.reason}});
     if (brain.sides.size() != 2)
-        return Message::tr("not known: the two sides of the resource");
+        return Message::tr("the state of the resource is not known for both nodes");
     for (const SplitSide &side : brain.sides) {
         if (!side.answers)
-            return Message::tr("not known: %1 does not answer", {side.node.text()});
+            return Message::tr("unknown: %1 is unreachable", {side.node.text()});
         // Its answer is older than the other's: what it counts as different is not what it wrote
         // alone.
         if (isConnected(side.state.connection))
-            return Message::tr("not known: %1 still says %2",
+            return Message::tr("unknown: %1 still reports %2",
                                {side.node.text(), word(side.state.connection)});
         if (!side.guests && brain.usesLvm)
-            return Message::tr("not known: which guests on %1 have their disks on %2",
+            return Message::tr("cannot determine which guests on %1 have disks on %2",
                                {side.node.text(), brain.resource.text()});
     }
     return {};
@@ -244,7 +243,7 @@ bool proposeByDisks(SplitBrain &brain, const Weight &a, const Weight &b)
     if (a.good() != b.good()) {
         const Weight &poor = a.good() ? b : a;
         propose(brain, poor,
-                Message::tr("the copy of %1 is %2, only the other is good",
+                Message::tr("the copy on %1 is %2, so only the other copy is valid",
                             {poor.side.node.text(), word(poor.side.state.disk)}));
     } else {
         brain.why = Message::tr("neither copy is UpToDate");
@@ -257,14 +256,15 @@ bool proposeByChanges(SplitBrain &brain, const Weight &a, const Weight &b)
     if (a.unchanged() && b.unchanged()) {
         const Weight &idle = b.hasGuests() && !a.hasGuests() ? a : b;
         propose(brain, idle,
-                Message::tr("nothing is lost, since neither side wrote anything alone"));
+                Message::tr("no data is lost, because neither node has written since the split"));
         return true;
     }
     if (!a.unchanged() && !b.unchanged())
         return false;
     const Weight &idle = a.unchanged() ? a : b;
     propose(brain, idle,
-            Message::tr("nothing is lost, since %1 wrote nothing alone", {idle.side.node.text()}));
+            Message::tr("no data is lost, because %1 has not written since the split",
+                        {idle.side.node.text()}));
     return true;
 }
 
@@ -279,9 +279,10 @@ void recommend(SplitBrain &brain)
         return;
     // Rule 15: nobody but a person can choose between two losses. That no guest runs on a side now
     // says nothing of what was written there.
-    brain.why = Message::tr("both sides were written to. Lost with %1: %2. Lost with %3: %4",
-                            {a.side.node.text(), MessageList{a.side.loss}, b.side.node.text(),
-                             MessageList{b.side.loss}});
+    brain.why = Message::tr(
+        "both nodes have written. Lost by discarding %1: %2. Lost by discarding %3: %4",
+        {a.side.node.text(), MessageList{a.side.loss}, b.side.node.text(),
+         MessageList{b.side.loss}});
 }
 
 // DRBD discards all volumes of a resource at once: what each side wrote alone is that of all of

@@ -34,7 +34,7 @@ void checkFencing(ActionPlan &plan, const Machine &machine)
     const FenceDomain *domain = freshFact(machine, machine.fenceDomain);
     if (domain && (domain->victimCount > 0 || domain->victimNow != 0))
         block(plan, "fencing.now",
-              Message::tr("%1 waits for a node to be fenced", {machine.name.text()}), "rule 7",
+              Message::tr("%1 is waiting for a node to be fenced", {machine.name.text()}), "rule 7",
               {machine.fenceDomain.evidence});
 }
 } // namespace
@@ -103,7 +103,7 @@ std::optional<bool> hasHaManager(const NodeName &node, const ClusterSnapshot &sn
 
 Message managerUnseen(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    return Message::tr("%1 is not seen running on %2",
+    return Message::tr("%1 is not reported as running on %2",
                        {kindOf(snapshot).words().haManager, node.text()});
 }
 
@@ -112,7 +112,8 @@ Condition managerTells(const std::function<bool(const ClusterSnapshot &)> &isSo)
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         if (isSo(now))
             return {};
-        return unseen(Message::tr("%1 does not tell it yet", {kindOf(now).words().haManager}));
+        return unseen(
+            Message::tr("%1 does not report the change yet", {kindOf(now).words().haManager}));
     };
 }
 
@@ -124,8 +125,8 @@ void checkNode(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sn
     const std::optional<Error> &untold = machine.quorum.error;
     const bool told = answers(machine) && (!untold || untold->kind == ErrorKind::CommandFailed);
     block(plan, "node.unsound",
-          told ? Message::tr("%1 is no member of a cluster with quorum", {node.text()})
-               : Message::tr("%1 does not answer: how it is, is not known", {node.text()}),
+          told ? Message::tr("%1 is not a member of a quorate cluster", {node.text()})
+               : Message::tr("%1 is unreachable, so its state is unknown", {node.text()}),
           "rule 1", {machine.quorum.evidence});
 }
 
@@ -133,27 +134,27 @@ void checkProcesses(ActionPlan &plan, const GuestView &guest, int wanted,
                     const ClusterSnapshot &snapshot)
 {
     if (!everyNodeTells(snapshot) && (wanted == 0 || guest.hosts.isEmpty()))
-        return block(
-            plan, "guest.unknown",
-            Message::tr("Not known: where %1 runs; not every node tells", {guestName(guest)}),
-            "rule 19", guest.evidence);
+        return block(plan, "guest.unknown",
+                     Message::tr("The location of %1 is unknown: not all nodes report their guests",
+                                 {guestName(guest)}),
+                     "rule 19", guest.evidence);
     if (guest.hosts.size() > 1)
         return block(plan, "guest.twice",
-                     Message::tr("%1 runs on %2 at once",
+                     Message::tr("%1 is running on several nodes: %2",
                                  {guestName(guest), listOf(guest.hosts, &NodeName::text)}),
                      "rule 19", guest.evidence);
     if (!everyNodeTells(snapshot))
         warn(plan, "guest.unseen",
              Message::tr(
-                 "Not every node tells what runs on it: the result for %1 will not be confirmed",
+                 "Not all nodes report their guests, so the result for %1 cannot be confirmed",
                  {guestName(guest)}),
              "rule 19", guest.evidence);
     if (wanted && guest.hosts.isEmpty())
-        block(plan, "guest.stopped", Message::tr("%1 does not run", {guestName(guest)}), "",
+        block(plan, "guest.stopped", Message::tr("%1 is not running", {guestName(guest)}), "",
               guest.evidence);
     else if (guest.hosts.size() != wanted)
         block(plan, "guest.runs",
-              Message::tr("%1 runs on %2 already",
+              Message::tr("%1 is already running on %2",
                           {guestName(guest), listOf(guest.hosts, &NodeName::text)}),
               "", guest.evidence);
 }
@@ -164,13 +165,13 @@ Condition seesGuestOn(int vmid, const QList<NodeName> &nodes)
         const std::optional<GuestView> guest = guestNumber(vmid, now);
         const QString name = shortGuestName(vmid, guest ? guest->name : VmName());
         if (!guest || !everyNodeTells(now))
-            return unseen(Message::tr("not known: where guest %1 runs", {name}));
+            return unseen(Message::tr("the location of guest %1 is unknown", {name}));
         if (guest->hosts == nodes)
             return {};
         if (guest->hosts.isEmpty())
-            return unseen(Message::tr("guest %1 runs nowhere", {name}));
-        return unseen(
-            Message::tr("guest %1 runs on %2", {name, listOf(guest->hosts, &NodeName::text)}));
+            return unseen(Message::tr("guest %1 is not running on any node", {name}));
+        return unseen(Message::tr("guest %1 is running on %2",
+                                  {name, listOf(guest->hosts, &NodeName::text)}));
     };
 }
 
@@ -179,7 +180,7 @@ Condition seesService(int vmid, ServiceState state, const NodeName &owner)
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         const std::optional<GuestView> guest = guestNumber(vmid, now);
         if (!guest || !guest->service)
-            return unseen(Message::tr("not known: the state of %1",
+            return unseen(Message::tr("the state of %1 is unknown",
                                       {guest ? guestName(*guest) : kindOf(now).serviceName(vmid)}));
         const HaService &service = *guest->service;
         if (service.state == state && (owner.isEmpty() || service.owner == owner))

@@ -33,8 +33,8 @@ bool isAnew(const Member &now, const Member &before)
 
 tl::unexpected<Error> notTold(const NodeName &observer, const NodeName &node)
 {
-    return unseen(Message::tr("not known: %1 does not tell whether %2 is a member",
-                              {observer.text(), node.text()}));
+    return unseen(
+        Message::tr("%1 does not report whether %2 is a member", {observer.text(), node.text()}));
 }
 
 // By the observer's list; 0: it has none of that name.
@@ -54,7 +54,7 @@ Condition seesGone(const NodeName &observer, const Member &before)
         if (member->state != MemberState::Member || isAnew(*member, before))
             return {};
         return unseen(
-            Message::tr("%2 still counts %1 as a member", {before.name.text(), observer.text()}));
+            Message::tr("%2 still lists %1 as a member", {before.name.text(), observer.text()}));
     };
 }
 
@@ -66,7 +66,7 @@ Condition seesBack(const NodeName &observer, const Member &before)
             return notTold(observer, before.name);
         if (isAnew(*member, before))
             return {};
-        return unseen(Message::tr("%2 does not see %1 back in the cluster yet",
+        return unseen(Message::tr("%2 does not list %1 as a member yet",
                                   {before.name.text(), observer.text()}));
     };
 }
@@ -90,9 +90,10 @@ Condition seesInDomain(const NodeName &observer, const NodeName &node, bool in)
         const int id = idOf(now, observer, node);
         if (!outside && (!domain || (in && id == 0)))
             return unseen(
-                Message::tr("not known: %1 does not tell its fence domain", {machine.name.text()}));
+                Message::tr("%1 does not report its fence domain", {machine.name.text()}));
         if (domain && (domain->victimCount > 0 || domain->victimNow != 0))
-            return unseen(Message::tr("%1 waits for a node to be fenced", {machine.name.text()}));
+            return unseen(
+                Message::tr("%1 is waiting for a node to be fenced", {machine.name.text()}));
         if ((domain && domain->members.contains(id)) == in)
             return {};
         return unseen(in ? Message::tr("%1 is not in the fence domain of %2 yet",

@@ -33,7 +33,8 @@ bool reportLostGuests(ActionPlan &plan, const NodeName &node, const ClusterSnaps
         return false;
     addGuestFinding(
         plan, Severity::Warning, "guests.shutdown",
-        QT_TRANSLATE_N_NOOP("Core", "%n guest(s) of %1 stop with it and start nowhere else: %2"),
+        QT_TRANSLATE_N_NOOP("Core",
+                            "%n guest(s) on %1 will stop with the node and will not fail over: %2"),
         lost, node, "rule 20");
     expectLoss(plan, lost);
     return true;

@@ -74,8 +74,8 @@ Command taskCommand(const NodeTask &task, const QString &key, int lines, const Q
 
 bool linkComesBack(Shell &shell, const NodeTask &task)
 {
-    shell.tell({Message::tr("The link to %1 was lost. What was ordered goes on there, and is "
-                            "followed again once %1 answers",
+    shell.tell({Message::tr("Connection to %1 lost. The command continues on the node, and "
+                            "monitoring resumes when %1 is reachable",
                             {task.on.text()}),
                 {}});
     for (auto waited = 0s; waited < linkPatience && shell.sleepFor(linkLooks);
@@ -106,9 +106,9 @@ Expected<CommandOutput> carriedOut(Shell &shell, const NodeTask &task, const She
            && linkComesBack(shell, task))
         output = follow(linesHeard ? linesHeard() : 0, {});
     if (output && output->exitCode == forgotten)
-        return untold(
-            Message::tr("%1 knows nothing of “%2”: it was not begun there, or %1 has booted since",
-                        {task.on.text(), previewOf(task.order)}));
+        return untold(Message::tr(
+            "%1 has no record of “%2”. The command was never started, or %1 has rebooted since",
+            {task.on.text(), previewOf(task.order)}));
     return output;
 }
 

@@ -113,10 +113,10 @@ Argument dataOf(const ReplicationView &view, const ClusterSnapshot &snapshot)
     for (const Apart &apart : apartResources(snapshot)) {
         if (apart.volume == view.name && apart.since.isValid())
             return MessageList{Message::tr(
-                "data of %1",
+                "data from %1",
                 {apart.since.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm"))})};
     }
-    return MessageList{Message::tr("the data that are there")};
+    return MessageList{Message::tr("the existing data")};
 }
 
 struct Start {
@@ -143,34 +143,33 @@ void reportFound(ActionPlan &plan, Found found, const QStringList &guests, const
     case Found::OverNetwork:
         return tell(Severity::Warning, "copy.incomplete",
                     QT_TRANSLATE_NOOP("Core",
-                                      "%1 then works over the network on the only copy: if %2 or "
-                                      "the replication link fails, its guests stop"),
+                                      "%1 will access the only remaining copy over the network. If "
+                                      "%2 or the replication link fails, its guests stop"),
                     {here, there});
     case Found::NoCopy:
         return tell(
             Severity::Blocker, "copy.none",
-            QT_TRANSLATE_NOOP("Core", "No good copy of %1 on %2 (%3): %4 would not start there"),
+            QT_TRANSLATE_NOOP("Core", "No valid copy of %1 on %2 (%3): %4 would not start there"),
             {resource, here, word(start.here.fresh ? start.here.disk() : DiskState::DUnknown),
              names});
     case Found::PerhapsOlder:
         return tell(
             Severity::Warning, "copy.unheard",
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "%1 would start on %2 with %3. Not known: whether %4 wrote to %5 after that"),
+            QT_TRANSLATE_NOOP("Core",
+                              "%1 would start on %2 with %3. %4 may have written to %5 since then"),
             {names, here, dataOf(start.view, snapshot), there, resource});
     case Found::Older:
         break;
     }
     const bool answering = answers(snapshot.machines.value(start.there.node));
     tell(answering ? Severity::Blocker : Severity::Error, "copy.older",
-         answering ? QT_TRANSLATE_NOOP("Core",
-                                       "%1 would start on %2 with %3: what %4 wrote to %5 since is "
-                                       "missing there. Connect %5 first")
+         answering ? QT_TRANSLATE_NOOP(
+             "Core",
+             "%1 would start on %2 with %3, without the later writes of %4 to %5. Connect %5 first")
                    : QT_TRANSLATE_NOOP(
                        "Core",
-                       "%1 would start on %2 with %3: what %4 wrote to %5 since is missing there. "
-                       "If %4 comes back, only one of the two copies can be kept"),
+                       "%1 would start on %2 with %3, without the later writes of %4 to %5. If %4 "
+                       "rejoins, only one of the two copies can be kept"),
          {names, here, dataOf(start.view, snapshot), there, resource});
 }
 
@@ -244,14 +243,15 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
             reportFound(plan, one.key(), one.value(), start, snapshot);
         if (!unplaced.isEmpty() && inUse)
             addFinding(plan, Severity::Error, "copy.place",
-                       Message::tr("%2 is in use on %3, and %4 lacks what is written to it. If %1 "
-                                   "lies on it, it would start there on old data or not at all",
-                                   {unplaced.join(QStringLiteral(", ")), view.name.text(),
-                                    start.there.node.text(), node.text()}),
+                       Message::tr(
+                           "%2 is in use on %3, and its writes are not replicated to %4. If %1 is "
+                           "stored on it, it would start there with outdated data or fail to start",
+                           {unplaced.join(QStringLiteral(", ")), view.name.text(),
+                            start.there.node.text(), node.text()}),
                        rule, view.evidence);
         else if (!unplaced.isEmpty())
             warn(plan, "copy.place",
-                 Message::tr("Not known: whether %1 lies on %2, whose copies are not one",
+                 Message::tr("%1 may be stored on %2, which is not in sync",
                              {unplaced.join(QStringLiteral(", ")), view.name.text()}),
                  rule, view.evidence);
     }
@@ -315,14 +315,15 @@ void reportDisconnected(ActionPlan &plan, const NodeName &node, const Replicatio
     }
     const QList<Argument> words{view.name.text(), node.text(), restarted.join(QStringLiteral(", ")),
                                 dataOf(view, snapshot), kindOf(snapshot).words().haManager};
-    warn(plan, "copy.apart",
-         restarted.isEmpty()
-             ? Message::tr("%1 is not connected: what %2 wrote since then is on %2 only, and "
-                           "guests started elsewhere would go on with older data",
-                           words)
-             : Message::tr("%1 is not connected: without %2, %5 would start %3 elsewhere with %4",
-                           words),
-         rule, view.evidence);
+    warn(
+        plan, "copy.apart",
+        restarted.isEmpty()
+            ? Message::tr("%1 is disconnected. Recent writes on %2 exist on %2 only, so guests "
+                          "started on another node would use outdated data",
+                          words)
+            : Message::tr(
+                "%1 is disconnected. Without %2, %5 would start %3 on another node with %4", words),
+        rule, view.evidence);
     if (!restarted.isEmpty())
         reportHowToKeepOff(plan, snapshot);
 }

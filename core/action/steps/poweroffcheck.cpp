@@ -23,8 +23,8 @@ Expected<void> readsOffTwice(Shell &shell, const BmcWay &way)
         if (!power)
             return tl::unexpected(power.error());
         if (*power != PowerState::Off)
-            return unseen(Message::tr("The BMC of %1 does not say off: nothing was changed",
-                                      {way.of.text()}));
+            return unseen(Message::tr(
+                "The BMC does not report %1 as powered off. Nothing was changed", {way.of.text()}));
     }
     return {};
 }
@@ -32,7 +32,7 @@ Expected<void> readsOffTwice(Shell &shell, const BmcWay &way)
 
 Step provenOffStep(const BmcWay &way)
 {
-    return lookStep({Message::tr("See twice that %1 is off", {way.of.text()}),
+    return lookStep({Message::tr("Check twice that %1 is powered off", {way.of.text()}),
                      (way.through.isEmpty() ? QStringLiteral("ipmi ")
                                             : way.through.text() + QStringLiteral("# ipmitool "))
                          + QStringLiteral("chassis power status"),
@@ -50,24 +50,25 @@ Step lowerVotesStep(const NodeName &node, bool hasPvecm)
         return machine.quorum.known() && machine.quorum.value->quorate;
     };
     return commandStep(
-        {.title
-         = Message::tr("Lower the votes that are needed, so that %1 alone has quorum and may write",
-                       {node.text()}),
+        {.title = Message::tr("Lower the expected votes so that %1 has quorum alone and can write",
+                              {node.text()}),
          .timeout = quorumTakes,
          .pointOfNoReturn = true},
-        node, command, seesThat(isQuorate, Message::tr("%1 has no quorum yet", {node.text()})));
+        node, command,
+        seesThat(isQuorate, Message::tr("%1 does not have quorum yet", {node.text()})));
 }
 
 void reportRecovery(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    warn(plan, "rescue.recovers",
-         kindOf(snapshot).fencesByBmc()
-             ? Message::tr("With quorum, %1 fences who is missing and starts the guests under HA: "
-                           "a fence by reboot switches the other node on again",
-                           {node.text()})
-             : Message::tr("With quorum, %1 starts the guests under HA of the missing node, some "
-                           "two minutes later",
-                           {node.text()}),
-         "rules 1, 5, 6");
+    warn(
+        plan, "rescue.recovers",
+        kindOf(snapshot).fencesByBmc()
+            ? Message::tr("Once quorate, %1 fences the missing node and starts the HA guests. "
+                          "Fencing by reboot powers the other node back on",
+                          {node.text()})
+            : Message::tr(
+                "Once quorate, %1 starts the HA guests of the missing node after about two minutes",
+                {node.text()}),
+        "rules 1, 5, 6");
 }
 } // namespace Core

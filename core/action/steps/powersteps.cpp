@@ -58,18 +58,19 @@ void reportBmcPath(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &s
     const Message why = own.error ? own.error->what : Message();
     if (way.through.isEmpty() && own.error)
         warn(plan, "fence.path",
-             Message::tr("The BMC of %1 did not answer the last time it was asked: %2",
+             Message::tr("The BMC of %1 did not respond to the last query: %2",
                          {way.of.text(), MessageList{why}}),
              "rule 9", {own.evidence});
     else if (!way.through.isEmpty() && own.error)
         note(plan, "power.way",
-             Message::tr("By ipmitool on %1, as this computer does not get through to the BMC: %2",
+             Message::tr("Using ipmitool on %1, because this computer cannot reach the BMC: %2",
                          {way.through.text(), MessageList{why}}),
              "rule 9", {own.evidence});
     else if (!way.through.isEmpty())
         note(plan, "power.way",
-             Message::tr("By ipmitool on %1, as this computer is not used to talk to BMCs",
-                         {way.through.text()}),
+             Message::tr(
+                 "Using ipmitool on %1, because this computer is not set up for direct BMC access",
+                 {way.through.text()}),
              "rule 9", {own.evidence});
 }
 
@@ -79,9 +80,10 @@ namespace
 const char *waitingWords(const Expected<PowerState> &state)
 {
     if (!state)
-        return QT_TRANSLATE_NOOP("Core", "The BMC of %1 does not answer");
-    return *state == PowerState::Off ? QT_TRANSLATE_NOOP("Core", "The BMC of %1 still says off")
-                                     : QT_TRANSLATE_NOOP("Core", "The BMC of %1 still says on");
+        return QT_TRANSLATE_NOOP("Core", "The BMC of %1 is not responding");
+    return *state == PowerState::Off
+        ? QT_TRANSLATE_NOOP("Core", "The BMC of %1 still reports power off")
+        : QT_TRANSLATE_NOOP("Core", "The BMC of %1 still reports power on");
 }
 } // namespace
 
@@ -99,9 +101,10 @@ Expected<void> readTwice(Shell &shell, const BmcWay &way, PowerState wanted)
             shell.tell({message(told, {way.of.text()}), {}});
         }
         if (!shell.sleepFor(between))
-            return state
-                ? unseen(Message::tr("The BMC of %1 does not say what was wanted", {way.of.text()}))
-                : tl::unexpected(state.error());
+            return state ? unseen(Message::tr(
+                       "%1 did not reach the requested power state according to its BMC",
+                       {way.of.text()}))
+                         : tl::unexpected(state.error());
     }
 }
 
@@ -115,20 +118,20 @@ struct Told {
 Told toldFor(PowerState wanted)
 {
     if (wanted == PowerState::On)
-        return {QT_TRANSLATE_NOOP("Core", "Switch %1 on by its BMC"), "power on"};
+        return {QT_TRANSLATE_NOOP("Core", "Power on %1 via its BMC"), "power on"};
     if (wanted == PowerState::Cycling)
-        return {QT_TRANSLATE_NOOP("Core", "Switch %1 off and on by its BMC"), "power cycle"};
-    return {QT_TRANSLATE_NOOP("Core", "Switch %1 off by its BMC"), "power off"};
+        return {QT_TRANSLATE_NOOP("Core", "Power cycle %1 via its BMC"), "power cycle"};
+    return {QT_TRANSLATE_NOOP("Core", "Power off %1 via its BMC"), "power off"};
 }
 
 Told toldFor(BmcOrder order)
 {
     if (order == BmcOrder::Reset)
-        return {QT_TRANSLATE_NOOP("Core", "Reset %1 by its BMC"), "power reset"};
+        return {QT_TRANSLATE_NOOP("Core", "Reset %1 via its BMC"), "power reset"};
     if (order == BmcOrder::SoftOff)
-        return {QT_TRANSLATE_NOOP("Core", "Ask the system of %1 by its BMC to shut itself down"),
+        return {QT_TRANSLATE_NOOP("Core", "Request a clean shutdown of %1 via its BMC"),
                 "power soft"};
-    return {QT_TRANSLATE_NOOP("Core", "Switch on the locator LED of %1"), "identify"};
+    return {QT_TRANSLATE_NOOP("Core", "Turn on the locator LED of %1"), "identify"};
 }
 
 StepInfo infoOf(const BmcWay &way, const Told &told)
@@ -150,8 +153,9 @@ Step powerStep(const BmcWay &way, PowerState wanted)
 
 Step staysOffStep(const BmcWay &way)
 {
-    StepInfo info
-        = infoOf(way, {QT_TRANSLATE_NOOP("Core", "See by its BMC that %1 is off"), "power status"});
+    StepInfo info = infoOf(
+        way,
+        {QT_TRANSLATE_NOOP("Core", "Check via its BMC that %1 is powered off"), "power status"});
     info.mayStopWatching = true;
     return watchStep(std::move(info),
                      [way](Shell &shell) { return readTwice(shell, way, PowerState::Off); });
@@ -165,8 +169,8 @@ Step orderStep(const BmcWay &way, BmcOrder order)
         if (order != BmcOrder::Identify)
             return {};
         // No command tells whether a lamp is lit.
-        return unseen(
-            Message::tr("The BMC accepted it; the lamp itself is seen at the machine only"));
+        return unseen(Message::tr(
+            "The BMC accepted the command. The LED can only be checked on the machine itself"));
     };
     return {std::move(info), [way, order](Shell &shell) { return shell.order(way, order); },
             accepted};

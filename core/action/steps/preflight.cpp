@@ -86,8 +86,8 @@ void checkVotes(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
     const std::optional<VotesLeft> votes = votesWithout(node, snapshot);
     if (!votes) {
         block(plan, "votes.unknown",
-              Message::tr("Not known: whether the cluster keeps its quorum without %1; no other "
-                          "node tells its votes",
+              Message::tr("Cannot determine whether the cluster keeps quorum without %1: no other "
+                          "node reports its votes",
                           {node.text()}),
               "rule 2");
         return;
@@ -95,8 +95,8 @@ void checkVotes(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
     const Machine observer = snapshot.machines.value(survivor);
     if (votes->left < votes->needed)
         block(plan, "votes.lost",
-              Message::tr("Without %1 there are %2 votes of the %3 needed: the cluster would lose "
-                          "its quorum and stop every HA guest",
+              Message::tr("Without %1, the cluster has %2 of the %3 required votes. It would lose "
+                          "quorum and stop all HA guests",
                           {node.text(), qint64(votes->left), qint64(votes->needed)}),
               "rule 2", {observer.quorum.evidence});
     if (!kindOf(snapshot).hasFenceDomain()) // Pacemaker's plans look at the fencings that it lists
@@ -105,14 +105,15 @@ void checkVotes(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
     const bool told = observer.fenceDomain.value && !observer.fenceDomain.error;
     if (!told && !isOutsideFenceDomain(observer)) // who is outside fences nobody
         warn(plan, "fencing.unknown",
-             Message::tr("Not known: whether a node is being fenced already; %1 does not tell its "
+             Message::tr("Cannot determine whether fencing is in progress: %1 does not report its "
                          "fence domain",
                          {survivor.text()}),
              "rule 7", {observer.fenceDomain.evidence});
     else if (domain.victimCount > 0 || domain.victimNow != 0)
         block(plan, "fencing.now",
-              Message::tr("%1 is fencing a node right now: one at a time, and never both",
-                          {survivor.text()}),
+              Message::tr(
+                  "%1 is already fencing a node. Only one node can be fenced at a time, never both",
+                  {survivor.text()}),
               "rule 7", {observer.fenceDomain.evidence});
 }
 
@@ -129,7 +130,7 @@ void checkCopies(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
             addFinding(
                 plan, severity, "copy.only",
                 Message::tr(
-                    "%1 has the only good copy of %2: without it nobody can go on with these data",
+                    "%1 has the only valid copy of %2. Without this node, the data is unavailable",
                     {node.text(), view.name.text()}),
                 "rule 8", view.evidence);
             break;
@@ -138,7 +139,8 @@ void checkCopies(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
             break;
         case Copy::NotKnown:
             addFinding(plan, severity, "copy.unknown",
-                       Message::tr("Not known: who has a good copy of %1", {view.name.text()}),
+                       Message::tr("Cannot determine which node has a valid copy of %1",
+                                   {view.name.text()}),
                        "rule 8", view.evidence);
             break;
         }
@@ -183,14 +185,15 @@ void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
     expectRestart(plan, recovered, survivor);
     expectSideEffects(plan, survivor, snapshot);
     expectLoss(plan, lost);
-    reportStopping(plan, "guests.lost",
-                   QT_TRANSLATE_N_NOOP(
-                       "Core", "%n guest(s) of %1 are down at once and start nowhere else: %2"),
-                   node, lost);
+    reportStopping(
+        plan, "guests.lost",
+        QT_TRANSLATE_N_NOOP("Core",
+                            "%n guest(s) on %1 will stop immediately and will not fail over: %2"),
+        node, lost);
     reportStopping(
         plan, "guests.stop",
-        QT_TRANSLATE_N_NOOP("Core",
-                            "%n HA guest(s) of %1 are down at once and start again elsewhere: %2"),
+        QT_TRANSLATE_N_NOOP(
+            "Core", "%n HA guest(s) on %1 will stop immediately and restart on another node: %2"),
         node, recovered);
 }
 } // namespace Core

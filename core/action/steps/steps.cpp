@@ -35,9 +35,8 @@ Error errorOf(const NodeName &on, const Command &command, const CommandOutput &o
         = QString::fromUtf8(output.err.isEmpty() || scripted ? output.out : output.err).trimmed();
     const bool heldOpen = words.contains(QStringLiteral("held open"));
     const Message what = heldOpen
-        ? Message::tr(
-            "The device is held open on %1: by a guest, an active volume or an LVM command",
-            {on.text()})
+        ? Message::tr("The device is in use on %1 by a guest, an active volume or an LVM command",
+                      {on.text()})
         : Message::tr("“%1” failed on %2: %3", {previewOf(command), on.text(), reasonIn(words)});
     return {ErrorKind::CommandFailed, what, words};
 }
@@ -247,8 +246,8 @@ Step provenByAnswer(Step step)
     };
     step.verify = [lost, see = step.verify](Shell &shell) -> Expected<void> {
         if (*lost)
-            return unseen(
-                Message::tr("not known: whether it was done, as all looked the same before"));
+            return unseen(Message::tr("the result cannot be confirmed, because the state was the "
+                                      "same before the command"));
         return see(shell);
     };
     return step;

@@ -21,18 +21,17 @@ Message member(const Verb &verb, const ClusterSnapshot &snapshot)
     const NodeName observer = survivorOf(verb.node, snapshot);
     const Members *members = freshFact(snapshot, observer, &Machine::members);
     if (!members)
-        return Message::tr("no node tells whether %1 is a member of the cluster",
-                           {verb.node.text()});
+        return Message::tr("no node reports whether %1 is a cluster member", {verb.node.text()});
     for (const Member &one : *members) {
         if (one.name != verb.node || one.state != MemberState::Member)
             continue;
         if (one.joined.isEmpty()) // not every kind tells since when
-            return Message::tr("%1 says: %2 is a member of the cluster",
+            return Message::tr("%1 reports that %2 is a cluster member",
                                {observer.text(), verb.node.text()});
-        return Message::tr("%1 says: %2 is a member since %3",
+        return Message::tr("%1 reports that %2 has been a member since %3",
                            {observer.text(), verb.node.text(), one.joined});
     }
-    return Message::tr("%1 says: %2 is no member of the cluster",
+    return Message::tr("%1 reports that %2 is not a cluster member",
                        {observer.text(), verb.node.text()});
 }
 
@@ -43,10 +42,10 @@ Message power(const Verb &verb, const ClusterSnapshot &snapshot)
         if (!view.value || view.error || view.value->power == PowerState::Unknown)
             continue;
         return view.value->power == PowerState::Off
-            ? Message::tr("the BMC of %1 says that it is off", {verb.node.text()})
-            : Message::tr("the BMC of %1 says that it is on", {verb.node.text()});
+            ? Message::tr("the BMC reports that %1 is powered off", {verb.node.text()})
+            : Message::tr("the BMC reports that %1 is powered on", {verb.node.text()});
     }
-    return Message::tr("the BMC of %1 does not tell", {verb.node.text()});
+    return Message::tr("the BMC of %1 does not report the power state", {verb.node.text()});
 }
 
 // By its own word; none: it does not tell.
@@ -69,32 +68,32 @@ Message fencing(const Verb &verb, const ClusterSnapshot &snapshot)
         if (!waits || machine.name == verb.node)
             continue;
         if (*waits)
-            return Message::tr("%1 still waits for a node to be fenced: nothing was acknowledged",
-                               {machine.name.text()});
+            return Message::tr(
+                "%1 is still waiting for a node to be fenced: nothing was acknowledged",
+                {machine.name.text()});
         knows = machine.name;
     }
     return knows.isEmpty()
-        ? Message::tr("no node tells whether %1 is still to be fenced", {verb.node.text()})
-        : Message::tr("%1 waits for no node to be fenced any more", {knows.text()});
+        ? Message::tr("no node reports whether fencing of %1 is still pending", {verb.node.text()})
+        : Message::tr("no fencing is pending on %1", {knows.text()});
 }
 
 Message votes(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const QuorumState *quorum = freshFact(snapshot, verb.node, &Machine::quorum);
     if (!quorum)
-        return Message::tr("%1 does not tell whether it has quorum", {verb.node.text()});
-    return message(
-        quorum->quorate
-            ? QT_TRANSLATE_NOOP("Core", "%1 has quorum: it has %2 votes, and needs %3")
-            : QT_TRANSLATE_NOOP("Core", "%1 has no quorum: it has %2 votes, and needs %3"),
-        {verb.node.text(), qint64(quorum->totalVotes), qint64(quorum->quorum)});
+        return Message::tr("%1 does not report its quorum state", {verb.node.text()});
+    return message(quorum->quorate
+                       ? QT_TRANSLATE_NOOP("Core", "%1 has quorum (votes: %2, required: %3)")
+                       : QT_TRANSLATE_NOOP("Core", "%1 has no quorum (votes: %2, required: %3)"),
+                   {verb.node.text(), qint64(quorum->totalVotes), qint64(quorum->quorum)});
 }
 
 Message groups(const NodeName &node, std::optional<bool> runs, const ClusterSnapshot &snapshot)
 {
-    return message(!runs       ? QT_TRANSLATE_NOOP("Core", "no node tells whether %1 runs on %2")
-                       : *runs ? QT_TRANSLATE_NOOP("Core", "%1 runs on %2")
-                               : QT_TRANSLATE_NOOP("Core", "%1 does not run on %2"),
+    return message(!runs ? QT_TRANSLATE_NOOP("Core", "no node reports whether %1 is running on %2")
+                       : *runs ? QT_TRANSLATE_NOOP("Core", "%1 is active on %2")
+                               : QT_TRANSLATE_NOOP("Core", "%1 is not active on %2"),
                    {kindOf(snapshot).words().haManager, node.text()});
 }
 
@@ -102,13 +101,14 @@ Message guestsLeft(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const RunningGuests *running = freshFact(snapshot, verb.node, &Machine::running);
     if (!running)
-        return Message::tr("%1 does not tell what runs on it", {verb.node.text()});
+        return Message::tr("%1 does not report its guests", {verb.node.text()});
     if (running->ids.isEmpty())
-        return Message::tr("no guest runs on %1", {verb.node.text()});
+        return Message::tr("no guests are running on %1", {verb.node.text()});
     const auto name = [&snapshot](int id) {
         return shortGuestName(id, guestNumber(id, snapshot).value_or(GuestView()).name);
     };
-    return Message::tr("on %1 there still run: %2", {verb.node.text(), listOf(running->ids, name)});
+    return Message::tr("guests still running on %1: %2",
+                       {verb.node.text(), listOf(running->ids, name)});
 }
 
 Message guest(const Verb &verb, const ClusterSnapshot &snapshot)
@@ -119,15 +119,15 @@ Message guest(const Verb &verb, const ClusterSnapshot &snapshot)
     const QString name = shortGuestName(verb.vmid, guest ? guest->name : VmName());
     const Expected<void> nowhere = seesGuestOn(verb.vmid, {})(snapshot);
     if (!guest || (!nowhere && guest->hosts.isEmpty()))
-        return Message::tr("not known: where guest %1 runs", {name});
+        return Message::tr("the location of guest %1 is unknown", {name});
     if (!guest->service)
-        return guest->hosts.isEmpty()
-            ? Message::tr("guest %1 runs nowhere", {name})
-            : Message::tr("guest %1 runs on %2", {name, listOf(guest->hosts, &NodeName::text)});
+        return guest->hosts.isEmpty() ? Message::tr("guest %1 is not running on any node", {name})
+                                      : Message::tr("guest %1 is running on %2",
+                                                    {name, listOf(guest->hosts, &NodeName::text)});
     const QString service = word(*guest->service);
     if (guest->hosts.isEmpty())
-        return Message::tr("guest %1 runs nowhere (HA service: %2)", {name, service});
-    return Message::tr("guest %1 runs on %2 (HA service: %3)",
+        return Message::tr("guest %1 is not running on any node (HA service: %2)", {name, service});
+    return Message::tr("guest %1 is running on %2 (HA service: %3)",
                        {name, listOf(guest->hosts, &NodeName::text), service});
 }
 
@@ -138,7 +138,7 @@ Message frozen(const Verb &verb, const ClusterSnapshot &snapshot)
         return {};
     const QString name = shortGuestName(verb.vmid, guest ? guest->name : VmName());
     if (!guest || !guest->service)
-        return Message::tr("not known: whether guest %1 is frozen", {name});
+        return Message::tr("cannot determine whether guest %1 is frozen", {name});
     return guest->service->frozen ? Message::tr("guest %1 is frozen", {name})
                                   : Message::tr("guest %1 is not frozen", {name});
 }
@@ -147,7 +147,7 @@ Message copy(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const std::optional<DrbdResource> side = sideOf(snapshot, verb.node, verb.resource);
     if (!side)
-        return Message::tr("not known: the state of %1 on %2",
+        return Message::tr("the state of %1 on %2 is unknown",
                            {verb.resource.text(), verb.node.text()});
     return Message::tr("%1 on %2 is %3, %4, %5",
                        {verb.resource.text(), verb.node.text(), word(connectionOf(*side)),
@@ -164,7 +164,7 @@ Message versionOn(const Machine &machine, const QString &file)
     return quorum
         ? Message::tr("%1 runs version %2 of %3",
                       {machine.name.text(), qint64(quorum->configVersion), file})
-        : Message::tr("%1 does not tell which version of %2 it runs", {machine.name.text(), file});
+        : Message::tr("%1 does not report its running version of %2", {machine.name.text(), file});
 }
 
 // Several things that one action changes; none: empty.
@@ -215,8 +215,8 @@ Message armed(const Verb &, const ClusterSnapshot &snapshot)
 {
     const HaStatus *ha = haView(snapshot);
     if (!ha || !ha->managerAnswers)
-        return Message::tr("no node tells whether HA is armed");
-    return ha->disarmed ? Message::tr("HA is disarmed: nothing is started elsewhere")
+        return Message::tr("no node reports whether HA is armed");
+    return ha->disarmed ? Message::tr("HA is disarmed: guests will not fail over")
                         : Message::tr("HA is armed");
 }
 
@@ -234,7 +234,7 @@ Message openDecisions(const Verb &verb, const ClusterSnapshot &snapshot)
     if (tellersOf(snapshot, &Machine::repairRecords).empty())
         return Message::tr("the repair records could not be read");
     const Message open = notices(verb, snapshot);
-    return open.isEmpty() ? Message::tr("nothing else awaits a decision") : open;
+    return open.isEmpty() ? Message::tr("no other decision is pending") : open;
 }
 
 Message guestIfAny(const Verb &verb, const ClusterSnapshot &snapshot)
@@ -288,7 +288,7 @@ Message aftermath(const Verb &verb, const ClusterSnapshot &snapshot)
     for (const Look look : looksAfter(verb.kind))
         told << look(verb, snapshot);
     const Message all = joined(told);
-    return all.isEmpty() ? Message::tr("Look at it on the cluster itself") : all;
+    return all.isEmpty() ? Message::tr("Check the result on the cluster") : all;
 }
 
 Message resultOf(const Verb &verb, const ClusterSnapshot &snapshot)

@@ -81,7 +81,7 @@ void compareMembers(QList<EndStateDifference> &found, const EndState &expected,
     for (const NodeEndState &node : expected.nodes) {
         const bool isMember = isListedAsMember(node.name, snapshot);
         if (node.member == Presence::Present && !isMember)
-            found.append({Message::tr("%1 is not seen as a member", {node.name.text()})});
+            found.append({Message::tr("%1 is not listed as a member", {node.name.text()})});
         else if (node.change == NodeChange::Leaves && isMember) // until its token expires
             found.append({Message::tr("%1 is still a member", {node.name.text()}),
                           !answers(machineOf(snapshot, node.name))});

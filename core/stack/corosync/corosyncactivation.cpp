@@ -30,20 +30,21 @@ void findWriters(CorosyncDraft &draft)
         if (writes && (!draft.shared || draft.writers.isEmpty()))
             draft.writers << machine.name;
         if (!quorum)
-            draft.warn("conf.member",
-                       draft.shared
-                           ? Message::tr("%1 is not seen in the quorate cluster: it takes the new "
-                                         "file when it joins again",
-                                         {machine.name.text()})
-                           : Message::tr("corosync does not answer on %1: it keeps its old file, "
-                                         "and may not join before it has the new one",
-                                         {machine.name.text()}));
+            draft.warn(
+                "conf.member",
+                draft.shared ? Message::tr(
+                    "%1 is not in the quorate partition. It receives the new file when it rejoins",
+                    {machine.name.text()})
+                             : Message::tr(
+                                 "corosync is not responding on %1. The node keeps its old file "
+                                 "and may be unable to join until it has the new one",
+                                 {machine.name.text()}));
     }
     if (draft.writers.isEmpty())
         draft.find(Severity::Blocker, "conf.quorum",
-                   draft.shared
-                       ? Message::tr("No node has quorum: /etc/pve is read-only then")
-                       : Message::tr("No node tells its %1", {QString::fromLatin1(fileName)}));
+                   draft.shared ? Message::tr("No node has quorum, so /etc/pve is read-only")
+                                : Message::tr("No node has returned its %1",
+                                              {QString::fromLatin1(fileName)}));
 }
 
 QByteArray committedOn(const NodeName &node, const ClusterSnapshot &snapshot)
@@ -62,15 +63,16 @@ void checkOpened(CorosyncDraft &draft)
     if (std::ranges::none_of(draft.writers, isOpened))
         return draft.block(
             "conf.changed",
-            Message::tr("%2 on %1 is no longer the one that was opened: somebody else changed it",
+            Message::tr("%2 on %1 has been modified by someone else since it was opened",
                         {draft.writers.first().text(), QString::fromLatin1(fileName)}));
     if (draft.wish.openedSha256 == sha256Of(draft.wish.text))
         draft.block("conf.same", Message::tr("There is nothing to change"));
     for (const NodeName &node : std::as_const(draft.writers)) {
         if (!isOpened(node))
             draft.warn("conf.differs",
-                       Message::tr("%1 has another %2 than the one that was opened: it is replaced",
-                                   {node.text(), QString::fromLatin1(fileName)}));
+                       Message::tr(
+                           "%2 on %1 differs from the file that was opened and will be overwritten",
+                           {node.text(), QString::fromLatin1(fileName)}));
     }
 }
 
@@ -84,8 +86,8 @@ void checkText(CorosyncDraft &draft)
     if (!draft.snapshot.clusterName.isEmpty() && !name.isEmpty()
         && name != draft.snapshot.clusterName)
         draft.block("conf.name",
-                    Message::tr("The file is of the cluster %1, this one is %2: a running cluster "
-                                "cannot be renamed",
+                    Message::tr("The file is for cluster %1, but this is cluster %2. A running "
+                                "cluster cannot be renamed",
                                 {name, draft.snapshot.clusterName}));
 }
 
@@ -183,13 +185,11 @@ void checkPresentVotes(CorosyncDraft &draft)
     if (draft.plan.blocked() || draft.conf.isOn(u"quorum.two_node"))
         return;
     if (draft.votesAfter < votes.quorum())
-        draft.block(
-            "conf.votes.present",
-            Message::tr(
-                "This file needs %1 votes as soon as it is active, and %2 are there: the quorum "
-                "would be lost. Bring the missing node or the quorum server back first",
-                {votes.quorum(), draft.votesAfter}),
-            "rule 3");
+        draft.block("conf.votes.present",
+                    Message::tr("Quorum would be lost: this file requires %1 votes and the cluster "
+                                "has %2. Bring the missing node or the quorum server back first",
+                                {votes.quorum(), draft.votesAfter}),
+                    "rule 3");
 }
 
 void warnOfRunningQdevice(CorosyncDraft &draft)
@@ -227,9 +227,9 @@ void warnOfWatchdogs(CorosyncDraft &draft)
                return service.state == ServiceState::Started;
            }))
         draft.warn("conf.watchdog",
-                   Message::tr("HA is active: should this file part the nodes, those without "
-                               "quorum reset themselves after a minute. “ha-manager crm-command "
-                               "disarm-ha freeze” prevents it from Proxmox VE 9 on"),
+                   Message::tr("HA is active. If this file splits the cluster, nodes without "
+                               "quorum self-fence after one minute. On Proxmox VE 9 or later, "
+                               "“ha-manager crm-command disarm-ha freeze” prevents this"),
                    "rule 1");
 }
 

@@ -93,12 +93,12 @@ Step runsVersionStep(const NodeName &node, quint32 version)
         return quorum && quorum->configVersion == int(version);
     };
     return conditionStep(
-        Message::tr("See that %1 runs version %2", {node.text(), qint64(version)}),
+        Message::tr("Check that %1 runs version %2", {node.text(), qint64(version)}),
         "corosync-cmapctl runtime.members", rereadingTakes,
         seesThat(
             isRunning,
             Message::tr(
-                "%1 does not run version %2 yet; its journal says why, by “journalctl -u corosync”",
+                "%1 is not running version %2 yet. Check “journalctl -u corosync” on that node",
                 {node.text(), qint64(version)})));
 }
 
@@ -170,7 +170,7 @@ Expected<void> ExpectedMembership::seenBy(const NodeName &node, const ClusterSna
 {
     const CorosyncQuorum *quorum = freshFact(now, node, &Machine::corosync);
     if (!quorum)
-        return untold(Message::tr("corosync does not answer on %1", {node.text()}));
+        return untold(Message::tr("corosync is not responding on %1", {node.text()}));
     for (const CorosyncNode &member : members) {
         if (std::ranges::count(quorum->nodes, member.id, &CorosyncNode::id) == 0)
             return unseen(Message::tr("The cluster is split: %1 no longer lists %2 as a member",

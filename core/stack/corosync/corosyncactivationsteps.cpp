@@ -24,7 +24,7 @@ Step sameFileStep(const CorosyncDraft &draft, const NodeName &node)
     const QString path = pathOn(draft, node, draft.files.committed);
     const std::optional<ConfigFile> &file = machineOf(draft.snapshot, node).configFile.value;
     const QByteArrayList expected{file ? file->sha256 : QByteArray(), sha256Of(draft.wish.text)};
-    const StepInfo info{Message::tr("Compare the files on %1 with what was opened", {node.text()}),
+    const StepInfo info{Message::tr("Check that the files on %1 are unchanged", {node.text()}),
                         QStringLiteral("sha256sum ") + path};
     return lookStep(info, [=](Shell &on) -> Expected<void> {
         const Expected<QByteArray> sum = sumOn(on, node, path);
@@ -33,7 +33,7 @@ Step sameFileStep(const CorosyncDraft &draft, const NodeName &node)
         if (expected.contains(*sum)) // the new one: a try before came that far
             return {};
         return unseen(Message::tr(
-            "%1 on %2 was changed by somebody else since it was opened: nothing was written",
+            "%1 on %2 has been modified by someone else since it was opened. Nothing was written",
             {path, node.text()}));
     });
 }
@@ -58,7 +58,7 @@ Step triedStep(const CorosyncDraft &draft, const NodeName &node)
     Step step = fileStep(
         {.title = Message::tr("Test the new file with corosync on %1", {node.text()})}, command,
         {node, path, sha256Of(draft.wish.text),
-         Message::tr("%1 on %2 does not hold what was written", {path, node.text()})},
+         Message::tr("%1 on %2 does not match the data written", {path, node.text()})},
         LookAt::Once);
     step.execute = [=](Shell &on) -> Expected<void> {
         const Expected<CommandOutput> output = on.run(node, command);
@@ -68,7 +68,7 @@ Step triedStep(const CorosyncDraft &draft, const NodeName &node)
             return {};
         const QByteArray words = output->err.trimmed();
         return failure(ErrorKind::CommandFailed,
-                       Message::tr("%1 does not accept the file: %2",
+                       Message::tr("%1 rejected the file: %2",
                                    {node.text(), excerpt(words.split('\n').constLast())}),
                        QString::fromUtf8(words));
     };
@@ -90,7 +90,7 @@ Step placeStep(const CorosyncDraft &draft, const NodeName &node)
         placeScript,
         {tested, path, beside, pathOn(draft, node, draft.files.local) + QStringLiteral(".before")});
     command.shownAs = QStringLiteral("mv %1 %2").arg(tested, path);
-    return fileStep({.title = Message::tr("Put it in its place on %1", {node.text()}),
+    return fileStep({.title = Message::tr("Install the new file on %1", {node.text()}),
                      .timeout = reloadTakes,
                      .pointOfNoReturn = true},
                     command, {node, path, sha256Of(draft.wish.text)}, LookAt::UntilSeen);
@@ -99,7 +99,7 @@ Step placeStep(const CorosyncDraft &draft, const NodeName &node)
 // Once, and every corosync of the cluster reads its own file again.
 Step reloadStep(const NodeName &node)
 {
-    return commandStep({.title = Message::tr("Let every corosync read its file again"),
+    return commandStep({.title = Message::tr("Reload the corosync configuration on all nodes"),
                         .timeout = reloadTakes,
                         .pointOfNoReturn = true},
                        node,

@@ -12,10 +12,10 @@ const char *whyNoThirdVote(const QdeviceFlags &node)
 {
     if (!node.registered)
         return QT_TRANSLATE_NOOP(
-            "Core", "corosync-qdevice does not run on %1: the third vote does not count for it");
+            "Core", "corosync-qdevice is not running on %1, so the node has no QDevice vote");
     if (!node.alive)
         return QT_TRANSLATE_NOOP(
-            "Core", "corosync-qdevice on %1 does not answer: the third vote does not count for it");
+            "Core", "corosync-qdevice is not responding on %1, so the node has no QDevice vote");
     return QT_TRANSLATE_NOOP("Core", "%1 does not get the vote of the quorum server");
 }
 
@@ -52,15 +52,15 @@ QList<Finding> linkFindings(const CorosyncLinks &links, const EvidenceRef &evide
         for (const CorosyncLink &link : peer.links) {
             if (!link.enabled || link.connected)
                 continue;
-            findings.add("corosync.link", Severity::Warning,
-                         link.to.isEmpty()
-                             ? QT_TRANSLATE_NOOP("Core",
-                                                 "Link %1 of the cluster network is cut at %2: the "
-                                                 "cluster goes on over the others")
-                             : QT_TRANSLATE_NOOP("Core",
-                                                 "Link %1 of the cluster network is cut, from %2 "
-                                                 "to %3: the cluster goes on over the others"),
-                         {QString::number(link.number), link.from, link.to});
+            findings.add(
+                "corosync.link", Severity::Warning,
+                link.to.isEmpty() ? QT_TRANSLATE_NOOP(
+                    "Core",
+                    "Cluster link %1 is down on %2. The cluster is using the remaining links")
+                                  : QT_TRANSLATE_NOOP("Core",
+                                                      "Cluster link %1 is down from %2 to %3. The "
+                                                      "cluster is using the remaining links"),
+                {QString::number(link.number), link.from, link.to});
         }
     }
     return findings.all;
@@ -76,9 +76,7 @@ QList<Finding> lostLinkFindings(const CorosyncLinkStats &stats, const EvidenceRe
         if (link.connected && lost >= often)
             findings.add(
                 "corosync.flapping", Severity::Warning,
-                QT_TRANSLATE_NOOP(
-                    "Core",
-                    "Link %1 of the cluster network comes and goes: lost %2 times within %3"),
+                QT_TRANSLATE_NOOP("Core", "Cluster link %1 is flapping: down %2 times in %3"),
                 {QString::number(link.number), qint64(lost), within});
     }
     return findings.all;

@@ -31,8 +31,8 @@ void checkBmc(NodeOrder &order)
         return reportBmcPath(order.plan, order.way, order.snapshot);
     order.tell(Severity::Blocker, "power.nobmc",
                QT_TRANSLATE_NOOP("Core",
-                                 "No BMC of %1 is known: write its login and address into the list "
-                                 "of the cluster's machines"));
+                                 "No BMC is configured for %1. Enter its login and address in the "
+                                 "cluster's machine list"));
 }
 
 // What goes with a node that is cut.
@@ -44,8 +44,8 @@ void checkCut(NodeOrder &order)
         order.tell(
             Severity::Error, "power.unfenced",
             QT_TRANSLATE_NOOP("Core",
-                              "No other node has quorum: the cluster does nothing by itself, and "
-                              "you cut %1 in its place. What still runs there stops"),
+                              "No other node has quorum, so the cluster takes no action and you "
+                              "are fencing %1 manually. Everything still running on it stops"),
             "rules 6, 8");
     } else {
         checkVotes(order.plan, order.node(), order.snapshot);
@@ -69,11 +69,11 @@ void addJoin(NodeOrder &order)
         const std::optional<Member> member = memberOf(now, stays, node);
         return member && member->state == MemberState::Member && answers(now.machines.value(node));
     };
-    order.add(conditionStep(Message::tr("See %1 boot and join", {node.text()}),
-                            "corosync-quorumtool -l", bootTakes,
-                            seesThat(isCounted,
-                                     Message::tr("%2 does not see %1 back in the cluster yet",
-                                                 {node.text(), stays.text()}))));
+    order.add(conditionStep(
+        Message::tr("Wait for %1 to boot and join", {node.text()}), "corosync-quorumtool -l",
+        bootTakes,
+        seesThat(isCounted,
+                 Message::tr("%2 does not list %1 as a member yet", {node.text(), stays.text()}))));
     if (!replicationOf(order.snapshot).isEmpty())
         order.add(copiesStep(node, stays));
 }
@@ -82,9 +82,10 @@ void addJoin(NodeOrder &order)
 void addGone(NodeOrder &order)
 {
     if (!order.stays.isEmpty() && order.isMember())
-        order.add(conditionStep(Message::tr("See %1 leave the cluster", {order.node().text()}),
-                                "corosync-quorumtool -l", std::chrono::minutes(2),
-                                seesGone(order.stays, *order.member)));
+        order.add(
+            conditionStep(Message::tr("Wait for %1 to leave the cluster", {order.node().text()}),
+                          "corosync-quorumtool -l", std::chrono::minutes(2),
+                          seesGone(order.stays, *order.member)));
 }
 
 // ---- by its BMC
@@ -105,14 +106,14 @@ void planCutOff(NodeOrder &order)
     if (order.answering() && order.isMember())
         order.tell(Severity::Blocker, "power.answers",
                    QT_TRANSLATE_NOOP("Core",
-                                     "%1 answers and is a member of the cluster: restart it or "
-                                     "shut it down from within, or fence it"),
+                                     "%1 is a reachable cluster member. Restart it or shut it down "
+                                     "cleanly, or fence it"),
                    "rule 6");
     else if (order.isMember() && order.kind.fencesByBmc())
         order.tell(Severity::Warning, "power.fenced",
                    QT_TRANSLATE_NOOP("Core",
-                                     "%1 is still a member: %2 will take it for dead and may fence "
-                                     "it, which can switch it on again"),
+                                     "%1 is still a member. %2 will treat it as failed and may "
+                                     "fence it, which can power it on again"),
                    "rule 6");
     checkCut(order);
     order.add(order.verb.kind == VerbKind::PowerReset
@@ -133,18 +134,21 @@ void planOn(NodeOrder &order)
     order.askOneClick();
     checkBmc(order);
     if (order.answering())
-        order.tell(Severity::Blocker, "power.on", QT_TRANSLATE_NOOP("Core", "%1 runs: it answers"));
-    else if (powerProof(order.node(), order.snapshot) == PowerProof::On)
         order.tell(Severity::Blocker, "power.on",
-                   QT_TRANSLATE_NOOP(
-                       "Core", "The BMC of %1 says that it is on: what hangs has to be reset"));
+                   QT_TRANSLATE_NOOP("Core", "%1 is already up and reachable"));
+    else if (powerProof(order.node(), order.snapshot) == PowerProof::On)
+        order.tell(
+            Severity::Blocker, "power.on",
+            QT_TRANSLATE_NOOP(
+                "Core", "The BMC reports that %1 is powered on. If the node is hung, reset it"));
     else if (order.stays.isEmpty())
-        order.tell(Severity::Warning, "power.alone",
-                   QT_TRANSLATE_NOOP(
-                       "Core",
-                       "No other node with quorum is seen. With the third vote %1 has quorum alone "
-                       "and starts the guests on its own copy, which may be the older one"),
-                   "rules 4, 13");
+        order.tell(
+            Severity::Warning, "power.alone",
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "No other node is known to have quorum. With the quorum server's vote, %1 gains "
+                "quorum alone and starts the guests from its own copy, which may be outdated"),
+            "rules 4, 13");
     order.add(powerStep(order.way, PowerState::On));
     addJoin(order);
 }
@@ -164,10 +168,10 @@ void checkLeaving(NodeOrder &order)
     if (!order.answering())
         order.tell(Severity::Blocker, "node.silent",
                    QT_TRANSLATE_NOOP(
-                       "Core", "%1 does not answer: nothing can be asked of it but by its BMC"));
+                       "Core", "%1 is unreachable and can only be controlled through its BMC"));
     if (order.stays.isEmpty())
         order.tell(Severity::Blocker, "node.alone",
-                   QT_TRANSLATE_NOOP("Core", "No other node would stay that has quorum"), "rule 2");
+                   QT_TRANSLATE_NOOP("Core", "No other node with quorum would remain"), "rule 2");
     else
         checkVotes(order.plan, order.node(), order.snapshot);
     checkCopies(order.plan, order.node(), order.snapshot, Severity::Blocker);
@@ -191,13 +195,13 @@ void reportManaged(NodeOrder &order)
     expectSideEffects(order.plan, order.stays, order.snapshot);
     if (!stranded.isEmpty())
         warn(order.plan, "services.down",
-             Message::tr("Stopped, and started nowhere: %1", {namesOf(stranded)}), "rule 20");
+             Message::tr("Stopped without failover: %1", {namesOf(stranded)}), "rule 20");
     if (managed.isEmpty())
         return;
     const QString names = namesOf(managed);
     warn(order.plan, "services.move",
-         Message::tr("Moved to %2, some with an outage: %3. The maintenance of %1 moves them "
-                     "first, while they run",
+         Message::tr("Moved to %2, some with an outage: %3. To migrate them live, put %1 into "
+                     "maintenance first",
                      {order.node().text(), order.stays.text(), names}),
          "rule 11");
 }
@@ -224,11 +228,11 @@ void planFromWithin(NodeOrder &order)
 
 constexpr VerbRow<NodeOrder> nodeVerbs[] = {
     {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planFenced},
-    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "Switch %1 on"), planOn},
-    {VerbKind::PowerOff, QT_TRANSLATE_NOOP("Core", "Switch %1 off"), planCutOff},
-    {VerbKind::PowerCycle, QT_TRANSLATE_NOOP("Core", "Switch %1 off and on"), planCutOff},
-    {VerbKind::PowerReset, QT_TRANSLATE_NOOP("Core", "Reset %1 hard"), planCutOff},
-    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "Switch on the locator LED of %1"), planLamp},
+    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "Power on %1"), planOn},
+    {VerbKind::PowerOff, QT_TRANSLATE_NOOP("Core", "Power off %1"), planCutOff},
+    {VerbKind::PowerCycle, QT_TRANSLATE_NOOP("Core", "Power cycle %1"), planCutOff},
+    {VerbKind::PowerReset, QT_TRANSLATE_NOOP("Core", "Hard reset %1"), planCutOff},
+    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "Turn on the locator LED of %1"), planLamp},
     {VerbKind::RebootNode, QT_TRANSLATE_NOOP("Core", "Restart %1 cleanly"), planFromWithin},
     {VerbKind::ShutDownNode, QT_TRANSLATE_NOOP("Core", "Shut down %1 cleanly"), planFromWithin},
 };

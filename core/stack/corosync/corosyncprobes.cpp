@@ -118,7 +118,7 @@ QList<Probe> corosyncProbes(const MachineContext &context)
     quorum.script = quorumScript;
     quorum.traces = clusterLogs(context);
     quorum.facts = quorumFacts;
-    quorum.refusal = QT_TRANSLATE_NOOP("Core", "corosync does not answer on %1");
+    quorum.refusal = QT_TRANSLATE_NOOP("Core", "corosync is not responding on %1");
     Probe links = quorum;
     links.id = ProbeId(u"corosync-links"_s);
     links.source = u"corosync-cfgtool -n"_s;
@@ -144,7 +144,7 @@ QList<Probe> corosyncProbes(const MachineContext &context)
     conf.traces = clusterFiles(context);
     conf.traces.files.prepend(context.rootPrefix + u"/etc/corosync/corosync.conf"_s);
     conf.facts = confFacts;
-    conf.refusal = QT_TRANSLATE_NOOP("Core", "corosync.conf of %1 cannot be read");
+    conf.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read corosync.conf on %1");
     Probe versions = links;
     versions.id = ProbeId(u"corosync-versions"_s);
     versions.source = u"corosync-cmapctl runtime.members"_s;
@@ -167,7 +167,7 @@ QList<Probe> qnetdProbes(const MachineContext &)
     clusters.period = 10s;
     clusters.channel = ProbeChannel::Slow;
     clusters.facts = factsBy<parseQnetdClusters>;
-    clusters.refusal = QT_TRANSLATE_NOOP("Core", "corosync-qnetd does not answer on %1");
+    clusters.refusal = QT_TRANSLATE_NOOP("Core", "corosync-qnetd is not responding on %1");
     return {clusters};
 }
 } // namespace

@@ -53,8 +53,7 @@ void addQuorumServer(QList<Finding> &findings, const Machine &server,
     if (told && !snapshot.clusterName.isEmpty() && !told->names.contains(snapshot.clusterName))
         findings << findingOf(
             "corosync.qnetd", Severity::Warning,
-            QT_TRANSLATE_NOOP("Core",
-                              "No node of the cluster %1 is connected to corosync-qnetd on %2"),
+            QT_TRANSLATE_NOOP("Core", "No node of cluster %1 is connected to corosync-qnetd on %2"),
             {snapshot.clusterName, server.name.text()}, server.qnetd.evidence);
 }
 
@@ -65,12 +64,11 @@ void addDrift(QList<Finding> &findings, const Machine &node)
     const ClusterConfig *file = freshFact(node, node.configuration);
     if (answers(node) && node.configuration.error
         && node.configuration.error->kind == ErrorKind::ParseFailed)
-        findings << findingOf(
-            "corosync.broken", Severity::Error,
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "corosync.conf of %1 is broken: corosync runs on, and its next start fails"),
-            {node.name.text()}, node.configuration.evidence);
+        findings << findingOf("corosync.broken", Severity::Error,
+                              QT_TRANSLATE_NOOP("Core",
+                                                "corosync.conf on %1 is invalid. corosync is still "
+                                                "running, but its next start will fail"),
+                              {node.name.text()}, node.configuration.evidence);
     else if (quorum && file && quorum->configVersion > 0 && file->version
              && *file->version != quint32(quorum->configVersion))
         findings << findingOf(
@@ -104,12 +102,11 @@ ActionPlan CorosyncStack::planActivation(const ActivationRequest &wish,
 Expected<Peers> CorosyncStack::peersByConf(const QByteArray &conf)
 {
     return parseCorosyncConf(conf).map([](const ClusterConfig &config) {
-        return Peers{
-            config,
-            {},
-            config.quorumServer ? config.quorumServer->host : QString(),
-            {Message::tr("No file of this cluster names a BMC. To see and switch the power "
-                         "of its nodes, write login@address into the line BMC.")}};
+        return Peers{config,
+                     {},
+                     config.quorumServer ? config.quorumServer->host : QString(),
+                     {Message::tr("The cluster configuration lists no BMC. To monitor and control "
+                                  "node power, enter login@address in the BMC field.")}};
     });
 }
 } // namespace Core

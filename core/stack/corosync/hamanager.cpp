@@ -27,8 +27,7 @@ std::optional<bool> isArmed(const ClusterSnapshot &snapshot)
 void blockWhileDisarmed(ActionPlan &plan)
 {
     block(plan, "service.disarmed",
-          Message::tr("HA is disarmed and moves nothing: arm the HA of the cluster first"),
-          "rule 19");
+          Message::tr("HA is disarmed and cannot move guests. Arm HA first"), "rule 19");
 }
 
 Condition seesArmed(bool wanted)
@@ -48,15 +47,14 @@ void checkArrival(ActionPlan &plan, const QList<GuestView> &guests, const NodeNa
 ActionPlan planArmed(const Verb &verb, const ClusterSnapshot &snapshot, const char *missing)
 {
     const bool arms = verb.kind == VerbKind::ArmHa;
-    ActionPlan plan
-        = planFor(verb, snapshot,
-                  arms ? Message::tr("Arm the HA of the cluster", {verb.node.text()})
-                       : Message::tr("Disarm the HA of the cluster", {verb.node.text()}));
+    ActionPlan plan = planFor(verb, snapshot,
+                              arms ? Message::tr("Arm HA for the cluster", {verb.node.text()})
+                                   : Message::tr("Disarm HA for the cluster", {verb.node.text()}));
     plan.touches = {verb.node};
     if (isArmed(snapshot) == arms)
         block(plan, "service.armed",
               arms ? Message::tr("HA is armed")
-                   : Message::tr("HA is disarmed: nothing is started elsewhere"));
+                   : Message::tr("HA is disarmed: guests will not fail over"));
     if (!arms)
         warn(plan, "service.unprotected", message(missing), "rule 19");
     return plan;

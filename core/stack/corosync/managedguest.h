@@ -25,11 +25,12 @@ struct ManagedGuest : GuestDraft {
         if (!plan.touches.contains(target))
             plan.touches << target;
         if (state() != ServiceState::Started)
-            blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2: only what is started can be moved"));
+            blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2. Only a started guest can be moved"));
         checkProcesses(plan, guest, 1, snapshot);
         checkNode(plan, target, snapshot);
         if (guest.hosts.contains(target))
-            block("service.there", Message::tr("%1 runs on %2 already", {name(), target.text()}));
+            block("service.there",
+                  Message::tr("%1 is already running on %2", {name(), target.text()}));
         else
             checkArrival(plan, {guest}, target, target.text(), snapshot);
     }

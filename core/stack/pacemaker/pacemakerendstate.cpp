@@ -85,7 +85,7 @@ Message differenceFrom(const ExpectedState &expected, const ClusterSnapshot &sna
     constexpr int namedAtMost = 5;
     const PacemakerStatus *status = pacemakerOn(pacemakerNode(snapshot), snapshot);
     if (!status)
-        return Message::tr("No node with quorum tells that Pacemaker works");
+        return Message::tr("No quorate node reports a Pacemaker status");
     const Placements actual = placementsOf(*status);
     Message difference;
     int count = 0;

@@ -174,7 +174,8 @@ private:
 
 struct FencingAnswer {
     VerdictState state = VerdictState::Unknown;
-    const char *text = QT_TRANSLATE_NOOP("Core", "whether %1 can fence %2"); // %3: the devices
+    const char *text
+        = QT_TRANSLATE_NOOP("Core", "fencing of %2 by %1 is not verified"); // %3: the devices
     QString devices = {};
 };
 
@@ -182,7 +183,7 @@ FencingAnswer cannotFence()
 {
     return {VerdictState::Warning,
             QT_TRANSLATE_NOOP(
-                "Core", "%1 cannot fence %2: it waits until somebody confirms that %2 is off")};
+                "Core", "%1 cannot fence %2 and waits for manual confirmation that %2 is off")};
 }
 
 FencingAnswer judgeDevices(const FencingPath &path, const PacemakerFencer &fencer, bool bmcDied)
@@ -202,9 +203,9 @@ FencingAnswer judgeDevices(const FencingPath &path, const PacemakerFencer &fence
     if (std::ranges::any_of(fencer.levels,
                             [](const FencingLevel &one) { return !one.targetAttribute.isEmpty(); }))
         return {VerdictState::Unknown,
-                QT_TRANSLATE_NOOP(
-                    "Core",
-                    "whether %1 can fence %2 (fencing levels by node attribute are not checked)")};
+                QT_TRANSLATE_NOOP("Core",
+                                  "fencing of %2 by %1 is not verified (fencing levels by node "
+                                  "attribute are not checked)")};
     QStringList ids;
     for (const StonithDevice &device : used)
         ids << device.id;
@@ -239,12 +240,12 @@ FencingAnswer judgePacemakerFencing(const NodeName &victim, bool bmcDied, const 
     if (!status.options.fencing)
         return {};
     if (!*status.options.fencing)
-        return {VerdictState::Warning,
-                QT_TRANSLATE_NOOP("Core",
-                                  "fencing is switched off: both nodes may run the same guest")};
+        return {
+            VerdictState::Warning,
+            QT_TRANSLATE_NOOP("Core", "fencing is disabled: both nodes may run the same guest")};
     if (status.options.maintenance.value_or(false))
         return {VerdictState::Warning,
-                QT_TRANSLATE_NOOP("Core", "HA is disarmed: nothing is started elsewhere")};
+                QT_TRANSLATE_NOOP("Core", "HA is disarmed: guests will not fail over")};
     if (lastFailedFencing(victim, status))
         return {VerdictState::Warning,
                 QT_TRANSLATE_NOOP("Core", "the last attempt to fence %2 failed")};

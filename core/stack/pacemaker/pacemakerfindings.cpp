@@ -35,18 +35,19 @@ void judgeFencing(AnswerFindings &findings, const PacemakerStatus &status)
     if (status.options.fencing == false)
         findings.add("pacemaker.fencing", Severity::Error,
                      QT_TRANSLATE_NOOP("Core",
-                                       "Fencing is switched off (stonith-enabled=false): when the "
-                                       "nodes lose each other, both may run the same guest"));
+                                       "Fencing is disabled (stonith-enabled=false). If the nodes "
+                                       "lose contact, both may run the same guest"));
     for (const PacemakerFailure &failure : status.failures) {
         const QList<PacemakerResource> devices = resourcesNamed(failure.resource, status);
         if (devices.isEmpty() || !isFenceDevice(devices.first()))
             continue;
         if (isBroken(devices.first(), status))
-            findings.add("pacemaker.fencedevice", Severity::Error,
-                         QT_TRANSLATE_NOOP("Core",
-                                           "The fence device %1 failed on %2: the node that it "
-                                           "cuts may not be fenced when it must be"),
-                         {failure.resource, failure.node.text()});
+            findings.add(
+                "pacemaker.fencedevice", Severity::Error,
+                QT_TRANSLATE_NOOP(
+                    "Core",
+                    "The fence device %1 failed on %2. Fencing of its target node may fail"),
+                {failure.resource, failure.node.text()});
         else
             findings.add(
                 "pacemaker.fencedevice", Severity::Note,
@@ -109,11 +110,10 @@ void judgeModes(AnswerFindings &findings, const PacemakerStatus &status,
                 const CibVersions &versions)
 {
     if (status.options.maintenance == true) {
-        findings.add(
-            "pacemaker.disarmed", Severity::Warning,
-            QT_TRANSLATE_NOOP("Core",
-                              "Pacemaker is in maintenance mode: no guest is watched or started "
-                              "elsewhere, and no node fenced, until HA is armed again"));
+        findings.add("pacemaker.disarmed", Severity::Warning,
+                     QT_TRANSLATE_NOOP("Core",
+                                       "Pacemaker is in maintenance mode. No monitoring, failover "
+                                       "or fencing takes place until HA is armed again"));
         findings.all.last().since
             = setSince(QStringLiteral("cib-bootstrap-options-maintenance-mode"), versions);
     }
@@ -133,13 +133,13 @@ void judgeModes(AnswerFindings &findings, const PacemakerStatus &status,
         };
         if (node.standby && !node.pending) // a joining node is reported as in standby
             find(QT_TRANSLATE_NOOP("Core",
-                                   "%1 is in standby, also after a restart: no resource starts "
-                                   "there until somebody ends it"),
+                                   "%1 is in standby, which persists across reboots. No resource "
+                                   "starts there until standby is ended"),
                  "standby");
         if (node.maintenance)
             find(QT_TRANSLATE_NOOP("Core",
-                                   "What runs on %1 is not watched, and nothing starts there, "
-                                   "until somebody ends its maintenance"),
+                                   "%1 is in maintenance mode. Its resources are not monitored and "
+                                   "none starts there until maintenance is ended"),
                  "maintenance");
     }
 }
@@ -153,10 +153,10 @@ void judgeProofs(AnswerFindings &findings, const PacemakerStatus &status)
             continue;
         proven.insert(event.target);
         if (event.proof == FenceProof::Person)
-            findings.add(
-                "pacemaker.proof", Severity::Note,
-                QT_TRANSLATE_NOOP("Core", "That %1 was off is a person's word: no device saw it"),
-                {event.target.text()});
+            findings.add("pacemaker.proof", Severity::Note,
+                         QT_TRANSLATE_NOOP(
+                             "Core", "Fencing of %1 was confirmed manually, not by a fence device"),
+                         {event.target.text()});
     }
 }
 } // namespace
@@ -181,9 +181,8 @@ QList<Finding> pacemakerFindings(const PacemakerStatus &status, const EvidenceRe
             continue;
         Finding &finding = findings.add(
             "pacemaker.ban", Severity::Warning,
-            QT_TRANSLATE_NOOP("Core",
-                              "%1 may not run on %2 since a command banned it there: it is not "
-                              "taken over when the other node fails"),
+            QT_TRANSLATE_NOOP(
+                "Core", "%1 is banned from %2 by a command and will not fail over to that node"),
             {ban.resource, ban.node.text()});
         finding.since = setSince(ban.id, versions);
         const PacemakerResource *guest
@@ -203,11 +202,11 @@ QList<Finding> pinFindings(const PacemakerPins &pins, const EvidenceRef &evidenc
     for (const PacemakerPin &pin : pins) {
         Finding &finding = findings.add(
             "pacemaker.pin", Severity::Warning,
-            pin.node.isEmpty()
-                ? QT_TRANSLATE_NOOP("Core",
-                                    "A command that moved %1 left a rule that holds it to a node")
-                : QT_TRANSLATE_NOOP(
-                    "Core", "%1 goes back to %2 whenever it can, since a command moved it there"),
+            pin.node.isEmpty() ? QT_TRANSLATE_NOOP(
+                "Core", "A move command left a location constraint that pins %1 to a node")
+                               : QT_TRANSLATE_NOOP("Core",
+                                                   "%1 returns to %2 whenever possible, because a "
+                                                   "move command left a location constraint"),
             {pin.resource, pin.node.text()});
         finding.guest = numberOfName(pin.resource);
         finding.since = setSince(QStringLiteral("cli-prefer-") + pin.resource, versions);

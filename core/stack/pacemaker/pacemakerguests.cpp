@@ -114,7 +114,7 @@ void planStopped(ResourceDraft &draft)
         names << displayName(member);
     names << draft.name;
     draft.change(
-        QT_TRANSLATE_NOOP("Core", "Let Pacemaker stop %1"),
+        QT_TRANSLATE_NOOP("Core", "Stop %1 through Pacemaker"),
         setMeta(draft.name, u"target-role"_s, u"Stopped"_s),
         someMember(draft.name, isActive, false, QT_TRANSLATE_NOOP("Core", "%1 keeps running")),
         names);
@@ -144,7 +144,7 @@ void planStarted(ResourceDraft &draft)
         const auto works = [](const PacemakerResource &one) { return one.active && !one.failed; };
         return std::ranges::any_of(resourcesNamed(name, status), works) ? Message() : why;
     };
-    draft.change(QT_TRANSLATE_NOOP("Core", "Let Pacemaker start %1"),
+    draft.change(QT_TRANSLATE_NOOP("Core", "Start %1 through Pacemaker"),
                  setMeta(draft.name, u"target-role"_s, u"Started"_s), goal);
 }
 
@@ -188,7 +188,7 @@ void planMoved(ResourceDraft &draft)
     checkNode(draft.plan, target, draft.snapshot);
     if (guest.hosts.contains(target))
         return draft.block("service.there",
-                           Message::tr("%1 runs on %2 already", {draft.name, target.text()}));
+                           Message::tr("%1 is already running on %2", {draft.name, target.text()}));
     expectRestart(draft.plan, guests, target);
     checkArrival(draft.plan, guests, target, target.text(), draft.snapshot);
     const QStringList onTarget{u"--node"_s, target.text()};
@@ -199,7 +199,7 @@ void planMoved(ResourceDraft &draft)
                      : u"--promoted"_s);
     addChange(draft,
               {.on = draft.by,
-               .commands = {{Message::tr("Let Pacemaker move %1", {unit}),
+               .commands = {{Message::tr("Move %1 through Pacemaker", {unit}),
                              crmResource(unit, QStringList{u"--move"_s} + onTarget + role)}},
                .goal = runsOn(unit, target, draft.status),
                .subject = draft.name,
@@ -234,7 +234,7 @@ void planCleaned(ResourceDraft &draft)
                                               : Message();
     };
     draft.add(changeStep(draft.by,
-                         {Message::tr("Let Pacemaker forget the failure of %1", {draft.name}),
+                         {Message::tr("Clean up the failures of %1", {draft.name}),
                           crmResource(draft.name, {u"--cleanup"_s})},
                          {.goal = goal}));
 }
@@ -242,11 +242,10 @@ void planCleaned(ResourceDraft &draft)
 void planLeftAlone(ResourceDraft &draft)
 {
     draft.warn("service.unprotected",
-               Message::tr("Until it is managed again, %1 starts nowhere when its node dies",
-                           {draft.name}),
+               Message::tr("While unmanaged, %1 is not recovered if its node fails", {draft.name}),
                "rule 19");
     draft.change(
-        QT_TRANSLATE_NOOP("Core", "Let Pacemaker leave %1 alone"),
+        QT_TRANSLATE_NOOP("Core", "Set %1 to unmanaged"),
         setMeta(draft.name, u"is-managed"_s, u"false"_s),
         someMember(draft.name, isUnmanaged, true, QT_TRANSLATE_NOOP("Core", "%1 stays managed")));
 }
@@ -270,9 +269,10 @@ QStringList relatedNames(const ResourceDraft &draft)
 void planManagedAgain(ResourceDraft &draft)
 {
     if (!draft.any(isUnmanaged))
-        draft.block("service.frozen", Message::tr("Pacemaker manages %1 already", {draft.name}));
+        draft.block("service.frozen",
+                    Message::tr("%1 is already managed by Pacemaker", {draft.name}));
     draft.change(
-        QT_TRANSLATE_NOOP("Core", "Let Pacemaker manage %1 again"),
+        QT_TRANSLATE_NOOP("Core", "Set %1 to managed"),
         shellCommand(manageScript, relatedNames(draft)),
         someMember(
             draft.name, isUnmanaged, false,
@@ -299,12 +299,13 @@ void planCleared(ResourceDraft &draft)
     const QStringList names
         = constrainedByCommand(relatedNames(draft), draft.status, pinsIn(draft.snapshot));
     if (names.isEmpty())
-        return draft.block("service.free",
-                           Message::tr("No command keeps %1 away from a node", {draft.name}));
+        return draft.block(
+            "service.free",
+            Message::tr("%1 has no constraint from a move or ban command", {draft.name}));
     PacemakerChange change{.on = draft.by, .subject = draft.name};
     for (const QString &name : names)
         change.commands << PacemakerCommand{
-            Message::tr("Take away the rules that keep %1 off a node", {name}),
+            Message::tr("Remove the move and ban constraints of %1", {name}),
             crmResource(name, {u"--clear"_s})};
     change.goal = [names](const PacemakerStatus &status) {
         const QStringList left = constrainedByCommand(names, status, {});
@@ -320,9 +321,9 @@ constexpr VerbRow<ResourceDraft> resourceVerbs[] = {
     {VerbKind::DisableService, QT_TRANSLATE_NOOP("Core", "Stop %1 under HA"), planStopped},
     {VerbKind::RecoverService, QT_TRANSLATE_NOOP("Core", "Reset the failed HA service of %1"),
      planCleaned},
-    {VerbKind::FreezeService, QT_TRANSLATE_NOOP("Core", "Leave %1 unmanaged"), planLeftAlone},
+    {VerbKind::FreezeService, QT_TRANSLATE_NOOP("Core", "Unmanage %1"), planLeftAlone},
     {VerbKind::ThawService, QT_TRANSLATE_NOOP("Core", "Manage %1 again"), planManagedAgain},
-    {VerbKind::ClearBans, QT_TRANSLATE_NOOP("Core", "Let %1 run on each node again"), planCleared},
+    {VerbKind::ClearBans, QT_TRANSLATE_NOOP("Core", "Allow %1 on all nodes again"), planCleared},
 };
 } // namespace
 
@@ -365,7 +366,7 @@ ActionPlan planResource(const Verb &verb, const ClusterSnapshot &snapshot)
         blockWhileDisarmed(draft.plan);
     else if (needsManager && draft.any(isUnmanaged))
         draft.block("service.frozen",
-                    Message::tr("%1 is not managed: Pacemaker leaves it alone", {name}), "P22");
+                    Message::tr("%1 is unmanaged, so Pacemaker does not act on it", {name}), "P22");
     else
         row.plan(draft);
     return draft.made();

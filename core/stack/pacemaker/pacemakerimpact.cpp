@@ -105,7 +105,7 @@ void describeSimulatedChanges(ActionPlan &plan, const QString &subject)
             addFinding(plan, severity, id, message(text, {list.join(QStringLiteral(", "))}));
     };
     report(Severity::Warning, "impact.stopped",
-           QT_TRANSLATE_NOOP("Core", "Stopped, and started nowhere: %1"),
+           QT_TRANSLATE_NOOP("Core", "Stopped without failover: %1"),
            names.value(GuestChangeKind::Stops));
     report(Severity::Warning, "impact.moved",
            QT_TRANSLATE_NOOP("Core", "Restarted, with an outage: %1"),

@@ -85,7 +85,7 @@ void planEmptied(NodeDraft &draft)
     else if (!isArmed(draft.snapshot).value_or(true))
         blockWhileDisarmed(draft.plan);
     draft.warn("node.alone",
-               Message::tr("Until it ends, %1 must not fail: nothing starts on %2",
+               Message::tr("No redundancy during standby: if %1 fails, nothing starts on %2",
                            {peer.text(), draft.node().text()}),
                "rule 20");
     if (!moving.isEmpty())
@@ -94,7 +94,7 @@ void planEmptied(NodeDraft &draft)
     checkArrival(draft.plan, moving, peer, draft.node().text(), draft.snapshot);
     addChange(draft,
               {.on = pacemakerNode(draft.snapshot),
-               .commands = {{Message::tr("Let Pacemaker empty %1", {draft.node().text()}),
+               .commands = {{Message::tr("Move all resources off %1", {draft.node().text()}),
                              standbyCommand(draft.node())}},
                .goal = isEmptied(draft.node()),
                .subject = draft.node().text()});
@@ -116,11 +116,11 @@ void planUsedAgain(NodeDraft &draft)
         .on = by, .goal = isAvailable(draft.node()), .subject = draft.node().text()};
     if (told->maintenance)
         change.commands << PacemakerCommand{
-            Message::tr("Let Pacemaker watch what runs on %1 again", name),
+            Message::tr("Resume resource monitoring on %1", name),
             {QStringLiteral("crm_attribute"),
              deleted + QStringList{QStringLiteral("--name"), QStringLiteral("maintenance")}}};
     if (told->standby)
-        change.commands << PacemakerCommand{Message::tr("Let Pacemaker use %1 again", name),
+        change.commands << PacemakerCommand{Message::tr("Allow resources on %1 again", name),
                                             {QStringLiteral("crm_standby"), deleted}};
     if (change.commands.isEmpty())
         draft.block("node.maintenance",
@@ -131,11 +131,11 @@ void planUsedAgain(NodeDraft &draft)
 ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool arms = verb.kind == VerbKind::ArmHa;
-    ActionPlan plan
-        = planArmed(verb, snapshot,
-                    QT_TRANSLATE_NOOP("Core",
-                                      "No resource is watched then, no node fenced and nothing "
-                                      "started elsewhere, until HA is armed again"));
+    ActionPlan plan = planArmed(
+        verb, snapshot,
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "No resource monitoring, fencing or failover takes place until HA is armed again"));
     const NodeName by = pacemakerNode(snapshot);
     const PacemakerStatus *told = pacemakerOn(by, snapshot);
     if (!told)
@@ -147,7 +147,7 @@ ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
         return plan;
     plan.steps.push_back(pacemakerStep(
         by,
-        arms ? Message::tr("End the maintenance mode of Pacemaker")
+        arms ? Message::tr("Take Pacemaker out of maintenance mode")
              : Message::tr("Put Pacemaker into maintenance mode"),
         QStringLiteral("crm_attribute"),
         QStringList{QStringLiteral("--type"), QStringLiteral("crm_config"),

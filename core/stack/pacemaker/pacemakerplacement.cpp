@@ -40,9 +40,9 @@ Message missingSimulation(const NodeName &survivor, const ClusterSnapshot &snaps
 {
     if (const std::optional<Error> &error
         = machineOf(snapshot, survivor).pacemakerPredictions.error)
-        return Message::tr("where Pacemaker would place the resources (%1)",
+        return Message::tr("resource placement cannot be predicted (%1)",
                            {MessageList{error->what}});
-    return Message::tr("where Pacemaker would place the resources (waiting for crm_simulate)");
+    return Message::tr("waiting for crm_simulate to predict resource placement");
 }
 
 // For a promotable clone, the nodes on which it is promoted.
@@ -98,7 +98,7 @@ Message obstacleOn(const NodeName &node, const QString &name, const PacemakerSta
         return Message::tr("%1 is in maintenance mode", {node.text()});
     for (const PacemakerResource &resource : resourcesNamed(name, status)) {
         if (!resource.managed && !resource.blocked)
-            return Message::tr("not managed, so that %1 starts it nowhere",
+            return Message::tr("unmanaged, so %1 does not recover it",
                                {QStringLiteral("Pacemaker")});
         const auto bans = [&](const PacemakerBan &ban) { return isBanned(resource, node, ban); };
         if (const PacemakerBan *ban = firstOf(status.bans, bans))
@@ -119,7 +119,7 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
     const Scenario scenario = scenarioOn(to, snapshot);
     const QString name = guest.name.text();
     if (!scenario.now || !guest.service)
-        return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 knows of it"),
+        return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
                       {QStringLiteral("Pacemaker")}, guest.evidence);
     if (!scenario.simulation) {
         const Message obstacle = obstacleOn(to, name, *scenario.now);

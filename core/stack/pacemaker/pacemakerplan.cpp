@@ -59,26 +59,28 @@ void planCut(NodeDraft &draft)
     const PacemakerStatus *told = pacemakerOn(by, draft.snapshot);
     if (!told || told->options.fencing != true)
         draft.block("fencing.off",
-                    Message::tr("Pacemaker fences nobody: it is switched off, or does not tell"),
+                    Message::tr("Fencing is disabled in Pacemaker, or its state is unknown"),
                     "rule 7");
     else
         checkFenceDevice(draft, by);
     if (told && std::ranges::any_of(told->fencing, [](const FenceEvent &event) {
             return event.outcome == FenceOutcome::Pending;
         }))
-        draft.block("fencing.now", Message::tr("%1 waits for a node to be fenced", {by.text()}),
-                    "rule 7");
+        draft.block("fencing.now",
+                    Message::tr("%1 is waiting for a node to be fenced", {by.text()}), "rule 7");
     // Done when a device says that it cut the node, and that is news.
     const auto isCut = [node = draft.node(), before = lastCut(draft.node(), draft.snapshot)](
                            const ClusterSnapshot &now) {
         const std::optional<QDateTime> cut = lastCut(node, now);
         return cut && cut != before;
     };
-    draft.add(pacemakerStep(
-        by, Message::tr("Let Pacemaker fence %1", {draft.node().text()}),
-        QStringLiteral("stonith_admin"), {QStringLiteral("--reboot"), draft.node().text()},
-        seesThat(isCut, Message::tr("no device says yet that it cut %1", {draft.node().text()})),
-        fencingTakes));
+    draft.add(pacemakerStep(by, Message::tr("Fence %1 through Pacemaker", {draft.node().text()}),
+                            QStringLiteral("stonith_admin"),
+                            {QStringLiteral("--reboot"), draft.node().text()},
+                            seesThat(isCut,
+                                     Message::tr("no device has confirmed the fencing of %1 yet",
+                                                 {draft.node().text()})),
+                            fencingTakes));
 }
 
 // ---- corosync and Pacemaker of one node
@@ -102,11 +104,11 @@ void checkMembership(NodeDraft &draft, bool joins)
     const QList<Argument> name{draft.node().text()};
     if (!draft.answering())
         draft.block("node.silent",
-                    Message::tr("%1 does not answer. When it boots it joins by itself", name));
+                    Message::tr("%1 is unreachable. It joins automatically when it boots", name));
     else if (bool(pacemakerOn(draft.node(), draft.snapshot)) == joins)
         draft.block("node.member",
-                    joins ? Message::tr("Pacemaker runs on %1 already", name)
-                          : Message::tr("Pacemaker does not run on %1", name));
+                    joins ? Message::tr("Pacemaker is already running on %1", name)
+                          : Message::tr("Pacemaker is not running on %1", name));
 }
 
 void planJoined(NodeDraft &draft)
@@ -122,7 +124,7 @@ void planJoined(NodeDraft &draft)
     draft.add(
         managerStep(draft.node(), Message::tr("Start corosync and Pacemaker on %1", name),
                     serviceScript(joinScript),
-                    seesThat(isMember, Message::tr("%1 is not seen in the cluster yet", name)),
+                    seesThat(isMember, Message::tr("%1 has not joined the cluster yet", name)),
                     pacemakerTakes));
 }
 
@@ -133,8 +135,8 @@ void warnOfUnmanaged(NodeDraft &draft, const QList<GuestView> &guests)
         [](const GuestView &guest) { return !guest.service || !guest.service->frozen; });
     if (!staying.isEmpty())
         draft.warn("services.stay",
-                   Message::tr("Unmanaged, so still running on %1 afterwards: %2. Let %1 join "
-                               "again before Pacemaker manages them, or it is fenced.",
+                   Message::tr("These unmanaged resources keep running on %1: %2. %1 must rejoin "
+                               "before Pacemaker manages them again, or it will be fenced.",
                                {draft.node().text(), namesOf(staying)}));
 }
 
@@ -154,7 +156,7 @@ void planLeft(NodeDraft &draft)
     }
     warnOfUnmanaged(draft, guests);
     const Message title = Message::tr("Stop Pacemaker and corosync on %1", name);
-    const Message stillSeen = Message::tr("%1 is still seen in the cluster", name);
+    const Message stillSeen = Message::tr("%1 has not left the cluster yet", name);
     if (pacemakerNode(draft.snapshot, node).isEmpty()) { // nobody is left to report the end state
         const auto hasStopped
             = [node](const ClusterSnapshot &now) { return !pacemakerOn(node, now); };
@@ -188,12 +190,10 @@ void planConfirmed(NodeDraft &draft)
     askOverride(draft.plan, VerbKind::AckFence);
     const NodeName by = pacemakerNode(draft.snapshot, draft.node());
     if (!isUnclean(draft.node(), draft.snapshot))
-        draft.block(
-            "ack.victim",
-            Message::tr(
-                "Pacemaker does not wait for %1 to be fenced: there is nothing to acknowledge",
-                {draft.node().text()}),
-            "rule 7");
+        draft.block("ack.victim",
+                    Message::tr("Pacemaker has no pending fencing of %1 to acknowledge",
+                                {draft.node().text()}),
+                    "rule 7");
     checkDead(draft.plan, draft.node(), draft.snapshot, "rule 7");
     checkCopies(draft.plan, draft.node(), draft.snapshot, Severity::Error);
     if (draft.plan.blocked())
@@ -204,19 +204,20 @@ void planConfirmed(NodeDraft &draft)
         return nodeTold(node, now) && !isUnclean(node, now);
     };
     draft.add(pacemakerStep(
-        by, Message::tr("Tell Pacemaker that %1 is off", {draft.node().text()}),
+        by, Message::tr("Confirm to Pacemaker that %1 is off", {draft.node().text()}),
         QStringLiteral("stonith_admin"), {QStringLiteral("--confirm"), draft.node().text()},
-        seesThat(isSettled,
-                 Message::tr("Pacemaker still waits for %1 to be fenced", {draft.node().text()})),
+        seesThat(
+            isSettled,
+            Message::tr("Pacemaker is still waiting for %1 to be fenced", {draft.node().text()})),
         fencingTakes));
 }
 
 constexpr VerbRow<NodeDraft> nodeVerbs[] = {
     {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planCut},
-    {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "Acknowledge the fencing of %1 by hand"),
+    {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "Manually acknowledge the fencing of %1"),
      planConfirmed},
-    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Let %1 join the cluster"), planJoined},
-    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Let %1 leave the cluster"), planLeft},
+    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Rejoin the cluster on %1"), planJoined},
+    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Leave the cluster on %1"), planLeft},
     {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into standby"), planEmptied},
     {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End standby or maintenance on %1"),
      planUsedAgain},

@@ -100,7 +100,7 @@ QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &
     if (told.value && told.value->answer.code != 0)
         running = {{},
                    Error{ErrorKind::CommandFailed,
-                         Message::tr("Pacemaker does not run on %1", {result.machine.text()}),
+                         Message::tr("Pacemaker is not running on %1", {result.machine.text()}),
                          told.value->answer.message},
                    told.evidence};
     const auto here = [&](auto facts) {
@@ -144,7 +144,7 @@ Probe fencerProbe(const MachineContext &context)
     probe.traces = tracesIn(context, {cib}, 600s);
     probe.traces.underWay = u"(0 fence|No) devices found"_s; // it may still be registering them
     probe.facts = factsBy<parsePacemakerFencer>;
-    probe.refusal = QT_TRANSLATE_NOOP("Core", "Pacemaker's rules cannot be read on %1");
+    probe.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read the Pacemaker constraints on %1");
     return probe;
 }
 } // namespace
@@ -160,7 +160,7 @@ QList<Probe> pacemakerProbes(const MachineContext &context)
     monitor.traces.underWay = u"pending=\"[^f]"_s; // of a node it is "false"
     monitor.outputCap = simulationOutputCap;
     monitor.facts = monitorFacts;
-    monitor.refusal = QT_TRANSLATE_NOOP("Core", "Pacemaker does not answer on %1");
+    monitor.refusal = QT_TRANSLATE_NOOP("Core", "Pacemaker is not responding on %1");
     Probe pins;
     pins.id = ProbeId(u"pacemaker-pins"_s);
     pins.source = u"/var/lib/pacemaker/cib/cib.xml"_s;
@@ -169,7 +169,7 @@ QList<Probe> pacemakerProbes(const MachineContext &context)
     pins.channel = ProbeChannel::Slow;
     pins.traces = tracesIn(context, {cib}, 60s);
     pins.facts = factsBy<parsePacemakerPins>;
-    pins.refusal = QT_TRANSLATE_NOOP("Core", "Pacemaker's rules cannot be read on %1");
+    pins.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read the Pacemaker constraints on %1");
     Probe versions = pins;
     versions.id = ProbeId(u"pacemaker-versions"_s);
     versions.source = u"/var/lib/pacemaker/cib"_s;

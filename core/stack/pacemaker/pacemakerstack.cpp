@@ -134,15 +134,15 @@ PacemakerPins pinsIn(const ClusterSnapshot &snapshot, EvidenceRef *evidence)
 PacemakerStack::PacemakerStack()
     : CorosyncStack(
         {{QStringLiteral("Pacemaker"), QStringLiteral("corosync.conf"), QStringLiteral("corosync"),
-          Message::tr("Pacemaker stops what runs there, unless it was told otherwise")},
+          Message::tr("Pacemaker stops the resources on that node, unless configured otherwise")},
          {QStringLiteral("/etc/corosync/corosync.conf"),
           QStringLiteral("/etc/corosync/corosync.conf.new"),
           QStringLiteral("/etc/corosync/corosync.conf")},
          true,
          false,
-         Message::tr("To keep an HA guest off, let Pacemaker stop it first (target-role=Stopped). "
-                     "That lasts until somebody starts it"),
-         QT_TRANSLATE_NOOP("Core", "without quorum %1 fences nobody and starts nothing")})
+         Message::tr("To keep an HA guest off, stop it through Pacemaker first "
+                     "(target-role=Stopped). It stays stopped until started manually"),
+         QT_TRANSLATE_NOOP("Core", "without quorum, %1 cannot fence or start resources")})
 {
 }
 
@@ -194,11 +194,12 @@ Consequence PacemakerStack::haManager(const NodeName &node, const ClusterSnapsho
     };
     const PacemakerStatus *status = freshFact(machine, machine.pacemaker);
     if (!status)
-        return is(VerdictState::Unknown, QT_TRANSLATE_NOOP("Core", "whether %1 runs on %2"));
+        return is(VerdictState::Unknown,
+                  QT_TRANSLATE_NOOP("Core", "%2 has not reported the status of %1"));
     const PacemakerNode *member = firstWith(status->nodes, &PacemakerNode::name, node);
     if (status->answer.code != 0 || (member && !member->online))
-        return is(VerdictState::Warning, QT_TRANSLATE_NOOP("Core", "%1 does not run on %2"));
-    return is(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "%1 runs on %2"));
+        return is(VerdictState::Warning, QT_TRANSLATE_NOOP("Core", "%1 is not active on %2"));
+    return is(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "%1 is active on %2"));
 }
 
 // The CIB does not say which disks a resource uses, so every DRBD resource counts.
@@ -219,11 +220,11 @@ GuestFate PacemakerStack::network(const GuestRestart &restart) const
     const PacemakerStatus *status = pacemakerOn(restart.to, restart.snapshot);
     const QList<EvidenceRef> evidence{machineOf(restart.snapshot, restart.to).pacemaker.evidence};
     if (!status)
-        return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 knows of it"),
+        return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
                       {words().haManager}, evidence);
     return fateIs(
         Fate::Restarts,
-        QT_TRANSLATE_NOOP("Core", "left to Pacemaker's probes and connectivity rules on %1"),
+        QT_TRANSLATE_NOOP("Core", "depends on Pacemaker's monitors and connectivity rules on %1"),
         {restart.to.text()}, evidence);
 }
 
@@ -277,8 +278,8 @@ Message PacemakerStack::keepsDrbdRole(const NodeName &node, const ClusterSnapsho
     const PacemakerStatus *told = pacemakerOn(node, snapshot);
     for (const PacemakerResource &one : told ? told->resources : QList<PacemakerResource>()) {
         if (one.managed && one.agent.endsWith(QStringLiteral(":drbd")))
-            return Message::tr("Pacemaker decides which side is Primary (%1): move "
-                               "what runs on it, or leave %1 unmanaged first",
+            return Message::tr("Pacemaker controls which node is Primary (%1). Move the resources "
+                               "that depend on it, or unmanage %1 first",
                                {one.within.isEmpty() ? one.id : one.within});
     }
     return {};

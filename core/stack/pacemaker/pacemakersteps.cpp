@@ -19,7 +19,7 @@ NodeName pacemakerNode(const ClusterSnapshot &snapshot, const NodeName &but)
 
 void blockWithoutPacemaker(ActionPlan &plan)
 {
-    block(plan, "service.manager", Message::tr("No node with quorum tells that Pacemaker works"),
+    block(plan, "service.manager", Message::tr("No quorate node reports a Pacemaker status"),
           "rule 1");
 }
 

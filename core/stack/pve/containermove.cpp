@@ -39,20 +39,18 @@ void checkDisks(GuestDraft &draft, const NodeName &target)
     for (const Storage &storage : storagesOf(draft)) {
         if (!isOn(storage, target))
             draft.block("migrate.storage",
-                        Message::tr("storage.cfg does not give %1 the storage %2",
+                        Message::tr("storage %2 is not enabled for node %1 in storage.cfg",
                                     {target.text(), storage.id}),
                         "P29");
         else if (!isShared(storage))
             copied << storage.id;
     }
     if (!copied.isEmpty() && !noteReplicatedDisks(draft.plan, draft.guest, target, draft.snapshot))
-        draft.warn(
-            "migrate.copied",
-            Message::tr(
-                "%1 stays down while its disks are copied to %2, since they lie on %3 alone: %4",
-                {draft.name(), target.text(), draft.node().text(),
-                 copied.join(QStringLiteral(", "))}),
-            "P29");
+        draft.warn("migrate.copied",
+                   Message::tr("%1 stays down while its local disks are copied from %3 to %2: %4",
+                               {draft.name(), target.text(), draft.node().text(),
+                                copied.join(QStringLiteral(", "))}),
+                   "P29");
 }
 
 Step moveStep(const GuestDraft &draft, const NodeName &target)
@@ -89,7 +87,7 @@ ActionPlan planContainerMove(const Verb &verb, const ClusterSnapshot &snapshot)
     checkProcesses(draft.plan, draft.guest, 1, snapshot);
     if (source == target)
         draft.block("guest.runs",
-                    Message::tr("%1 runs on %2 already", {draft.name(), target.text()}));
+                    Message::tr("%1 is already running on %2", {draft.name(), target.text()}));
     checkDisks(draft, target);
     draft.add(preflightStep({draft.guest.id, draft.name(), source, target}, true));
     draft.add(moveStep(draft, target));

@@ -103,17 +103,18 @@ Consequence haServicesOf(const NodeName &node, const ClusterSnapshot &snapshot)
         return line(VerdictState::Warning, fault);
     const PveHaStatus *status = freshFact(snapshot, node, &Machine::pveHa);
     if (!status || status->old || !reportsQuorum(node, snapshot))
-        return line(VerdictState::Unknown, Message::tr("whether the HA manager works"));
+        return line(VerdictState::Unknown,
+                    Message::tr("the HA manager has not reported its status"));
     const PveLrm *lrm = firstWith(status->lrms, &PveLrm::node, node);
     if (status->disarmed || status->disarming || (lrm && lrm->mode == u"disarm"))
         return line(VerdictState::Warning,
-                    Message::tr("HA is disarmed: nothing is started elsewhere"));
+                    Message::tr("HA is disarmed: guests will not fail over"));
     if (isInHaMaintenance(node, snapshot) || (lrm && lrm->mode == u"maintenance"))
         return line(VerdictState::Warning,
-                    Message::tr("%1 is in maintenance: nothing starts there", {node.text()}));
+                    Message::tr("%1 is in maintenance and cannot start guests", {node.text()}));
     if (!lrm)
         return line(VerdictState::Unknown,
-                    Message::tr("whether pve-ha-lrm is running on %1", {node.text()}));
+                    Message::tr("%1 has not reported the status of pve-ha-lrm", {node.text()}));
     if (status->idle)
         return line(VerdictState::Ok, Message::tr("the HA manager is idle: no guest is under HA"));
     const PveHaNode *member = firstWith(status->nodes, &PveHaNode::name, node);

@@ -51,12 +51,12 @@ Expected<void> checkServiceGoal(const HaServiceGoal &goal, const PveHaStatus &st
         return serviceIsStill(*service);
     const GuestView *guest = firstWith(guests, &GuestView::id, guestOfHaService(goal.service));
     if (!guest || !freshFact(now, service->node, &Machine::running))
-        return untold(Message::tr("not known: where guest %1 runs", {name}));
+        return untold(Message::tr("the location of guest %1 is unknown", {name}));
     if (guest->hosts.isEmpty() && runs)
-        return unseen(Message::tr("guest %1 runs nowhere", {name}));
+        return unseen(Message::tr("guest %1 is not running on any node", {name}));
     if (guest->hosts != (runs ? QList<NodeName>{service->node} : QList<NodeName>()))
-        return unseen(
-            Message::tr("guest %1 runs on %2", {name, listOf(guest->hosts, &NodeName::text)}));
+        return unseen(Message::tr("guest %1 is running on %2",
+                                  {name, listOf(guest->hosts, &NodeName::text)}));
     // A start that fails has a process for a moment, too.
     if (runs && !goal.staysUp && !service->running)
         return unseen(Message::tr("%1 is starting on %2", {name, service->node.text()}));
@@ -125,7 +125,7 @@ Expected<void> HaWatch::check(const ClusterSnapshot &now) const
 {
     const PveHaStatus *status = currentHaStatus(now);
     if (!status)
-        return untold(Message::tr("not known: whether the HA manager works"));
+        return untold(Message::tr("the HA manager status is unknown"));
     if (m_goal.cluster) {
         if (Expected<void> seen = m_goal.cluster(now); !seen)
             return seen;

@@ -40,15 +40,16 @@ Message clauseOf(const MoveObstacle &obstacle, const NodeName &target)
     const QString names = obstacle.names.join(QStringLiteral(", "));
     switch (obstacle.bar) {
     case MoveBar::Storage:
-        return Message::tr("storage.cfg does not give %1 the storage %2", {target.text(), names});
+        return Message::tr("storage %2 is not enabled for node %1 in storage.cfg",
+                           {target.text(), names});
     case MoveBar::Device:
-        return Message::tr("nothing is mapped on %1 for its devices: %2", {target.text(), names});
+        return Message::tr("no mapping exists on %1 for its devices: %2", {target.text(), names});
     case MoveBar::Guest:
-        return Message::tr("HA keeps it apart from %1", {names});
+        return Message::tr("an HA rule keeps it separate from %1", {names});
     case MoveBar::Other:
         break;
     }
-    return Message::tr("it gives “%1” as the reason", {names});
+    return Message::tr("the reported reason is “%1”", {names});
 }
 
 MessageList refusals(const MovePreflight &told, const Move &move)
@@ -57,13 +58,13 @@ MessageList refusals(const MovePreflight &told, const Move &move)
     for (const MoveObstacle &obstacle : told.obstacles.value(move.target.text()))
         all << clauseOf(obstacle, move.target);
     if (all.isEmpty() && told.allowed && !told.allowed->contains(move.target.text()))
-        all << Message::tr("it gives no reason");
+        all << Message::tr("no reason reported");
     if (!told.devices.isEmpty())
-        all << Message::tr("it uses devices of %1: %2",
+        all << Message::tr("it uses local devices on %1: %2",
                            {move.source.text(), told.devices.join(QStringLiteral(", "))});
     for (const LocalVolume &disk : told.disks) {
         if (disk.stays)
-            all << Message::tr("its CD drive holds %1, which is on %2 alone: eject it",
+            all << Message::tr("its CD drive contains %1, which is local to %2; eject it",
                                {disk.volume, move.source.text()});
     }
     return all;
@@ -86,22 +87,23 @@ MessageList notes(const MovePreflight &told, const Move &move, const ClusterSnap
                                  : message("%1", {disk.volume}));
     }
     if (!updated.isEmpty())
-        all << Message::tr("of its replicated disks only the changes are sent: %1",
+        all << Message::tr("only changes are sent for its replicated disks: %1",
                            {updated.join(QStringLiteral(", "))});
     if (!copied.isEmpty())
-        all << Message::tr("its disks on %1 alone are copied, which can take long: %2",
+        all << Message::tr("its local disks on %1 are copied, which can take a long time: %2",
                            {move.source.text(), copied});
     if (!told.followers.isEmpty())
-        all << Message::tr("HA moves these along: %1", {told.followers.join(QStringLiteral(", "))});
+        all << Message::tr("HA also moves: %1", {told.followers.join(QStringLiteral(", "))});
     if (!told.liveDevices.isEmpty())
-        all << Message::tr("its mapped devices go along, which Proxmox VE calls experimental: %1",
-                           {told.liveDevices.join(QStringLiteral(", "))});
+        all << Message::tr(
+            "its mapped devices are migrated too, which is experimental in Proxmox VE: %1",
+            {told.liveDevices.join(QStringLiteral(", "))});
     return all;
 }
 
 tl::unexpected<Error> refusal(const Move &move, const Argument &why)
 {
-    return refused(Message::tr("Proxmox VE does not let %1 go to %2: %3",
+    return refused(Message::tr("Proxmox VE does not allow migrating %1 to %2: %3",
                                {move.name, move.target.text(), why}));
 }
 
@@ -110,7 +112,7 @@ Expected<void> judged(Shell &shell, const MovePreflight &told, const Move &move)
     if (const MessageList against = refusals(told, move); !against.isEmpty())
         return refusal(move, MessageList{inOne(against)});
     if (const MessageList beside = notes(told, move, *shell.latestSnapshot()); !beside.isEmpty())
-        shell.tell({Message::tr("Proxmox VE lets %1 go to %2: %3",
+        shell.tell({Message::tr("Proxmox VE allows migrating %1 to %2: %3",
                                 {move.name, move.target.text(), MessageList{inOne(beside)}}),
                     {}});
     return {};
@@ -118,8 +120,8 @@ Expected<void> judged(Shell &shell, const MovePreflight &told, const Move &move)
 
 Expected<void> leftOpen(Shell &shell, const Move &move, const Argument &why)
 {
-    shell.tell({Message::tr("%1 cannot tell beforehand whether %2 may move: the migration itself "
-                            "will show it (%3)",
+    shell.tell({Message::tr("%1 cannot check the migration preconditions of %2 (%3). Any problem "
+                            "will appear during the migration",
                             {move.source.text(), move.name, why}),
                 {}});
     return {};
@@ -146,9 +148,9 @@ Expected<void> ask(Shell &shell, const Move &move, const Command &question)
 Step preflightStep(const Move &move, bool container)
 {
     const Command question = questionOf(move, container);
-    return lookStep(
-        {Message::tr("Ask Proxmox VE whether %1 may go to %2", {move.name, move.target.text()}),
-         previewOf(question), asking},
-        [move, question](Shell &shell) { return ask(shell, move, question); });
+    return lookStep({Message::tr("Check the preconditions for migrating %1 to %2",
+                                 {move.name, move.target.text()}),
+                     previewOf(question), asking},
+                    [move, question](Shell &shell) { return ask(shell, move, question); });
 }
 } // namespace Core

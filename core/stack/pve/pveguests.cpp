@@ -31,8 +31,8 @@ struct ManagedDraft : ManagedGuest {
     void start()
     {
         expectStart(plan, {guest}, {}); // after a failed start, HA tries the other node
-        want(QStringLiteral("started"), QT_TRANSLATE_NOOP("Core", "Let the HA manager start %1"),
-             HaGoalState::Running);
+        want(QStringLiteral("started"),
+             QT_TRANSLATE_NOOP("Core", "Start %1 through the HA manager"), HaGoalState::Running);
     }
 };
 
@@ -67,7 +67,8 @@ void planManagedStop(ManagedDraft &draft)
         return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not started"));
     warnOfShutdownLimit(draft);
     draft.want(QStringLiteral("stopped"),
-               QT_TRANSLATE_NOOP("Core", "Let the HA manager shut %1 down"), HaGoalState::Stopped);
+               QT_TRANSLATE_NOOP("Core", "Shut down %1 through the HA manager"),
+               HaGoalState::Stopped);
 }
 
 // The manager drops such a command with a line in its log, or moves the guest back at once.
@@ -112,7 +113,7 @@ HaGoal goalOfMove(ManagedDraft &draft, const NodeName &target, bool live)
     if (followers.isEmpty())
         return goal;
     const QString names = namesOf(guestsOfServices(followers, draft.snapshot));
-    draft.warn("service.followers", Message::tr("HA moves these along: %1", {names}));
+    draft.warn("service.followers", Message::tr("HA also moves: %1", {names}));
     for (HaServiceGoal follower : planHaMoves(draft.plan, followers, target, draft.snapshot)) {
         follower.staysUp = follower.staysUp && live;
         goal.services << follower;
@@ -138,7 +139,7 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
         draft.warn(
             "migrate.copied",
             Message::tr(
-                "Disks of %1 are on %2 alone and are copied to %3 first, which can take long",
+                "The local disks of %1 are first copied from %2 to %3, which can take a long time",
                 {draft.name(), draft.node().text(), target.text()}),
             "P29");
     // Of a virtual machine it tells what holds it while it runs: one that is relocated does not.
@@ -147,8 +148,8 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
                                 draft.isContainer()));
     draft.add(haCommandStep(
         draft.by,
-        live ? Message::tr("Let the HA manager move %1 to %2", {draft.name(), target.text()})
-             : Message::tr("Let the HA manager stop %1 and start it on %2",
+        live ? Message::tr("Migrate %1 to %2 through the HA manager", {draft.name(), target.text()})
+             : Message::tr("Stop %1 and start it on %2 through the HA manager",
                            {draft.name(), target.text()}),
         {live ? QStringLiteral("migrate") : QStringLiteral("relocate"), draft.sid().text(),
          target.text()},
@@ -163,7 +164,7 @@ void planReset(ManagedDraft &draft)
         return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not failed"));
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     draft.want(QStringLiteral("disabled"),
-               QT_TRANSLATE_NOOP("Core", "Let the HA manager forget the failure of %1"),
+               QT_TRANSLATE_NOOP("Core", "Clear the HA error state of %1"),
                HaGoalState::ErrorCleared);
     draft.start();
 }
@@ -203,10 +204,10 @@ ActionPlan planManaged(const Verb &verb, const ClusterSnapshot &snapshot)
     else if (!draft.guest.service)
         draft.block("service.none", Message::tr("%1 is not under HA", {draft.name()}), "P22");
     else if (draft.guest.service->frozen)
-        draft.block(
-            "service.frozen",
-            Message::tr("%1 is frozen: HA is disarmed, or its node restarts", {draft.name()}),
-            "P22");
+        draft.block("service.frozen",
+                    Message::tr("%1 is frozen because HA is disarmed or its node is rebooting",
+                                {draft.name()}),
+                    "P22");
     else if (!checkArmed(draft.plan, snapshot) && !checkLrm(draft.plan, draft.owner(), snapshot))
         rowOf(verb.kind, managedVerbs)->plan(draft);
     return draft.made();

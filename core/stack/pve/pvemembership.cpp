@@ -48,7 +48,7 @@ void planJoining(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
                                        {draft.name(), sid.text()}));
     if (draft.guest.service || resource)
         return draft.block("service.managed",
-                           Message::tr("%1 is under HA already", {draft.name()}));
+                           Message::tr("%1 is already under HA", {draft.name()}));
     checkLrm(draft.plan, draft.node(), draft.snapshot);
     warnOfDisks(draft);
     const bool runs = !draft.guest.hosts.isEmpty(); // and it stays as it is
@@ -95,7 +95,7 @@ void planLeaving(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
                                 {draft.name(), service->node.text(), service->target.text()}),
                     "P22");
     draft.warn("service.unprotected",
-               Message::tr("It goes on running; when its node dies, nothing starts it elsewhere"),
+               Message::tr("The guest keeps running, but is not recovered if its node fails"),
                "rule 19");
     warnOfLostRules(draft, status);
     draft.add(haCommandStep(by, draft.plan.title, {QStringLiteral("remove"), sid.text()},
@@ -108,7 +108,7 @@ ActionPlan planMembership(const Verb &verb, const ClusterSnapshot &snapshot)
     const bool joins = verb.kind == VerbKind::ManageGuest;
     GuestDraft draft = guestDraft(verb, snapshot,
                                   joins ? QT_TRANSLATE_NOOP("Core", "Put %1 under HA")
-                                        : QT_TRANSLATE_NOOP("Core", "Take %1 out of HA"));
+                                        : QT_TRANSLATE_NOOP("Core", "Remove %1 from HA"));
     const NodeName by = haManagerNode(snapshot);
     if (draft.plan.blocked())
         return draft.plan;

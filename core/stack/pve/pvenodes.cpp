@@ -58,7 +58,7 @@ HaGoal maintenanceGoal(const NodeName &node, bool wanted)
     goal.cluster = [=](const ClusterSnapshot &now) -> Expected<void> {
         const std::optional<PveHaNode> state = haNodeOf(node, now);
         if (!state)
-            return untold(Message::tr("not known: the state of %1", {node.text()}));
+            return untold(Message::tr("the state of %1 is unknown", {node.text()}));
         if (wanted ? state->state == PveNodeState::Maintenance : !isInHaMaintenance(node, now))
             return {};
         return unseen(Message::tr("%1 is %2", {node.text(), word(state->state)}));
@@ -90,7 +90,8 @@ HaGoal planEmptying(const LeavingNode &leaving)
              Message::tr("HA rules keep these guests running on %1: %2",
                          {node, leaving.namesOf(leaving.pinned)}));
     warn(plan, "node.alone",
-         Message::tr("Until it ends, %1 must not fail: nothing starts on %2", {peer, node}),
+         Message::tr("No redundancy during standby: if %1 fails, nothing starts on %2",
+                     {peer, node}),
          "rule 20");
     checkNode(plan, leaving.peer, leaving.snapshot);
     if (leaving.movable.isEmpty())
@@ -141,8 +142,7 @@ void warnOfFreeze(const LeavingNode &leaving, const QList<GuestView> &guests)
         return;
     const QList<Argument> words{leaving.node.text(), leaving.peer.text(), namesOf(guests)};
     warn(leaving.plan, "services.move",
-         Message::tr("Down until %1 is back, as HA leaves them where they are: %3", words),
-         "rule 11");
+         Message::tr("Down until %1 is back, because HA does not move them: %3", words), "rule 11");
     expectStop(leaving.plan, guests, StoppedUntil::NodeReturns);
 }
 
@@ -280,7 +280,7 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
     const QString node = verb.node.text();
     ActionPlan plan = nodePlan(verb, snapshot,
                                begins ? QT_TRANSLATE_NOOP("Core", "Put %1 into maintenance")
-                                      : QT_TRANSLATE_NOOP("Core", "End the maintenance of %1"));
+                                      : QT_TRANSLATE_NOOP("Core", "End maintenance on %1"));
     plan.confirmation = {ConfirmationKind::OneClick, {}, false};
     if (plan.blocked())
         return plan;
@@ -290,12 +290,12 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
         blockWithoutHaManager(plan);
     else if (!haNodeOf(verb.node, snapshot))
         block(plan, "node.untold",
-              Message::tr("The HA manager does not tell of %1: it knows a node from the first "
-                          "guest under HA on",
-                          {node}));
+              Message::tr(
+                  "The HA manager does not list %1. Nodes are listed once a guest is under HA",
+                  {node}));
     else if (isInHaMaintenance(verb.node, snapshot) == begins)
         block(plan, "node.maintenance",
-              begins ? Message::tr("%1 is in maintenance already", {node})
+              begins ? Message::tr("%1 is already in maintenance", {node})
                      : Message::tr("%1 is not in maintenance", {node}));
     if (!status || plan.blocked())
         return plan;
@@ -307,8 +307,8 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
         return plan;
     plan.steps.push_back(
         haCommandStep(by,
-                      begins ? Message::tr("Let the HA manager empty %1", {node})
-                             : Message::tr("Let the HA manager use %1 again", {node}),
+                      begins ? Message::tr("Move all HA guests off %1", {node})
+                             : Message::tr("Allow HA guests on %1 again", {node}),
                       {QStringLiteral("crm-command"), QStringLiteral("node-maintenance"),
                        begins ? QStringLiteral("enable") : QStringLiteral("disable"), node},
                       goal, emptyingTakes));

@@ -81,24 +81,22 @@ ActionPlan planHaSwitched(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool arms = verb.kind == VerbKind::ArmHa;
     const NodeName by = haManagerNode(snapshot);
-    ActionPlan plan = planArmed(
-        verb, snapshot,
-        QT_TRANSLATE_NOOP("Core",
-                          "No node resets itself then, and no guest is started elsewhere, until HA "
-                          "is armed again. Proxmox VE before pve-ha-manager 5.1.3 refuses it"));
+    ActionPlan plan
+        = planArmed(verb, snapshot,
+                    QT_TRANSLATE_NOOP("Core",
+                                      "No self-fencing or failover takes place until HA is armed "
+                                      "again. Requires pve-ha-manager 5.1.3 or later"));
     if (by.isEmpty())
         blockWithoutHaManager(plan);
     const HaGoal goal = goalOfSwitch(plan, arms, snapshot);
     if (plan.blocked())
         return plan;
-    plan.steps.push_back(
-        haCommandStep(by,
-                      arms ? Message::tr("Let the HA manager watch over the cluster again")
-                           : Message::tr("Let the HA manager stand still"),
-                      arms ? QStringList{QStringLiteral("crm-command"), QStringLiteral("arm-ha")}
-                           : QStringList{QStringLiteral("crm-command"), QStringLiteral("disarm-ha"),
-                                         QStringLiteral("freeze")},
-                      goal, 180s));
+    plan.steps.push_back(haCommandStep(
+        by, arms ? Message::tr("Arm the HA manager") : Message::tr("Disarm the HA manager"),
+        arms ? QStringList{QStringLiteral("crm-command"), QStringLiteral("arm-ha")}
+             : QStringList{QStringLiteral("crm-command"), QStringLiteral("disarm-ha"),
+                           QStringLiteral("freeze")},
+        goal, 180s));
     return plan;
 }
 } // namespace

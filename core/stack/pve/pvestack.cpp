@@ -47,19 +47,19 @@ QList<Finding> modesIn(const ClusterSnapshot &snapshot)
         if (!node.told.old && node.told.disarmed) {
             findings.add("pve.disarmed", Severity::Warning,
                          QT_TRANSLATE_NOOP("Core",
-                                           "HA is disarmed: no guest is watched or started "
-                                           "elsewhere until it is armed again"));
+                                           "HA is disarmed. Guests are not monitored or recovered "
+                                           "until it is armed again"));
             findings.all.last().since = modeSince({}, turns);
         }
         for (const PveHaNode &one : node.told.old ? QList<PveHaNode>() : node.told.nodes) {
             if (one.state != PveNodeState::Maintenance && !one.maintenanceAsked)
                 continue;
-            Finding &finding
-                = findings.add("pve.maintenance", Severity::Warning,
-                               QT_TRANSLATE_NOOP("Core",
-                                                 "%1 is in maintenance, also after a restart: no "
-                                                 "HA guest starts there until somebody ends it"),
-                               {one.name.text()});
+            Finding &finding = findings.add(
+                "pve.maintenance", Severity::Warning,
+                QT_TRANSLATE_NOOP("Core",
+                                  "%1 is in maintenance, which persists across reboots. No HA "
+                                  "guest starts there until maintenance is ended"),
+                {one.name.text()});
             finding.about = one.name;
             finding.since = modeSince(one.name, turns);
         }
@@ -149,15 +149,15 @@ PveStack::PveStack()
     : CorosyncStack(
         {{QStringLiteral("ha-manager"), QStringLiteral("corosync.conf"), QStringLiteral("corosync"),
           Message::tr(
-              "a node that has HA guests resets itself after a minute, and /etc/pve is read-only")},
+              "a node with HA guests self-fences after one minute, and /etc/pve is read-only")},
          {QStringLiteral("/etc/pve/corosync.conf"), QStringLiteral("/etc/pve/corosync.conf.new"),
           QStringLiteral("/etc/corosync/corosync.conf")},
          false,
          false,
-         Message::tr("To keep an HA guest off, let ha-manager stop it first (--state stopped). "
-                     "That lasts until somebody starts it"),
+         Message::tr("To keep an HA guest off, stop it through ha-manager first (--state stopped). "
+                     "It stays stopped until started manually"),
          QT_TRANSLATE_NOOP("Core",
-                           "without quorum %1 resets itself after a minute if it has HA guests"),
+                           "without quorum, %1 self-fences after one minute if it has HA guests"),
          {},
          nullptr,
          QStringLiteral("vm:"),
@@ -201,12 +201,12 @@ Consequence PveStack::fencing(const NodeName &victim, bool, const NodeName &by,
     const PveHaStatus *told = freshFact(snapshot, by, &Machine::pveHa);
     if (!told || told->old)
         return line(VerdictState::Unknown,
-                    QT_TRANSLATE_NOOP("Core", "whether the HA manager works"));
+                    QT_TRANSLATE_NOOP("Core", "the HA manager has not reported its status"));
     if (told->disarmed)
         return line(VerdictState::Warning,
-                    QT_TRANSLATE_NOOP("Core", "HA is disarmed: nothing is started elsewhere"));
+                    QT_TRANSLATE_NOOP("Core", "HA is disarmed: guests will not fail over"));
     return line(VerdictState::Ok,
-                QT_TRANSLATE_NOOP("Core", "%1 waits until the watchdog of %2 has surely reset it"),
+                QT_TRANSLATE_NOOP("Core", "%1 waits for the watchdog of %2 to expire"),
                 {by.text(), victim.text()});
 }
 
@@ -218,16 +218,17 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
     };
     const PveHaStatus *told = freshFact(snapshot, to, &Machine::pveHa);
     if (!told || told->old) // not even known whether the guest is under HA
-        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "whether the HA manager works"));
+        return is(Fate::Unknown,
+                  QT_TRANSLATE_NOOP("Core", "the HA manager has not reported its status"));
     if (!guest.service)
         return is(Fate::Unprotected,
                   QT_TRANSLATE_NOOP("Core", "not under HA, down until its node is back"));
     if (guest.service->frozen)
-        return is(Fate::StaysDown,
-                  QT_TRANSLATE_NOOP("Core", "frozen, so that %1 starts it nowhere"),
+        return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "frozen, so %1 does not recover it"),
                   {words().haManager});
     if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
-        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 does with it while it is %2"),
+        return is(Fate::Unknown,
+                  QT_TRANSLATE_NOOP("Core", "recovery by %1 cannot be predicted in state %2"),
                   {words().haManager, word(*guest.service)});
     if (const PveHaRule *rule = ruleAgainst(guest.service->name, to, *told))
         return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "a rule bans it from %1: %2"),

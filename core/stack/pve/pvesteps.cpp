@@ -55,7 +55,7 @@ bool checkHaTarget(ActionPlan &plan, const NodeName &node, const ClusterSnapshot
         return checkLrm(plan, node, snapshot);
     block(plan, "service.target",
           isInHaMaintenance(node, snapshot)
-              ? Message::tr("%1 is in maintenance: nothing starts there", {node.text()})
+              ? Message::tr("%1 is in maintenance and cannot start guests", {node.text()})
               : Message::tr("the HA manager does not count %1 as online", {node.text()}),
           "rule 19");
     return true;

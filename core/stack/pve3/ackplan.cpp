@@ -40,18 +40,20 @@ void checkFencer(ActionPlan &plan, const NodeName &victim, const NodeName &fence
     if (fencer.isEmpty())
         return block(
             plan, "ack.victim",
-            Message::tr("No node is known to try to fence %1 now: there is nothing to acknowledge",
-                        {victim.text()}),
+            Message::tr(
+                "No node reports a pending fencing of %1, so there is nothing to acknowledge",
+                {victim.text()}),
             ackRule);
     if (snapshot.machines.value(fencer).fenceDomain.value->wait == FenceWait::Quorum)
-        return block(plan, "ack.quorum",
-                     Message::tr("%1 waits for quorum before it fences: it does not listen to an "
-                                 "acknowledgement yet",
-                                 {fencer.text()}),
-                     ackRule);
+        return block(
+            plan, "ack.quorum",
+            Message::tr(
+                "%1 is waiting for quorum before fencing and cannot accept an acknowledgement yet",
+                {fencer.text()}),
+            ackRule);
     note(plan, "ack.recovers",
-         Message::tr("%1 then takes %2 for fenced and starts its guests under HA. Should the "
-                     "fencing succeed before, nothing is acknowledged",
+         Message::tr("%1 will treat %2 as fenced and start its HA guests. If fencing succeeds "
+                     "first, nothing is acknowledged",
                      {fencer.text(), victim.text()}),
          ackRule);
 }
@@ -75,8 +77,8 @@ Expected<void> acknowledge(Shell &shell, const NodeName &fencer, const NodeName 
         return {};
     if (output->exitCode == timedOut)
         return failure(ErrorKind::CommandFailed,
-                       Message::tr("fenced on %1 did not listen within %2: either it has fenced %3 "
-                                   "meanwhile, or its agent hangs",
+                       Message::tr("fenced on %1 did not accept the acknowledgement within %2. "
+                                   "Either it has already fenced %3, or its agent is hung",
                                    {fencer.text(), std::chrono::milliseconds(listensWithin * 1000),
                                     victim.text()}));
     return failure(ErrorKind::CommandFailed,
@@ -91,11 +93,12 @@ Step ackStep(const NodeName &fencer, const NodeName &victim)
         return domain && domain->victimNow == 0;
     };
     Step step = commandStep(
-        {.title = Message::tr("Tell fenced on %1 that %2 is dead", {fencer.text(), victim.text()}),
+        {.title
+         = Message::tr("Confirm to fenced on %1 that %2 is off", {fencer.text(), victim.text()}),
          .timeout = ackTakes,
          .pointOfNoReturn = true},
         fencer, ackCommand(victim),
-        seesThat(isOver, Message::tr("%1 waits for a node to be fenced", {fencer.text()})));
+        seesThat(isOver, Message::tr("%1 is waiting for a node to be fenced", {fencer.text()})));
     step.info.preview.prepend(QStringLiteral("echo absolutely | "));
     step.execute = [=](Shell &shell) { return acknowledge(shell, fencer, victim); };
     return step;
@@ -105,7 +108,7 @@ Step ackStep(const NodeName &fencer, const NodeName &victim)
 ActionPlan planAckFence(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     ActionPlan plan = nodePlan(verb, snapshot,
-                               QT_TRANSLATE_NOOP("Core", "Acknowledge the fencing of %1 by hand"));
+                               QT_TRANSLATE_NOOP("Core", "Manually acknowledge the fencing of %1"));
     askOverride(plan, VerbKind::AckFence);
     if (plan.blocked())
         return plan;

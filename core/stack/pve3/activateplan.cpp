@@ -35,19 +35,19 @@ void chooseNode(ConfDraft &draft)
         draft.warn(
             "conf.member",
             Message::tr(
-                "%1 is not seen in the quorate cluster: it takes the new file when it joins again",
+                "%1 is not in the quorate partition. It receives the new file when it rejoins",
                 {machine.name.text()}),
             "formats 1.3");
     }
     if (draft.members.isEmpty())
-        draft.block("conf.quorum",
-                    Message::tr("No node is known to be quorate: /etc/pve is read-only without "
-                                "quorum, nothing can be written. Bring quorum back first; when the "
-                                "file itself stops cman, the rescue is the way"),
-                    "rule 25");
+        draft.block(
+            "conf.quorum",
+            Message::tr(
+                "No node is known to have quorum, so /etc/pve is read-only. Restore quorum first. "
+                "If the file itself prevents cman from running, use the rescue procedure"),
+            "rule 25");
     else if (draft.node.isEmpty())
-        draft.block("conf.unread",
-                    Message::tr("Not known: which cluster.conf is the committed one now"),
+        draft.block("conf.unread", Message::tr("The currently committed cluster.conf is unknown"),
                     "rule 25");
 }
 
@@ -59,9 +59,8 @@ void checkCommitted(ConfDraft &draft)
     if (machine.configFile.value->sha256 != draft.wish.openedSha256)
         draft.block(
             "conf.changed",
-            Message::tr(
-                "cluster.conf on %1 is no longer the one that was opened: somebody else changed it",
-                {draft.node.text()}),
+            Message::tr("cluster.conf on %1 has been modified by someone else since it was opened",
+                        {draft.node.text()}),
             "formats 1.2");
     else if (draft.wish.openedSha256 == sha256Of(draft.wish.text))
         draft.block("conf.same", Message::tr("There is nothing to change"), "formats 1.2");
@@ -75,12 +74,12 @@ void checkQuorumStays(ConfDraft &draft, const ClusterConfig &next)
             = quorumUnder(next, draft.snapshot.machines.value(node));
         if (!then || then->quorate)
             continue;
-        draft.block("conf.votes.present",
-                    Message::tr("This file needs %1 votes as soon as it is active, and %2 counts "
-                                "%3: the quorum would be lost and every HA guest stopped. Bring "
-                                "the missing node or the quorum disk back first",
-                                {qint64(then->quorum), node.text(), qint64(then->totalVotes)}),
-                    "rule 3");
+        draft.block(
+            "conf.votes.present",
+            Message::tr("Quorum would be lost and all HA guests stopped: this file requires %1 "
+                        "votes and %2 has %3. Bring the missing node or the quorum disk back first",
+                        {qint64(then->quorum), node.text(), qint64(then->totalVotes)}),
+            "rule 3");
         return;
     }
 }
@@ -103,10 +102,9 @@ QString runningName(const ClusterSnapshot &snapshot)
 quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot)
 {
     if (text.size() > largestClusterConf)
-        block(
-            plan, "conf.size",
-            Message::tr("The file is larger than %1, pmxcfs's limit", {Bytes{largestClusterConf}}),
-            "rule 25");
+        block(plan, "conf.size",
+              Message::tr("The file exceeds the pmxcfs limit of %1", {Bytes{largestClusterConf}}),
+              "rule 25");
     const Expected<ClusterConfig> read = readClusterConfig(text);
     if (!read) {
         addFinding(plan, Severity::Blocker, "conf.broken", read.error().what, "formats 1.4");
@@ -115,8 +113,8 @@ quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnap
     const QString running = runningName(snapshot);
     if (read->name != running && !running.isEmpty())
         block(plan, "conf.name",
-              Message::tr("The file is of the cluster %1, this one is %2: a running cluster cannot "
-                          "be renamed",
+              Message::tr("The file is for cluster %1, but this is cluster %2. A running cluster "
+                          "cannot be renamed",
                           {read->name, running}),
               "formats 1.4");
     addLint(plan, lint(text, lintFacts(snapshot)));

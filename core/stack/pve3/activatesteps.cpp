@@ -23,14 +23,14 @@ Step compareStep(const ActivationTarget &target)
 {
     const ConfPaths files = filesOf(target, target.node);
     const StepInfo info{
-        Message::tr("Compare the files on %1 with what was opened", {target.node.text()}),
+        Message::tr("Check that the files on %1 are unchanged", {target.node.text()}),
         QStringLiteral("sha256sum ") + files.committed + u' ' + files.pending};
     const Message changed = Message::tr(
-        "%1 on %2 was changed by somebody else since it was opened: nothing was written",
+        "%1 on %2 has been modified by someone else since it was opened. Nothing was written",
         {files.committed, target.node.text()});
-    const Message pending = Message::tr(
-        "%1 on %2 holds somebody else's change that is not activated: nothing was written",
-        {files.pending, target.node.text()});
+    const Message pending
+        = Message::tr("%1 on %2 contains someone else's pending change. Nothing was written",
+                      {files.pending, target.node.text()});
     // Our own file of a try that was cancelled is no obstacle.
     const QByteArrayList harmless{target.wish.pendingSha256, sha256Of(target.wish.text)};
     const auto unchanged
@@ -49,14 +49,14 @@ Step compareStep(const ActivationTarget &target)
 Step writeStep(const ActivationTarget &target)
 {
     const ConfPaths files = filesOf(target, target.node);
-    return fileStep({.title = Message::tr("Write version %1 beside, as cluster.conf.new",
-                                          {qint64(target.version)})},
-                    shellCommand("cat > \"$1\" && mv -f \"$1\" \"$2\"",
-                                 {files.written, files.pending}, target.wish.text),
-                    {target.node, files.pending, sha256Of(target.wish.text),
-                     Message::tr("%1 on %2 does not hold what was written",
-                                 {files.pending, target.node.text()})},
-                    LookAt::Once);
+    return fileStep(
+        {.title = Message::tr("Write version %1 to cluster.conf.new", {qint64(target.version)})},
+        shellCommand("cat > \"$1\" && mv -f \"$1\" \"$2\"", {files.written, files.pending},
+                     target.wish.text),
+        {target.node, files.pending, sha256Of(target.wish.text),
+         Message::tr("%1 on %2 does not match the data written",
+                     {files.pending, target.node.text()})},
+        LookAt::Once);
 }
 
 Step validateStep(const ActivationTarget &target)
@@ -64,10 +64,10 @@ Step validateStep(const ActivationTarget &target)
     const ConfPaths files = filesOf(target, target.node);
     const QByteArray sum = sha256Of(target.wish.text);
     Step step = fileStep(
-        {.title = Message::tr("Let %1 validate it", {target.node.text()})},
+        {.title = Message::tr("Validate the file on %1", {target.node.text()})},
         validation(files.pending),
         {target.node, files.pending, sum,
-         Message::tr("%1 on %2 was replaced meanwhile", {files.pending, target.node.text()})},
+         Message::tr("%1 on %2 was replaced in the meantime", {files.pending, target.node.text()})},
         LookAt::Once);
     step.execute = [=, node = target.node](Shell &on) -> Expected<void> {
         const Expected<void> valid = validates(on, node, files.pending);
@@ -94,9 +94,8 @@ Step activateStep(const ActivationTarget &target)
 Step memberStep(const ActivationTarget &target, const NodeName &node)
 {
     const QString path = filesOf(target, node).local;
-    const Message otherwise
-        = Message::tr("%1 on %2 is not the new file: pmxcfs there did not copy it, see its syslog",
-                      {path, node.text()});
+    const Message otherwise = Message::tr(
+        "pmxcfs did not update %1 on %2. Check the syslog on that node", {path, node.text()});
     const auto look
         = [=, version = int(target.version), sum = sha256Of(target.wish.text)](Shell &on) {
               return isThere(on, node, path, sum, otherwise).and_then([&] {
@@ -104,7 +103,7 @@ Step memberStep(const ActivationTarget &target, const NodeName &node)
               });
           };
     return watchStep(
-        {.title = Message::tr("See that %1 has it and runs version %2",
+        {.title = Message::tr("Check that %1 has received and loaded version %2",
                               {node.text(), qint64(target.version)}),
          .preview = QStringLiteral("sha256sum ") + path + QStringLiteral("; cman_tool version"),
          .timeout = membersTake,

@@ -51,9 +51,9 @@ Condition seesNoGuest(const QList<NodeName> &nodes)
         for (const NodeName &node : nodes) {
             const RunningGuests *running = freshFact(now, node, &Machine::running);
             if (!running)
-                return unseen(Message::tr("%1 does not tell what runs on it", {node.text()}));
+                return unseen(Message::tr("%1 does not report its guests", {node.text()}));
             if (!running->ids.isEmpty())
-                return unseen(Message::tr("Guest %1 still runs on %2",
+                return unseen(Message::tr("Guest %1 is still running on %2",
                                           {qint64(running->ids.constFirst()), node.text()}));
         }
         return {};
@@ -111,8 +111,9 @@ void checkDown(BothDraft &draft)
         return draft.block(
             "node.off",
             message( // the other one has a plan of its own
-                QT_TRANSLATE_NOOP("Core",
-                                  "%1 is off already: “Shut %2 down in order” stops the rest"),
+                QT_TRANSLATE_NOOP(
+                    "Core",
+                    "%1 is already powered off. Shut down %2 to stop the rest of the cluster"),
                 {off.constFirst().text(), peerOf(draft.snapshot, off.constFirst()).text()}),
             "rule 4");
     checkNode(draft.plan, draft.first(), draft.snapshot);
@@ -122,11 +123,12 @@ void checkDown(BothDraft &draft)
     checkCopies(draft.plan, draft.first(), draft.snapshot, Severity::Blocker);
     reportBmcPath(draft.plan, bmcWayTo(draft.first(), draft.snapshot), draft.snapshot);
     if (!bmcWayTo(draft.other, draft.snapshot).through.isEmpty())
-        draft.warn("power.unseen",
-                   Message::tr("This computer does not get through to the BMC of %1: that it went "
-                               "off will not be confirmed",
-                               {draft.other.text()}),
-                   "rule 9");
+        draft.warn(
+            "power.unseen",
+            Message::tr(
+                "This computer cannot reach the BMC of %1, so the power-off will not be confirmed",
+                {draft.other.text()}),
+            "rule 9");
 }
 
 void planStopBoth(BothDraft &draft)
@@ -141,15 +143,15 @@ void planStopBoth(BothDraft &draft)
     stopping.removeIf([](const GuestView &guest) { return guest.hosts.isEmpty(); });
     addFinding(draft.plan, Severity::Warning, "guests.all",
                message(QT_TRANSLATE_N_NOOP("Core",
-                                           "%n guest(s) are shut down and nobody goes on: %1. For "
-                                           "the start, remember that %2 stops last"),
+                                           "%n guest(s) will be shut down without failover: %1. "
+                                           "Note for the next start: %2 stops last"),
                        {namesOf(stopping), draft.other.text()}, int(stopping.size())),
                "rule 4");
     reportForgotten(draft.plan, draft.snapshot);
     expectStop(draft.plan, stopping, StoppedUntil::ClusterStarts);
     if (draft.plan.blocked())
         return;
-    draft.add(conditionStep(Message::tr("See that no guest runs on either node"),
+    draft.add(conditionStep(Message::tr("Check that no guest is running on either node"),
                             "ls /var/run/qemu-server", 60s,
                             seesNoGuest({draft.first(), draft.other})));
     addSecondaries(draft);
@@ -164,26 +166,26 @@ void checkDownNow(BothDraft &draft, const NodeName &node)
     const Observed<BmcState> view = machine.bmc.value(Workstation());
     const bool told = view.value && !view.error;
     if (answers(machine))
-        return draft.block("power.on", Message::tr("%1 runs: it answers", {node.text()}));
+        return draft.block("power.on",
+                           Message::tr("%1 is already up and reachable", {node.text()}));
     if (!told)
         return draft.block("power.unknown",
-                           Message::tr("Not known: whether %1 is off. Only this computer can ask "
-                                       "its BMC while both nodes are down",
+                           Message::tr("The power state of %1 is unknown. While both nodes are "
+                                       "down, only this computer can query its BMC",
                                        {node.text()}),
                            "rule 9");
     if (view.value->power == PowerState::On)
         draft.block(
             "power.hangs",
-            Message::tr(
-                "The BMC of %1 says that it is on, and it does not answer: it boots, or it hangs",
-                {node.text()}),
+            Message::tr("%1 is unreachable but its BMC reports power on. It is booting or hung",
+                        {node.text()}),
             "rule 4");
 }
 
 Condition seesQuorate(const NodeName &node)
 {
     return seesThat([node](const ClusterSnapshot &now) { return isSoundNode(node, now); },
-                    Message::tr("%1 is not yet in a cluster with quorum", {node.text()}));
+                    Message::tr("%1 has not joined a quorate cluster yet", {node.text()}));
 }
 
 Condition seesServed(const NodeName &node)
@@ -202,22 +204,23 @@ void planColdStart(BothDraft &draft)
     checkDownNow(draft, draft.other);
     draft.note(
         "start.order",
-        Message::tr("The node that stopped last has the newest data and is switched on first; the "
-                    "other follows at once, or it would be fenced while it boots"),
+        Message::tr("The node that stopped last has the newest data and is powered on first. The "
+                    "other follows immediately, so that it is not fenced while booting"),
         "rule 4");
     reportForgotten(draft.plan, draft.snapshot);
     draft.askName(draft.first().text());
     draft.add(powerStep(draft.first(), PowerState::On));
     draft.add(powerStep(draft.other, PowerState::On));
-    draft.add(conditionStep(Message::tr("See %1 and %2 in a cluster with quorum",
+    draft.add(conditionStep(Message::tr("Wait for %1 and %2 to form a quorate cluster",
                                         {draft.first().text(), draft.other.text()}),
                             "cman_tool status", bootTakes,
                             both(seesQuorate(draft.first()), seesQuorate(draft.other))));
     for (const NodeName &node : {draft.first(), draft.other})
         draft.add(joinDomainStep(node, node));
-    draft.add(conditionStep(
-        Message::tr("See rgmanager run on %1 and %2", {draft.first().text(), draft.other.text()}),
-        "clustat", bootTakes, both(seesServed(draft.first()), seesServed(draft.other))));
+    draft.add(conditionStep(Message::tr("Wait for rgmanager to start on %1 and %2",
+                                        {draft.first().text(), draft.other.text()}),
+                            "clustat", bootTakes,
+                            both(seesServed(draft.first()), seesServed(draft.other))));
     draft.add(copiesStep(draft.other, draft.first()));
 }
 } // namespace

@@ -32,7 +32,7 @@ Expected<void> validates(Shell &on, const NodeName &node, const QString &path)
         return {};
     const QByteArray words = output->out.trimmed().isEmpty() ? output->err : output->out;
     return failure(ErrorKind::CommandFailed,
-                   Message::tr("%1 does not accept the file: %2",
+                   Message::tr("%1 rejected the file: %2",
                                {node.text(), excerpt(words.trimmed().split('\n').constFirst())}),
                    QString::fromUtf8(output->out + output->err));
 }
@@ -48,8 +48,8 @@ Expected<void> runsIt(Shell &on, const NodeName &node, int version)
         return tl::unexpected(running.error());
     if (*running == version)
         return {};
-    return unseen(Message::tr("%1 still runs version %2: see its syslog for the reason, then type "
-                              "“cman_tool version -r” there",
+    return unseen(Message::tr("%1 is still running version %2. Check its syslog for the cause, "
+                              "then run “cman_tool version -r” on that node",
                               {node.text(), qint64(*running)}));
 }
 } // namespace Core

@@ -16,21 +16,24 @@ struct Answer {
 
 // The manager's error as a byte (rgmanager/include/resgroup.h).
 constexpr Answer refusals[] = {
-    {254, QT_TRANSLATE_NOOP("Core", "rgmanager gave up: the service has failed")},
-    {252, QT_TRANSLATE_NOOP("Core", "rgmanager knows no such service")},
-    {251, QT_TRANSLATE_NOOP("Core", "rgmanager would wait for itself")},
+    {254, QT_TRANSLATE_NOOP("Core", "rgmanager aborted: the service has failed")},
+    {252, QT_TRANSLATE_NOOP("Core", "the service does not exist in rgmanager")},
+    {251, QT_TRANSLATE_NOOP("Core", "the operation would deadlock rgmanager")},
     {250, QT_TRANSLATE_NOOP("Core", "rgmanager is busy or locked: try again later")},
     // Of a migration: a restricted failover domain, or a service that must be alone (rg_state.c).
     {249, QT_TRANSLATE_NOOP("Core", "its failover domain or another service forbids it")},
-    {248, QT_TRANSLATE_NOOP("Core", "the service is in no state for it")},
+    {248, QT_TRANSLATE_NOOP("Core", "the service state does not allow this operation")},
     {247, QT_TRANSLATE_NOOP("Core", "rgmanager has no quorum")},
     {245, QT_TRANSLATE_NOOP("Core", "the service is frozen")},
-    {244, QT_TRANSLATE_NOOP("Core", "rgmanager does not run on the target")},
-    {243, QT_TRANSLATE_NOOP("Core", "a fencing is not ended yet")},
+    {244, QT_TRANSLATE_NOOP("Core", "rgmanager is not running on the target node")},
+    {243, QT_TRANSLATE_NOOP("Core", "fencing is still in progress")},
     {241, QT_TRANSLATE_NOOP("Core", "its failover domain forbids that node")},
-    {240, QT_TRANSLATE_NOOP("Core", "it must be alone on its node")},
-    {239, QT_TRANSLATE_NOOP("Core", "it did not work there; it runs where it was")},
-    {238, QT_TRANSLATE_NOOP("Core", "rgmanager permits it to root only")},
+    {240, QT_TRANSLATE_NOOP("Core", "the service is exclusive and must run alone on its node")},
+    {239,
+     QT_TRANSLATE_NOOP(
+         "Core",
+         "the operation failed on the target; the service is still running on its original node")},
+    {238, QT_TRANSLATE_NOOP("Core", "rgmanager requires root for this operation")},
 };
 // RG_EWARNING: a service that had failed, or was disabled, is marked as disabled although its stop
 // did not end well.
@@ -68,17 +71,16 @@ OrderAnswer Clusvcadm::answer(const CommandOutput &output) const
     if (output.exitCode == 0)
         return {true, {}};
     if (output.exitCode == disabledWithRest)
-        return {
-            true,
-            Message::tr(
-                "rgmanager has disabled it, but could not stop all of it: a process may be left")};
+        return {true,
+                Message::tr("rgmanager disabled the service but could not stop it completely; a "
+                            "process may remain")};
     for (const Answer &refusal : refusals) {
         if (refusal.exit == output.exitCode)
             return {false, message(refusal.words)};
     }
     const QString words = QString::fromUtf8(output.err.isEmpty() ? output.out : output.err);
     return {false,
-            Message::tr("rgmanager says: %1",
+            Message::tr("rgmanager reports: %1",
                         {words.trimmed().section(u'\n', -1).section(QStringLiteral("..."), -1)})};
 }
 

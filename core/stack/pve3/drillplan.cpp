@@ -31,7 +31,7 @@ void checkWhole(ActionPlan &plan, const ClusterSnapshot &snapshot)
     for (const ReplicationView &copy : replicationOf(snapshot)) {
         if (!isWhole(copy))
             block(plan, "drill.copy",
-                  Message::tr("%1 is not whole and connected on both nodes: no time for a test",
+                  Message::tr("The test requires %1 to be connected and in sync on both nodes",
                               {copy.name.text()}),
                   "rule 13", copy.evidence);
     }
@@ -43,7 +43,7 @@ void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &
     const Consequence *cause = causeOf(told);
     if (told.state != VerdictState::Ok && cause)
         block(plan, "drill.foretold",
-              Message::tr("It is not foretold that the cluster survives this: %1",
+              Message::tr("The cluster is not predicted to survive this test: %1",
                           {MessageList{sentenceOf(*cause)}}),
               "rule 20", cause->evidence);
 }
@@ -55,8 +55,9 @@ void checkWay(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapsh
     const Observed<BmcState> view = snapshot.machines.value(way.of).bmc.value(by);
     if (!view.known())
         block(plan, "drill.way",
-              Message::tr("The BMC of %1 does not answer: nobody could switch it on again",
-                          {way.of.text()}),
+              Message::tr(
+                  "The BMC of %1 is not responding, so the node could not be powered on again",
+                  {way.of.text()}),
               "rule 9", {view.evidence});
     else
         reportBmcPath(plan, way, snapshot);
@@ -67,8 +68,8 @@ void reportCut(ActionPlan &plan, const Expected<NetworkCut> &cut)
     if (!cut)
         return addFinding(plan, Severity::Blocker, "drill.network", cut.error().what);
     note(plan, "drill.network",
-         Message::tr("%1 takes down %2, and brings it back by itself after %3, whether anybody "
-                     "reaches it by then or not; so does a boot",
+         Message::tr("%1 takes %2 down and restores it automatically after %3, even if the node is "
+                     "unreachable. A reboot also restores it",
                      {cut->node.text(), cut->interface, std::chrono::milliseconds(cut->lasts)}));
 }
 } // namespace
@@ -76,10 +77,10 @@ void reportCut(ActionPlan &plan, const Expected<NetworkCut> &cut)
 ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool network = verb.kind == VerbKind::DrillNetworkLoss;
-    ActionPlan plan
-        = nodePlan(verb, snapshot,
-                   network ? QT_TRANSLATE_NOOP("Core", "Test the failover: cut the network of %1")
-                           : QT_TRANSLATE_NOOP("Core", "Test the failover: cut the power of %1"));
+    ActionPlan plan = nodePlan(
+        verb, snapshot,
+        network ? QT_TRANSLATE_NOOP("Core", "Test failover: disconnect the network of %1")
+                : QT_TRANSLATE_NOOP("Core", "Test failover: power off %1"));
     plan.needs = UserRole::Administrator;
     if (plan.blocked())
         return plan;

@@ -43,7 +43,7 @@ constexpr auto askAddresses
 // Guests that are not found are followed by the cluster's word alone.
 Step callStep(const TestPtr &test)
 {
-    const StepInfo info{Message::tr("Find the guests of %1 in its network, and call them from here",
+    const StepInfo info{Message::tr("Find the guests of %1 and test access from this computer",
                                     {test->verb.node.text()}),
                         QStringLiteral("grep ^net /etc/pve/qemu-server/*.conf\ncat /proc/net/arp")};
     return lookStep(info, [test](Shell &shell) -> Expected<void> {
@@ -76,7 +76,7 @@ Condition isStillSafe(const TestPtr &test)
 Step timerStep(const TestPtr &test)
 {
     const auto lasts = test->network.lasts;
-    return {{Message::tr("Start on %1 what brings its network back after %2",
+    return {{Message::tr("Schedule %1 to restore its network after %2",
                          {test->verb.node.text(), std::chrono::milliseconds(lasts)}),
              QStringLiteral("sleep %1; ip link set %2 up")
                  .arg(lasts.count())
@@ -99,8 +99,8 @@ Expected<void> cutOff(Shell &shell, Test &test, const Condition &isSafe)
         if (!power)
             return tl::unexpected(power.error());
         if (*power != PowerState::On)
-            return refused(
-                Message::tr("The BMC of %1 does not say on: nothing was changed", {way.of.text()}));
+            return refused(Message::tr(
+                "The BMC of %1 does not report power on. Nothing was changed", {way.of.text()}));
     }
     test.cut = true;
     return test.isOfNetwork() ? takeDown(shell, test.verb.node, test.timer)
@@ -113,10 +113,9 @@ Step cutStep(const TestPtr &test)
 {
     Step step = powerStep(test->way, PowerState::Off);
     step.info.title = test->isOfNetwork()
-        ? Message::tr("Check all of it once more, and cut the network of %1",
+        ? Message::tr("Repeat the pre-checks and disconnect the network of %1",
                       {test->verb.node.text()})
-        : Message::tr("Check all of it once more, and cut the power of %1",
-                      {test->verb.node.text()});
+        : Message::tr("Repeat the pre-checks and power off %1", {test->verb.node.text()});
     if (test->isOfNetwork())
         step.info.preview = QStringLiteral("ip link set %1 down").arg(test->network.interface);
     step.info.timeout = lossTakes;
@@ -142,11 +141,11 @@ Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
         return fenced;
     const RunningGuests *running = freshFact(now, test.survivor, &Machine::running);
     if (!running)
-        return unseen(Message::tr("%1 does not tell what runs on it", {test.survivor.text()}));
+        return unseen(Message::tr("%1 does not report its guests", {test.survivor.text()}));
     for (const GuestFate &guest : test.drill->prediction().guests) {
         if (guest.to == test.survivor && !running->ids.contains(guest.id))
-            return unseen(
-                Message::tr("Guest %1 does not run on %2 yet", {guest.name, test.survivor.text()}));
+            return unseen(Message::tr("Guest %1 is not running on %2 yet",
+                                      {guest.name, test.survivor.text()}));
     }
     return {};
 }
@@ -176,7 +175,7 @@ Expected<void> followFailover(Shell &shell, Test &test)
             tookOver = at;
         if (test.drill->isOver() && waitsToFence(test.survivor, *now))
             return unseen(Message::tr(
-                "%1 has not fenced %2 in the time that was foretold: its guests start nowhere else",
+                "%1 did not fence %2 within the predicted time, so its guests are not recovered",
                 {test.survivor.text(), test.verb.node.text()}));
         const bool answers = !isSilent(test) || tookOver.addDuration(guestBoots) < at;
         if ((seen && answers) || !shell.sleepFor(between))
@@ -191,7 +190,7 @@ void reportResult(Shell &shell, const Test &test)
 
 Step failoverStep(const TestPtr &test)
 {
-    return watchStep({Message::tr("See %1 fence %2 and start its HA guests",
+    return watchStep({Message::tr("Wait for %1 to fence %2 and start its HA guests",
                                   {test->survivor.text(), test->verb.node.text()}),
                       QStringLiteral("fence_tool ls\nclustat"), failoverTakes},
                      [test](Shell &shell) {
@@ -213,8 +212,8 @@ Expected<void> reportStaysOff(const Test &test, const Expected<void> &isOn)
     const char *text = test.isOfNetwork()
         ? QT_TRANSLATE_NOOP(
             "Core",
-            "the network of %1 comes back by itself, but whether it has power is not known: %2")
-        : QT_TRANSLATE_NOOP("Core", "%1 could not be switched on again, do it by hand: %2");
+            "the network of %1 is restored automatically, but its power state is unknown: %2")
+        : QT_TRANSLATE_NOOP("Core", "%1 could not be powered on again (%2). Power it on manually");
     return failure(isOn.error().kind,
                    message(text, {test.verb.node.text(), MessageList{isOn.error().what}}),
                    isOn.error().detail);
@@ -224,7 +223,7 @@ Expected<void> reportStaysOff(const Test &test, const Expected<void> &isOn)
 Step wayBackStep(const TestPtr &test)
 {
     Step step = powerStep(test->way, PowerState::On);
-    step.info.title = Message::tr("Switch %1 on again by its BMC, unless its fencing did",
+    step.info.title = Message::tr("Power on %1 through its BMC, unless fencing already did",
                                   {test->verb.node.text()});
     step.info.pointOfNoReturn = false;
     step.info.wayBack = true;
@@ -268,7 +267,7 @@ std::vector<Step> drillSteps(const DrillRequest &wish)
     if (test->isOfNetwork())
         steps.push_back(timerStep(test));
     const Step joins
-        = conditionStep(Message::tr("See %1 come back and join", {wish.verb.node.text()}),
+        = conditionStep(Message::tr("Wait for %1 to rejoin", {wish.verb.node.text()}),
                         "cman_tool nodes", bootTakes, seesBack(wish.survivor, wish.victim));
     for (const Step &step :
          {cutStep(test), failoverStep(test), wayBackStep(test), joins, lastStep(test)})

@@ -32,7 +32,7 @@ Step fenceStep(const Member &victim, const NodeName &survivor)
 {
     // The node's death is the next step's matter: here its answer to anything would do harm.
     return commandStep(
-        {.title = Message::tr("Let %1 fence %2", {survivor.text(), victim.name.text()}),
+        {.title = Message::tr("Fence %2 from %1", {survivor.text(), victim.name.text()}),
          .timeout = leavingTakes,
          .pointOfNoReturn = true},
         survivor,
@@ -45,14 +45,15 @@ Step fenceStep(const Member &victim, const NodeName &survivor)
 void predict(NodeDraft &draft, AfterFence after)
 {
     if (after == AfterFence::Reboots)
-        draft.note("fence.reboots",
-                   Message::tr("By its fence device %1 is rebooted: it comes back by itself, joins "
-                               "again and its copies are resynced",
-                               {draft.node().text()}),
-                   "rule 6");
+        draft.note(
+            "fence.reboots",
+            Message::tr(
+                "The fence device reboots %1. The node then rejoins and resyncs automatically",
+                {draft.node().text()}),
+            "rule 6");
     if (after == AfterFence::StaysOff)
         draft.note("fence.staysoff",
-                   Message::tr("By its fence device %1 stays off until somebody switches it on",
+                   Message::tr("The fence device leaves %1 off until it is powered on manually",
                                {draft.node().text()}),
                    "rule 6");
 }
@@ -64,16 +65,17 @@ void checkNeeded(NodeDraft &draft, AfterFence after)
     const MemberState state = draft.member ? draft.member->state : MemberState::Member;
     if (off && after == AfterFence::Reboots)
         draft.warn("fence.off",
-                   Message::tr("%1 is off: its fence device reboots, which switches it on, perhaps "
-                               "in the middle of somebody's work",
+                   Message::tr("%1 is powered off. Its fence action is reboot, which powers it on, "
+                               "possibly while someone is working on it",
                                {draft.node().text()}),
                    "rule 6");
     else if (!off && (state == MemberState::NotInCluster || state == MemberState::Dead))
-        draft.warn("fence.left",
-                   Message::tr("%1 is out of the cluster already, perhaps for maintenance: nobody "
-                               "waits for it to be fenced, and what runs there is cut off",
-                               {draft.node().text()}),
-                   "rule 6");
+        draft.warn(
+            "fence.left",
+            Message::tr("%1 has already left the cluster, possibly for maintenance. No fencing is "
+                        "pending, and anything running on it will be stopped abruptly",
+                        {draft.node().text()}),
+            "rule 6");
 }
 
 void checkFencePath(NodeDraft &draft)
@@ -82,7 +84,7 @@ void checkFencePath(NodeDraft &draft)
          draft.snapshot.machines.value(draft.node()).bmc.values()) {
         if (view.error)
             warn(draft.plan, "fence.path",
-                 Message::tr("The BMC of %1 did not answer the last time it was asked: %2",
+                 Message::tr("The BMC of %1 did not respond to the last query: %2",
                              {draft.node().text(), MessageList{view.error->what}}),
                  "rule 9", {view.evidence});
     }
@@ -113,8 +115,8 @@ ActionPlan planFence(const Verb &verb, const ClusterSnapshot &snapshot)
     checkVotes(plan, verb.node, snapshot);
     if (isLeftToPeople(verb.node, snapshot))
         draft.note("fence.byhand",
-                   Message::tr("Without quorum the cluster fences nobody: an administrator may "
-                               "reset %1 by its BMC",
+                   Message::tr("The cluster cannot fence without quorum. An administrator can "
+                               "reset %1 through its BMC",
                                {verb.node.text()}),
                    "rule 8");
     if (!draft.stays.isEmpty() && after == AfterFence::NotKnown)
@@ -140,7 +142,7 @@ ActionPlan planFence(const Verb &verb, const ClusterSnapshot &snapshot)
     draft.expect(NodeChange::Leaves);
     draft.add(fenceStep(victim, draft.stays));
     if (after == AfterFence::Reboots)
-        addReturn(draft, QT_TRANSLATE_NOOP("Core", "See %1 come back and join"),
+        addReturn(draft, QT_TRANSLATE_NOOP("Core", "Wait for %1 to rejoin"),
                   seesBack(draft.stays, victim));
     else
         draft.add(staysOffStep(draft.way));

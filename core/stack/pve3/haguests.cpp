@@ -83,8 +83,8 @@ bool reportStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
         addGuestFinding(
             plan, Severity::Warning, "services.stop",
             QT_TRANSLATE_N_NOOP("Core",
-                                "%n HA guest(s) of %1 stop and start nowhere, as rgmanager "
-                                "is not seen running on another node: %2"),
+                                "%n HA guest(s) on %1 will stop without failover, because no other "
+                                "node reports a running rgmanager: %2"),
             stopping, node, "rule 11");
         reportKilled(plan, snapshot);
         expectStop(plan, stopping, StoppedUntil::NodeReturns);
@@ -92,8 +92,8 @@ bool reportStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
     }
     addGuestFinding(plan, Severity::Warning, "services.move",
                     QT_TRANSLATE_N_NOOP("Core",
-                                        "%n HA guest(s) stop and start again on %1, an outage: %2. "
-                                        "Emptying the node first has none"),
+                                        "%n HA guest(s) will restart on %1, with an outage: %2. "
+                                        "Evacuate the node first to avoid this"),
                     stopping, stays, "rule 11");
     expectRestart(plan, stopping, stays);
     reportRestart(plan, snapshot);
@@ -121,7 +121,7 @@ void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot 
         snapshot);
     if (!starting.isEmpty())
         addGuestFinding(plan, Severity::Note, "services.start",
-                        QT_TRANSLATE_N_NOOP("Core", "%n HA guest(s) may start on %1 then: %2"),
+                        QT_TRANSLATE_N_NOOP("Core", "%n HA guest(s) may then start on %1: %2"),
                         starting, node, "rule 11");
     warnOfCopies(plan, starting, node, snapshot);
     expectAnything(plan, starting);
@@ -138,7 +138,7 @@ void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot 
         plan, Severity::Warning, "services.ended",
         QT_TRANSLATE_N_NOOP(
             "Core",
-            "rgmanager stops what it does not own as it starts: %n guest(s) that run on %1, %2"),
+            "On startup, rgmanager will stop %n guest(s) running on %1 outside its control: %2"),
         ended, node, "rule 11");
 }
 
@@ -153,15 +153,14 @@ void reportForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot)
     if (disabled.isEmpty())
         return note(
             plan, "services.forgotten",
-            Message::tr("When the cluster starts, rgmanager starts every HA guest, also one that "
-                        "was disabled before, unless cluster.conf has autostart=\"0\" for it"),
+            Message::tr("When the cluster starts, rgmanager starts all HA guests, including "
+                        "disabled ones, unless they have autostart=\"0\" in cluster.conf"),
             "rule 13");
     addFinding(
         plan, Severity::Warning, "services.forgotten",
-        message(QT_TRANSLATE_N_NOOP(
-                    "Core",
-                    "%n guest(s) are disabled, and start all the same when the cluster does: %1. "
-                    "To keep them off, set autostart=\"0\" for them in cluster.conf before"),
+        message(QT_TRANSLATE_N_NOOP("Core",
+                                    "%n disabled guest(s) will start with the cluster: %1. To "
+                                    "prevent this, first set autostart=\"0\" in cluster.conf"),
                 {namesOf(disabled)}, int(disabled.size())),
         "rule 13");
 }

@@ -55,8 +55,8 @@ struct ServiceDraft : GuestDraft {
 void checkThawed(ServiceDraft &draft)
 {
     if (draft.frozen())
-        draft.block("service.frozen", Message::tr("%1 is frozen: thaw it first", {draft.service()}),
-                    "P22");
+        draft.block("service.frozen",
+                    Message::tr("%1 is frozen. Unfreeze it first", {draft.service()}), "P22");
 }
 
 // rgmanager takes the order from any node, but nobody would see how the guest ends on this one.
@@ -82,13 +82,13 @@ Condition seesStarted(const ServiceDraft &draft, const NodeName &on)
 
 Step enableStep(const ServiceDraft &draft, const NodeName &on)
 {
-    return draft.step(QT_TRANSLATE_NOOP("Core", "Let rgmanager start %1"), ServiceOrder::Enable, on,
-                      seesStarted(draft, on));
+    return draft.step(QT_TRANSLATE_NOOP("Core", "Start %1 through rgmanager"), ServiceOrder::Enable,
+                      on, seesStarted(draft, on));
 }
 
 Step disableStep(const ServiceDraft &draft)
 {
-    return draft.step(QT_TRANSLATE_NOOP("Core", "Let rgmanager stop %1 and leave it stopped"),
+    return draft.step(QT_TRANSLATE_NOOP("Core", "Stop and disable %1 through rgmanager"),
                       ServiceOrder::Disable, {},
                       seesServiceOn(draft.guest.id, ServiceState::Disabled, {}));
 }
@@ -99,10 +99,10 @@ void planEnable(ServiceDraft &draft)
     checkThawed(draft);
     checkTarget(draft, on);
     if (draft.state() == ServiceState::Started || draft.state() == ServiceState::Failed)
-        draft.blockState(draft.state() == ServiceState::Failed
-                             ? QT_TRANSLATE_NOOP(
-                                 "Core", "%1 is %2: rgmanager starts it only after it was disabled")
-                             : QT_TRANSLATE_NOOP("Core", "%1 is %2 already"));
+        draft.blockState(
+            draft.state() == ServiceState::Failed ? QT_TRANSLATE_NOOP(
+                "Core", "%1 is %2 and must be disabled before rgmanager can start it")
+                                                  : QT_TRANSLATE_NOOP("Core", "%1 is already %2"));
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     checkStart(draft, on);
     addProofs(draft);
@@ -116,13 +116,13 @@ void planDisable(ServiceDraft &draft)
     checkThawed(draft);
     checkOwner(draft);
     if (draft.state() == ServiceState::Disabled)
-        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2 already"));
+        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is already %2"));
     if (draft.state() == ServiceState::Failed)
         draft.blockState(
-            QT_TRANSLATE_NOOP("Core", "%1 is %2: bring it out of that with its own action"));
+            QT_TRANSLATE_NOOP("Core", "%1 is %2. Reset the failed HA service instead"));
     draft.warn("service.outage",
                Message::tr("%1 is shut down and stays off until its service is enabled again, or "
-                           "the cluster has lost its quorum and got it back",
+                           "the cluster loses and regains quorum",
                            {draft.name()}),
                "rule 13");
     reportKilled(draft.plan, draft.snapshot);
@@ -140,23 +140,24 @@ void planRelocate(ServiceDraft &draft)
     checkOwner(draft);
     checkTarget(draft, target);
     if (draft.state() != ServiceState::Started)
-        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2: only what is started is relocated"));
+        draft.blockState(
+            QT_TRANSLATE_NOOP("Core", "%1 is %2. Only a started service can be relocated"));
     else if (draft.owner() == target)
         draft.block("service.there",
-                    Message::tr("%1 runs on %2 already", {draft.name(), target.text()}));
-    draft.warn(
-        "service.outage",
-        Message::tr("%1 is shut down here and started there: an outage. A live migration has none",
-                    {draft.name()}),
-        "rule 11");
+                    Message::tr("%1 is already running on %2", {draft.name(), target.text()}));
+    draft.warn("service.outage",
+               Message::tr("%1 is shut down and started on the other node, with an outage. Live "
+                           "migration avoids this",
+                           {draft.name()}),
+               "rule 11");
     reportRestart(draft.plan, draft.snapshot);
     draft.askNumber();
     expectRestart(draft.plan, {draft.guest}, target);
     checkStart(draft, target);
     draft.plan.touches << target;
-    draft.add(draft.step(
-        QT_TRANSLATE_NOOP("Core", "Let rgmanager stop %1 and start it on the other node"),
-        ServiceOrder::Relocate, target, seesStarted(draft, target)));
+    draft.add(
+        draft.step(QT_TRANSLATE_NOOP("Core", "Relocate %1 to the other node through rgmanager"),
+                   ServiceOrder::Relocate, target, seesStarted(draft, target)));
 }
 
 void planRestart(ServiceDraft &draft)
@@ -164,15 +165,16 @@ void planRestart(ServiceDraft &draft)
     checkThawed(draft);
     checkOwner(draft);
     if (draft.state() != ServiceState::Started)
-        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2: only what is started is restarted"));
+        draft.blockState(
+            QT_TRANSLATE_NOOP("Core", "%1 is %2. Only a started service can be restarted"));
     draft.warn("service.outage",
-               Message::tr("%1 is shut down and started again: an outage", {draft.name()}));
+               Message::tr("%1 is shut down and started again, with an outage", {draft.name()}));
     reportRestart(draft.plan, draft.snapshot);
     draft.askNumber();
     expectRestart(draft.plan, {draft.guest}, draft.owner());
-    draft.add(
-        provenByAnswer(draft.step(QT_TRANSLATE_NOOP("Core", "Let rgmanager restart %1 in place"),
-                                  ServiceOrder::Restart, {}, seesStarted(draft, draft.owner()))));
+    draft.add(provenByAnswer(
+        draft.step(QT_TRANSLATE_NOOP("Core", "Restart %1 in place through rgmanager"),
+                   ServiceOrder::Restart, {}, seesStarted(draft, draft.owner()))));
 }
 
 void planFreeze(ServiceDraft &draft)
@@ -180,16 +182,17 @@ void planFreeze(ServiceDraft &draft)
     const bool freeze = draft.verb.kind == VerbKind::FreezeService;
     if (draft.frozen() == freeze)
         draft.block("service.frozen",
-                    freeze ? Message::tr("%1 is frozen already", {draft.service()})
+                    freeze ? Message::tr("%1 is already frozen", {draft.service()})
                            : Message::tr("%1 is not frozen", {draft.service()}));
     if (freeze)
-        draft.warn("service.unprotected",
-                   Message::tr("While it is frozen rgmanager neither watches %1 nor starts it "
-                               "again when its node dies",
-                               {draft.name()}),
-                   "rule 19");
-    draft.add(draft.step(freeze ? QT_TRANSLATE_NOOP("Core", "Let rgmanager leave %1 alone")
-                                : QT_TRANSLATE_NOOP("Core", "Let rgmanager watch %1 again"),
+        draft.warn(
+            "service.unprotected",
+            Message::tr(
+                "While %1 is frozen, rgmanager does not monitor it or recover it if its node fails",
+                {draft.name()}),
+            "rule 19");
+    draft.add(draft.step(freeze ? QT_TRANSLATE_NOOP("Core", "Freeze %1 in rgmanager")
+                                : QT_TRANSLATE_NOOP("Core", "Unfreeze %1 in rgmanager"),
                          freeze ? ServiceOrder::Freeze : ServiceOrder::Thaw, {},
                          seesFrozen(draft.guest.id, freeze)));
 }
@@ -197,7 +200,7 @@ void planFreeze(ServiceDraft &draft)
 // The proof comes first, again when it runs: a process left over would write beside the new one.
 Step nowhereStep(const ServiceDraft &draft)
 {
-    return watchStep({Message::tr("See on every node that %1 runs nowhere", {draft.name()}),
+    return watchStep({Message::tr("Check that %1 is not running on any node", {draft.name()}),
                       QStringLiteral("cat /var/run/qemu-server/%1.pid").arg(draft.guest.id), 20s},
                      [condition = seesGuestOn(draft.guest.id, {})](Shell &shell) {
                          return awaitSoon(shell, condition, 5s);
@@ -216,8 +219,8 @@ void planRecover(ServiceDraft &draft)
     if (draft.plan.blocked())
         return;
     draft.note("service.proof",
-               Message::tr("Every node told that no process of %1 is left; it is disabled, looked "
-                           "at again and enabled",
+               Message::tr("No node reports a remaining process of %1. The service will be "
+                           "disabled, checked again and enabled",
                            {draft.name()}),
                "P22");
     addProofs(draft);
@@ -233,9 +236,10 @@ constexpr VerbRow<ServiceDraft> serviceVerbs[] = {
      planDisable},
     {VerbKind::Relocate, QT_TRANSLATE_NOOP("Core", "Relocate %1 to %2, with an outage"),
      planRelocate},
-    {VerbKind::RestartService, QT_TRANSLATE_NOOP("Core", "Restart %1 by rgmanager"), planRestart},
+    {VerbKind::RestartService, QT_TRANSLATE_NOOP("Core", "Restart the HA service of %1"),
+     planRestart},
     {VerbKind::FreezeService, QT_TRANSLATE_NOOP("Core", "Freeze the HA service of %1"), planFreeze},
-    {VerbKind::ThawService, QT_TRANSLATE_NOOP("Core", "Thaw the HA service of %1"), planFreeze},
+    {VerbKind::ThawService, QT_TRANSLATE_NOOP("Core", "Unfreeze the HA service of %1"), planFreeze},
     {VerbKind::RecoverService, QT_TRANSLATE_NOOP("Core", "Reset the failed HA service of %1"),
      planRecover},
 };
@@ -254,15 +258,16 @@ ActionPlan planService(const Verb &verb, const ClusterSnapshot &snapshot)
         return draft.plan;
     draft.by = teller(draft);
     if (!draft.guest.service && draft.guest.highlyAvailable)
-        draft.block(
-            "service.none",
-            Message::tr("Not known: the state of %1; rgmanager tells nothing", {draft.service()}),
-            "P22");
+        draft.block("service.none",
+                    Message::tr("The state of %1 is unknown: rgmanager returned no status",
+                                {draft.service()}),
+                    "P22");
     else if (!draft.guest.service)
         draft.block("service.none", Message::tr("%1 is not under HA", {draft.name()}), "P22");
     else if (draft.by.isEmpty())
         draft.block("service.rgmanager",
-                    Message::tr("rgmanager runs on no node that has quorum and answers"), "rule 1");
+                    Message::tr("rgmanager is not running on any reachable node with quorum"),
+                    "rule 1");
     else
         row.plan(draft);
     return draft.made();

@@ -30,14 +30,15 @@ void checkOthersOff(NodeDraft &draft)
 {
     for (const NodeName &other : othersOf(draft.node(), draft.snapshot)) {
         if (powerProof(other, draft.snapshot) == PowerProof::Off) {
-            draft.note("dead.off", Message::tr("The BMC of %1 says that it is off", {other.text()}),
+            draft.note("dead.off",
+                       Message::tr("The BMC reports that %1 is powered off", {other.text()}),
                        "rule 2");
             continue;
         }
         draft.plan.confirmation.expected = QStringLiteral("absolutely ") + other.text();
         draft.find(Severity::Error, "dead.attested",
-                   Message::tr("No BMC tells whether %1 is off: you vouch for having seen it off, "
-                               "or without power",
+                   Message::tr("No BMC confirms that %1 is off. You must have verified yourself "
+                               "that it is powered off or unplugged",
                                {other.text()}),
                    "rule 2");
     }
@@ -67,13 +68,13 @@ void planLastDown(NodeDraft &draft)
     } else {
         if (!draft.snapshot.machines.value(draft.node()).bmc.value(Workstation()).known())
             draft.warn("power.unseen",
-                       Message::tr("This computer does not get through to the BMC of %1: that it "
-                                   "went off will not be confirmed",
+                       Message::tr("This computer cannot reach the BMC of %1, so the power-off "
+                                   "will not be confirmed",
                                    {draft.node().text()}),
                        "rule 9");
         draft.warn("last.down",
-                   Message::tr("Without %1 nobody goes on. For the start, remember that it stops "
-                               "last: it is switched on first",
+                   Message::tr("%1 is the last running node, so all services stop. Power it on "
+                               "first when you restart the cluster",
                                {draft.node().text()}),
                    "rule 4");
     }
@@ -85,12 +86,10 @@ void planLastDown(NodeDraft &draft)
 void checkQuorum(NodeDraft &draft)
 {
     if (lacksQuorum(draft.snapshot.machines.value(draft.node())) && runsCman(draft))
-        draft.block(
-            "votes.alone",
-            Message::tr(
-                "%1 is alone in its cluster, without quorum: give it quorum on its own first",
-                {draft.node().text()}),
-            "rule 5");
+        draft.block("votes.alone",
+                    Message::tr("%1 is the only member and has no quorum. Force quorum on it first",
+                                {draft.node().text()}),
+                    "rule 5");
 }
 
 void planLastUp(NodeDraft &draft)
@@ -106,7 +105,8 @@ void planLastUp(NodeDraft &draft)
     if (runsCman(draft) && inDomain && !(whole && lacksRgmanager(draft.node(), draft.snapshot)))
         draft.block(
             "node.member",
-            Message::tr("%1 is back already, as far as it can be alone", {draft.node().text()}),
+            Message::tr("%1 is already running all the cluster services that it can run alone",
+                        {draft.node().text()}),
             "rule 6");
     if (!runsCman(draft))
         draft.add(startCmanStep(draft.node(), draft.node()));

@@ -29,15 +29,14 @@ void checkBoth(ServicesDraft &draft)
 {
     if (!draft.answering())
         draft.block("node.silent",
-                    Message::tr("%1 does not answer. When it boots it joins by itself",
+                    Message::tr("%1 is unreachable. It joins automatically when it boots",
                                 {draft.node().text()}));
     if (draft.stays.isEmpty() || !draft.member)
-        return draft.block(
-            "node.alone",
-            Message::tr(
-                "No other node that has quorum tells of %1. Both at once have plans of their own",
-                {draft.node().text()}),
-            "rule 2");
+        return draft.block("node.alone",
+                           Message::tr("No other node with quorum reports on %1. To stop or start "
+                                       "both nodes, use the whole-cluster actions",
+                                       {draft.node().text()}),
+                           "rule 2");
     checkNode(draft.plan, draft.stays, draft.snapshot);
 }
 
@@ -46,7 +45,7 @@ void checkIsMember(ServicesDraft &draft)
     if (draft.member && !draft.isMember())
         draft.block(
             "node.left",
-            Message::tr("%1 is no member of the cluster; it has left it", {draft.node().text()}),
+            Message::tr("%1 has left the cluster and is no longer a member", {draft.node().text()}),
             "rule 6");
 }
 
@@ -94,7 +93,7 @@ void checkRemaining(ServicesDraft &draft)
     }
     if (!remaining.isEmpty())
         draft.block("services.remain",
-                    Message::tr("rgmanager has on %1 what cannot be moved while it runs: %2",
+                    Message::tr("These rgmanager services on %1 cannot be migrated live: %2",
                                 {draft.node().text(), remaining.join(QStringLiteral(", "))}),
                     "rule 11");
 }
@@ -118,11 +117,12 @@ void reportMargin(ServicesDraft &draft)
 {
     const auto votes = votesLeft(draft.stays, {draft.node(), true}, draft.snapshot);
     if (votes && votes->left < votes->needed)
-        draft.note("maintenance.disk",
-                   Message::tr("Until then the quorum disk must not fail either: without it %1 "
-                               "loses quorum, and its HA guests stop",
-                               {draft.stays.text()}),
-                   "rule 2");
+        draft.note(
+            "maintenance.disk",
+            Message::tr(
+                "If the quorum disk fails during this time, %1 loses quorum and its HA guests stop",
+                {draft.stays.text()}),
+            "rule 2");
 }
 
 void planMaintenance(ServicesDraft &draft)
@@ -138,9 +138,8 @@ void planMaintenance(ServicesDraft &draft)
         return;
     draft.note(
         "maintenance.ends",
-        Message::tr(
-            "Until its maintenance ends %1 protects no guest, and those of %2 have nowhere to go",
-            {draft.node().text(), draft.stays.text()}),
+        Message::tr("No redundancy while %1 is in maintenance: the guests on %2 cannot fail over",
+                    {draft.node().text(), draft.stays.text()}),
         "rule 6");
     reportMargin(draft);
     addLeaving(draft, true);
@@ -154,14 +153,15 @@ void planEndMaintenance(ServicesDraft &draft)
     reportStarts(draft.plan, draft.node(), draft.snapshot);
     draft.askOneClick();
     if (draft.isMember() && draft.inDomain() && !draft.lacksGroups())
-        draft.block("node.member",
-                    draft.groups()
-                        ? Message::tr("%1 is in the cluster and its fence domain, and rgmanager "
-                                      "runs: there is nothing to bring back",
-                                      {draft.node().text()})
-                        : Message::tr("%1 is a member of the cluster and its fence domain already",
-                                      {draft.node().text()}),
-                    "rule 6");
+        draft.block(
+            "node.member",
+            draft.groups()
+                ? Message::tr(
+                    "%1 is already in the cluster and the fence domain, and rgmanager is running",
+                    {draft.node().text()})
+                : Message::tr("%1 is already a member of the cluster and the fence domain",
+                              {draft.node().text()}),
+            "rule 6");
     if (!draft.isMember())
         draft.add(startCmanStep(draft.node(), draft.stays));
     if (!draft.inDomain())
@@ -193,11 +193,11 @@ void planStartRgmanager(ServicesDraft &draft)
     checkNode(draft.plan, draft.node(), draft.snapshot);
     if (draft.groups())
         draft.block("rgmanager.runs",
-                    Message::tr("rgmanager runs on %1 already", {draft.node().text()}));
+                    Message::tr("rgmanager is already running on %1", {draft.node().text()}));
     else if (!draft.lacksGroups())
         draft.block("rgmanager.unwanted",
-                    Message::tr("cluster.conf has no <rm>, and without one rgmanager does not "
-                                "start: put a guest under HA first"));
+                    Message::tr("rgmanager cannot start because cluster.conf has no <rm> section. "
+                                "Put a guest under HA first"));
     reportStarts(draft.plan, draft.node(), draft.snapshot);
     draft.askOneClick();
     draft.add(startRgmanagerStep(draft.node()));
@@ -218,7 +218,7 @@ void planStartCman(ServicesDraft &draft)
     checkBoth(draft);
     if (draft.isMember() && draft.inDomain())
         draft.block("node.member",
-                    Message::tr("%1 is a member of the cluster and its fence domain already",
+                    Message::tr("%1 is already a member of the cluster and the fence domain",
                                 {draft.node().text()}),
                     "rule 6");
     draft.askOneClick();
@@ -241,18 +241,18 @@ void planDown(ServicesDraft &draft)
     addLeaving(draft, false);
     draft.add(reboots ? rebootStep(draft.node()) : haltStep(draft.way));
     if (reboots)
-        addReturn(draft, QT_TRANSLATE_NOOP("Core", "See %1 boot and join"),
+        addReturn(draft, QT_TRANSLATE_NOOP("Core", "Wait for %1 to boot and join"),
                   seesJoined(draft.stays, draft.node()));
 }
 
 constexpr VerbRow<ServicesDraft> nodeVerbs[] = {
     {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into maintenance"), planMaintenance},
-    {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End the maintenance of %1"),
+    {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End maintenance on %1"),
      planEndMaintenance},
     {VerbKind::StopHa, QT_TRANSLATE_NOOP("Core", "Stop rgmanager on %1"), planStopRgmanager},
     {VerbKind::StartHa, QT_TRANSLATE_NOOP("Core", "Start rgmanager on %1"), planStartRgmanager},
-    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Let %1 leave the cluster"), planStopCman},
-    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Let %1 join the cluster"), planStartCman},
+    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Leave the cluster on %1"), planStopCman},
+    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Rejoin the cluster on %1"), planStartCman},
     {VerbKind::RebootNode, QT_TRANSLATE_NOOP("Core", "Restart %1 cleanly"), planDown},
     {VerbKind::ShutDownNode, QT_TRANSLATE_NOOP("Core", "Shut down %1 cleanly"), planDown},
 };

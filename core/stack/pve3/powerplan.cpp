@@ -45,9 +45,9 @@ void allowVictim(NodeDraft &draft)
         return;
     draft.find(
         Severity::Error, "fencing.victim",
-        Message::tr("%1 tries to fence %2 now: do this only when it does not get through. A fence "
-                    "device that reboots may switch it on again; and %1 waits for its own proof "
-                    "all the same: once %2 is seen off, acknowledge the fencing by hand",
+        Message::tr("%1 is trying to fence %2. Continue only if that fails. A fence device set to "
+                    "reboot may power the node on again. %1 still waits for its own confirmation, "
+                    "so acknowledge the fencing manually once %2 is confirmed off",
                     {draft.stays.text(), draft.node().text()}),
         "rule 6");
 }
@@ -60,9 +60,9 @@ void allowUnfenced(NodeDraft &draft)
                                  {QStringLiteral("votes.unknown"), QStringLiteral("power.member")}))
         return;
     draft.find(Severity::Error, "power.unfenced",
-               Message::tr("No other node has quorum: the cluster cannot fence %1, and you do it "
-                           "in its place. What still runs there stops. A node that gets quorum "
-                           "later fences %1 once more, and a reboot action switches it on",
+               Message::tr("No other node has quorum, so the cluster cannot fence %1 and you are "
+                           "doing so manually. Everything still running on it stops. A node that "
+                           "gains quorum later fences %1 again, and a reboot action powers it on",
                            {draft.node().text()}),
                "rules 6, 8");
 }
@@ -71,10 +71,9 @@ void checkTaken(NodeDraft &draft, Severity onlyCopy)
 {
     draft.expect(NodeChange::Leaves);
     if (!draft.member)
-        draft.block(
-            "power.member",
-            Message::tr("Not known: whether %1 is a member of the cluster", {draft.node().text()}),
-            "rule 6");
+        draft.block("power.member",
+                    Message::tr("The cluster membership of %1 is unknown", {draft.node().text()}),
+                    "rule 6");
     checkVotes(draft.plan, draft.node(), draft.snapshot);
     allowVictim(draft);
     allowUnfenced(draft);
@@ -103,7 +102,7 @@ void addBootAndJoin(NodeDraft &draft)
             draft.add(bootStep(draft.node(), draft.snapshot));
         return;
     }
-    addReturn(draft, QT_TRANSLATE_NOOP("Core", "See %1 boot and join"),
+    addReturn(draft, QT_TRANSLATE_NOOP("Core", "Wait for %1 to boot and join"),
               draft.member ? seesBack(draft.stays, *draft.member)
                            : seesJoined(draft.stays, draft.node()));
 }
@@ -112,14 +111,15 @@ void planPowerOn(NodeDraft &draft)
 {
     draft.askOneClick();
     if (draft.answering())
-        draft.block("power.on", Message::tr("%1 runs: it answers", {draft.node().text()}));
+        draft.block("power.on",
+                    Message::tr("%1 is already up and reachable", {draft.node().text()}));
     else if (startsAlone(draft))
         draft.warn(
             "power.alone",
             Message::tr(
-                "No other node runs. With the quorum disk %1 has quorum alone: it fences the other "
-                "node and starts the guests on its own copy, which may be the older one. “Start "
-                "the whole cluster” switches both on, the one that stopped last first",
+                "No other node is running. With the quorum disk, %1 gains quorum alone, fences the "
+                "other node and starts the guests from its own copy, which may be outdated. “Start "
+                "the whole cluster” powers on both nodes, beginning with the one that stopped last",
                 {draft.node().text()}),
             "rules 4, 13");
     draft.add(powerStep(draft.way, PowerState::On));
@@ -130,8 +130,8 @@ void planPowerOff(NodeDraft &draft)
 {
     if (draft.isMember())
         draft.block("power.member",
-                    Message::tr("%1 is a member of the cluster: the other node would take it for "
-                                "dead, fence it, and a reboot action would switch it on again. Let "
+                    Message::tr("%1 is a cluster member. The other node would treat it as failed "
+                                "and fence it, and a reboot action would power it on again. Make "
                                 "it leave the cluster first, or fence it",
                                 {draft.node().text()}),
                     "rule 6");
@@ -148,14 +148,14 @@ void planPowerReset(NodeDraft &draft)
 {
     if (draft.answering() && draft.isMember())
         draft.block("power.answers",
-                    Message::tr("%1 answers and is a member of the cluster: reboot it from within",
+                    Message::tr("%1 is a reachable cluster member. Restart it cleanly instead",
                                 {draft.node().text()}),
                     "rule 6");
     else if (draft.isMember())
         draft.warn(
             "power.fenced",
             Message::tr(
-                "%1 is still a member: %2 will take it for dead and may fence it while it boots",
+                "%1 is still a member. %2 will treat it as failed and may fence it while it boots",
                 {draft.node().text(), draft.stays.text()}),
             "rule 6");
     checkTaken(draft, draft.answering() ? Severity::Blocker : Severity::Error);
@@ -167,8 +167,8 @@ void planPowerSoft(NodeDraft &draft)
 {
     draft.warn(
         "power.acpi",
-        Message::tr("Only a system that listens to its power button shuts down by it; on a node "
-                    "that the cluster can fence, acpid should be off, and then nothing happens"),
+        Message::tr("The node shuts down only if it handles ACPI power button events. acpid should "
+                    "be disabled on nodes that can be fenced, in which case nothing happens"),
         "rule 12");
     checkTaken(draft, Severity::Blocker);
     Step step = orderStep(draft.way, BmcOrder::SoftOff);
@@ -186,12 +186,12 @@ void planLamp(NodeDraft &draft)
 }
 
 constexpr VerbRow<NodeDraft> powerVerbs[] = {
-    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "Switch %1 on"), planPowerOn},
-    {VerbKind::PowerOff, QT_TRANSLATE_NOOP("Core", "Switch %1 off"), planPowerOff},
-    {VerbKind::PowerCycle, QT_TRANSLATE_NOOP("Core", "Switch %1 off and on"), planPowerOff},
-    {VerbKind::PowerReset, QT_TRANSLATE_NOOP("Core", "Reset %1 hard"), planPowerReset},
+    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "Power on %1"), planPowerOn},
+    {VerbKind::PowerOff, QT_TRANSLATE_NOOP("Core", "Power off %1"), planPowerOff},
+    {VerbKind::PowerCycle, QT_TRANSLATE_NOOP("Core", "Power cycle %1"), planPowerOff},
+    {VerbKind::PowerReset, QT_TRANSLATE_NOOP("Core", "Hard reset %1"), planPowerReset},
     {VerbKind::PowerSoft, QT_TRANSLATE_NOOP("Core", "Press the power button of %1"), planPowerSoft},
-    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "Switch on the locator LED of %1"), planLamp},
+    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "Turn on the locator LED of %1"), planLamp},
 };
 } // namespace
 

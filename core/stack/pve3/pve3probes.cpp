@@ -34,7 +34,7 @@ QList<Probe> cmanProbes(const MachineContext &context)
     status.traces = daemonLogs(context);
     status.facts = factsBy<parseCmanStatus>;
     // "cman_tool: Cannot open connection to cman, is it running ?", exit status 1.
-    status.refusal = QT_TRANSLATE_NOOP("Core", "cman does not answer on %1");
+    status.refusal = QT_TRANSLATE_NOOP("Core", "cman is not responding on %1");
     Probe nodes = status;
     nodes.id = ProbeId(u"cman-nodes"_s);
     nodes.source = u"cman_tool nodes"_s;
@@ -75,7 +75,7 @@ QList<Probe> rgmanagerProbes(const MachineContext &context)
     services.traces.stands = 0s; // not all that it does is logged
     services.facts = factsBy<parseClustat>;
     // "Could not connect to CMAN: Connection refused"
-    services.refusal = QT_TRANSLATE_NOOP("Core", "clustat cannot ask cman on %1");
+    services.refusal = QT_TRANSLATE_NOOP("Core", "clustat cannot query cman on %1");
     return {services};
 }
 
@@ -111,7 +111,7 @@ QList<Probe> clusterConfProbes(const MachineContext &context)
     sum.channel = ProbeChannel::Slow;
     sum.traces = clusterFiles(context);
     sum.facts = factsBy<parseSum>;
-    sum.refusal = QT_TRANSLATE_NOOP("Core", "cluster.conf of %1 cannot be read");
+    sum.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read cluster.conf on %1");
     Probe file = sum;
     file.id = ProbeId(u"clusterconf"_s);
     file.source = u"/etc/pve/cluster.conf"_s;

@@ -45,30 +45,36 @@ std::optional<Consequence> fencingTrouble(const Machine &victim, const Machine &
     const FenceDomain *domain = freshFact(by, by.fenceDomain);
     if (isOutsideFenceDomain(by))
         return line(VerdictState::Warning,
-                    QT_TRANSLATE_NOOP("Core", "%1 is not in the fence domain: it fences nobody"),
+                    QT_TRANSLATE_NOOP("Core", "%1 is not in the fence domain and cannot fence"),
                     domainSeen);
     if (!domain)
         return line(VerdictState::Unknown,
-                    QT_TRANSLATE_NOOP("Core", "whether %1 is in the fence domain"), domainSeen);
+                    QT_TRANSLATE_NOOP("Core", "%1 has not reported its fence domain membership"),
+                    domainSeen);
     if (domain->victimCount > 0 || domain->victimNow != 0)
         return line(VerdictState::Unknown,
-                    QT_TRANSLATE_NOOP("Core", "how the fencing ends that %1 waits for now"),
+                    QT_TRANSLATE_NOOP("Core", "%1 is waiting for a fencing operation to finish"),
                     domainSeen);
     if (isOutsideFenceDomain(victim))
-        return line(VerdictState::Warning,
-                    QT_TRANSLATE_NOOP("Core", "%2 is not in the fence domain: nobody fences it"),
-                    victim.fenceDomain.evidence);
+        return line(
+            VerdictState::Warning,
+            QT_TRANSLATE_NOOP("Core", "%2 is not in the fence domain and will not be fenced"),
+            victim.fenceDomain.evidence);
     const ConfiguredNode *configured = configuredNode(snapshot, victim.name);
     const EvidenceRef &fileSeen = by.configuration.evidence;
     if (!configured)
-        return line(VerdictState::Unknown,
-                    QT_TRANSLATE_NOOP("Core", "how cluster.conf has %2 fenced"), fileSeen);
+        return line(
+            VerdictState::Unknown,
+            QT_TRANSLATE_NOOP("Core",
+                              "the fencing configuration of %2 is not available from cluster.conf"),
+            fileSeen);
     if (configured->methods.isEmpty() || configured->methods.first().devices.isEmpty())
         return line(VerdictState::Warning,
                     QT_TRANSLATE_NOOP("Core", "cluster.conf has no fence device for %2"), fileSeen);
     if (configured->methods.first().devices.size() > 1)
         return line(VerdictState::Unknown,
-                    QT_TRANSLATE_NOOP("Core", "whether all fence devices of %2 work"), fileSeen);
+                    QT_TRANSLATE_NOOP("Core", "not all fence devices of %2 are verified"),
+                    fileSeen);
     return std::nullopt;
 }
 
@@ -97,7 +103,7 @@ Veto vetoOf(const GuestView &guest, const NodeName &to, const ClusterSnapshot &s
 {
     const HaGuest *configured = configuredGuest(snapshot, guest.id);
     if (configured && configured->onlyOn && !configured->onlyOn->contains(to))
-        return {Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "its failover domain keeps it off %1"),
+        return {Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "its failover domain excludes %1"),
                 to.text()};
     Veto race;
     for (const HaService &other : ha.services) {
@@ -106,12 +112,12 @@ Veto vetoOf(const GuestView &guest, const NodeName &to, const ClusterSnapshot &s
             continue;
         if (other.owner == to)
             return {Fate::StaysDown,
-                    QT_TRANSLATE_NOOP("Core", "exclusive: it cannot run beside %1"),
+                    QT_TRANSLATE_NOOP("Core", "exclusive: it cannot share a node with %1"),
                     other.name.text()};
-        race
-            = {Fate::Unknown,
-               QT_TRANSLATE_NOOP("Core", "which starts first: it cannot run beside %1 (exclusive)"),
-               other.name.text()};
+        race = {Fate::Unknown,
+                QT_TRANSLATE_NOOP(
+                    "Core", "depends on start order: it cannot share a node with %1 (exclusive)"),
+                other.name.text()};
     }
     return race;
 }
@@ -123,7 +129,7 @@ Message noteOnFenceDevices(const ClusterConfig &config)
         if (!device.address.isEmpty())
             bmcs << QStringLiteral("%1 (%2)").arg(device.name, device.address);
     }
-    return bmcs.isEmpty() ? Message::tr("cluster.conf names no fence device with an address.")
+    return bmcs.isEmpty() ? Message::tr("cluster.conf lists no fence device with an address.")
                           : Message::tr("Fence devices: %1. Their passwords are read from "
                                         "cluster.conf and kept in memory only.",
                                         {bmcs.join(QStringLiteral(", "))});
@@ -182,13 +188,13 @@ Pve3Stack::Pve3Stack()
           QStringLiteral("/etc/cluster/cluster.conf")},
          true,
          true,
-         Message::tr("To keep an HA guest off, disable its service first (clusvcadm -d). That "
-                     "lasts until the cluster loses its quorum or the last rgmanager stops; for "
-                     "longer, set autostart=\"0\" for it in cluster.conf, too"),
-         QT_TRANSLATE_NOOP("Core", "without quorum %1 fences nobody and stops its HA guests"),
+         Message::tr("To keep an HA guest off, disable its service first (clusvcadm -d). It stays "
+                     "disabled until the cluster loses quorum or the last rgmanager stops. To make "
+                     "this permanent, also set autostart=\"0\" for it in cluster.conf"),
+         QT_TRANSLATE_NOOP("Core", "without quorum, %1 cannot fence and stops its HA guests"),
          {VerdictState::Warning,
-          Message::tr("rgmanager kills a guest that has not shut itself down after 75 s: what it "
-                      "had not written is lost"),
+          Message::tr("If a guest has not shut down after 75 s, rgmanager kills it, and unsaved "
+                      "data is lost"),
           QStringLiteral("pvevm"),
           {}},
          &clusvcadm(),
@@ -222,17 +228,17 @@ Consequence Pve3Stack::fencing(const NodeName &victim, bool bmcDied, const NodeN
     };
     if (!bmcDied && path.known() && path.value->power != PowerState::Unknown)
         return line(VerdictState::Ok,
-                    QT_TRANSLATE_NOOP("Core", "%1 fences %2 by its BMC, which answers it"));
+                    QT_TRANSLATE_NOOP("Core", "%1 fences %2 through its BMC, which is reachable"));
     if (!bmcDied && !path.error)
         return line(VerdictState::Unknown,
-                    QT_TRANSLATE_NOOP("Core", "whether %1 reaches the BMC of %2"));
+                    QT_TRANSLATE_NOOP("Core", "access from %1 to the BMC of %2 is not verified"));
     if (configuredNode(snapshot, victim)->methods.size() > 1)
         return line(VerdictState::Unknown,
-                    QT_TRANSLATE_NOOP("Core", "whether the second fence method of %2 works"));
+                    QT_TRANSLATE_NOOP("Core", "the second fence method of %2 is not verified"));
     return line(VerdictState::Warning,
                 QT_TRANSLATE_NOOP("Core",
-                                  "%1 cannot fence %2, whose BMC does not answer: it waits until "
-                                  "somebody acknowledges that %2 is off"));
+                                  "%1 cannot fence %2, whose BMC is not responding, and waits for "
+                                  "manual confirmation that %2 is off"));
 }
 
 bool Pve3Stack::awaitsFencing(const NodeName &victim, const NodeName &by,
@@ -257,10 +263,12 @@ Consequence Pve3Stack::haManager(const NodeName &node, const ClusterSnapshot &sn
     };
     const HaStatus *ha = freshFact(snapshot, node, &Machine::ha);
     if (!ha)
-        return is(VerdictState::Unknown, QT_TRANSLATE_NOOP("Core", "whether rgmanager runs on %1"));
+        return is(VerdictState::Unknown,
+                  QT_TRANSLATE_NOOP("Core", "%1 has not reported the status of rgmanager"));
     if (!ha->managerAnswers)
-        return is(VerdictState::Warning, QT_TRANSLATE_NOOP("Core", "rgmanager does not run on %1"));
-    return is(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "rgmanager runs on %1"));
+        return is(VerdictState::Warning,
+                  QT_TRANSLATE_NOOP("Core", "rgmanager is not running on %1"));
+    return is(VerdictState::Ok, QT_TRANSLATE_NOOP("Core", "rgmanager is running on %1"));
 }
 
 GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
@@ -275,16 +283,19 @@ GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
         return is(Fate::Unprotected,
                   QT_TRANSLATE_NOOP("Core", "not under HA, down until its node is back"));
     if (!guest.service)
-        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 knows of it"), {manager});
+        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
+                  {manager});
     if (guest.service->frozen)
-        return is(Fate::StaysDown,
-                  QT_TRANSLATE_NOOP("Core", "frozen, so that %1 starts it nowhere"), {manager});
+        return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "frozen, so %1 does not recover it"),
+                  {manager});
     if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
-        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "what %1 does with it while it is %2"),
+        return is(Fate::Unknown,
+                  QT_TRANSLATE_NOOP("Core", "recovery by %1 cannot be predicted in state %2"),
                   {manager, word(*guest.service)});
     const HaStatus *ha = freshFact(snapshot, to, &Machine::ha);
     if (!ha)
-        return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "whether rgmanager runs on %1"),
+        return is(Fate::Unknown,
+                  QT_TRANSLATE_NOOP("Core", "%1 has not reported the status of rgmanager"),
                   {to.text()});
     evidence << machineOf(snapshot, to).ha.evidence;
     if (const Veto veto = vetoOf(guest, to, snapshot, *ha); veto.why)
@@ -305,7 +316,7 @@ Expected<Peers> Pve3Stack::peersIn(const QByteArrayList &answers) const
         const IscsiSessions sessions = parseIscsiSessions(answers.at(2)).value_or(IscsiSessions());
         if (config.quorumDisk && sessions.isEmpty())
             peers.notes << Message::tr(
-                "There is a quorum disk, but no iSCSI session tells where its server is.");
+                "A quorum disk is configured, but no iSCSI session identifies its server.");
         else if (config.quorumDisk)
             peers.quorumServer
                 = sessions.first().portal.section(u':', 0, -2).remove(u'[').remove(u']');

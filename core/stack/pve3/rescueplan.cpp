@@ -36,7 +36,7 @@ void checkNoQuorum(ActionPlan &plan, const ClusterSnapshot &snapshot)
         const QuorumState *cman = isNode(machine) ? cmanOf(machine) : nullptr;
         if (cman && cman->quorate)
             block(plan, "rescue.quorate",
-                  Message::tr("%1 has quorum: the file can be activated as usual, which is safer",
+                  Message::tr("%1 has quorum. Activate the file normally, which is safer",
                               {machine.name.text()}),
                   rule);
     }
@@ -47,15 +47,16 @@ void checkPeersOff(ActionPlan &plan, const RescueTarget &target, const ClusterSn
     const QString node = target.wish.node.text();
     if (!cmanOf(snapshot.machines.value(target.wish.node)))
         block(plan, "rescue.cman",
-              Message::tr("cman does not run on %1, so there are no votes to lower there", {node}),
+              Message::tr("cman is not running on %1, so its expected votes cannot be lowered",
+                          {node}),
               rule);
     for (const Machine &machine : snapshot.machines) {
         const bool off = powerProof(machine.name, snapshot) == PowerProof::Off;
         if (!isNode(machine) || machine.name == target.wish.node || (off && !answers(machine)))
             continue;
         block(plan, "rescue.power",
-              Message::tr("That %1 is off is not proven by its BMC: two nodes that both have "
-                          "quorum destroy the guests' disks",
+              Message::tr("The BMC has not confirmed that %1 is off. If both nodes gain quorum "
+                          "separately, they will corrupt the guests' disks",
                           {machine.name.text()}),
               "rule 5");
     }
@@ -69,21 +70,20 @@ void checkLocalMode(ActionPlan &plan, const RescueTarget &target, const ClusterS
             continue;
         if (cmanOf(machine))
             block(plan, "rescue.cman",
-                  Message::tr("cman runs on %1: stop rgmanager and cman there first, its pmxcfs "
-                              "would not agree with the others",
+                  Message::tr("cman is running on %1. Stop rgmanager and cman there first, or its "
+                              "pmxcfs will conflict with the other nodes",
                               {machine.name.text()}),
                   rule);
         else if (!answers(machine))
             warn(plan, "rescue.unreached",
-                 Message::tr(
-                     "%1 does not answer: it needs the same /etc/cluster/cluster.conf before cman "
-                     "is started there, and without it %2 may stay without quorum",
-                     {machine.name.text(), target.wish.node.text()}),
+                 Message::tr("%1 is unreachable. It needs the same /etc/cluster/cluster.conf "
+                             "before cman starts there, and without it %2 may not gain quorum",
+                             {machine.name.text(), target.wish.node.text()}),
                  rule);
     }
     warn(plan, "rescue.pmxcfs",
-         Message::tr("While pmxcfs is stopped there is no /etc/pve on %1: guests that run go on, "
-                     "none can be started or moved",
+         Message::tr("While pmxcfs is stopped, /etc/pve is unavailable on %1. Running guests are "
+                     "not affected, but none can be started or moved",
                      {target.wish.node.text()}),
          rule);
 }
@@ -136,7 +136,7 @@ ActionPlan planRescue(RescueWay way, const RescueRequest &wish, const ClusterSna
     plan.confirmation = {ConfirmationKind::TypeName, wish.node.text(), true};
     plan.changes.recovers = true;
     if (!answers(snapshot.machines.value(wish.node)))
-        block(plan, "rescue.unreached", Message::tr("%1 does not answer", {wish.node.text()}),
+        block(plan, "rescue.unreached", Message::tr("%1 is not responding", {wish.node.text()}),
               rule);
     checkNoQuorum(plan, snapshot);
     if (way == RescueWay::PeersOff)
@@ -149,10 +149,9 @@ ActionPlan planRescue(RescueWay way, const RescueRequest &wish, const ClusterSna
         target.votesRise = then && !then->quorate;
     }
     plan.title = way == RescueWay::PeersOff
-        ? Message::tr("Rescue: version %1 of cluster.conf on %2 alone",
+        ? Message::tr("Rescue: version %1 of cluster.conf on %2 only",
                       {qint64(target.version), wish.node.text()})
-        : Message::tr("Rescue: version %1 of cluster.conf without cluster",
-                      {qint64(target.version)});
+        : Message::tr("Rescue: version %1 of cluster.conf in local mode", {qint64(target.version)});
     plan.touches = target.reached;
     if (!plan.blocked())
         plan.steps = way == RescueWay::PeersOff ? peersOffSteps(target) : localModeSteps(target);

@@ -35,11 +35,11 @@ Step validateStep(const RescueTarget &target)
     const QString path = filesOf(target, node).local + QStringLiteral(".binome");
     const Command write = shellCommand("cat > \"$1\"", {path}, target.wish.text);
     Step step
-        = fileStep({.title = Message::tr("Let %1 validate the new file", {node.text()}),
+        = fileStep({.title = Message::tr("Validate the new file on %1", {node.text()}),
                     .timeout = restoreTakes},
                    write,
                    {node, path, sha256Of(target.wish.text),
-                    Message::tr("%1 on %2 does not hold what was written", {path, node.text()})},
+                    Message::tr("%1 on %2 does not match the data written", {path, node.text()})},
                    LookAt::Once);
     step.info.preview += QStringLiteral("; ") + previewOf(validation(path));
     step.execute = [=](Shell &on) -> Expected<void> {
@@ -57,15 +57,14 @@ Step stopFileSystemStep(const RescueTarget &target)
 {
     const NodeName node = target.wish.node;
     return fileStep(
-        {.title = Message::tr("Stop pmxcfs on %1, which waits for a quorum that cannot come",
-                              {node.text()}),
+        {.title = Message::tr("Stop pmxcfs on %1 (blocked waiting for quorum)", {node.text()}),
          .timeout = restoreTakes,
          .pointOfNoReturn = true},
         service("pve-cluster", "stop"),
         {node,
          filesOf(target, node).committed,
          {},
-         Message::tr("/etc/pve is still there on %1", {node.text()})},
+         Message::tr("/etc/pve is still mounted on %1", {node.text()})},
         LookAt::UntilSeen);
 }
 
@@ -74,8 +73,7 @@ Step localModeStep(const RescueTarget &target)
     const NodeName node = target.wish.node;
     Step step = commandStep(
         {.title
-         = Message::tr("Start pmxcfs on %1 without the cluster: there it may write without quorum",
-                       {node.text()}),
+         = Message::tr("Start pmxcfs on %1 in local mode, writable without quorum", {node.text()}),
          .timeout = restoreTakes},
         node, {QStringLiteral("pmxcfs"), {QStringLiteral("-l")}});
     const Command look = shellCommand("[ -w \"${1%/*}\" ]", {filesOf(target, node).committed});
@@ -87,7 +85,7 @@ Step restoreStep(const RescueTarget &target)
 {
     const NodeName node = target.wish.node;
     const ConfPaths files = filesOf(target, node);
-    return fileStep({.title = Message::tr("Restore cluster.conf in /etc/pve of %1", {node.text()}),
+    return fileStep({.title = Message::tr("Restore cluster.conf in /etc/pve on %1", {node.text()}),
                      .timeout = restoreTakes},
                     shellCommand("cat > \"$1\" && mv -f \"$1\" \"$2\"",
                                  {files.written, files.committed}, target.wish.text),
@@ -103,7 +101,7 @@ Step endLocalModeStep(const RescueTarget &target)
         "killall pmxcfs; i=0; while [ -e \"$1\" ] && [ $i -lt 20 ]; do sleep 1; i=$((i+1)); done; "
         "service pve-cluster start",
         {path});
-    return fileStep({.title = Message::tr("Start pmxcfs on %1 as it was", {node.text()}),
+    return fileStep({.title = Message::tr("Start pmxcfs on %1 in normal mode", {node.text()}),
                      .timeout = restoreTakes},
                     command, {node, path, sha256Of(target.wish.text)}, LookAt::UntilSeen);
 }
@@ -116,18 +114,19 @@ Step copyStep(const RescueTarget &target, const NodeName &node)
         = shellCommand("[ ! -e \"$1\" ] || cp -p \"$1\" \"$1.before\"; umask 027; cat > \"$2\" && "
                        "mv -f \"$2\" \"$1\"",
                        {path, path + QStringLiteral(".binome")}, target.wish.text);
-    return fileStep({.title = Message::tr("Put it where cman of %1 reads it, and compare: every "
-                                          "node must start with the same file",
-                                          {node.text()}),
-                     .timeout = restoreTakes},
-                    command, {node, path, sha256Of(target.wish.text)}, LookAt::Once);
+    return fileStep(
+        {.title = Message::tr(
+             "Install and verify the file for cman on %1 (all nodes must start with the same file)",
+             {node.text()}),
+         .timeout = restoreTakes},
+        command, {node, path, sha256Of(target.wish.text)}, LookAt::Once);
 }
 
 // Alone it gets no quorum and its script says so; the version that runs is what counts.
 Step startStep(const RescueTarget &target, const NodeName &node)
 {
     const Command command = service("cman", "start");
-    return {{Message::tr("Start cman on %1 and see that it runs %2",
+    return {{Message::tr("Start cman on %1 and check that it runs version %2",
                          {node.text(), qint64(target.version)}),
              previewOf(command), cmanStartTakes},
             [=](Shell &on) { return on.run(node, command).map([](const CommandOutput &) {}); },

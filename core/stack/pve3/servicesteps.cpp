@@ -38,9 +38,9 @@ Expected<void> awaitScript(Shell &shell, const NodeName &node, const char *servi
         if (said && (said->exitCode == 0) == running)
             return {};
         if (!shell.sleepFor(1s))
-            return said ? unseen(running ? Message::tr("%1 does not run on %2",
+            return said ? unseen(running ? Message::tr("%1 is not active on %2",
                                                        {QString::fromLatin1(service), node.text()})
-                                         : Message::tr("%1 still runs on %2",
+                                         : Message::tr("%1 is still running on %2",
                                                        {QString::fromLatin1(service), node.text()}))
                         : tl::unexpected(said.error());
     }
@@ -104,7 +104,7 @@ Condition ownsNothing(const NodeName &node)
         const RunningGuests *running = freshFact(now, node, &Machine::running);
         const bool silent = ha && !ha->managerAnswers;
         if (!ha || (silent && !(running && now.configuration)))
-            return untold(Message::tr("not known: what rgmanager has on %1", {node.text()}));
+            return untold(Message::tr("the rgmanager services on %1 are unknown", {node.text()}));
         QStringList left = servicesOwnedBy(node, now);
         for (const HaGuest &guest : silent ? now.configuration->haGuests : QList<HaGuest>()) {
             if (running->ids.contains(guest.vmid))
@@ -112,7 +112,7 @@ Condition ownsNothing(const NodeName &node)
         }
         if (left.isEmpty())
             return {};
-        return unseen(Message::tr("rgmanager still has on %1: %2",
+        return unseen(Message::tr("rgmanager still has services on %1: %2",
                                   {node.text(), left.join(QStringLiteral(", "))}));
     };
 }
@@ -125,16 +125,15 @@ Condition seesRgmanager(const NodeName &node, bool running)
         // The last one takes the tellers with it; without a service there is none.
         if (told == running || (!told && (!running || isWithoutServices(now))))
             return {};
-        return unseen(running
-                          ? managerUnseen(node, now)
-                          : Message::tr("rgmanager is still seen running on %1", {node.text()}));
+        return unseen(running ? managerUnseen(node, now)
+                              : Message::tr("rgmanager is still running on %1", {node.text()}));
     };
 }
 
 Condition staysQuorate(const NodeName &stays)
 {
     return seesThat([stays](const ClusterSnapshot &now) { return isSoundNode(stays, now); },
-                    Message::tr("%1 is no member of a cluster with quorum", {stays.text()}));
+                    Message::tr("%1 is not a member of a quorate cluster", {stays.text()}));
 }
 
 // It may have left before: then it is gone as it is listed now.
@@ -216,11 +215,12 @@ Step stopLastCmanStep(const NodeName &node)
             return tl::unexpected(left.error());
         // It says so when a lock space is in use; without fenced there is no domain to leave.
         if (left->exitCode != 0 && left->err.contains("active systems"))
-            return failure(ErrorKind::CommandFailed,
-                           Message::tr("%1 cannot leave its fence domain: something there still "
-                                       "uses the cluster's locks",
-                                       {node.text()}),
-                           QString::fromUtf8(left->err));
+            return failure(
+                ErrorKind::CommandFailed,
+                Message::tr(
+                    "%1 cannot leave the fence domain because cluster locks are still in use",
+                    {node.text()}),
+                QString::fromUtf8(left->err));
         return stop(shell);
     };
     return step;
