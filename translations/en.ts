@@ -280,10 +280,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n disabled guest(s) will start with the cluster: %1. To prevent this, first set autostart="0" in cluster.conf</source>
+        <source>%n disabled guest(s) will start with the cluster: %1. To prevent this, first set autostart=&quot;0&quot; in cluster.conf</source>
         <translation>
-            <numerusform>%n disabled guest will start with the cluster: %1. To prevent this, first set autostart="0" in cluster.conf</numerusform>
-            <numerusform>%n disabled guests will start with the cluster: %1. To prevent this, first set autostart="0" in cluster.conf</numerusform>
+            <numerusform>%n disabled guest will start with the cluster: %1. To prevent this, first set autostart=&quot;0&quot; in cluster.conf</numerusform>
+            <numerusform>%n disabled guests will start with the cluster: %1. To prevent this, first set autostart=&quot;0&quot; in cluster.conf</numerusform>
         </translation>
     </message>
 </context>

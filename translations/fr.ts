@@ -119,7 +119,7 @@
     </message>
     <message>
         <source>diverged: %1 only on %2, %3 only on %4</source>
-        <translation>copies divergentes : %1 uniquement sur %2, %3 uniquement sur %4</translation>
+        <translation>copies divergentes&#xa0;: %1 uniquement sur %2, %3 uniquement sur %4</translation>
     </message>
     <message>
         <source>%1 is %2 behind, not replicating</source>
@@ -155,7 +155,7 @@
     </message>
     <message>
         <source>line %1, column %2: expected %3</source>
-        <translation>ligne %1, colonne %2 : élément attendu : %3</translation>
+        <translation>ligne %1, colonne %2&#xa0;: élément attendu&#xa0;: %3</translation>
     </message>
     <message>
         <source>“Quorate” or “Inquorate”</source>
@@ -357,7 +357,7 @@
     </message>
     <message>
         <source>“%1” needs a value in quotes</source>
-        <translation>« %1 » exige une valeur entre guillemets</translation>
+        <translation>«&#xa0;%1&#xa0;» exige une valeur entre guillemets</translation>
     </message>
     <message>
         <source>“&lt;” must be written “&amp;lt;” in a value, or a quote is missing before it</source>
@@ -518,11 +518,11 @@
     </message>
     <message>
         <source>Usage:</source>
-        <translation>Utilisation :</translation>
+        <translation>Utilisation&#xa0;:</translation>
     </message>
     <message>
         <source>FORMAT is one of: %1</source>
-        <translation>Valeurs possibles de FORMAT : %1</translation>
+        <translation>Valeurs possibles de FORMAT&#xa0;: %1</translation>
     </message>
     <message>
         <source>see: %1</source>
@@ -602,7 +602,7 @@
     </message>
     <message>
         <source>The recording cannot be written: %1</source>
-        <translation>Impossible d’écrire l’enregistrement : %1</translation>
+        <translation>Impossible d’écrire l’enregistrement&#xa0;: %1</translation>
     </message>
     <message>
         <source>cannot be reached</source>
@@ -628,19 +628,19 @@
         <source>quorate, %1 of %n vote(s)</source>
         <translation>
             <numerusform>quorum atteint, %1 vote sur %n</numerusform>
-            <numerusform>quorum atteint, votes : %1 sur %n</numerusform>
+            <numerusform>quorum atteint, votes&#xa0;: %1 sur %n</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>no quorum, %1 of %n vote(s)</source>
         <translation>
             <numerusform>sans quorum, %1 vote sur %n</numerusform>
-            <numerusform>sans quorum, votes : %1 sur %n</numerusform>
+            <numerusform>sans quorum, votes&#xa0;: %1 sur %n</numerusform>
         </translation>
     </message>
     <message>
         <source>Fence devices: %1. Their passwords are read from cluster.conf and kept in memory only.</source>
-        <translation>Équipements de fencing : %1. Leurs mots de passe sont lus dans cluster.conf et gardés uniquement en mémoire.</translation>
+        <translation>Équipements de fencing&#xa0;: %1. Leurs mots de passe sont lus dans cluster.conf et gardés uniquement en mémoire.</translation>
     </message>
     <message>
         <source>%1 cannot be written</source>
@@ -700,7 +700,7 @@
     </message>
     <message>
         <source>fencing: writes wait until the handler has fenced the peer</source>
-        <translation>fencing : les écritures sont suspendues jusqu’à ce que le handler ait fencé le pair</translation>
+        <translation>fencing&#xa0;: les écritures sont suspendues jusqu’à ce que le handler ait fencé le pair</translation>
     </message>
     <message>
         <source>at boot both sides become Primary</source>
@@ -803,7 +803,7 @@
     </message>
     <message>
         <source>%1 cannot be read: %2</source>
-        <translation>Impossible de lire %1 : %2</translation>
+        <translation>Impossible de lire %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>The history is not open</source>
@@ -860,7 +860,7 @@
     </message>
     <message>
         <source>The lock file cannot be written: %1</source>
-        <translation>Impossible d’écrire le fichier de verrou : %1</translation>
+        <translation>Impossible d’écrire le fichier de verrou&#xa0;: %1</translation>
     </message>
     <message>
         <source>elements are nested more than %1 deep</source>
@@ -984,7 +984,7 @@
     </message>
     <message>
         <source>%1: %2 set to %3</source>
-        <translation>%1 : %2 défini à %3</translation>
+        <translation>%1&#xa0;: %2 défini à %3</translation>
     </message>
     <message>
         <source>%1: %2 removed</source>
@@ -996,7 +996,7 @@
     </message>
     <message>
         <source>%1: %2 changed from %3 to %4</source>
-        <translation>%1 : %2 passe de %3 à %4</translation>
+        <translation>%1&#xa0;: %2 passe de %3 à %4</translation>
     </message>
     <message>
         <source>needs a restart of qdiskd on each node</source>
@@ -1100,7 +1100,7 @@
     </message>
     <message>
         <source>“%1” must be one of %2, not “%3”</source>
-        <translation>« %1 » doit valoir l’une des valeurs %2, et non « %3 »</translation>
+        <translation>«&#xa0;%1&#xa0;» doit valoir l’une des valeurs %2, et non «&#xa0;%3&#xa0;»</translation>
     </message>
     <message>
         <source>check a cluster.conf off line</source>
@@ -1537,7 +1537,7 @@
     </message>
     <message>
         <source>failover domain: which nodes may run it, and in which order</source>
-        <translation>domaine de bascule : nœuds autorisés à l’exécuter, par ordre de priorité</translation>
+        <translation>domaine de bascule&#xa0;: nœuds autorisés à l’exécuter, par ordre de priorité</translation>
     </message>
     <message>
         <source>This file is in ISO 8859-1, which does not have this character</source>
@@ -1553,7 +1553,7 @@
     </message>
     <message>
         <source>rgmanager is busy or locked: try again later</source>
-        <translation>rgmanager est occupé ou verrouillé : réessayez plus tard</translation>
+        <translation>rgmanager est occupé ou verrouillé&#xa0;: réessayez plus tard</translation>
     </message>
     <message>
         <source>rgmanager has no quorum</source>
@@ -2596,7 +2596,7 @@
     </message>
     <message>
         <source>a rule bans it from %1: %2</source>
-        <translation>une règle l’exclut de %1 : %2</translation>
+        <translation>une règle l’exclut de %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>the oldest copy is of %1</source>
@@ -2922,7 +2922,7 @@
     </message>
     <message>
         <source>Guest %1 is frozen: unfreeze it first (%2)</source>
-        <translation>La VM %1 est gelée : dégelez-la d’abord (%2)</translation>
+        <translation>La VM %1 est gelée&#xa0;: dégelez-la d’abord (%2)</translation>
     </message>
     <message>
         <source>%1 (since %2 or earlier)</source>
@@ -4328,7 +4328,7 @@
     </message>
     <message>
         <source>expected a CLUSTER, accept or reopen, and an ID</source>
-        <translation>arguments attendus : CLUSTER, accept ou reopen, et ID</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER, accept ou reopen, et ID</translation>
     </message>
     <message>
         <source>unknown risk %1; expected one of: %2</source>
@@ -4509,7 +4509,7 @@
     </message>
     <message>
         <source>%1 would power itself off: %3, the fence device for %2, has the address of the BMC of %1</source>
-        <translation>%1 s’éteindrait lui-même : %3, l’équipement de fencing de %2, a l’adresse de la carte IPMI de %1</translation>
+        <translation>%1 s’éteindrait lui-même&#xa0;: %3, l’équipement de fencing de %2, a l’adresse de la carte IPMI de %1</translation>
     </message>
     <message>
         <source>%1 fences %2 with %3</source>
@@ -4533,7 +4533,7 @@
     </message>
     <message>
         <source>The last attempt to fence %1 failed. Fix the device, then fence the node again or run “stonith_admin --cleanup --history %1”.</source>
-        <translation>La dernière tentative de fencing de %1 a échoué. Réparez l’équipement, puis fencez de nouveau le nœud ou lancez « stonith_admin --cleanup --history %1 ».</translation>
+        <translation>La dernière tentative de fencing de %1 a échoué. Réparez l’équipement, puis fencez de nouveau le nœud ou lancez «&#xa0;stonith_admin --cleanup --history %1&#xa0;».</translation>
     </message>
     <message>
         <source>%1 has reached its migration-threshold on %2 and needs a cleanup</source>
@@ -5391,7 +5391,7 @@
     </message>
     <message>
         <source>%1 (not predicted: %2)</source>
-        <translation>%1 (sans prévision : %2)</translation>
+        <translation>%1 (sans prévision&#xa0;: %2)</translation>
     </message>
     <message>
         <source>running on either node</source>
@@ -5562,7 +5562,7 @@
     </message>
     <message>
         <source>Guest %1: state unknown</source>
-        <translation>VM %1 : état inconnu</translation>
+        <translation>VM %1&#xa0;: état inconnu</translation>
     </message>
     <message>
         <source>it will not be recovered if its node fails</source>
@@ -5609,7 +5609,7 @@
     </message>
     <message>
         <source>no valid copy: both sides are Inconsistent</source>
-        <translation>aucune copie valide : les deux côtés sont Inconsistent</translation>
+        <translation>aucune copie valide&#xa0;: les deux côtés sont Inconsistent</translation>
     </message>
     <message>
         <source>the copy on %1 is %2</source>
@@ -5629,7 +5629,7 @@
     </message>
     <message>
         <source>conflicting states: %1 on %2, %3 on %4</source>
-        <translation>états contradictoires : %1 sur %2, %3 sur %4</translation>
+        <translation>états contradictoires&#xa0;: %1 sur %2, %3 sur %4</translation>
     </message>
     <message>
         <source>no node with this resource is reachable</source>
@@ -5645,19 +5645,19 @@
     </message>
     <message>
         <source>%1: BMC reports power on</source>
-        <translation>%1 : allumé selon sa carte IPMI</translation>
+        <translation>%1&#xa0;: allumé selon sa carte IPMI</translation>
     </message>
     <message>
         <source>%1: BMC reports power off</source>
-        <translation>%1 : éteint selon sa carte IPMI</translation>
+        <translation>%1&#xa0;: éteint selon sa carte IPMI</translation>
     </message>
     <message>
         <source>%1: BMC reports a power cycle</source>
-        <translation>%1 : extinction puis rallumage en cours selon sa carte IPMI</translation>
+        <translation>%1&#xa0;: extinction puis rallumage en cours selon sa carte IPMI</translation>
     </message>
     <message>
         <source>%1: BMC reports no power state</source>
-        <translation>%1 : sa carte IPMI n’indique pas l’état de l’alimentation</translation>
+        <translation>%1&#xa0;: sa carte IPMI n’indique pas l’état de l’alimentation</translation>
     </message>
     <message>
         <source>the BMC of %1 stopped responding</source>
@@ -5717,7 +5717,7 @@
     </message>
     <message>
         <source>unexpected end of file: “&lt;%1&gt;” in line %2 is not closed</source>
-        <translation>fin de fichier inattendue : « &lt;%1&gt; », ligne %2, n’est pas fermé</translation>
+        <translation>fin de fichier inattendue&#xa0;: «&#xa0;&lt;%1&gt;&#xa0;», ligne %2, n’est pas fermé</translation>
     </message>
     <message>
         <source>this is not XML</source>
@@ -5725,15 +5725,15 @@
     </message>
     <message>
         <source>unexpected “&lt;/%1&gt;”: the tag in line %2 already ends with “/&gt;”</source>
-        <translation>« &lt;/%1&gt; » inattendu : la balise de la ligne %2 se termine déjà par « /&gt; »</translation>
+        <translation>«&#xa0;&lt;/%1&gt;&#xa0;» inattendu&#xa0;: la balise de la ligne %2 se termine déjà par «&#xa0;/&gt;&#xa0;»</translation>
     </message>
     <message>
         <source>found “&lt;/%1&gt;”, expected “&lt;/%2&gt;” (opened in line %3)</source>
-        <translation>« &lt;/%1&gt; » trouvé à la place de « &lt;/%2&gt; » (ouvert ligne %3)</translation>
+        <translation>«&#xa0;&lt;/%1&gt;&#xa0;» trouvé à la place de «&#xa0;&lt;/%2&gt;&#xa0;» (ouvert ligne %3)</translation>
     </message>
     <message>
         <source>duplicate attribute “%1”</source>
-        <translation>attribut « %1 » en double</translation>
+        <translation>attribut «&#xa0;%1&#xa0;» en double</translation>
     </message>
     <message>
         <source>entity declarations are not allowed</source>
@@ -5741,7 +5741,7 @@
     </message>
     <message>
         <source>the root element of cluster.conf must be “&lt;cluster&gt;”</source>
-        <translation>l’élément racine de cluster.conf doit être « &lt;cluster&gt; »</translation>
+        <translation>l’élément racine de cluster.conf doit être «&#xa0;&lt;cluster&gt;&#xa0;»</translation>
     </message>
     <message>
         <source>The command timed out on %1</source>
@@ -5800,10 +5800,6 @@
         <translation>La carte IPMI %1 a envoyé une réponse non conforme à IPMI 2.0.</translation>
     </message>
     <message>
-        <source>The BMC %1 cannot run this command in the machine's current state.</source>
-        <translation>La carte IPMI %1 ne peut pas exécuter cette commande dans l’état actuel de la machine.</translation>
-    </message>
-    <message>
         <source>The BMC %1 is not responding.</source>
         <translation>La carte IPMI %1 ne répond pas.</translation>
     </message>
@@ -5829,7 +5825,7 @@
     </message>
     <message>
         <source>The credentials for the BMC %1 are too long: IPMI allows 16 bytes for the user name and 20 for the password.</source>
-        <translation>Les identifiants de la carte IPMI %1 sont trop longs : IPMI autorise 16 octets pour l’utilisateur et 20 pour le mot de passe.</translation>
+        <translation>Les identifiants de la carte IPMI %1 sont trop longs&#xa0;: IPMI autorise 16 octets pour l’utilisateur et 20 pour le mot de passe.</translation>
     </message>
     <message>
         <source>The BMC %1 sent an incomplete response.</source>
@@ -5837,31 +5833,31 @@
     </message>
     <message>
         <source>“%1” is not a valid login.</source>
-        <translation>« %1 » n’est pas un identifiant valide.</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un identifiant valide.</translation>
     </message>
     <message>
         <source>“%1” duplicates the name of another machine.</source>
-        <translation>« %1 » reprend le nom d’une autre machine.</translation>
+        <translation>«&#xa0;%1&#xa0;» reprend le nom d’une autre machine.</translation>
     </message>
     <message>
         <source>“%1” creates a loop of jump hosts.</source>
-        <translation>« %1 » crée une boucle d’hôtes de rebond.</translation>
+        <translation>«&#xa0;%1&#xa0;» crée une boucle d’hôtes de rebond.</translation>
     </message>
     <message>
         <source>“%1” is longer than 64 characters, or starts or ends with a space.</source>
-        <translation>« %1 » dépasse 64 caractères, ou commence ou finit par une espace.</translation>
+        <translation>«&#xa0;%1&#xa0;» dépasse 64 caractères, ou commence ou finit par une espace.</translation>
     </message>
     <message>
         <source>“%1” must be a single-line string.</source>
-        <translation>« %1 » doit être une chaîne d’une seule ligne.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être une chaîne d’une seule ligne.</translation>
     </message>
     <message>
         <source>“%1” must be an integer in the allowed range.</source>
-        <translation>« %1 » doit être un entier dans la plage autorisée.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être un entier dans la plage autorisée.</translation>
     </message>
     <message>
         <source>“%1” has a value that this release does not support.</source>
-        <translation>« %1 » a une valeur non prise en charge par cette version.</translation>
+        <translation>«&#xa0;%1&#xa0;» a une valeur non prise en charge par cette version.</translation>
     </message>
     <message>
         <source>No keychain is available on this system. Passwords are requested each time.</source>
@@ -5880,10 +5876,6 @@
         <translation>Le trousseau ne répond pas.</translation>
     </message>
     <message>
-        <source>read a tool's output and print JSON</source>
-        <translation>convertir la sortie d’un outil en JSON</translation>
-    </message>
-    <message>
         <source>Command-line interface of the console for two-node clusters.</source>
         <translation>Interface en ligne de commande de la console pour clusters à deux nœuds.</translation>
     </message>
@@ -5897,7 +5889,7 @@
     </message>
     <message>
         <source>found: %1</source>
-        <translation>trouvé : %1</translation>
+        <translation>trouvé&#xa0;: %1</translation>
     </message>
     <message>
         <source>missing FORMAT</source>
@@ -5905,7 +5897,7 @@
     </message>
     <message>
         <source>expected one FILE, got %1</source>
-        <translation>un seul FILE attendu, reçu : %1</translation>
+        <translation>un seul FILE attendu, reçu&#xa0;: %1</translation>
     </message>
     <message>
         <source>the roles after %1 or %2</source>
@@ -5925,11 +5917,11 @@
     </message>
     <message>
         <source>Invalid response from the machine; retrying</source>
-        <translation>Réponse invalide de la machine ; nouvelle tentative</translation>
+        <translation>Réponse invalide de la machine&#xa0;; nouvelle tentative</translation>
     </message>
     <message>
         <source>Cannot query the machine: %1</source>
-        <translation>Impossible d’interroger la machine : %1</translation>
+        <translation>Impossible d’interroger la machine&#xa0;: %1</translation>
     </message>
     <message>
         <source>The output of the discovery probe is truncated</source>
@@ -5957,11 +5949,11 @@
     </message>
     <message>
         <source>CLUSTER is the name of a saved cluster or the path of its profile. --watch keeps running and prints one JSON line per change. Exit status: 0 if healthy, 1 otherwise.</source>
-        <translation>CLUSTER est le nom d’un cluster enregistré ou le chemin de son profil. --watch surveille en continu et écrit une ligne JSON par changement. Code de sortie : 0 si le cluster est sain, 1 sinon.</translation>
+        <translation>CLUSTER est le nom d’un cluster enregistré ou le chemin de son profil. --watch surveille en continu et écrit une ligne JSON par changement. Code de sortie&#xa0;: 0 si le cluster est sain, 1 sinon.</translation>
     </message>
     <message>
         <source>expected one CLUSTER, got %1</source>
-        <translation>un seul CLUSTER attendu, reçu : %1</translation>
+        <translation>un seul CLUSTER attendu, reçu&#xa0;: %1</translation>
     </message>
     <message>
         <source>missing CLUSTER</source>
@@ -5969,11 +5961,11 @@
     </message>
     <message>
         <source>%1: unknown host key %2; connect once in the graphical interface to verify it</source>
-        <translation>%1 : clé d’hôte %2 inconnue ; connectez-vous une fois dans l’interface graphique pour la vérifier</translation>
+        <translation>%1&#xa0;: clé d’hôte %2 inconnue&#xa0;; connectez-vous une fois dans l’interface graphique pour la vérifier</translation>
     </message>
     <message>
         <source>%1: a password is required; use a key or an agent, or save the password in the graphical interface</source>
-        <translation>%1 : un mot de passe est requis ; utilisez une clé ou un agent, ou enregistrez le mot de passe dans l’interface graphique</translation>
+        <translation>%1&#xa0;: un mot de passe est requis&#xa0;; utilisez une clé ou un agent, ou enregistrez le mot de passe dans l’interface graphique</translation>
     </message>
     <message>
         <source>no cluster named %1</source>
@@ -6040,10 +6032,6 @@
         <translation>%1 et Binôme n’ont aucun algorithme en commun</translation>
     </message>
     <message>
-        <source>The server's host key cannot be read</source>
-        <translation>Impossible de lire la clé d’hôte du serveur</translation>
-    </message>
-    <message>
         <source>The login to %1 was cancelled</source>
         <translation>La connexion à %1 a été annulée</translation>
     </message>
@@ -6073,15 +6061,11 @@
     </message>
     <message>
         <source>%1 detected unrelated data: one side needs a full sync, and discarding its changes is not enough</source>
-        <translation>%1 a détecté des données sans origine commune : un côté doit être entièrement resynchronisé, abandonner ses écritures ne suffit pas</translation>
-    </message>
-    <message>
-        <source>%1 rejected the peer's shared secret; compare the configuration on both nodes</source>
-        <translation>%1 a rejeté le secret partagé du pair ; comparez la configuration des deux nœuds</translation>
+        <translation>%1 a détecté des données sans origine commune&#xa0;: un côté doit être entièrement resynchronisé, abandonner ses écritures ne suffit pas</translation>
     </message>
     <message>
         <source>split brain: both copies have changed since their last common data generation</source>
-        <translation>split-brain : les deux copies ont changé depuis leur dernière génération commune</translation>
+        <translation>split-brain&#xa0;: les deux copies ont changé depuis leur dernière génération commune</translation>
     </message>
     <message>
         <source>the copies have no data generation in common</source>
@@ -6089,7 +6073,7 @@
     </message>
     <message>
         <source>StandAlone, cause unknown: split brain, manual disconnect, wrong secret or unrelated data</source>
-        <translation>StandAlone, cause inconnue : split-brain, déconnexion manuelle, secret incorrect ou données sans origine commune</translation>
+        <translation>StandAlone, cause inconnue&#xa0;: split-brain, déconnexion manuelle, secret incorrect ou données sans origine commune</translation>
     </message>
     <message>
         <source>the peer is unreachable over the replication link</source>
@@ -6097,7 +6081,7 @@
     </message>
     <message>
         <source>%1 allows dual-primary without DRBD fencing, so both nodes keep writing if the replication link fails. Use fencing resource-and-stonith with a tested fence-peer handler</source>
-        <translation>%1 autorise le double primaire sans fencing DRBD : les deux nœuds continuent d’écrire si le lien de réplication tombe. Utilisez fencing resource-and-stonith avec un handler fence-peer testé</translation>
+        <translation>%1 autorise le double primaire sans fencing DRBD&#xa0;: les deux nœuds continuent d’écrire si le lien de réplication tombe. Utilisez fencing resource-and-stonith avec un handler fence-peer testé</translation>
     </message>
     <message>
         <source>%1 allows dual-primary with protocol %2. Only protocol C keeps both copies identical</source>
@@ -6113,83 +6097,71 @@
     </message>
     <message>
         <source>%1 is the only resource and guests run on both nodes, so any split-brain recovery loses writes. Use one resource per node</source>
-        <translation>%1 est la seule ressource et des VM tournent sur les deux nœuds : toute réparation d’un split-brain perd des écritures. Utilisez une ressource par nœud</translation>
+        <translation>%1 est la seule ressource et des VM tournent sur les deux nœuds&#xa0;: toute réparation d’un split-brain perd des écritures. Utilisez une ressource par nœud</translation>
     </message>
     <message>
         <source>protocol A: a write completes once it is sent; the latest writes can be lost if a node fails</source>
-        <translation>protocole A : une écriture est validée dès son envoi ; les dernières peuvent être perdues si un nœud tombe</translation>
-    </message>
-    <message>
-        <source>protocol B: a write completes once it reaches the peer's memory</source>
-        <translation>protocole B : une écriture est validée une fois reçue en mémoire par le pair</translation>
+        <translation>protocole A&#xa0;: une écriture est validée dès son envoi&#xa0;; les dernières peuvent être perdues si un nœud tombe</translation>
     </message>
     <message>
         <source>protocol C: a write completes once it is on both disks</source>
-        <translation>protocole C : une écriture est validée une fois sur les deux disques</translation>
+        <translation>protocole C&#xa0;: une écriture est validée une fois sur les deux disques</translation>
     </message>
     <message>
         <source>split brain, no Primary: the nodes stay disconnected</source>
-        <translation>split-brain, aucun Primary : les nœuds restent déconnectés</translation>
+        <translation>split-brain, aucun Primary&#xa0;: les nœuds restent déconnectés</translation>
     </message>
     <message>
         <source>split brain, no Primary: a node without changes syncs from the other; if both have changes, they stay disconnected</source>
-        <translation>split-brain, aucun Primary : un nœud sans écritures se synchronise sur l’autre ; si les deux ont écrit, ils restent déconnectés</translation>
+        <translation>split-brain, aucun Primary&#xa0;: un nœud sans écritures se synchronise sur l’autre&#xa0;; si les deux ont écrit, ils restent déconnectés</translation>
     </message>
     <message>
         <source>split brain, no Primary: the node with fewer changes discards them automatically</source>
-        <translation>split-brain, aucun Primary : le nœud qui a le moins écrit abandonne automatiquement ses écritures</translation>
+        <translation>split-brain, aucun Primary&#xa0;: le nœud qui a le moins écrit abandonne automatiquement ses écritures</translation>
     </message>
     <message>
         <source>split brain, no Primary: the node that became Primary last discards its changes automatically</source>
-        <translation>split-brain, aucun Primary : le dernier nœud passé Primary abandonne automatiquement ses écritures</translation>
+        <translation>split-brain, aucun Primary&#xa0;: le dernier nœud passé Primary abandonne automatiquement ses écritures</translation>
     </message>
     <message>
         <source>split brain, no Primary: the node that became Primary first discards its changes automatically</source>
-        <translation>split-brain, aucun Primary : le premier nœud passé Primary abandonne automatiquement ses écritures</translation>
+        <translation>split-brain, aucun Primary&#xa0;: le premier nœud passé Primary abandonne automatiquement ses écritures</translation>
     </message>
     <message>
         <source>split brain, one Primary: the nodes stay disconnected</source>
-        <translation>split-brain, un Primary : les nœuds restent déconnectés</translation>
+        <translation>split-brain, un Primary&#xa0;: les nœuds restent déconnectés</translation>
     </message>
     <message>
         <source>split brain, one Primary: the Secondary discards its changes if the after-sb-0pri policy also selects it</source>
-        <translation>split-brain, un Primary : le Secondary abandonne ses écritures si la politique after-sb-0pri le désigne aussi</translation>
+        <translation>split-brain, un Primary&#xa0;: le Secondary abandonne ses écritures si la politique after-sb-0pri le désigne aussi</translation>
     </message>
     <message>
         <source>split brain, one Primary: the Secondary discards its changes automatically</source>
-        <translation>split-brain, un Primary : le Secondary abandonne automatiquement ses écritures</translation>
+        <translation>split-brain, un Primary&#xa0;: le Secondary abandonne automatiquement ses écritures</translation>
     </message>
     <message>
         <source>split brain, one Primary: the losing node runs a handler, which usually reboots it</source>
-        <translation>split-brain, un Primary : le nœud perdant exécute un handler, qui en général le redémarre</translation>
+        <translation>split-brain, un Primary&#xa0;: le nœud perdant exécute un handler, qui en général le redémarre</translation>
     </message>
     <message>
         <source>split brain, two Primaries: the nodes stay disconnected</source>
-        <translation>split-brain, double primaire : les nœuds restent déconnectés</translation>
+        <translation>split-brain, double primaire&#xa0;: les nœuds restent déconnectés</translation>
     </message>
     <message>
         <source>split brain, two Primaries: the losing node runs a handler, which usually reboots it</source>
-        <translation>split-brain, double primaire : le nœud perdant exécute un handler, qui en général le redémarre</translation>
+        <translation>split-brain, double primaire&#xa0;: le nœud perdant exécute un handler, qui en général le redémarre</translation>
     </message>
     <message>
         <source>no fencing: both nodes keep writing after a link failure</source>
-        <translation>pas de fencing : les deux nœuds continuent d’écrire après une panne du lien</translation>
-    </message>
-    <message>
-        <source>fencing: the handler marks the peer's copy Outdated while writes continue</source>
-        <translation>fencing : le handler marque la copie du pair Outdated, sans suspendre les écritures</translation>
-    </message>
-    <message>
-        <source>on I/O error: the disk is detached and the node uses the peer's copy</source>
-        <translation>en cas d’erreur d’E/S : le disque est détaché et le nœud utilise la copie du pair</translation>
+        <translation>pas de fencing&#xa0;: les deux nœuds continuent d’écrire après une panne du lien</translation>
     </message>
     <message>
         <source>on I/O error: the error is passed on to the guest</source>
-        <translation>en cas d’erreur d’E/S : l’erreur est transmise à la VM</translation>
+        <translation>en cas d’erreur d’E/S&#xa0;: l’erreur est transmise à la VM</translation>
     </message>
     <message>
         <source>on I/O error: the local-io-error handler is called</source>
-        <translation>en cas d’erreur d’E/S : le handler local-io-error est appelé</translation>
+        <translation>en cas d’erreur d’E/S&#xa0;: le handler local-io-error est appelé</translation>
     </message>
     <message>
         <source>at boot the node waits indefinitely for its peer</source>
@@ -6197,27 +6169,27 @@
     </message>
     <message>
         <source>split brain, no Primary: %1</source>
-        <translation>split-brain, aucun Primary : %1</translation>
+        <translation>split-brain, aucun Primary&#xa0;: %1</translation>
     </message>
     <message>
         <source>split brain, one Primary: %1</source>
-        <translation>split-brain, un Primary : %1</translation>
+        <translation>split-brain, un Primary&#xa0;: %1</translation>
     </message>
     <message>
         <source>split brain, two Primaries: %1</source>
-        <translation>split-brain, double primaire : %1</translation>
+        <translation>split-brain, double primaire&#xa0;: %1</translation>
     </message>
     <message>
         <source>on I/O error: %1</source>
-        <translation>en cas d’erreur d’E/S : %1</translation>
+        <translation>en cas d’erreur d’E/S&#xa0;: %1</translation>
     </message>
     <message>
         <source>resync rate: %1 per second</source>
-        <translation>débit de resynchronisation : %1 par seconde</translation>
+        <translation>débit de resynchronisation&#xa0;: %1 par seconde</translation>
     </message>
     <message>
         <source>dynamic resync rate, planned %1 tenths of a second ahead (0: fixed rate)</source>
-        <translation>débit de resynchronisation dynamique, anticipé de %1 dixièmes de seconde (0 : débit fixe)</translation>
+        <translation>débit de resynchronisation dynamique, anticipé de %1 dixièmes de seconde (0&#xa0;: débit fixe)</translation>
     </message>
     <message>
         <source>resync is throttled to %1 per second while guests write</source>
@@ -6225,7 +6197,7 @@
     </message>
     <message>
         <source>maximum resync rate: %1 per second</source>
-        <translation>débit maximal de resynchronisation : %1 par seconde</translation>
+        <translation>débit maximal de resynchronisation&#xa0;: %1 par seconde</translation>
     </message>
     <message>
         <source>at boot the node waits %1 s if the cluster was degraded</source>
@@ -6245,11 +6217,11 @@
     </message>
     <message>
         <source>%1 later than estimated; the rate is now %2</source>
-        <translation>%1 de retard sur l’estimation ; débit actuel : %2</translation>
+        <translation>%1 de retard sur l’estimation&#xa0;; débit actuel&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 earlier than estimated; the rate is now %2</source>
-        <translation>%1 d’avance sur l’estimation ; débit actuel : %2</translation>
+        <translation>%1 d’avance sur l’estimation&#xa0;; débit actuel&#xa0;: %2</translation>
     </message>
     <message>
         <source>DRBD reports no reason</source>
@@ -6289,7 +6261,7 @@
     </message>
     <message>
         <source>Cannot record the history: %1</source>
-        <translation>Impossible d’enregistrer l’historique : %1</translation>
+        <translation>Impossible d’enregistrer l’historique&#xa0;: %1</translation>
     </message>
     <message>
         <source>The history was written by a newer release</source>
@@ -6297,7 +6269,7 @@
     </message>
     <message>
         <source>split brain: %1 rejected the peer because the copies have diverged</source>
-        <translation>split-brain : %1 a rejeté le pair, car les copies ont divergé</translation>
+        <translation>split-brain&#xa0;: %1 a rejeté le pair, car les copies ont divergé</translation>
     </message>
     <message>
         <source>no process on the reachable nodes</source>
@@ -6323,11 +6295,11 @@
     </message>
     <message>
         <source>split brain: %1 only on %2, %3 is unreachable</source>
-        <translation>split-brain : %1 uniquement sur %2, %3 est injoignable</translation>
+        <translation>split-brain&#xa0;: %1 uniquement sur %2, %3 est injoignable</translation>
     </message>
     <message>
         <source>Another action is running on this cluster: %1</source>
-        <translation>Une autre action est en cours sur ce cluster : %1</translation>
+        <translation>Une autre action est en cours sur ce cluster&#xa0;:&#xa0;%1</translation>
     </message>
     <message>
         <source>%1 is not connected. No command was sent</source>
@@ -6339,7 +6311,7 @@
     </message>
     <message>
         <source>The confirmation text does not match “%1”</source>
-        <translation>Le texte de confirmation ne correspond pas à « %1 »</translation>
+        <translation>Le texte de confirmation ne correspond pas à «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>A reason is required</source>
@@ -6371,7 +6343,7 @@
     </message>
     <message>
         <source>No node is known to have quorum, so /etc/pve is read-only. Restore quorum first. If the file itself prevents cman from running, use the rescue procedure</source>
-        <translation>Aucun nœud ayant le quorum n’est détecté : /etc/pve est en lecture seule. Rétablissez d’abord le quorum. Si le fichier lui-même empêche cman de fonctionner, utilisez la procédure de secours</translation>
+        <translation>Aucun nœud ayant le quorum n’est détecté&#xa0;: /etc/pve est en lecture seule. Rétablissez d’abord le quorum. Si le fichier lui-même empêche cman de fonctionner, utilisez la procédure de secours</translation>
     </message>
     <message>
         <source>The currently committed cluster.conf is unknown</source>
@@ -6398,10 +6370,6 @@
         <translation>%1 a été modifié par un tiers sur %2 depuis son ouverture. Rien n’a été écrit</translation>
     </message>
     <message>
-        <source>%1 on %2 contains someone else's pending change. Nothing was written</source>
-        <translation>%1 sur %2 contient une modification d’un tiers, pas encore activée. Rien n’a été écrit</translation>
-    </message>
-    <message>
         <source>%1 on %2 does not match the data written</source>
         <translation>%1 sur %2 ne correspond pas aux données écrites</translation>
     </message>
@@ -6411,7 +6379,7 @@
     </message>
     <message>
         <source>%1 rejected the file: %2</source>
-        <translation>%1 a rejeté le fichier : %2</translation>
+        <translation>%1 a rejeté le fichier&#xa0;: %2</translation>
     </message>
     <message>
         <source>Validate the file on %1</source>
@@ -6427,7 +6395,7 @@
     </message>
     <message>
         <source>%1 is still running version %2. Check its syslog for the cause, then run “cman_tool version -r” on that node</source>
-        <translation>%1 utilise encore la version %2. Cherchez la cause dans son syslog, puis lancez « cman_tool version -r » sur ce nœud</translation>
+        <translation>%1 utilise encore la version %2. Cherchez la cause dans son syslog, puis lancez «&#xa0;cman_tool version -r&#xa0;» sur ce nœud</translation>
     </message>
     <message>
         <source>Check that %1 has received and loaded version %2</source>
@@ -6439,7 +6407,7 @@
     </message>
     <message>
         <source>Not confirmed: the command was sent, but the expected result was not observed.</source>
-        <translation>Non confirmé : la commande a été envoyée, mais le résultat attendu n’a pas été constaté.</translation>
+        <translation>Non confirmé&#xa0;: la commande a été envoyée, mais le résultat attendu n’a pas été constaté.</translation>
     </message>
     <message>
         <source>Result unknown.</source>
@@ -6447,15 +6415,15 @@
     </message>
     <message>
         <source>Reason for this action:</source>
-        <translation>Motif de l’action :</translation>
+        <translation>Motif de l’action&#xa0;:</translation>
     </message>
     <message>
         <source>Type %1 to confirm:</source>
-        <translation>Tapez %1 pour confirmer :</translation>
+        <translation>Tapez %1 pour confirmer&#xa0;:</translation>
     </message>
     <message>
         <source>Type “%1” to confirm:</source>
-        <translation>Tapez « %1 » pour confirmer :</translation>
+        <translation>Tapez «&#xa0;%1&#xa0;» pour confirmer&#xa0;:</translation>
     </message>
     <message>
         <source>--reason TEXT is required for the audit log</source>
@@ -6463,7 +6431,7 @@
     </message>
     <message>
         <source>affects: %1</source>
-        <translation>concerne : %1</translation>
+        <translation>concerne&#xa0;: %1</translation>
     </message>
     <message>
         <source>point of no return</source>
@@ -6471,7 +6439,7 @@
     </message>
     <message>
         <source>expected CLUSTER and FILE</source>
-        <translation>arguments attendus : CLUSTER et FILE</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER et FILE</translation>
     </message>
     <message>
         <source>missing or unknown conf subcommand</source>
@@ -6503,7 +6471,7 @@
     </message>
     <message>
         <source>Cannot write the audit log: %1</source>
-        <translation>Impossible d’écrire le journal d’audit : %1</translation>
+        <translation>Impossible d’écrire le journal d’audit&#xa0;: %1</translation>
     </message>
     <message>
         <source>The audit log was written by a newer release</source>
@@ -6519,11 +6487,11 @@
     </message>
     <message>
         <source>the daemons cannot read this file; if it is already active, cman will fail at its next start</source>
-        <translation>les démons ne peuvent pas lire ce fichier ; s’il est déjà actif, le prochain démarrage de cman échouera</translation>
+        <translation>les démons ne peuvent pas lire ce fichier&#xa0;; s’il est déjà actif, le prochain démarrage de cman échouera</translation>
     </message>
     <message>
         <source>fence device “%1” is not defined</source>
-        <translation>l’équipement de fencing « %1 » n’est pas défini</translation>
+        <translation>l’équipement de fencing «&#xa0;%1&#xa0;» n’est pas défini</translation>
     </message>
     <message>
         <source>the method always fails</source>
@@ -6531,7 +6499,7 @@
     </message>
     <message>
         <source>%1 cannot be fenced: no method uses a defined device</source>
-        <translation>%1 ne peut pas être fencé : aucune méthode n’utilise un équipement défini</translation>
+        <translation>%1 ne peut pas être fencé&#xa0;: aucune méthode n’utilise un équipement défini</translation>
     </message>
     <message>
         <source>if this node fails, fenced retries indefinitely, and no guest fails over until you run fence_ack_manual</source>
@@ -6539,11 +6507,11 @@
     </message>
     <message>
         <source>%1 has no fallback fence method: it depends on %2</source>
-        <translation>%1 n’a pas de méthode de fencing de secours : il dépend de %2</translation>
+        <translation>%1 n’a pas de méthode de fencing de secours&#xa0;: il dépend de %2</translation>
     </message>
     <message>
         <source>if the server loses power, so does its BMC: fencing fails and the guests stay down; add a switched PDU as a second method</source>
-        <translation>si le serveur n’est plus alimenté, sa carte IPMI non plus : le fencing échoue et les VM restent arrêtées ; ajoutez un PDU en seconde méthode</translation>
+        <translation>si le serveur n’est plus alimenté, sa carte IPMI non plus&#xa0;: le fencing échoue et les VM restent arrêtées&#xa0;; ajoutez un PDU en seconde méthode</translation>
     </message>
     <message>
         <source>fence_manual does not fence the node</source>
@@ -6555,7 +6523,7 @@
     </message>
     <message>
         <source>guests can start on the other node while the first is still writing; “onoff” verifies that it is off</source>
-        <translation>les VM peuvent démarrer sur l’autre nœud alors que le premier écrit encore ; « onoff » vérifie qu’il est éteint</translation>
+        <translation>les VM peuvent démarrer sur l’autre nœud alors que le premier écrit encore&#xa0;; «&#xa0;onoff&#xa0;» vérifie qu’il est éteint</translation>
     </message>
     <message>
         <source>protect %1 with a 15 s fence delay</source>
@@ -6575,11 +6543,11 @@
     </message>
     <message>
         <source>a BMC controls a single server, so the wrong node could be powered off</source>
-        <translation>une carte IPMI ne commande qu’un serveur : le mauvais nœud pourrait être éteint</translation>
+        <translation>une carte IPMI ne commande qu’un serveur&#xa0;: le mauvais nœud pourrait être éteint</translation>
     </message>
     <message>
         <source>“%1” uses IPMI 1.5: lanplus is not set</source>
-        <translation>« %1 » utilise IPMI 1.5 : lanplus n’est pas activé</translation>
+        <translation>«&#xa0;%1&#xa0;» utilise IPMI 1.5&#xa0;: lanplus n’est pas activé</translation>
     </message>
     <message>
         <source>the password is sent with little protection, and many BMCs no longer support IPMI 1.5</source>
@@ -6587,7 +6555,7 @@
     </message>
     <message>
         <source>fenced looks up methods by name, so the second would use the devices of the first</source>
-        <translation>fenced cherche les méthodes par leur nom : la seconde utiliserait les équipements de la première</translation>
+        <translation>fenced cherche les méthodes par leur nom&#xa0;: la seconde utiliserait les équipements de la première</translation>
     </message>
     <message>
         <source>fenced uses only the first %1 methods</source>
@@ -6611,7 +6579,7 @@
     </message>
     <message>
         <source>the server never loses power: turn all outlets off, then all on, in a single method</source>
-        <translation>le serveur reste toujours alimenté : coupez toutes les prises, puis rallumez-les toutes, dans une même méthode</translation>
+        <translation>le serveur reste toujours alimenté&#xa0;: coupez toutes les prises, puis rallumez-les toutes, dans une même méthode</translation>
     </message>
     <message>
         <source>this method only powers on</source>
@@ -6619,7 +6587,7 @@
     </message>
     <message>
         <source>“%1” has no effect here: the fence device overrides it</source>
-        <translation>« %1 » est sans effet ici : la valeur de l’équipement de fencing l’emporte</translation>
+        <translation>«&#xa0;%1&#xa0;» est sans effet ici&#xa0;: la valeur de l’équipement de fencing l’emporte</translation>
     </message>
     <message>
         <source>the agent receives both values and uses the last one, from &lt;fencedevice&gt;</source>
@@ -6631,11 +6599,11 @@
     </message>
     <message>
         <source>a missing node may still be running its guests, so two instances would write to the same disks</source>
-        <translation>un nœud absent exécute peut-être encore ses VM : deux instances écriraient sur les mêmes disques</translation>
+        <translation>un nœud absent exécute peut-être encore ses VM&#xa0;: deux instances écriraient sur les mêmes disques</translation>
     </message>
     <message>
         <source>post_fail_delay adds %1 s to every failover</source>
-        <translation>post_fail_delay allonge chaque bascule de %1 s</translation>
+        <translation>post_fail_delay allonge chaque bascule de %1&#xa0;s</translation>
     </message>
     <message>
         <source>at startup, a node waits %1 s for its peer before fencing it</source>
@@ -6647,7 +6615,7 @@
     </message>
     <message>
         <source>boot times often differ by more than that, so the first node up fences the other</source>
-        <translation>l’écart entre les démarrages est souvent plus grand : le premier nœud prêt fence alors l’autre</translation>
+        <translation>l’écart entre les démarrages est souvent plus grand&#xa0;: le premier nœud prêt fence alors l’autre</translation>
     </message>
     <message>
         <source>the file size is %1, above the safe pmxcfs limit of %2</source>
@@ -6675,7 +6643,7 @@
     </message>
     <message>
         <source>they are preserved; XML parsers accept them</source>
-        <translation>elles sont conservées ; les analyseurs XML les acceptent</translation>
+        <translation>elles sont conservées&#xa0;; les analyseurs XML les acceptent</translation>
     </message>
     <message>
         <source>the file declares a document type</source>
@@ -6683,7 +6651,7 @@
     </message>
     <message>
         <source>cluster.conf does not need one; Binôme never fetches it, but another program might</source>
-        <translation>cluster.conf n’en a pas besoin ; Binôme ne le télécharge jamais, mais un autre programme pourrait le faire</translation>
+        <translation>cluster.conf n’en a pas besoin&#xa0;; Binôme ne le télécharge jamais, mais un autre programme pourrait le faire</translation>
     </message>
     <message>
         <source>comments are lost when the Proxmox VE web interface modifies this file</source>
@@ -6691,7 +6659,7 @@
     </message>
     <message>
         <source>the value of “%1” contains “&amp;” or “&lt;”</source>
-        <translation>la valeur de « %1 » contient « &amp; » ou « &lt; »</translation>
+        <translation>la valeur de «&#xa0;%1&#xa0;» contient «&#xa0;&amp;&#xa0;» ou «&#xa0;&lt;&#xa0;»</translation>
     </message>
     <message>
         <source>the Proxmox VE web interface writes it back unescaped, which corrupts the file</source>
@@ -6699,15 +6667,15 @@
     </message>
     <message>
         <source>the Proxmox VE web interface removes the attribute “%1”</source>
-        <translation>l’interface web de Proxmox VE supprime l’attribut « %1 »</translation>
+        <translation>l’interface web de Proxmox VE supprime l’attribut «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>“%1” is stored in plain text</source>
-        <translation>« %1 » est stocké en clair</translation>
+        <translation>«&#xa0;%1&#xa0;» est stocké en clair</translation>
     </message>
     <message>
         <source>it is masked in diffs and exports; use passwd_script to keep it out of the file</source>
-        <translation>il est masqué dans les comparaisons et les exports ; utilisez passwd_script pour le retirer du fichier</translation>
+        <translation>il est masqué dans les comparaisons et les exports&#xa0;; utilisez passwd_script pour le retirer du fichier</translation>
     </message>
     <message>
         <source>transport is not allowed in &lt;totem&gt;</source>
@@ -6715,7 +6683,7 @@
     </message>
     <message>
         <source>cman will not start; this attribute belongs in &lt;cman&gt;</source>
-        <translation>cman ne démarrera pas ; cet attribut doit figurer dans &lt;cman&gt;</translation>
+        <translation>cman ne démarrera pas&#xa0;; cet attribut doit figurer dans &lt;cman&gt;</translation>
     </message>
     <message>
         <source>corosync supports at most two rings</source>
@@ -6739,7 +6707,7 @@
     </message>
     <message>
         <source>a NIC that drops packets while its link is up can cause inconsistent membership; active-backup avoids this</source>
-        <translation>une carte réseau qui perd des paquets sans perdre le lien peut rendre la liste des membres incohérente ; active-backup évite ce problème</translation>
+        <translation>une carte réseau qui perd des paquets sans perdre le lien peut rendre la liste des membres incohérente&#xa0;; active-backup évite ce problème</translation>
     </message>
     <message>
         <source>duplicate node name %1 (also in line %2)</source>
@@ -6764,8 +6732,8 @@
     <message numerus="yes">
         <source>node IDs are not consecutive: the highest is %1 for %n node(s)</source>
         <translation>
-            <numerusform>les ID de nœud ne sont pas consécutifs : le plus grand est %1 pour %n nœud</numerusform>
-            <numerusform>les ID de nœud ne sont pas consécutifs : le plus grand est %1 pour %n nœuds</numerusform>
+            <numerusform>les ID de nœud ne sont pas consécutifs&#xa0;: le plus grand est %1 pour %n nœud</numerusform>
+            <numerusform>les ID de nœud ne sont pas consécutifs&#xa0;: le plus grand est %1 pour %n nœuds</numerusform>
         </translation>
     </message>
     <message>
@@ -6786,11 +6754,11 @@
     </message>
     <message>
         <source>both label and device are set; only label is used</source>
-        <translation>label et device sont tous deux définis ; seul label est utilisé</translation>
+        <translation>label et device sont tous deux définis&#xa0;; seul label est utilisé</translation>
     </message>
     <message>
         <source>%1 may refer to another disk after a reboot; use a label instead</source>
-        <translation>%1 peut désigner un autre disque après un redémarrage ; utilisez plutôt un label</translation>
+        <translation>%1 peut désigner un autre disque après un redémarrage&#xa0;; utilisez plutôt un label</translation>
     </message>
     <message>
         <source>the quorum disk is on %1, a replicated device</source>
@@ -6806,15 +6774,15 @@
     </message>
     <message>
         <source>qdiskd writes it at every interval, so a full or slow disk delays qdiskd</source>
-        <translation>qdiskd l’écrit à chaque intervalle : un disque plein ou lent retarde donc qdiskd</translation>
+        <translation>qdiskd l’écrit à chaque intervalle&#xa0;: un disque plein ou lent retarde donc qdiskd</translation>
     </message>
     <message>
         <source>reboot is off: a node whose score is too low keeps running without quorum instead of rebooting</source>
-        <translation>reboot est désactivé : un nœud au score trop bas reste en marche sans quorum au lieu de redémarrer</translation>
+        <translation>reboot est désactivé&#xa0;: un nœud au score trop bas reste en marche sans quorum au lieu de redémarrer</translation>
     </message>
     <message>
         <source>allow_kill is off: a node that stops writing to the disk is not evicted while it remains a totem member</source>
-        <translation>allow_kill est désactivé : un nœud qui n’écrit plus sur le disque n’est pas exclu tant qu’il reste membre pour totem</translation>
+        <translation>allow_kill est désactivé&#xa0;: un nœud qui n’écrit plus sur le disque n’est pas exclu tant qu’il reste membre pour totem</translation>
     </message>
     <message>
         <source>master_wins cannot be used with heuristics</source>
@@ -6826,15 +6794,11 @@
     </message>
     <message>
         <source>qdiskd disables it, so a network split may cause a fence race</source>
-        <translation>qdiskd le désactive : une coupure réseau peut provoquer un duel de fencing</translation>
-    </message>
-    <message>
-        <source>no heuristic and no master_wins: both nodes keep the disk's vote after a network split</source>
-        <translation>ni heuristique ni master_wins : les deux nœuds gardent le vote du disque après une coupure réseau</translation>
+        <translation>qdiskd le désactive&#xa0;: une coupure réseau peut provoquer un duel de fencing</translation>
     </message>
     <message>
         <source>both keep quorum and fence each other; with master_wins, only the qdiskd master keeps quorum</source>
-        <translation>les deux gardent le quorum et se fencent mutuellement ; avec master_wins, seul le maître qdiskd le garde</translation>
+        <translation>les deux gardent le quorum et se fencent mutuellement&#xa0;; avec master_wins, seul le maître qdiskd le garde</translation>
     </message>
     <message>
         <source>this ping has no timeout</source>
@@ -6862,7 +6826,7 @@
     </message>
     <message>
         <source>min_score %1 cannot be reached: the heuristic scores total %2</source>
-        <translation>min_score %1 ne peut pas être atteint : le total des scores des heuristiques est de %2</translation>
+        <translation>min_score %1 ne peut pas être atteint&#xa0;: le total des scores des heuristiques est de %2</translation>
     </message>
     <message>
         <source>a quorum disk supports at most %1 nodes</source>
@@ -6886,7 +6850,7 @@
     </message>
     <message>
         <source>qdiskd accepts this, but Red Hat recommends more: it leaves little margin for a slow disk</source>
-        <translation>qdiskd l’accepte, mais Red Hat recommande davantage : la marge est faible pour un disque lent</translation>
+        <translation>qdiskd l’accepte, mais Red Hat recommande davantage&#xa0;: la marge est faible pour un disque lent</translation>
     </message>
     <message>
         <source>if it is not set, cman uses the token timeout</source>
@@ -6894,7 +6858,7 @@
     </message>
     <message>
         <source>a node is declared dead after %1 missed intervals: qdiskd warns below 4</source>
-        <translation>un nœud est déclaré mort après %1 intervalles manqués : qdiskd émet un avertissement en dessous de 4</translation>
+        <translation>un nœud est déclaré mort après %1 intervalles manqués&#xa0;: qdiskd émet un avertissement en dessous de 4</translation>
     </message>
     <message>
         <source>a brief disk delay is enough to evict a node</source>
@@ -6902,7 +6866,7 @@
     </message>
     <message>
         <source>“%1” is not a valid guest ID</source>
-        <translation>« %1 » n’est pas un identifiant de VM valide</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un identifiant de VM valide</translation>
     </message>
     <message>
         <source>guest %1 has two HA entries, the first in line %2</source>
@@ -6914,7 +6878,7 @@
     </message>
     <message>
         <source>failover domain “%1” is not defined</source>
-        <translation>le domaine de bascule « %1 » n’est pas défini</translation>
+        <translation>le domaine de bascule «&#xa0;%1&#xa0;» n’est pas défini</translation>
     </message>
     <message>
         <source>the service can run on any node, with no preference</source>
@@ -6922,11 +6886,11 @@
     </message>
     <message>
         <source>failover domain “%1” lists %2, which is not a cluster node</source>
-        <translation>le domaine de bascule « %1 » contient %2, qui n’est pas un nœud du cluster</translation>
+        <translation>le domaine de bascule «&#xa0;%1&#xa0;» contient %2, qui n’est pas un nœud du cluster</translation>
     </message>
     <message>
         <source>priority “%1” is treated as 0: the valid range is 1 to 100</source>
-        <translation>la priorité « %1 » est traitée comme 0 : les valeurs valides vont de 1 à 100</translation>
+        <translation>la priorité «&#xa0;%1&#xa0;» est traitée comme 0&#xa0;: les valeurs valides vont de 1 à 100</translation>
     </message>
     <message>
         <source>the effective node order differs from the configured order</source>
@@ -6934,7 +6898,7 @@
     </message>
     <message>
         <source>duplicate failover domain name “%1”</source>
-        <translation>nom de domaine de bascule « %1 » en double</translation>
+        <translation>nom de domaine de bascule «&#xa0;%1&#xa0;» en double</translation>
     </message>
     <message>
         <source>duplicate service name %1</source>
@@ -6946,11 +6910,11 @@
     </message>
     <message>
         <source>config_version must be a positive integer, not “%1”</source>
-        <translation>config_version doit être un entier positif, et non « %1 »</translation>
+        <translation>config_version doit être un entier positif, et non «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>cman and pmxcfs store it in 32 bits; an invalid value is read as 0 and the file is silently ignored</source>
-        <translation>cman et pmxcfs le stockent sur 32 bits ; une valeur non valide est lue comme 0 et le fichier est ignoré sans avertissement</translation>
+        <translation>cman et pmxcfs le stockent sur 32 bits&#xa0;; une valeur non valide est lue comme 0 et le fichier est ignoré sans avertissement</translation>
     </message>
     <message>
         <source>cman keeps the old version, even though the activation reports OK</source>
@@ -6958,7 +6922,7 @@
     </message>
     <message>
         <source>the cluster name “%1” is longer than %2 characters</source>
-        <translation>le nom du cluster « %1 » dépasse %2 caractères</translation>
+        <translation>le nom du cluster «&#xa0;%1&#xa0;» dépasse %2 caractères</translation>
     </message>
     <message>
         <source>the file differs on the other node</source>
@@ -6966,11 +6930,11 @@
     </message>
     <message>
         <source>cman reads the local copy on each node, so the configurations would differ after the next start</source>
-        <translation>cman lit la copie locale de chaque nœud : les configurations différeraient au prochain démarrage</translation>
+        <translation>cman lit la copie locale de chaque nœud&#xa0;: les configurations différeraient au prochain démarrage</translation>
     </message>
     <message>
         <source>%1 votes for %2: cman accepts 0 to %3</source>
-        <translation>%1 votes pour %2 : cman accepte de 0 à %3</translation>
+        <translation>%1 votes pour %2&#xa0;: cman accepte de 0 à %3</translation>
     </message>
     <message numerus="yes">
         <source>two_node requires exactly two nodes, but the cluster has %n node(s)</source>
@@ -6989,7 +6953,7 @@
     </message>
     <message>
         <source>with two_node, one vote is enough, so the disk has no effect and both nodes keep running after a network split</source>
-        <translation>avec two_node, un seul vote suffit : le disque est sans effet et les deux nœuds restent actifs après une coupure réseau</translation>
+        <translation>avec two_node, un seul vote suffit&#xa0;: le disque est sans effet et les deux nœuds restent actifs après une coupure réseau</translation>
     </message>
     <message>
         <source>expected_votes is %1, but the nodes have %2 votes in total</source>
@@ -7005,7 +6969,7 @@
     </message>
     <message>
         <source>with this quorum disk, expected_votes must be %1: %2 for the nodes and %3 for the disk</source>
-        <translation>avec ce disque de quorum, expected_votes doit valoir %1 : %2 pour les nœuds et %3 pour le disque</translation>
+        <translation>avec ce disque de quorum, expected_votes doit valoir %1&#xa0;: %2 pour les nœuds et %3 pour le disque</translation>
     </message>
     <message>
         <source>if it is not set, only node votes are counted</source>
@@ -7033,7 +6997,7 @@
     </message>
     <message>
         <source>two nodes without two_node or a quorum disk: if either fails, the other stops</source>
-        <translation>deux nœuds sans two_node ni disque de quorum : si l’un tombe, l’autre s’arrête</translation>
+        <translation>deux nœuds sans two_node ni disque de quorum&#xa0;: si l’un tombe, l’autre s’arrête</translation>
     </message>
     <message>
         <source>rgmanager stops all services when quorum is lost</source>
@@ -7041,11 +7005,11 @@
     </message>
     <message>
         <source>%1: %2 removed (was %3)</source>
-        <translation>%1 : %2 supprimé (ancienne valeur : %3)</translation>
+        <translation>%1&#xa0;: %2 supprimé (ancienne valeur&#xa0;: %3)</translation>
     </message>
     <message>
         <source>%1: fencing order changed</source>
-        <translation>%1 : l’ordre du fencing a changé</translation>
+        <translation>%1&#xa0;: l’ordre du fencing a changé</translation>
     </message>
     <message>
         <source>takes effect immediately</source>
@@ -7053,47 +7017,47 @@
     </message>
     <message>
         <source>unknown element “&lt;%1&gt;” in “&lt;%2&gt;”</source>
-        <translation>élément « &lt;%1&gt; » inconnu dans « &lt;%2&gt; »</translation>
+        <translation>élément «&#xa0;&lt;%1&gt;&#xa0;» inconnu dans «&#xa0;&lt;%2&gt;&#xa0;»</translation>
     </message>
     <message>
         <source>“&lt;%1&gt;” requires the attribute “%2”</source>
-        <translation>« &lt;%1&gt; » exige l’attribut « %2 »</translation>
+        <translation>«&#xa0;&lt;%1&gt;&#xa0;» exige l’attribut «&#xa0;%2&#xa0;»</translation>
     </message>
     <message>
         <source>qdiskd supports it, but the schema on the nodes does not, so the activation fails</source>
-        <translation>qdiskd le prend en charge, mais pas le schéma des nœuds : l’activation échoue</translation>
+        <translation>qdiskd le prend en charge, mais pas le schéma des nœuds&#xa0;: l’activation échoue</translation>
     </message>
     <message>
         <source>no Proxmox VE 3 fence agent accepts it; a custom agent adds its attributes to the schema of the node where it is installed</source>
-        <translation>aucun agent de fencing de Proxmox VE 3 ne l’accepte ; un agent personnalisé ajoute ses attributs au schéma du nœud où il est installé</translation>
+        <translation>aucun agent de fencing de Proxmox VE 3 ne l’accepte&#xa0;; un agent personnalisé ajoute ses attributs au schéma du nœud où il est installé</translation>
     </message>
     <message>
         <source>“%1” is not a valid fence device name</source>
-        <translation>« %1 » n’est pas un nom d’équipement de fencing valide</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un nom d’équipement de fencing valide</translation>
     </message>
     <message>
         <source>it must begin with a letter and contain only letters, digits, “.”, “-” and “_”</source>
-        <translation>il doit commencer par une lettre et ne contenir que des lettres, des chiffres, « . », « - » et « _ »</translation>
+        <translation>il doit commencer par une lettre et ne contenir que des lettres, des chiffres, «&#xa0;.&#xa0;», «&#xa0;-&#xa0;» et «&#xa0;_&#xa0;»</translation>
     </message>
     <message>
         <source>duplicate fence device name “%1” (also in line %2)</source>
-        <translation>nom d’équipement de fencing « %1 » en double (voir ligne %2)</translation>
+        <translation>nom d’équipement de fencing «&#xa0;%1&#xa0;» en double (voir ligne %2)</translation>
     </message>
     <message>
         <source>“&lt;%1&gt;” is allowed only once here</source>
-        <translation>« &lt;%1&gt; » ne peut figurer ici qu’une fois</translation>
+        <translation>«&#xa0;&lt;%1&gt;&#xa0;» ne peut figurer ici qu’une fois</translation>
     </message>
     <message>
         <source>“&lt;%1&gt;” must contain “&lt;%2&gt;”</source>
-        <translation>« &lt;%1&gt; » doit contenir « &lt;%2&gt; »</translation>
+        <translation>«&#xa0;&lt;%1&gt;&#xa0;» doit contenir «&#xa0;&lt;%2&gt;&#xa0;»</translation>
     </message>
     <message>
         <source>“&lt;%1&gt;” cannot contain text</source>
-        <translation>« &lt;%1&gt; » ne peut pas contenir de texte</translation>
+        <translation>«&#xa0;&lt;%1&gt;&#xa0;» ne peut pas contenir de texte</translation>
     </message>
     <message>
         <source>Reports each problem in a cluster.conf with its location and cause. RUNNING is the active file: the new version number must be higher, and each change is listed with when it takes effect. Exit status 1 means that an error was found.</source>
-        <translation>Signale chaque problème d’un cluster.conf, avec son emplacement et sa cause. RUNNING est le fichier en service : le nouveau numéro de version doit être supérieur, et chaque changement est listé avec sa prise d’effet. Le code de sortie 1 signale une erreur.</translation>
+        <translation>Signale chaque problème d’un cluster.conf, avec son emplacement et sa cause. RUNNING est le fichier en service&#xa0;: le nouveau numéro de version doit être supérieur, et chaque changement est listé avec sa prise d’effet. Le code de sortie 1 signale une erreur.</translation>
     </message>
     <message>
         <source>The configurations are equivalent.</source>
@@ -7148,10 +7112,6 @@
         <translation>depuis l’autre nœud, interroger la carte IPMI %1 de %2 avec fence_ipmilan -o status</translation>
     </message>
     <message>
-        <source>set FENCE_JOIN="yes" in /etc/default/redhat-cluster-pve on each node</source>
-        <translation>définir FENCE_JOIN="yes" dans /etc/default/redhat-cluster-pve sur chaque nœud</translation>
-    </message>
-    <message>
         <source>join each node to the fence domain (fence_tool join), and check that fence_tool ls lists both</source>
         <translation>ajouter chaque nœud au domaine de fencing (fence_tool join) et vérifier que fence_tool ls affiche les deux</translation>
     </message>
@@ -7169,7 +7129,7 @@
     </message>
     <message>
         <source>%1 cannot be fenced yet: configure its fencing first</source>
-        <translation>%1 ne peut pas encore être fencé : configurez d’abord son fencing</translation>
+        <translation>%1 ne peut pas encore être fencé&#xa0;: configurez d’abord son fencing</translation>
     </message>
     <message>
         <source>check with mkqdisk -L that both nodes show the label %1</source>
@@ -7181,7 +7141,7 @@
     </message>
     <message>
         <source>before any restart, check on both nodes that qdiskd is running and cman_tool status shows “Quorum device votes: 1”</source>
-        <translation>avant tout redémarrage, vérifier sur les deux nœuds que qdiskd tourne et que cman_tool status affiche « Quorum device votes » à 1</translation>
+        <translation>avant tout redémarrage, vérifier sur les deux nœuds que qdiskd tourne et que cman_tool status affiche «&#xa0;Quorum device votes&#xa0;» à 1</translation>
     </message>
     <message>
         <source>on %1, stop rgmanager and cman, start both again (never cman reload), and check that both nodes show 3 of 3 votes before you continue</source>
@@ -7209,11 +7169,11 @@
     </message>
     <message>
         <source>check that guest %1 is still running, and start it if not: rgmanager may stop a guest that is removed from HA</source>
-        <translation>vérifier que la VM %1 tourne encore, sinon la démarrer : rgmanager peut arrêter une VM retirée de la HA</translation>
+        <translation>vérifier que la VM %1 tourne encore, sinon la démarrer&#xa0;: rgmanager peut arrêter une VM retirée de la HA</translation>
     </message>
     <message>
         <source>update the delay when the guests move: it protects %1 regardless of where they run</source>
-        <translation>adapter le délai si les VM changent de nœud : il protège %1, où qu’elles tournent</translation>
+        <translation>adapter le délai si les VM changent de nœud&#xa0;: il protège %1, où qu’elles tournent</translation>
     </message>
     <message>
         <source>from both nodes, query each outlet of each PDU, and check that the outlets feed the right server</source>
@@ -7221,7 +7181,7 @@
     </message>
     <message>
         <source>test the second fence method on each node while it runs no guests: disconnect its BMC from the network first</source>
-        <translation>tester la seconde méthode de fencing sur chaque nœud lorsqu’il n’héberge aucune VM : débrancher d’abord le réseau de sa carte IPMI</translation>
+        <translation>tester la seconde méthode de fencing sur chaque nœud lorsqu’il n’héberge aucune VM&#xa0;: débrancher d’abord le réseau de sa carte IPMI</translation>
     </message>
     <message>
         <source>The audit log was damaged during this action</source>
@@ -7237,7 +7197,7 @@
     </message>
     <message>
         <source>the DRBD version on %1 is unknown, so the command syntax cannot be determined</source>
-        <translation>la version de DRBD sur %1 est inconnue : impossible de déterminer la syntaxe des commandes</translation>
+        <translation>la version de DRBD sur %1 est inconnue&#xa0;: impossible de déterminer la syntaxe des commandes</translation>
     </message>
     <message>
         <source>the state of %1 on %2 is unknown</source>
@@ -7249,7 +7209,7 @@
     </message>
     <message>
         <source>unknown: %1 is unreachable</source>
-        <translation>état inconnu : %1 est injoignable</translation>
+        <translation>état inconnu&#xa0;: %1 est injoignable</translation>
     </message>
     <message>
         <source>the DRBD state on %1 is unknown</source>
@@ -7277,7 +7237,7 @@
     </message>
     <message>
         <source>%1 is Primary on both nodes, so this would cause a split brain, even without writes. First migrate the guests off one node, deactivate its volumes (vgchange -an) and make it Secondary</source>
-        <translation>%1 est Primary sur les deux nœuds : cette opération provoquerait un split-brain, même sans écriture. Évacuez d’abord les VM d’un nœud, désactivez ses volumes (vgchange -an) et passez-le Secondary</translation>
+        <translation>%1 est Primary sur les deux nœuds&#xa0;: cette opération provoquerait un split-brain, même sans écriture. Évacuez d’abord les VM d’un nœud, désactivez ses volumes (vgchange -an) et passez-le Secondary</translation>
     </message>
     <message>
         <source>%1 is not connected to an UpToDate copy on %2. Detaching this disk would make the data unavailable</source>
@@ -7321,7 +7281,7 @@
     </message>
     <message>
         <source>DRBD would refuse the connection again: %1</source>
-        <translation>DRBD refuserait de nouveau la connexion : %1</translation>
+        <translation>DRBD refuserait de nouveau la connexion&#xa0;: %1</translation>
     </message>
     <message>
         <source>The cause of the disconnection is unknown. After a split brain, DRBD drops the connection again or applies its after-sb-0pri to after-sb-2pri policies</source>
@@ -7333,7 +7293,7 @@
     </message>
     <message>
         <source>the guests stored on %1 are unknown. Only one copy will stay up to date, so a guest restarted on the other node would use outdated data</source>
-        <translation>les VM stockées sur %1 sont inconnues. Une seule copie restera à jour : une VM redémarrée sur l’autre nœud utiliserait des données périmées</translation>
+        <translation>les VM stockées sur %1 sont inconnues. Une seule copie restera à jour&#xa0;: une VM redémarrée sur l’autre nœud utiliserait des données périmées</translation>
     </message>
     <message>
         <source>The resync will be interrupted. The target copy stays Inconsistent and unusable</source>
@@ -7349,7 +7309,7 @@
     </message>
     <message>
         <source>No resync is running. The rate applies to the next one, until the resource is adjusted</source>
-        <translation>Aucune resynchronisation en cours. Le débit s’appliquera à la suivante, jusqu’au prochain « adjust »</translation>
+        <translation>Aucune resynchronisation en cours. Le débit s’appliquera à la suivante, jusqu’au prochain «&#xa0;adjust&#xa0;»</translation>
     </message>
     <message>
         <source>At %1, the remaining %2 will take %3 instead of %4</source>
@@ -7385,7 +7345,7 @@
     </message>
     <message>
         <source>%1 is Primary on %2 and disconnected, so this would cause a split brain. Connect it first</source>
-        <translation>%1 est Primary sur %2 et déconnectée : cette opération provoquerait un split-brain. Connectez-la d’abord</translation>
+        <translation>%1 est Primary sur %2 et déconnectée&#xa0;: cette opération provoquerait un split-brain. Connectez-la d’abord</translation>
     </message>
     <message>
         <source>The copy on %1 is newer. Connect first, or the copies will diverge</source>
@@ -7397,7 +7357,7 @@
     </message>
     <message>
         <source>No UpToDate copy: the copy on %1 is %2</source>
-        <translation>Aucune copie UpToDate : celle de %1 est %2</translation>
+        <translation>Aucune copie UpToDate&#xa0;: celle de %1 est %2</translation>
     </message>
     <message>
         <source>cannot determine which guests on %1 have disks on %2</source>
@@ -7413,7 +7373,7 @@
     </message>
     <message>
         <source>In use by the active volumes %1. Deactivate them: vgchange -an %2</source>
-        <translation>Ressource utilisée par les volumes actifs %1. Désactivez-les : vgchange -an %2</translation>
+        <translation>Ressource utilisée par les volumes actifs %1. Désactivez-les&#xa0;: vgchange -an %2</translation>
     </message>
     <message>
         <source>%1 is Primary on %2 and may be in use. Make it Secondary first</source>
@@ -7501,7 +7461,7 @@
     </message>
     <message>
         <source>Nothing to do: %1 is already paused on %2</source>
-        <translation>Rien à faire : %1 est déjà suspendue sur %2</translation>
+        <translation>Rien à faire&#xa0;: %1 est déjà suspendue sur %2</translation>
     </message>
     <message>
         <source>Only one copy is valid while the resync is paused. If its node fails, the other node cannot take over</source>
@@ -7513,7 +7473,7 @@
     </message>
     <message>
         <source>Nothing to do: %1 was not paused on %2</source>
-        <translation>Rien à faire : %1 n’a pas été suspendue sur %2</translation>
+        <translation>Rien à faire&#xa0;: %1 n’a pas été suspendue sur %2</translation>
     </message>
     <message>
         <source>The resync stays paused until it is also resumed on %1</source>
@@ -7537,19 +7497,19 @@
     </message>
     <message>
         <source>%1 dropped the connection of %2 again, after a new split brain or a manual disconnect</source>
-        <translation>%1 a de nouveau coupé la connexion de %2 : nouveau split-brain ou déconnexion manuelle</translation>
+        <translation>%1 a de nouveau coupé la connexion de %2&#xa0;: nouveau split-brain ou déconnexion manuelle</translation>
     </message>
     <message>
         <source>%1 on %2 is %3, %4, %5; expected: %6</source>
-        <translation>%1 sur %2 est %3, %4, %5 ; attendu : %6</translation>
+        <translation>%1 sur %2 est %3, %4, %5&#xa0;; attendu&#xa0;: %6</translation>
     </message>
     <message>
         <source>unknown: %1 still reports %2</source>
-        <translation>état inconnu : %1 indique encore %2</translation>
+        <translation>état inconnu&#xa0;: %1 indique encore %2</translation>
     </message>
     <message>
         <source>no split brain is confirmed: %1</source>
-        <translation>aucun split-brain n’est confirmé : %1</translation>
+        <translation>aucun split-brain n’est confirmé&#xa0;: %1</translation>
     </message>
     <message>
         <source>the state of the resource is not known for both nodes</source>
@@ -7557,11 +7517,11 @@
     </message>
     <message>
         <source>the copy on %1 is %2, so only the other copy is valid</source>
-        <translation>la copie de %1 est %2 : seule l’autre est valide</translation>
+        <translation>la copie de %1 est %2&#xa0;: seule l’autre est valide</translation>
     </message>
     <message>
         <source>Keeping the other node is recommended: %1</source>
-        <translation>Il est recommandé de conserver l’autre nœud : %1</translation>
+        <translation>Il est recommandé de conserver l’autre nœud&#xa0;: %1</translation>
     </message>
     <message>
         <source>the guests running on %1 are unknown</source>
@@ -7592,11 +7552,11 @@
     </message>
     <message>
         <source>none of these blocks differed in the previous run; buffers modified in flight by guests are a more likely cause than a faulty disk</source>
-        <translation>aucun de ces blocs ne différait à la vérification précédente ; des tampons modifiés par les VM pendant l’envoi sont une cause plus probable qu’un disque défectueux</translation>
+        <translation>aucun de ces blocs ne différait à la vérification précédente&#xa0;; des tampons modifiés par les VM pendant l’envoi sont une cause plus probable qu’un disque défectueux</translation>
     </message>
     <message>
         <source>all of these blocks also differed in the previous run; check the storage on both nodes</source>
-        <translation>tous ces blocs différaient déjà à la vérification précédente ; contrôlez le stockage des deux nœuds</translation>
+        <translation>tous ces blocs différaient déjà à la vérification précédente&#xa0;; contrôlez le stockage des deux nœuds</translation>
     </message>
     <message>
         <source>%1 also differed in the previous run</source>
@@ -7644,7 +7604,7 @@
     </message>
     <message>
         <source>The BMC of %1 did not respond to the last query: %2</source>
-        <translation>La carte IPMI de %1 n’a pas répondu à la dernière requête : %2</translation>
+        <translation>La carte IPMI de %1 n’a pas répondu à la dernière requête&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 is not a node of this cluster</source>
@@ -7680,7 +7640,7 @@
     </message>
     <message>
         <source>Cannot determine whether the cluster keeps quorum without %1: no other node reports its votes</source>
-        <translation>Impossible de déterminer si le cluster garde le quorum sans %1 : aucun autre nœud n’indique ses votes</translation>
+        <translation>Impossible de déterminer si le cluster garde le quorum sans %1&#xa0;: aucun autre nœud n’indique ses votes</translation>
     </message>
     <message>
         <source>Without %1, the cluster has %2 of the %3 required votes. It would lose quorum and stop all HA guests</source>
@@ -7688,7 +7648,7 @@
     </message>
     <message>
         <source>Cannot determine whether fencing is in progress: %1 does not report its fence domain</source>
-        <translation>Impossible de déterminer si un fencing est en cours : %1 n’indique pas son domaine de fencing</translation>
+        <translation>Impossible de déterminer si un fencing est en cours&#xa0;: %1 n’indique pas son domaine de fencing</translation>
     </message>
     <message>
         <source>%1 is already fencing a node. Only one node can be fenced at a time, never both</source>
@@ -7700,7 +7660,7 @@
     </message>
     <message>
         <source>%1 is disconnected. Recent writes on %2 exist on %2 only, so guests started on another node would use outdated data</source>
-        <translation>%1 est déconnectée. Les dernières écritures de %2 n’existent que sur %2 : des VM démarrées sur un autre nœud utiliseraient des données périmées</translation>
+        <translation>%1 est déconnectée. Les dernières écritures de %2 n’existent que sur %2&#xa0;: des VM démarrées sur un autre nœud utiliseraient des données périmées</translation>
     </message>
     <message>
         <source>Cannot determine which node has a valid copy of %1</source>
@@ -7711,12 +7671,8 @@
         <translation>fencer un nœud via le cluster</translation>
     </message>
     <message>
-        <source>control a machine's power through its BMC</source>
-        <translation>allumer ou éteindre une machine par sa carte IPMI</translation>
-    </message>
-    <message>
         <source>expected CLUSTER and NODE</source>
-        <translation>arguments attendus : CLUSTER et NODE</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER et NODE</translation>
     </message>
     <message>
         <source>%1 has quorum. Activate the file normally, which is safer</source>
@@ -7724,11 +7680,7 @@
     </message>
     <message>
         <source>cman is not running on %1, so its expected votes cannot be lowered</source>
-        <translation>cman ne tourne pas sur %1 : ses votes attendus ne peuvent pas être abaissés</translation>
-    </message>
-    <message>
-        <source>The BMC has not confirmed that %1 is off. If both nodes gain quorum separately, they will corrupt the guests' disks</source>
-        <translation>La carte IPMI n’a pas confirmé l’extinction de %1. Si chaque nœud obtient le quorum de son côté, les disques des VM seront corrompus</translation>
+        <translation>cman ne tourne pas sur %1&#xa0;: ses votes attendus ne peuvent pas être abaissés</translation>
     </message>
     <message>
         <source>Once quorate, %1 fences the missing node and starts the HA guests. Fencing by reboot powers the other node back on</source>
@@ -7752,11 +7704,11 @@
     </message>
     <message>
         <source>Rescue: version %1 of cluster.conf on %2 only</source>
-        <translation>Secours : version %1 de cluster.conf sur %2 uniquement</translation>
+        <translation>Secours&#xa0;: version %1 de cluster.conf sur %2 uniquement</translation>
     </message>
     <message>
         <source>Rescue: version %1 of cluster.conf in local mode</source>
-        <translation>Secours : version %1 de cluster.conf en mode local</translation>
+        <translation>Secours&#xa0;: version %1 de cluster.conf en mode local</translation>
     </message>
     <message>
         <source>Check twice that %1 is powered off</source>
@@ -7812,11 +7764,11 @@
     </message>
     <message>
         <source>expected CLUSTER and VERSION</source>
-        <translation>arguments attendus : CLUSTER et VERSION</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER et VERSION</translation>
     </message>
     <message>
         <source>rescue does not apply: a node has quorum, or no node is reachable</source>
-        <translation>procédure de secours sans objet : un nœud a le quorum, ou aucun n’est joignable</translation>
+        <translation>procédure de secours sans objet&#xa0;: un nœud a le quorum, ou aucun n’est joignable</translation>
     </message>
     <message>
         <source>No version has been recorded yet.</source>
@@ -7824,11 +7776,11 @@
     </message>
     <message>
         <source>expected one CLUSTER</source>
-        <translation>argument attendu : CLUSTER</translation>
+        <translation>argument attendu&#xa0;: CLUSTER</translation>
     </message>
     <message>
         <source>file not found on any node: %1</source>
-        <translation>fichier introuvable sur les nœuds : %1</translation>
+        <translation>fichier introuvable sur les nœuds&#xa0;: %1</translation>
     </message>
     <message>
         <source>version %1 of cluster.conf is not in the history</source>
@@ -7836,7 +7788,7 @@
     </message>
     <message>
         <source>%1 different files had version %2; specify one of %3</source>
-        <translation>%1 fichiers différents ont porté la version %2 ; indiquez l’un de ceux-ci : %3</translation>
+        <translation>%1 fichiers différents ont porté la version %2&#xa0;; indiquez l’un de ceux-ci&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 is damaged and cannot be renamed</source>
@@ -7848,7 +7800,7 @@
     </message>
     <message>
         <source>%1 is currently unable to fence %2: %3</source>
-        <translation>%1 ne peut pas fencer %2 actuellement : %3</translation>
+        <translation>%1 ne peut pas fencer %2 actuellement&#xa0;: %3</translation>
     </message>
     <message>
         <source>expected a file size in the output</source>
@@ -7860,7 +7812,7 @@
     </message>
     <message>
         <source>cluster name, at most 15 characters; cannot be changed while the cluster is running</source>
-        <translation>nom du cluster, 15 caractères au plus ; non modifiable tant que le cluster est en service</translation>
+        <translation>nom du cluster, 15 caractères au plus&#xa0;; non modifiable tant que le cluster est en service</translation>
     </message>
     <message>
         <source>must be incremented on each change, or the nodes keep the old configuration</source>
@@ -7868,15 +7820,15 @@
     </message>
     <message>
         <source>1: one node out of two has quorum; do not use with a quorum disk</source>
-        <translation>1 : un seul nœud sur deux suffit au quorum ; incompatible avec un disque de quorum</translation>
+        <translation>1&#xa0;: un seul nœud sur deux suffit au quorum&#xa0;; incompatible avec un disque de quorum</translation>
     </message>
     <message>
         <source>total votes of all nodes and the quorum disk; quorum requires more than half</source>
-        <translation>total des votes des nœuds et du disque de quorum ; le quorum en exige plus de la moitié</translation>
+        <translation>total des votes des nœuds et du disque de quorum&#xa0;; le quorum en exige plus de la moitié</translation>
     </message>
     <message>
         <source>cluster transport: udp (multicast), udpu (unicast), udpb (broadcast)</source>
-        <translation>transport du cluster : udp (multicast), udpu (unicast), udpb (broadcast)</translation>
+        <translation>transport du cluster&#xa0;: udp (multicast), udpu (unicast), udpb (broadcast)</translation>
     </message>
     <message>
         <source>key used to sign cluster traffic</source>
@@ -7884,7 +7836,7 @@
     </message>
     <message>
         <source>multicast address of the cluster; overrides the generated address</source>
-        <translation>adresse multicast du cluster ; remplace l’adresse calculée</translation>
+        <translation>adresse multicast du cluster&#xa0;; remplace l’adresse calculée</translation>
     </message>
     <message>
         <source>timeouts and rings of the totem protocol</source>
@@ -7896,43 +7848,27 @@
     </message>
     <message>
         <source>quorum disk: a small shared disk that provides votes</source>
-        <translation>disque de quorum : petit disque partagé qui apporte des votes</translation>
+        <translation>disque de quorum&#xa0;: petit disque partagé qui apporte des votes</translation>
     </message>
     <message>
         <source>label written by mkqdisk; identifies the disk regardless of its device name</source>
-        <translation>label écrit par mkqdisk ; identifie le disque quel que soit son nom de périphérique</translation>
+        <translation>label écrit par mkqdisk&#xa0;; identifie le disque quel que soit son nom de périphérique</translation>
     </message>
     <message>
         <source>device path of the disk; unlike the label, it can change between boots</source>
-        <translation>chemin du périphérique ; contrairement au label, il peut changer d’un démarrage à l’autre</translation>
-    </message>
-    <message>
-        <source>seconds between each node's writes to the disk</source>
-        <translation>secondes entre deux écritures de chaque nœud sur le disque</translation>
+        <translation>chemin du périphérique&#xa0;; contrairement au label, il peut changer d’un démarrage à l’autre</translation>
     </message>
     <message>
         <source>votes of the disk; the number of nodes minus one</source>
-        <translation>votes du disque ; nombre de nœuds moins un</translation>
-    </message>
-    <message>
-        <source>minimum heuristic score for a node to keep the disk's vote</source>
-        <translation>score minimal des heuristiques pour qu’un nœud garde le vote du disque</translation>
-    </message>
-    <message>
-        <source>1: only the master counts the disk's votes, which prevents a fence race; do not use with heuristics</source>
-        <translation>1 : seul le maître compte les votes du disque, ce qui évite un duel de fencing ; incompatible avec les heuristiques</translation>
+        <translation>votes du disque&#xa0;; nombre de nœuds moins un</translation>
     </message>
     <message>
         <source>0: a node that stops writing to the disk is not evicted</source>
-        <translation>0 : un nœud qui n’écrit plus sur le disque n’est pas exclu</translation>
-    </message>
-    <message>
-        <source>a program whose success adds to the node's score</source>
-        <translation>programme dont la réussite augmente le score du nœud</translation>
+        <translation>0&#xa0;: un nœud qui n’écrit plus sur le disque n’est pas exclu</translation>
     </message>
     <message>
         <source>command to run; exit status 0 means success</source>
-        <translation>commande à exécuter ; le code de sortie 0 indique une réussite</translation>
+        <translation>commande à exécuter&#xa0;; le code de sortie 0 indique une réussite</translation>
     </message>
     <message>
         <source>delays of the fence daemon (fenced)</source>
@@ -7948,11 +7884,11 @@
     </message>
     <message>
         <source>host name of the node; must resolve to its cluster network address</source>
-        <translation>nom d’hôte du nœud ; doit correspondre à son adresse sur le réseau du cluster</translation>
+        <translation>nom d’hôte du nœud&#xa0;; doit correspondre à son adresse sur le réseau du cluster</translation>
     </message>
     <message>
         <source>unique node ID; must not change</source>
-        <translation>identifiant unique du nœud ; ne doit pas changer</translation>
+        <translation>identifiant unique du nœud&#xa0;; ne doit pas changer</translation>
     </message>
     <message>
         <source>votes of the node, usually 1</source>
@@ -7960,7 +7896,7 @@
     </message>
     <message>
         <source>a fence method; all its devices must succeed</source>
-        <translation>méthode de fencing ; tous ses équipements doivent réussir</translation>
+        <translation>méthode de fencing&#xa0;; tous ses équipements doivent réussir</translation>
     </message>
     <message>
         <source>name of the method, unique for this node</source>
@@ -8000,15 +7936,15 @@
     </message>
     <message>
         <source>1: use IPMI 2.0, required by newer BMCs</source>
-        <translation>1 : utiliser IPMI 2.0, exigé par les cartes récentes</translation>
+        <translation>1&#xa0;: utiliser IPMI 2.0, exigé par les cartes récentes</translation>
     </message>
     <message>
         <source>authentication type: md5, password or none</source>
-        <translation>type d’authentification : md5, password ou none</translation>
+        <translation>type d’authentification&#xa0;: md5, password ou none</translation>
     </message>
     <message>
         <source>privilege level on the BMC; operator is sufficient for power control</source>
-        <translation>niveau de privilège sur la carte IPMI ; operator suffit pour commander l’alimentation</translation>
+        <translation>niveau de privilège sur la carte IPMI&#xa0;; operator suffit pour commander l’alimentation</translation>
     </message>
     <message>
         <source>seconds to wait after a power command before reading the state</source>
@@ -8016,11 +7952,11 @@
     </message>
     <message>
         <source>seconds to wait before fencing; the node with the delay wins a fence race</source>
-        <translation>secondes d’attente avant le fencing ; le nœud qui a ce délai remporte un duel de fencing</translation>
+        <translation>secondes d’attente avant le fencing&#xa0;; le nœud qui a ce délai remporte un duel de fencing</translation>
     </message>
     <message>
         <source>reboot (usual) or off: whether the fenced node is powered on again</source>
-        <translation>reboot (habituel) ou off : indique si le nœud fencé est rallumé</translation>
+        <translation>reboot (habituel) ou off&#xa0;: indique si le nœud fencé est rallumé</translation>
     </message>
     <message>
         <source>resources and services managed by rgmanager</source>
@@ -8036,11 +7972,11 @@
     </message>
     <message>
         <source>1: started with the cluster; 0: started manually</source>
-        <translation>1 : démarrage avec le cluster ; 0 : démarrage manuel</translation>
+        <translation>1&#xa0;: démarrage avec le cluster&#xa0;; 0&#xa0;: démarrage manuel</translation>
     </message>
     <message>
         <source>recovery policy: restart on the same node, relocate to another node, or disable</source>
-        <translation>politique de reprise : restart sur le même nœud, relocate sur un autre nœud, ou disable</translation>
+        <translation>politique de reprise&#xa0;: restart sur le même nœud, relocate sur un autre nœud, ou disable</translation>
     </message>
     <message>
         <source>nodes that may run a service, with their priorities</source>
@@ -8048,7 +7984,7 @@
     </message>
     <message>
         <source>1: the service does not fail back when a preferred node rejoins</source>
-        <translation>1 : le service ne revient pas sur un nœud prioritaire à son retour</translation>
+        <translation>1&#xa0;: le service ne revient pas sur un nœud prioritaire à son retour</translation>
     </message>
     <message>
         <source>logging settings of the daemons</source>
@@ -8084,7 +8020,7 @@
     </message>
     <message>
         <source>guests still running on %1: %2</source>
-        <translation>VM encore en marche sur %1 : %2</translation>
+        <translation>VM encore en marche sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>the location of guest %1 is unknown</source>
@@ -8092,15 +8028,15 @@
     </message>
     <message>
         <source>guest %1 is not running on any node (HA service: %2)</source>
-        <translation>la VM %1 ne tourne sur aucun nœud (service HA : %2)</translation>
+        <translation>la VM %1 ne tourne sur aucun nœud (service HA&#xa0;: %2)</translation>
     </message>
     <message>
         <source>guest %1 is running on %2 (HA service: %3)</source>
-        <translation>la VM %1 tourne sur %2 (service HA : %3)</translation>
+        <translation>la VM %1 tourne sur %2 (service HA&#xa0;: %3)</translation>
     </message>
     <message>
         <source>rgmanager aborted: the service has failed</source>
-        <translation>rgmanager a abandonné : le service est en échec</translation>
+        <translation>rgmanager a abandonné&#xa0;: le service est en échec</translation>
     </message>
     <message>
         <source>the service does not exist in rgmanager</source>
@@ -8128,7 +8064,7 @@
     </message>
     <message>
         <source>the operation failed on the target; the service is still running on its original node</source>
-        <translation>l’opération a échoué sur la cible ; le service tourne toujours sur son nœud d’origine</translation>
+        <translation>l’opération a échoué sur la cible&#xa0;; le service tourne toujours sur son nœud d’origine</translation>
     </message>
     <message>
         <source>rgmanager requires root for this operation</source>
@@ -8136,7 +8072,7 @@
     </message>
     <message>
         <source>rgmanager reports: %1</source>
-        <translation>rgmanager indique : %1</translation>
+        <translation>rgmanager indique&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 is waiting for a node to be fenced</source>
@@ -8148,15 +8084,15 @@
     </message>
     <message>
         <source>%1 is unreachable, so its state is unknown</source>
-        <translation>%1 est injoignable : son état est inconnu</translation>
+        <translation>%1 est injoignable&#xa0;: son état est inconnu</translation>
     </message>
     <message>
         <source>The location of %1 is unknown: not all nodes report their guests</source>
-        <translation>L’emplacement de %1 est inconnu : certains nœuds n’indiquent pas leurs VM</translation>
+        <translation>L’emplacement de %1 est inconnu&#xa0;: certains nœuds n’indiquent pas leurs VM</translation>
     </message>
     <message>
         <source>%1 is running on several nodes: %2</source>
-        <translation>%1 tourne sur plusieurs nœuds : %2</translation>
+        <translation>%1 tourne sur plusieurs nœuds&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -8224,7 +8160,7 @@
     </message>
     <message>
         <source>%1 is %2 and must be disabled before rgmanager can start it</source>
-        <translation>%1 est %2 : son service doit être désactivé pour que rgmanager puisse le démarrer</translation>
+        <translation>%1 est %2&#xa0;: son service doit être désactivé pour que rgmanager puisse le démarrer</translation>
     </message>
     <message>
         <source>%1 is already %2</source>
@@ -8284,7 +8220,7 @@
     </message>
     <message>
         <source>The state of %1 is unknown: rgmanager returned no status</source>
-        <translation>L’état de %1 est inconnu : rgmanager n’a renvoyé aucun état</translation>
+        <translation>L’état de %1 est inconnu&#xa0;: rgmanager n’a renvoyé aucun état</translation>
     </message>
     <message>
         <source>rgmanager is not running on any reachable node with quorum</source>
@@ -8300,7 +8236,7 @@
     </message>
     <message>
         <source>%1 is not in sync: it is not Connected, or a resync is running</source>
-        <translation>%1 n’est pas synchronisée : elle n’est pas Connected, ou une resynchronisation est en cours</translation>
+        <translation>%1 n’est pas synchronisée&#xa0;: elle n’est pas Connected, ou une resynchronisation est en cours</translation>
     </message>
     <message>
         <source>Drive %1 of %2 contains the local medium %3. Eject it first</source>
@@ -8308,7 +8244,7 @@
     </message>
     <message>
         <source>Disk %1 of %2 is on local storage: %3</source>
-        <translation>Le disque %1 de %2 est sur un stockage local : %3</translation>
+        <translation>Le disque %1 de %2 est sur un stockage local&#xa0;: %3</translation>
     </message>
     <message>
         <source>Cannot confirm that %1 has access to volume group %2, which holds disk %3 of %4</source>
@@ -8340,11 +8276,11 @@
     </message>
     <message>
         <source>%1 uses local devices of %2: %3</source>
-        <translation>%1 utilise des périphériques locaux de %2 : %3</translation>
+        <translation>%1 utilise des périphériques locaux de %2&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: host), and the nodes have different CPUs: %2, %3</source>
-        <translation>%1 utilise le processeur de l’hôte (« host »), or ceux des nœuds diffèrent : %2, %3</translation>
+        <translation>%1 utilise le processeur de l’hôte («&#xa0;host&#xa0;»), or ceux des nœuds diffèrent&#xa0;: %2, %3</translation>
     </message>
     <message>
         <source>%1 has %2 of free memory, but %3 is required</source>
@@ -8356,7 +8292,7 @@
     </message>
     <message>
         <source>Not converging: the guest writes %1, the link transfers %2, %3 remaining</source>
-        <translation>La migration ne converge pas : la VM écrit %1, le lien transfère %2, il reste %3</translation>
+        <translation>La migration ne converge pas&#xa0;: la VM écrit %1, le lien transfère %2, il reste %3</translation>
     </message>
     <message>
         <source>Power cycle %1</source>
@@ -8368,7 +8304,7 @@
     </message>
     <message>
         <source>%1 has not reconnected: %2</source>
-        <translation>%1 n’est pas reconnectée : %2</translation>
+        <translation>%1 n’est pas reconnectée&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 does not report its DRBD state</source>
@@ -8384,15 +8320,15 @@
     </message>
     <message>
         <source>expected CLUSTER and either a guest ID or --empty NODE</source>
-        <translation>arguments attendus : CLUSTER, puis un ID de VM ou --empty NODE</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER, puis un ID de VM ou --empty NODE</translation>
     </message>
     <message>
         <source>expected CLUSTER, ACTION and a guest ID</source>
-        <translation>arguments attendus : CLUSTER, ACTION et un ID de VM</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER, ACTION et un ID de VM</translation>
     </message>
     <message>
         <source>“%1” is not a packaged fence agent</source>
-        <translation>l’agent « %1 » n’est fourni par aucun paquet</translation>
+        <translation>l’agent «&#xa0;%1&#xa0;» n’est fourni par aucun paquet</translation>
     </message>
     <message>
         <source>it must be installed in /usr/sbin on each node, or fencing fails</source>
@@ -8400,7 +8336,7 @@
     </message>
     <message>
         <source>check that qdiskd is running on both nodes and that cman_tool status shows “Quorum device votes: 1” on the master (with master_wins, the other node does not get this vote)</source>
-        <translation>vérifier que qdiskd tourne sur les deux nœuds et que cman_tool status affiche « Quorum device votes » à 1 sur le maître (avec master_wins, l’autre nœud n’a pas ce vote)</translation>
+        <translation>vérifier que qdiskd tourne sur les deux nœuds et que cman_tool status affiche «&#xa0;Quorum device votes&#xa0;» à 1 sur le maître (avec master_wins, l’autre nœud n’a pas ce vote)</translation>
     </message>
     <message>
         <source>on the node that is not the master, stop rgmanager and cman, start both again (never cman reload), and check that both nodes have quorum</source>
@@ -8408,7 +8344,7 @@
     </message>
     <message>
         <source>on the master, stop qdiskd and check that the other node shows “Quorum device votes: 1”; then stop rgmanager and cman on the former master, start both again, and check that both nodes have quorum</source>
-        <translation>sur le maître, arrêter qdiskd et vérifier que l’autre nœud affiche « Quorum device votes » à 1 ; arrêter ensuite rgmanager et cman sur l’ancien maître, les relancer, et vérifier que les deux nœuds ont le quorum</translation>
+        <translation>sur le maître, arrêter qdiskd et vérifier que l’autre nœud affiche «&#xa0;Quorum device votes&#xa0;» à 1&#xa0;; arrêter ensuite rgmanager et cman sur l’ancien maître, les relancer, et vérifier que les deux nœuds ont le quorum</translation>
     </message>
     <message>
         <source>The address, user name or a file path of %1 in the profile is not a valid ssh argument</source>
@@ -8424,7 +8360,7 @@
     </message>
     <message>
         <source>Polls the cluster once and writes FILE, a ZIP archive with the snapshot, the last output of every probe, cluster.conf, the timeline, the audit log and versions. Passwords are removed; names and addresses are included.</source>
-        <translation>Interroge le cluster une fois et écrit FILE, une archive ZIP contenant l’instantané, la dernière sortie de chaque sonde, cluster.conf, la chronologie, le journal d’audit et les versions. Les mots de passe sont retirés ; les noms et les adresses sont conservés.</translation>
+        <translation>Interroge le cluster une fois et écrit FILE, une archive ZIP contenant l’instantané, la dernière sortie de chaque sonde, cluster.conf, la chronologie, le journal d’audit et les versions. Les mots de passe sont retirés&#xa0;; les noms et les adresses sont conservés.</translation>
     </message>
     <message>
         <source>The BMC returned an invalid %1</source>
@@ -8448,15 +8384,15 @@
     </message>
     <message>
         <source>OEM-specific: %1</source>
-        <translation>propre au constructeur : %1</translation>
+        <translation>propre au constructeur&#xa0;:&#xa0;%1</translation>
     </message>
     <message>
         <source>cleared: %1</source>
-        <translation>terminé : %1</translation>
+        <translation>terminé&#xa0;:&#xa0;%1</translation>
     </message>
     <message>
         <source>state %1 cleared (%2)</source>
-        <translation>état %1 terminé (%2)</translation>
+        <translation>état&#xa0;%1 terminé (%2)</translation>
     </message>
     <message>
         <source>This BMC connection can only read the power state</source>
@@ -8484,13 +8420,13 @@
     </message>
     <message>
         <source>This computer cannot reach the BMC of %1, so the power-off will not be confirmed</source>
-        <translation>Ce poste ne parvient pas à joindre la carte IPMI de %1 : son extinction ne sera pas confirmée</translation>
+        <translation>Ce poste ne parvient pas à joindre la carte IPMI de %1&#xa0;: son extinction ne sera pas confirmée</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) will be shut down without failover: %1. Note for the next start: %2 stops last</source>
         <translation>
-            <numerusform>%n VM sera arrêtée sans bascule : %1. À noter pour le redémarrage : %2 s’arrête en dernier</numerusform>
-            <numerusform>%n VM seront arrêtées sans bascule : %1. À noter pour le redémarrage : %2 s’arrête en dernier</numerusform>
+            <numerusform>%n VM sera arrêtée sans bascule&#xa0;: %1. À noter pour le redémarrage&#xa0;: %2 s’arrête en dernier</numerusform>
+            <numerusform>%n VM seront arrêtées sans bascule&#xa0;: %1. À noter pour le redémarrage&#xa0;: %2 s’arrête en dernier</numerusform>
         </translation>
     </message>
     <message>
@@ -8543,11 +8479,11 @@
     </message>
     <message>
         <source>These rgmanager services on %1 cannot be migrated live: %2</source>
-        <translation>Ces services rgmanager de %1 ne peuvent pas être migrés à chaud : %2</translation>
+        <translation>Ces services rgmanager de %1 ne peuvent pas être migrés à chaud&#xa0;: %2</translation>
     </message>
     <message>
         <source>No redundancy while %1 is in maintenance: the guests on %2 cannot fail over</source>
-        <translation>Pas de redondance pendant la maintenance de %1 : les VM de %2 ne peuvent pas basculer</translation>
+        <translation>Pas de redondance pendant la maintenance de %1&#xa0;: les VM de %2 ne peuvent pas basculer</translation>
     </message>
     <message>
         <source>%1 is already in the cluster and the fence domain, and rgmanager is running</source>
@@ -8564,36 +8500,36 @@
     <message numerus="yes">
         <source>%n HA guest(s) will restart on %1, with an outage: %2. Evacuate the node first to avoid this</source>
         <translation>
-            <numerusform>%n VM en HA redémarrera sur %1, avec une coupure : %2. Évacuez d’abord le nœud pour l’éviter</numerusform>
-            <numerusform>%n VM en HA redémarreront sur %1, avec une coupure : %2. Évacuez d’abord le nœud pour l’éviter</numerusform>
+            <numerusform>%n VM en HA redémarrera sur %1, avec une coupure&#xa0;: %2. Évacuez d’abord le nœud pour l’éviter</numerusform>
+            <numerusform>%n VM en HA redémarreront sur %1, avec une coupure&#xa0;: %2. Évacuez d’abord le nœud pour l’éviter</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n HA guest(s) on %1 will stop without failover, because no other node reports a running rgmanager: %2</source>
         <translation>
-            <numerusform>%n VM en HA de %1 s’arrêtera sans bascule, car rgmanager n’est détecté sur aucun autre nœud : %2</numerusform>
-            <numerusform>%n VM en HA de %1 s’arrêteront sans bascule, car rgmanager n’est détecté sur aucun autre nœud : %2</numerusform>
+            <numerusform>%n VM en HA de %1 s’arrêtera sans bascule, car rgmanager n’est détecté sur aucun autre nœud&#xa0;: %2</numerusform>
+            <numerusform>%n VM en HA de %1 s’arrêteront sans bascule, car rgmanager n’est détecté sur aucun autre nœud&#xa0;: %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) on %1 will stop with the node and will not fail over: %2</source>
         <translation>
-            <numerusform>%n VM de %1 s’arrêtera avec le nœud, sans bascule : %2</numerusform>
-            <numerusform>%n VM de %1 s’arrêteront avec le nœud, sans bascule : %2</numerusform>
+            <numerusform>%n VM de %1 s’arrêtera avec le nœud, sans bascule&#xa0;: %2</numerusform>
+            <numerusform>%n VM de %1 s’arrêteront avec le nœud, sans bascule&#xa0;: %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n HA guest(s) may then start on %1: %2</source>
         <translation>
-            <numerusform>%n VM en HA peut alors démarrer sur %1 : %2</numerusform>
-            <numerusform>%n VM en HA peuvent alors démarrer sur %1 : %2</numerusform>
+            <numerusform>%n VM en HA peut alors démarrer sur %1&#xa0;: %2</numerusform>
+            <numerusform>%n VM en HA peuvent alors démarrer sur %1&#xa0;: %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>On startup, rgmanager will stop %n guest(s) running on %1 outside its control: %2</source>
         <translation>
-            <numerusform>Au démarrage, rgmanager arrêtera %n VM qui tourne sur %1 hors de son contrôle : %2</numerusform>
-            <numerusform>Au démarrage, rgmanager arrêtera %n VM qui tournent sur %1 hors de son contrôle : %2</numerusform>
+            <numerusform>Au démarrage, rgmanager arrêtera %n VM qui tourne sur %1 hors de son contrôle&#xa0;: %2</numerusform>
+            <numerusform>Au démarrage, rgmanager arrêtera %n VM qui tournent sur %1 hors de son contrôle&#xa0;: %2</numerusform>
         </translation>
     </message>
     <message>
@@ -8606,7 +8542,7 @@
     </message>
     <message>
         <source>rgmanager still has services on %1: %2</source>
-        <translation>rgmanager a encore des services sur %1 : %2</translation>
+        <translation>rgmanager a encore des services sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>rgmanager is still running on %1</source>
@@ -8638,7 +8574,7 @@
     </message>
     <message>
         <source>Using ipmitool on %1, because this computer cannot reach the BMC: %2</source>
-        <translation>Via ipmitool sur %1, car ce poste ne joint pas la carte IPMI : %2</translation>
+        <translation>Via ipmitool sur %1, car ce poste ne joint pas la carte IPMI&#xa0;: %2</translation>
     </message>
     <message>
         <source>Using ipmitool on %1, because this computer is not set up for direct BMC access</source>
@@ -8670,7 +8606,7 @@
     </message>
     <message>
         <source>expected CLUSTER, ACTION and NODE</source>
-        <translation>arguments attendus : CLUSTER, ACTION et NODE</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER, ACTION et NODE</translation>
     </message>
     <message>
         <source>Stopped on request before this step. Completed steps are not rolled back</source>
@@ -8702,7 +8638,7 @@
     </message>
     <message>
         <source>No node reports a pending fencing of %1, so there is nothing to acknowledge</source>
-        <translation>Aucun nœud ne signale de fencing de %1 en attente : il n’y a rien à acquitter</translation>
+        <translation>Aucun nœud ne signale de fencing de %1 en attente&#xa0;: il n’y a rien à acquitter</translation>
     </message>
     <message>
         <source>%1 is waiting for quorum before fencing and cannot accept an acknowledgement yet</source>
@@ -8734,15 +8670,15 @@
     </message>
     <message>
         <source>The settings in %1 are damaged, so the previous settings are used. The damaged file is kept as %2.</source>
-        <translation>Les réglages de %1 sont endommagés : les réglages précédents sont utilisés. Le fichier endommagé est conservé sous %2.</translation>
+        <translation>Les réglages de %1 sont endommagés&#xa0;: les réglages précédents sont utilisés. Le fichier endommagé est conservé sous %2.</translation>
     </message>
     <message>
         <source>The settings in %1 are damaged, so the defaults are used. The damaged file is kept as %2.</source>
-        <translation>Les réglages de %1 sont endommagés : les valeurs par défaut sont utilisées. Le fichier endommagé est conservé sous %2.</translation>
+        <translation>Les réglages de %1 sont endommagés&#xa0;: les valeurs par défaut sont utilisées. Le fichier endommagé est conservé sous %2.</translation>
     </message>
     <message>
         <source>expected CLUSTER, NODE and one of status, on, off, cycle, reset, soft or identify</source>
-        <translation>arguments attendus : CLUSTER, NODE, puis status, on, off, cycle, reset, soft ou identify</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER, NODE, puis status, on, off, cycle, reset, soft ou identify</translation>
     </message>
     <message>
         <source>%1 has no BMC to query</source>
@@ -8770,7 +8706,7 @@
     </message>
     <message>
         <source>%1 is still waiting for a node to be fenced: nothing was acknowledged</source>
-        <translation>%1 attend toujours le fencing d’un nœud : rien n’a été acquitté</translation>
+        <translation>%1 attend toujours le fencing d’un nœud&#xa0;: rien n’a été acquitté</translation>
     </message>
     <message>
         <source>no node reports whether fencing of %1 is still pending</source>
@@ -8786,31 +8722,31 @@
     </message>
     <message>
         <source>%1 has quorum (votes: %2, required: %3)</source>
-        <translation>%1 a le quorum (votes : %2, requis : %3)</translation>
+        <translation>%1 a le quorum (votes&#xa0;: %2, requis&#xa0;: %3)</translation>
     </message>
     <message>
         <source>%1 has no quorum (votes: %2, required: %3)</source>
-        <translation>%1 n’a pas le quorum (votes : %2, requis : %3)</translation>
+        <translation>%1 n’a pas le quorum (votes&#xa0;: %2, requis&#xa0;: %3)</translation>
     </message>
     <message>
         <source>A qm migration can be cancelled until its final pass, and the guest keeps running on %2. After that, it completes on %1</source>
-        <translation>Une migration par qm peut être annulée jusqu’à sa dernière passe : la VM reste alors sur %2. Au-delà, elle se termine sur %1</translation>
+        <translation>Une migration par qm peut être annulée jusqu’à sa dernière passe&#xa0;: la VM reste alors sur %2. Au-delà, elle se termine sur %1</translation>
     </message>
     <message>
         <source>%1 is locked (%2). The lock is released when its task ends. Only if no such task is running on either node, run: qm unlock %3</source>
-        <translation>%1 est verrouillée (%2). Le verrou est levé à la fin de sa tâche. Uniquement si cette tâche ne tourne plus sur aucun nœud, exécutez : qm unlock %3</translation>
+        <translation>%1 est verrouillée (%2). Le verrou est levé à la fin de sa tâche. Uniquement si cette tâche ne tourne plus sur aucun nœud, exécutez&#xa0;: qm unlock %3</translation>
     </message>
     <message>
         <source>%1 uses local devices of %2: %3. Remove them from its hardware. If it needs them, it cannot be migrated</source>
-        <translation>%1 utilise des périphériques locaux de %2 : %3. Retirez-les de son matériel. S’ils sont indispensables, la migration est impossible</translation>
+        <translation>%1 utilise des périphériques locaux de %2&#xa0;: %3. Retirez-les de son matériel. S’ils sont indispensables, la migration est impossible</translation>
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: %2), and the nodes have different CPUs: %3, %4. Set its CPU type to kvm64 (effective at its next start), or shut it down and start it on the target node</source>
-        <translation>%1 utilise le processeur de l’hôte (cpu : %2), or ceux des nœuds diffèrent : %3, %4. Choisissez le type kvm64 (pris en compte au prochain démarrage), ou arrêtez la VM et démarrez-la sur le nœud cible</translation>
+        <translation>%1 utilise le processeur de l’hôte (cpu&#xa0;: %2), or ceux des nœuds diffèrent&#xa0;: %3, %4. Choisissez le type kvm64 (pris en compte au prochain démarrage), ou arrêtez la VM et démarrez-la sur le nœud cible</translation>
     </message>
     <message>
         <source>%1 uses CPU type %2, and the nodes have different CPUs: %3, %4. The guest crashes if the target CPU lacks a feature of that type</source>
-        <translation>%1 utilise le type de processeur %2, or ceux des nœuds diffèrent : %3, %4. La VM plantera s’il manque au processeur cible une fonction de ce type</translation>
+        <translation>%1 utilise le type de processeur %2, or ceux des nœuds diffèrent&#xa0;: %3, %4. La VM plantera s’il manque au processeur cible une fonction de ce type</translation>
     </message>
     <message>
         <source>%1 has %2 of free memory, but %3 is required. Migrate fewer guests, or stop one on that node</source>
@@ -8826,7 +8762,7 @@
     </message>
     <message>
         <source>Too late to cancel: the migration of %1 had completed, and %1 is running on %2</source>
-        <translation>Trop tard pour annuler : la migration de %1 était terminée, et %1 tourne sur %2</translation>
+        <translation>Trop tard pour annuler&#xa0;: la migration de %1 était terminée, et %1 tourne sur %2</translation>
     </message>
     <message>
         <source>Migration of %1 cancelled. The guest is running on %2 only and is not locked</source>
@@ -8834,15 +8770,15 @@
     </message>
     <message>
         <source>Migration of %1 cancelled, but the guest is not confirmed back to normal on %2: %3</source>
-        <translation>Migration de %1 annulée, mais le retour à la normale de la VM sur %2 n’est pas confirmé : %3</translation>
+        <translation>Migration de %1 annulée, mais le retour à la normale de la VM sur %2 n’est pas confirmé&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 is trying to fence %2. Continue only if that fails. A fence device set to reboot may power the node on again. %1 still waits for its own confirmation, so acknowledge the fencing manually once %2 is confirmed off</source>
-        <translation>%1 tente de fencer %2. Ne continuez qu’en cas d’échec. Un équipement de fencing réglé sur reboot peut rallumer le nœud. %1 attend toujours sa propre confirmation : acquittez manuellement le fencing une fois l’extinction de %2 confirmée</translation>
+        <translation>%1 tente de fencer %2. Ne continuez qu’en cas d’échec. Un équipement de fencing réglé sur reboot peut rallumer le nœud. %1 attend toujours sa propre confirmation&#xa0;: acquittez manuellement le fencing une fois l’extinction de %2 confirmée</translation>
     </message>
     <message>
         <source>No console: guest %1 is not running on %2</source>
-        <translation>Console indisponible : la VM %1 ne tourne pas sur %2</translation>
+        <translation>Console indisponible&#xa0;: la VM %1 ne tourne pas sur %2</translation>
     </message>
     <message>
         <source>Guest %1 is no longer on %2</source>
@@ -8850,7 +8786,7 @@
     </message>
     <message>
         <source>The account on %2 cannot open the console of guest %1: qm requires root</source>
-        <translation>Le compte utilisé sur %2 ne peut pas ouvrir la console de la VM %1 : qm nécessite les droits root</translation>
+        <translation>Le compte utilisé sur %2 ne peut pas ouvrir la console de la VM %1&#xa0;: qm nécessite les droits root</translation>
     </message>
     <message>
         <source>sudo on %2 requires a password to open the console of guest %1</source>
@@ -8870,11 +8806,11 @@
     </message>
     <message>
         <source>The console of guest %1 on %2 was closed. The guest was stopped or migrated, the VNC password was wrong, or the session was idle for 15 minutes</source>
-        <translation>La console de la VM %1 sur %2 a été fermée : VM arrêtée ou migrée, mot de passe VNC incorrect, ou session inactive pendant 15 minutes</translation>
+        <translation>La console de la VM %1 sur %2 a été fermée&#xa0;: VM arrêtée ou migrée, mot de passe VNC incorrect, ou session inactive pendant 15 minutes</translation>
     </message>
     <message>
         <source>Cannot open the console of guest %1: qm was not found on %2</source>
-        <translation>Impossible d’ouvrir la console de la VM %1 : qm est introuvable sur %2</translation>
+        <translation>Impossible d’ouvrir la console de la VM %1&#xa0;: qm est introuvable sur %2</translation>
     </message>
     <message>
         <source>The console of guest %1 on %2 did not respond with the VNC protocol</source>
@@ -8882,7 +8818,7 @@
     </message>
     <message>
         <source>The console of guest %1 on %2 does not support one-time passwords: qm predates Proxmox VE 3.3</source>
-        <translation>La console de la VM %1 sur %2 n’accepte pas les mots de passe à usage unique : qm est antérieur à Proxmox VE 3.3</translation>
+        <translation>La console de la VM %1 sur %2 n’accepte pas les mots de passe à usage unique&#xa0;: qm est antérieur à Proxmox VE 3.3</translation>
     </message>
     <message>
         <source>The response is larger than %1.</source>
@@ -8894,7 +8830,7 @@
     </message>
     <message>
         <source>“%1” is not a recognized version number.</source>
-        <translation>« %1 » n’est pas un numéro de version reconnu.</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un numéro de version reconnu.</translation>
     </message>
     <message>
         <source>No update address is configured.</source>
@@ -8934,7 +8870,7 @@
     </message>
     <message>
         <source>Not all nodes report their guests, so the result for %1 cannot be confirmed</source>
-        <translation>Certains nœuds n’indiquent pas leurs VM : le résultat pour %1 ne pourra pas être confirmé</translation>
+        <translation>Certains nœuds n’indiquent pas leurs VM&#xa0;: le résultat pour %1 ne pourra pas être confirmé</translation>
     </message>
     <message>
         <source>No BMC confirms that %1 is off. You must have verified yourself that it is powered off or unplugged</source>
@@ -8942,7 +8878,7 @@
     </message>
     <message>
         <source>%1 is the last running node, so all services stop. Power it on first when you restart the cluster</source>
-        <translation>%1 est le dernier nœud en marche : tous les services s’arrêtent. Allumez-le en premier au redémarrage du cluster</translation>
+        <translation>%1 est le dernier nœud en marche&#xa0;: tous les services s’arrêtent. Allumez-le en premier au redémarrage du cluster</translation>
     </message>
     <message>
         <source>%1 is already running all the cluster services that it can run alone</source>
@@ -8958,11 +8894,11 @@
     </message>
     <message>
         <source>No other node has quorum, so the cluster cannot fence %1 and you are doing so manually. Everything still running on it stops. A node that gains quorum later fences %1 again, and a reboot action powers it on</source>
-        <translation>Aucun autre nœud n’a le quorum : le cluster ne peut pas fencer %1 et vous le faites manuellement. Tout ce qui y tourne encore s’arrête. Un nœud qui obtient ensuite le quorum fencera de nouveau %1, et une action reboot le rallumera</translation>
+        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster ne peut pas fencer %1 et vous le faites manuellement. Tout ce qui y tourne encore s’arrête. Un nœud qui obtient ensuite le quorum fencera de nouveau %1, et une action reboot le rallumera</translation>
     </message>
     <message>
         <source>No other node is running. With the quorum disk, %1 gains quorum alone, fences the other node and starts the guests from its own copy, which may be outdated. “Start the whole cluster” powers on both nodes, beginning with the one that stopped last</source>
-        <translation>Aucun autre nœud n’est en marche. Avec le disque de quorum, %1 obtient seul le quorum, fence l’autre nœud et démarre les VM sur sa propre copie, peut-être périmée. « Démarrer tout le cluster » allume les deux nœuds, en commençant par celui arrêté en dernier</translation>
+        <translation>Aucun autre nœud n’est en marche. Avec le disque de quorum, %1 obtient seul le quorum, fence l’autre nœud et démarre les VM sur sa propre copie, peut-être périmée. «&#xa0;Démarrer tout le cluster&#xa0;» allume les deux nœuds, en commençant par celui arrêté en dernier</translation>
     </message>
     <message>
         <source>data from %1</source>
@@ -8974,7 +8910,7 @@
     </message>
     <message>
         <source>No valid copy of %1 on %2 (%3): %4 would not start there</source>
-        <translation>Aucune copie valide de %1 sur %2 (%3) : impossible d’y démarrer %4</translation>
+        <translation>Aucune copie valide de %1 sur %2 (%3)&#xa0;: impossible d’y démarrer %4</translation>
     </message>
     <message>
         <source>%1 would start on %2 with %3. %4 may have written to %5 since then</source>
@@ -8994,7 +8930,7 @@
     </message>
     <message>
         <source>The cluster profile %1 is damaged, so its previous version is used. The damaged file will be kept as %2.</source>
-        <translation>Le profil de cluster %1 est endommagé : sa version précédente est utilisée. Le fichier endommagé sera conservé sous %2.</translation>
+        <translation>Le profil de cluster %1 est endommagé&#xa0;: sa version précédente est utilisée. Le fichier endommagé sera conservé sous %2.</translation>
     </message>
     <message>
         <source>Interrupted. The action will stop as soon as possible and report its result. Interrupt again to exit immediately</source>
@@ -9005,28 +8941,16 @@
         <translation>%1 nécessite une valeur</translation>
     </message>
     <message>
-        <source>This action overrides a cluster safeguard, so --yes is not enough. Add --confirm "%1"</source>
-        <translation>Cette action contourne une protection du cluster : --yes ne suffit pas. Ajoutez --confirm "%1"</translation>
-    </message>
-    <message>
-        <source>diff compares two files, or two configuration versions of a cluster, by line and by meaning; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, local, pending, one of these on a given node (node2:local), or a file. history lists all recorded versions; --offline skips polling the cluster. activate writes FILE next to cluster.conf, validates it on the node, activates it and verifies it on every member. rollback does the same with an earlier version, using the next version number and the nodes' current passwords. rescue restores FILE when no node has quorum.</source>
-        <translation>diff compare deux fichiers, ou deux versions de la configuration d’un cluster, ligne par ligne et sur le fond ; les mots de passe sont masqués. FROM et TO désignent une version (12, ou @5 pour l’entrée 5 de l’historique), committed, local, pending, l’un d’eux sur un nœud donné (node2:local), ou un fichier. history liste toutes les versions enregistrées ; --offline n’interroge pas le cluster. activate écrit FILE à côté de cluster.conf, le valide sur le nœud, l’active et le vérifie sur chaque membre. rollback fait de même avec une version antérieure, sous le numéro suivant et avec les mots de passe actuels des nœuds. rescue restaure FILE quand aucun nœud n’a le quorum.</translation>
-    </message>
-    <message>
         <source>The remaining node fences NODE. The command then checks that NODE leaves the cluster and either rejoins or stays off. --acknowledge confirms to the cluster that NODE is down (fence_ack_manual). Use it only when fencing is failing and you have verified that NODE is powered off.</source>
         <translation>Le nœud restant fence NODE. La commande vérifie ensuite que NODE quitte le cluster, puis le rejoint ou reste éteint. --acknowledge confirme au cluster que NODE est hors service (fence_ack_manual). Ne l’utilisez que si le fencing échoue et après avoir vérifié que NODE est éteint.</translation>
     </message>
     <message>
         <source>status queries the BMC directly from this computer and with ipmitool from every other node, and shows each result. Commands are sent from this computer, or with ipmitool from the other node if that fails; the power state is read twice. A cluster member is never powered off. reset is for a hung node, soft presses the power button, and identify turns on the identification LED.</source>
-        <translation>status interroge la carte IPMI directement depuis cet ordinateur et avec ipmitool depuis chaque autre nœud, puis affiche chaque résultat. Les commandes partent de cet ordinateur ou, en cas d’échec, de l’autre nœud avec ipmitool ; l’état d’alimentation est lu deux fois. Un membre du cluster n’est jamais éteint. reset sert pour un nœud figé, soft appuie sur le bouton d’alimentation et identify allume le voyant d’identification.</translation>
+        <translation>status interroge la carte IPMI directement depuis cet ordinateur et avec ipmitool depuis chaque autre nœud, puis affiche chaque résultat. Les commandes partent de cet ordinateur ou, en cas d’échec, de l’autre nœud avec ipmitool&#xa0;; l’état d’alimentation est lu deux fois. Un membre du cluster n’est jamais éteint. reset sert pour un nœud figé, soft appuie sur le bouton d’alimentation et identify allume le voyant d’identification.</translation>
     </message>
     <message>
         <source>Migrates guests live, with rgmanager if it manages the guest and with qm otherwise. --empty migrates all guests running on NODE.</source>
         <translation>Migre les VM à chaud, avec rgmanager s’il gère la VM, sinon avec qm. --empty migre toutes les VM en marche sur NODE.</translation>
-    </message>
-    <message>
-        <source>show this computer's audit log for a cluster</source>
-        <translation>afficher le journal d’audit d’un cluster sur cet ordinateur</translation>
     </message>
     <message>
         <source>Lists actions, newest first, with user, reason and result. The integrity of every audit log line is verified. Exit status 1 means that a line was modified or is missing.</source>
@@ -9038,7 +8962,7 @@
     </message>
     <message>
         <source>Not finished: the action is still running, or its program has exited.</source>
-        <translation>Non terminée : l’action est en cours, ou le programme qui l’exécutait s’est arrêté.</translation>
+        <translation>Non terminée&#xa0;: l’action est en cours, ou le programme qui l’exécutait s’est arrêté.</translation>
     </message>
     <message>
         <source>No actions have been run on this cluster from this computer.</source>
@@ -9046,7 +8970,7 @@
     </message>
     <message>
         <source>The host key of %1 does not match the one stored in %2. Stored: %3. Received: %4. This may be a man-in-the-middle attack, or the machine was reinstalled</source>
-        <translation>La clé d’hôte de %1 ne correspond pas à celle enregistrée dans %2. Enregistrée : %3. Reçue : %4. Il peut s’agir d’une attaque de l’homme du milieu ou d’une réinstallation de la machine</translation>
+        <translation>La clé d’hôte de %1 ne correspond pas à celle enregistrée dans %2. Enregistrée&#xa0;: %3. Reçue&#xa0;: %4. Il peut s’agir d’une attaque de l’homme du milieu ou d’une réinstallation de la machine</translation>
     </message>
     <message>
         <source>it was running on %1, which is powered off</source>
@@ -9058,11 +8982,11 @@
     </message>
     <message>
         <source>%1 has %2 of %3 votes: it keeps quorum without %4, but %4 stops if it fails</source>
-        <translation>%1 a %2 des %3 votes : il garde le quorum sans %4, mais sa panne arrête %4</translation>
+        <translation>%1 a %2 des %3 votes&#xa0;: il garde le quorum sans %4, mais sa panne arrête %4</translation>
     </message>
     <message>
         <source>this is a no-break space: replace it with a plain space</source>
-        <translation>ceci est une espace insécable : remplacez-la par une espace ordinaire</translation>
+        <translation>ceci est une espace insécable&#xa0;: remplacez-la par une espace ordinaire</translation>
     </message>
     <message>
         <source>a regular space, but found a no-break space</source>
@@ -9070,7 +8994,7 @@
     </message>
     <message>
         <source>cman can read it, but Proxmox VE cannot and would not distribute it to the nodes: save it as UTF-8</source>
-        <translation>cman le lit, mais pas Proxmox VE, qui ne le transmettrait pas aux nœuds : enregistrez-le en UTF-8</translation>
+        <translation>cman le lit, mais pas Proxmox VE, qui ne le transmettrait pas aux nœuds&#xa0;: enregistrez-le en UTF-8</translation>
     </message>
     <message>
         <source>cman(5) requires it, although cman grants quorum with one vote regardless</source>
@@ -9082,11 +9006,11 @@
     </message>
     <message>
         <source>milliseconds allowed to agree on membership; with two nodes, cman uses a fifth of the token timeout, from 200 to 2000</source>
-        <translation>millisecondes accordées pour établir la liste des membres ; à deux nœuds, cman utilise un cinquième du délai du token, de 200 à 2000</translation>
+        <translation>millisecondes accordées pour établir la liste des membres&#xa0;; à deux nœuds, cman utilise un cinquième du délai du token, de 200 à 2000</translation>
     </message>
     <message>
         <source>nothing may precede “&lt;?xml”, not even an empty line</source>
-        <translation>rien ne doit précéder « &lt;?xml », pas même une ligne vide</translation>
+        <translation>rien ne doit précéder «&#xa0;&lt;?xml&#xa0;», pas même une ligne vide</translation>
     </message>
     <message>
         <source>a single output, but a second one starts here</source>
@@ -9110,7 +9034,7 @@
     </message>
     <message>
         <source>check in clustat that both nodes are online: after activation, 2 of 3 votes are required and the disk does not vote yet</source>
-        <translation>vérifier dans clustat que les deux nœuds sont en ligne : dès l’activation, il faut 2 votes sur 3, et le disque ne vote pas encore</translation>
+        <translation>vérifier dans clustat que les deux nœuds sont en ligne&#xa0;: dès l’activation, il faut 2 votes sur 3, et le disque ne vote pas encore</translation>
     </message>
     <message>
         <source>start the quorum disk daemon on each node with qdiskd -Q</source>
@@ -9126,19 +9050,19 @@
     </message>
     <message>
         <source>the token timeout of %1 ms must exceed the %2 ms that the quorum disk requires: interval %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)</source>
-        <translation>le délai du token (%1 ms) doit dépasser les %2 ms nécessaires au disque de quorum : intervalle %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)</translation>
+        <translation>le délai du token (%1 ms) doit dépasser les %2 ms nécessaires au disque de quorum&#xa0;: intervalle %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)</translation>
     </message>
     <message>
         <source>the value of “%1” spans two lines, possibly from a terminal copy and paste</source>
-        <translation>la valeur de « %1 » s’étend sur deux lignes, peut-être à la suite d’un copier-coller depuis un terminal</translation>
+        <translation>la valeur de «&#xa0;%1&#xa0;» s’étend sur deux lignes, peut-être à la suite d’un copier-coller depuis un terminal</translation>
     </message>
     <message>
         <source>unexpected text: the file must begin with “%1”</source>
-        <translation>texte inattendu : le fichier doit commencer par « %1 »</translation>
+        <translation>texte inattendu&#xa0;: le fichier doit commencer par «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>the file is not UTF-8 (possibly ISO 8859-1): save it as UTF-8</source>
-        <translation>le fichier n’est pas en UTF-8 (peut-être en ISO 8859-1) : enregistrez-le en UTF-8</translation>
+        <translation>le fichier n’est pas en UTF-8 (peut-être en ISO 8859-1)&#xa0;: enregistrez-le en UTF-8</translation>
     </message>
     <message>
         <source>this line appears truncated at column %1, possibly from a terminal copy and paste</source>
@@ -9149,12 +9073,8 @@
         <translation>si cet équipement tombe en panne, le fencing échoue et les VM restent arrêtées jusqu’à une intervention manuelle</translation>
     </message>
     <message>
-        <source>if the PDU or its network fails, fencing fails and the guests stay down; add the server's BMC as a second method</source>
-        <translation>si le PDU ou son réseau tombe en panne, le fencing échoue et les VM restent arrêtées ; ajoutez la carte IPMI du serveur en seconde méthode</translation>
-    </message>
-    <message>
         <source>both nodes have written. Lost by discarding %1: %2. Lost by discarding %3: %4</source>
-        <translation>les deux nœuds ont écrit. Perte si %1 est écrasé : %2. Perte si %3 est écrasé : %4</translation>
+        <translation>les deux nœuds ont écrit. Perte si %1 est écrasé&#xa0;: %2. Perte si %3 est écrasé&#xa0;: %4</translation>
     </message>
     <message>
         <source>two instances are running and no migration is in progress</source>
@@ -9162,7 +9082,7 @@
     </message>
     <message>
         <source>Guest %1 is running on both %2 and %3: both instances write to its disk</source>
-        <translation>La VM %1 tourne à la fois sur %2 et sur %3 : les deux instances écrivent sur son disque</translation>
+        <translation>La VM %1 tourne à la fois sur %2 et sur %3&#xa0;: les deux instances écrivent sur son disque</translation>
     </message>
     <message>
         <source>Stop it on one node immediately</source>
@@ -9175,13 +9095,13 @@
     <message numerus="yes">
         <source>%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off</source>
         <translation>
-            <numerusform>%1 ne peut pas fencer %2 : %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
-            <numerusform>%1 ne peut pas fencer %2 : %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+            <numerusform>%1 ne peut pas fencer %2&#xa0;: %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+            <numerusform>%1 ne peut pas fencer %2&#xa0;: %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 cannot fence %2: HA is blocked until %2 is confirmed off</source>
-        <translation>%1 ne peut pas fencer %2 : la HA est bloquée tant que l’extinction de %2 n’est pas confirmée</translation>
+        <translation>%1 ne peut pas fencer %2&#xa0;: la HA est bloquée tant que l’extinction de %2 n’est pas confirmée</translation>
     </message>
     <message>
         <source>The BMC reports that %2 is powered off. Acknowledge the fencing</source>
@@ -9194,8 +9114,8 @@
     <message numerus="yes">
         <source>%2 unreachable, %1 is fencing it; %n guest(s) down (%3)</source>
         <translation>
-            <numerusform>%2 injoignable, fencing en cours par %1 ; %n VM à l’arrêt (%3)</numerusform>
-            <numerusform>%2 injoignable, fencing en cours par %1 ; %n VM à l’arrêt (%3)</numerusform>
+            <numerusform>%2 injoignable, fencing en cours par %1&#xa0;; %n VM à l’arrêt (%3)</numerusform>
+            <numerusform>%2 injoignable, fencing en cours par %1&#xa0;; %n VM à l’arrêt (%3)</numerusform>
         </translation>
     </message>
     <message>
@@ -9209,13 +9129,13 @@
     <message numerus="yes">
         <source>%2 was fenced; %n guest(s) starting on %1 (%3)</source>
         <translation>
-            <numerusform>%2 a été fencé : %n VM démarre sur %1 (%3)</numerusform>
-            <numerusform>%2 a été fencé : %n VM démarrent sur %1 (%3)</numerusform>
+            <numerusform>%2 a été fencé&#xa0;: %n VM démarre sur %1 (%3)</numerusform>
+            <numerusform>%2 a été fencé&#xa0;: %n VM démarrent sur %1 (%3)</numerusform>
         </translation>
     </message>
     <message>
         <source>No redundancy: %2 is offline, running on %1 only</source>
-        <translation>Mode dégradé : %2 hors cluster, tout tourne sur %1</translation>
+        <translation>Mode dégradé&#xa0;: %2 hors cluster, tout tourne sur %1</translation>
     </message>
     <message>
         <source>The node is powered off. Find the cause, then power it on</source>
@@ -9227,11 +9147,11 @@
     </message>
     <message>
         <source>No redundancy: %1 was powered off from this console at %2, running on %3 only</source>
-        <translation>Mode dégradé : %1 éteint depuis cette console à %2, tout tourne sur %3</translation>
+        <translation>Mode dégradé&#xa0;: %1 éteint depuis cette console à %2, tout tourne sur %3</translation>
     </message>
     <message>
         <source>%1 is not replicating and both nodes write to it: the copies are diverging</source>
-        <translation>%1 n’est plus répliquée et les deux nœuds y écrivent : les copies divergent</translation>
+        <translation>%1 n’est plus répliquée et les deux nœuds y écrivent&#xa0;: les copies divergent</translation>
     </message>
     <message>
         <source>Stop its guests on one node. New writes on that node will be lost in the repair</source>
@@ -9239,15 +9159,15 @@
     </message>
     <message>
         <source>Resolved (%1 to %2): %3. No guest was down</source>
-        <translation>Résolu (de %1 à %2) : %3. Aucune VM n’a été arrêtée</translation>
+        <translation>Résolu (de %1 à %2)&#xa0;: %3. Aucune VM n’a été arrêtée</translation>
     </message>
     <message>
         <source>Resolved (%1 to %2): %3. Guests down: %4</source>
-        <translation>Résolu (de %1 à %2) : %3. VM arrêtées : %4</translation>
+        <translation>Résolu (de %1 à %2)&#xa0;: %3. VM arrêtées&#xa0;: %4</translation>
     </message>
     <message>
         <source>No redundancy: %1 down, %2 alone</source>
-        <translation>Mode dégradé : %1 perdu, %2 seul</translation>
+        <translation>Mode dégradé&#xa0;: %1 perdu, %2 seul</translation>
     </message>
     <message>
         <source>if %2 also fails, all guests stop</source>
@@ -9259,7 +9179,7 @@
     </message>
     <message>
         <source>link lost in dual-primary: the nodes will not reconnect automatically</source>
-        <translation>lien coupé en double primaire : les nœuds ne se reconnecteront pas automatiquement</translation>
+        <translation>lien coupé en double primaire&#xa0;: les nœuds ne se reconnecteront pas automatiquement</translation>
     </message>
     <message>
         <source>%1 out of sync, not replicating</source>
@@ -9275,7 +9195,7 @@
     </message>
     <message>
         <source>also affected: %1</source>
-        <translation>concerne aussi : %1</translation>
+        <translation>concerne aussi&#xa0;: %1</translation>
     </message>
     <message>
         <source>pmxcfs does not report the guest states on %1</source>
@@ -9296,15 +9216,15 @@
     <message numerus="yes">
         <source>%n HA guest(s) on %1 will stop immediately and restart on another node: %2</source>
         <translation>
-            <numerusform>%n VM en HA de %1 s’arrêtera immédiatement et redémarrera sur un autre nœud : %2</numerusform>
-            <numerusform>%n VM en HA de %1 s’arrêteront immédiatement et redémarreront sur un autre nœud : %2</numerusform>
+            <numerusform>%n VM en HA de %1 s’arrêtera immédiatement et redémarrera sur un autre nœud&#xa0;: %2</numerusform>
+            <numerusform>%n VM en HA de %1 s’arrêteront immédiatement et redémarreront sur un autre nœud&#xa0;: %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) on %1 will stop immediately and will not fail over: %2</source>
         <translation>
-            <numerusform>%n VM de %1 s’arrêtera immédiatement, sans bascule : %2</numerusform>
-            <numerusform>%n VM de %1 s’arrêteront immédiatement, sans bascule : %2</numerusform>
+            <numerusform>%n VM de %1 s’arrêtera immédiatement, sans bascule&#xa0;: %2</numerusform>
+            <numerusform>%n VM de %1 s’arrêteront immédiatement, sans bascule&#xa0;: %2</numerusform>
         </translation>
     </message>
     <message>
@@ -9313,15 +9233,11 @@
     </message>
     <message>
         <source>Storage %1 of %2 is not marked as shared, so qm treats its disks as local. Run: pvesm set %1 --shared 1</source>
-        <translation>Le stockage %1 de %2 n’est pas marqué comme partagé : qm considère ses disques comme locaux. Exécutez : pvesm set %1 --shared 1</translation>
+        <translation>Le stockage %1 de %2 n’est pas marqué comme partagé&#xa0;: qm considère ses disques comme locaux. Exécutez&#xa0;: pvesm set %1 --shared 1</translation>
     </message>
     <message>
         <source>Quorum would be lost and all HA guests stopped: this file requires %1 votes and %2 has %3. Bring the missing node or the quorum disk back first</source>
-        <translation>Le quorum serait perdu et toutes les VM en HA arrêtées : ce fichier exige %1 votes et %2 en a %3. Rétablissez d’abord le nœud manquant ou le disque de quorum</translation>
-    </message>
-    <message>
-        <source>To keep an HA guest off, disable its service first (clusvcadm -d). It stays disabled until the cluster loses quorum or the last rgmanager stops. To make this permanent, also set autostart="0" for it in cluster.conf</source>
-        <translation>Pour garder une VM en HA à l’arrêt, désactivez d’abord son service (clusvcadm -d). Il reste désactivé jusqu’à la perte du quorum ou l’arrêt du dernier rgmanager. Pour un effet permanent, définissez aussi autostart="0" dans cluster.conf</translation>
+        <translation>Le quorum serait perdu et toutes les VM en HA arrêtées&#xa0;: ce fichier exige %1 votes et %2 en a %3. Rétablissez d’abord le nœud manquant ou le disque de quorum</translation>
     </message>
     <message>
         <source>migrated in %1</source>
@@ -9333,7 +9249,7 @@
     </message>
     <message>
         <source>rgmanager disabled the service but could not stop it completely; a process may remain</source>
-        <translation>rgmanager a désactivé le service sans pouvoir l’arrêter complètement ; un processus peut subsister</translation>
+        <translation>rgmanager a désactivé le service sans pouvoir l’arrêter complètement&#xa0;; un processus peut subsister</translation>
     </message>
     <message>
         <source>If a guest has not shut down after 75 s, rgmanager kills it, and unsaved data is lost</source>
@@ -9349,23 +9265,19 @@
     </message>
     <message>
         <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Choose another key file, or add this key to ~/.ssh/authorized_keys on the server</source>
-        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. Choisissez un autre fichier de clé ou ajoutez cette clé à ~/.ssh/authorized_keys sur le serveur</translation>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Choisissez un autre fichier de clé ou ajoutez cette clé à ~/.ssh/authorized_keys sur le serveur</translation>
     </message>
     <message>
         <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Check the user name, and that sshd allows this login method (PermitRootLogin)</source>
-        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. Vérifiez le nom d’utilisateur, et que sshd autorise cette méthode (PermitRootLogin)</translation>
-    </message>
-    <message>
-        <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. This computer's crypto policy may forbid old RSA signatures. Use an ECDSA key, or run update-crypto-policies --set DEFAULT:SHA1</source>
-        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. La politique de chiffrement de ce poste interdit peut-être les anciennes signatures RSA. Utilisez une clé ECDSA ou exécutez update-crypto-policies --set DEFAULT:SHA1</translation>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Vérifiez le nom d’utilisateur, et que sshd autorise cette méthode (PermitRootLogin)</translation>
     </message>
     <message>
         <source>Login to %1 as %2 failed after too many attempts. Tried: %3. Accepted methods: %4. Choose a key file for this machine so that it is offered first</source>
-        <translation>Échec de l’authentification de %2 sur %1 après trop d’essais. Tentatives : %3. Méthodes acceptées : %4. Choisissez le fichier de clé de cette machine pour qu’il soit proposé en premier</translation>
+        <translation>Échec de l’authentification de %2 sur %1 après trop d’essais. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Choisissez le fichier de clé de cette machine pour qu’il soit proposé en premier</translation>
     </message>
     <message>
         <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. The server accepts RSA keys only with old algorithms. Allow old algorithms for this machine</source>
-        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. Le serveur n’accepte les clés RSA qu’avec d’anciens algorithmes. Autorisez les anciens algorithmes pour cette machine</translation>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Le serveur n’accepte les clés RSA qu’avec d’anciens algorithmes. Autorisez les anciens algorithmes pour cette machine</translation>
     </message>
     <message>
         <source>The command is still running on %1 despite a request to terminate</source>
@@ -9385,7 +9297,7 @@
     </message>
     <message>
         <source>Failure scenarios:</source>
-        <translation>Scénarios de panne :</translation>
+        <translation>Scénarios de panne&#xa0;:</translation>
     </message>
     <message>
         <source>predictions require a two-node cluster</source>
@@ -9397,7 +9309,7 @@
     </message>
     <message>
         <source>%1 is already down, so no node can take over</source>
-        <translation>%1 est déjà hors service : aucun nœud ne peut prendre le relais</translation>
+        <translation>%1 est déjà hors service&#xa0;: aucun nœud ne peut prendre le relais</translation>
     </message>
     <message>
         <source>node %1 is unreachable</source>
@@ -9445,7 +9357,7 @@
     </message>
     <message>
         <source>unknown: %1</source>
-        <translation>inconnu : %1</translation>
+        <translation>inconnu&#xa0;: %1</translation>
     </message>
     <message>
         <source>access from %1 to the BMC of %2 was last tested %3 ago</source>
@@ -9461,15 +9373,15 @@
     </message>
     <message>
         <source>No failover if %2 fails: %1</source>
-        <translation>Pas de bascule si %2 tombe : %1</translation>
+        <translation>Pas de bascule si %2 tombe&#xa0;: %1</translation>
     </message>
     <message>
         <source>Replication link failure not tolerated: %1</source>
-        <translation>Panne du lien de réplication non tolérée : %1</translation>
+        <translation>Panne du lien de réplication non tolérée&#xa0;: %1</translation>
     </message>
     <message>
         <source>BMC failure on %2 not tolerated: %1</source>
-        <translation>Panne de la carte IPMI de %2 non tolérée : %1</translation>
+        <translation>Panne de la carte IPMI de %2 non tolérée&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 is not in the fence domain and cannot fence</source>
@@ -9520,20 +9432,16 @@
         <translation>%1 n’a pas indiqué l’état de rgmanager</translation>
     </message>
     <message>
-        <source>split-brain risk: guests on both nodes write to %1, and only one node's writes can be kept</source>
-        <translation>risque de split-brain : des VM des deux nœuds écrivent sur %1, et seules les écritures d’un nœud pourront être conservées</translation>
-    </message>
-    <message>
         <source>the DRBD resources used by %1 are not identified</source>
         <translation>les ressources DRBD utilisées par %1 ne sont pas identifiées</translation>
     </message>
     <message>
         <source>both nodes keep running, but the copies of %1 diverge; the split brain needs a manual repair</source>
-        <translation>les deux nœuds restent en service, mais les copies de %1 divergent ; le split-brain devra être réparé manuellement</translation>
+        <translation>les deux nœuds restent en service, mais les copies de %1 divergent&#xa0;; le split-brain devra être réparé manuellement</translation>
     </message>
     <message>
         <source>both nodes keep running, and %1 resyncs when the link is restored</source>
-        <translation>les deux nœuds restent en service ; resynchronisation de %1 au retour du lien</translation>
+        <translation>les deux nœuds restent en service&#xa0;; resynchronisation de %1 au retour du lien</translation>
     </message>
     <message>
         <source>%2 has not reported the state of %1</source>
@@ -9541,7 +9449,7 @@
     </message>
     <message>
         <source>%1 is %2 on %3: no guest can start from it</source>
-        <translation>%1 est %2 sur %3 : aucune VM ne peut y démarrer</translation>
+        <translation>%1 est %2 sur %3&#xa0;: aucune VM ne peut y démarrer</translation>
     </message>
     <message>
         <source>restart on %1 with data from %2</source>
@@ -9553,7 +9461,7 @@
     </message>
     <message>
         <source>drive %1 is on local storage: %2</source>
-        <translation>le disque %1 est sur un stockage local : %2</translation>
+        <translation>le disque %1 est sur un stockage local&#xa0;: %2</translation>
     </message>
     <message>
         <source>volume group %1 may not be shared by both nodes</source>
@@ -9601,7 +9509,7 @@
     </message>
     <message>
         <source>fence race: both nodes keep quorum and fence each other; the faster one survives</source>
-        <translation>duel de fencing : les deux nœuds gardent le quorum et se fencent mutuellement ; le plus rapide survit</translation>
+        <translation>duel de fencing&#xa0;: les deux nœuds gardent le quorum et se fencent mutuellement&#xa0;; le plus rapide survit</translation>
     </message>
     <message>
         <source>either node could survive</source>
@@ -9617,11 +9525,11 @@
     </message>
     <message>
         <source>checked %1 ago; power and switches not modelled</source>
-        <translation>vérifié il y a %1 ; alimentations et switchs non pris en compte</translation>
+        <translation>vérifié il y a %1&#xa0;; alimentations et switchs non pris en compte</translation>
     </message>
     <message>
         <source>No failover if %2 loses its network: %1</source>
-        <translation>Pas de bascule si %2 perd son réseau : %1</translation>
+        <translation>Pas de bascule si %2 perd son réseau&#xa0;: %1</translation>
     </message>
     <message>
         <source>failover is ready again</source>
@@ -9633,11 +9541,11 @@
     </message>
     <message>
         <source>exclusive: it cannot share a node with %1</source>
-        <translation>exclusive : elle ne peut pas partager un nœud avec %1</translation>
+        <translation>exclusive&#xa0;: elle ne peut pas partager un nœud avec %1</translation>
     </message>
     <message>
         <source>depends on start order: it cannot share a node with %1 (exclusive)</source>
-        <translation>dépend de l’ordre de démarrage : elle ne peut pas partager un nœud avec %1 (exclusive)</translation>
+        <translation>dépend de l’ordre de démarrage&#xa0;: elle ne peut pas partager un nœud avec %1 (exclusive)</translation>
     </message>
     <message>
         <source>%1 reports that %2 has been a member since %3</source>
@@ -9672,10 +9580,6 @@
         <translation>La carte IPMI n’indique pas que %1 est éteint. Rien n’a été modifié</translation>
     </message>
     <message>
-        <source>“%1” has lanplus="%2", which means off since Proxmox VE 3.3 and on in earlier versions</source>
-        <translation>« %1 » a lanplus="%2", qui signifie désactivé depuis Proxmox VE 3.3 et activé dans les versions antérieures</translation>
-    </message>
-    <message>
         <source>%1 is the only member and has no quorum. Force quorum on it first</source>
         <translation>%1 est le seul membre et n’a pas le quorum. Forcez d’abord le quorum sur ce nœud</translation>
     </message>
@@ -9693,23 +9597,23 @@
     </message>
     <message>
         <source>ACTION is connect, disconnect, pause-sync, resume-sync, verify, repair (after a verify, copy the out-of-sync blocks to NODE), invalidate (discard the copy on NODE and resync it in full), primary, secondary, attach, detach, adjust or rate. rate sets the resync rate to KIB per second until the next adjust; without KIB, it restores the configured rate.</source>
-        <translation>ACTION vaut connect, disconnect, pause-sync, resume-sync, verify, repair (après un verify, copier vers NODE les blocs désynchronisés), invalidate (abandonner la copie de NODE et la resynchroniser entièrement), primary, secondary, attach, detach, adjust ou rate. rate fixe le débit de resynchronisation à KIB par seconde jusqu’au prochain adjust ; sans KIB, il rétablit le débit configuré.</translation>
+        <translation>ACTION vaut connect, disconnect, pause-sync, resume-sync, verify, repair (après un verify, copier vers NODE les blocs désynchronisés), invalidate (abandonner la copie de NODE et la resynchroniser entièrement), primary, secondary, attach, detach, adjust ou rate. rate fixe le débit de resynchronisation à KIB par seconde jusqu’au prochain adjust&#xa0;; sans KIB, il rétablit le débit configuré.</translation>
     </message>
     <message>
         <source>expected CLUSTER, ACTION, RESOURCE and NODE</source>
-        <translation>arguments attendus : CLUSTER, ACTION, RESOURCE et NODE</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER, ACTION, RESOURCE et NODE</translation>
     </message>
     <message>
         <source>“%1” is not a valid rate in KiB/s</source>
-        <translation>« %1 » n’est pas un débit valide en Kio/s</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un débit valide en Kio/s</translation>
     </message>
     <message>
         <source>corosync-qdevice is not running on %1, so the node has no QDevice vote</source>
-        <translation>corosync-qdevice ne tourne pas sur %1 : ce nœud n’a pas le vote du QDevice</translation>
+        <translation>corosync-qdevice ne tourne pas sur %1&#xa0;: ce nœud n’a pas le vote du QDevice</translation>
     </message>
     <message>
         <source>corosync-qdevice is not responding on %1, so the node has no QDevice vote</source>
-        <translation>corosync-qdevice ne répond pas sur %1 : ce nœud n’a pas le vote du QDevice</translation>
+        <translation>corosync-qdevice ne répond pas sur %1&#xa0;: ce nœud n’a pas le vote du QDevice</translation>
     </message>
     <message>
         <source>Cluster link %1 is down from %2 to %3. The cluster is using the remaining links</source>
@@ -9729,7 +9633,7 @@
     </message>
     <message>
         <source>%1 is banned from %2 by a command and will not fail over to that node</source>
-        <translation>Une commande a banni %1 de %2 : aucune bascule n’est possible vers ce nœud</translation>
+        <translation>Une commande a banni %1 de %2&#xa0;: aucune bascule n’est possible vers ce nœud</translation>
     </message>
     <message>
         <source>%1 is managed by HA, which would undo this action. Enable or disable its HA service instead</source>
@@ -9749,7 +9653,7 @@
     </message>
     <message>
         <source>%1 is %2. Only a started guest can be moved</source>
-        <translation>%1 est « %2 ». Seule une VM démarrée peut être déplacée</translation>
+        <translation>%1 est «&#xa0;%2&#xa0;». Seule une VM démarrée peut être déplacée</translation>
     </message>
     <message>
         <source>Migrate %1 to %2 through the HA manager</source>
@@ -9769,7 +9673,7 @@
     </message>
     <message>
         <source>No redundancy during standby: if %1 fails, nothing starts on %2</source>
-        <translation>Pas de redondance pendant le standby : si %1 tombe, rien ne démarre sur %2</translation>
+        <translation>Pas de redondance pendant le standby&#xa0;: si %1 tombe, rien ne démarre sur %2</translation>
     </message>
     <message>
         <source>The HA manager does not list %1. Nodes are listed once a guest is under HA</source>
@@ -9789,11 +9693,11 @@
     </message>
     <message>
         <source>%1 reports %2</source>
-        <translation>%1 indique « %2 »</translation>
+        <translation>%1 indique «&#xa0;%2&#xa0;»</translation>
     </message>
     <message>
         <source>%1 has no quorum (%2 of %3 votes): %4</source>
-        <translation>%1 n’a pas le quorum (votes : %2 sur %3) : %4</translation>
+        <translation>%1 n’a pas le quorum (votes&#xa0;: %2 sur %3)&#xa0;: %4</translation>
     </message>
     <message>
         <source>The node resumes when it reconnects to %1 or the quorum server</source>
@@ -9802,15 +9706,15 @@
     <message numerus="yes">
         <source>%1 unreachable; %n guest(s) down (%2) until its watchdog expires</source>
         <translation>
-            <numerusform>%1 injoignable ; %n VM à l’arrêt (%2) jusqu’à l’expiration de son watchdog</numerusform>
-            <numerusform>%1 injoignable ; %n VM à l’arrêt (%2) jusqu’à l’expiration de son watchdog</numerusform>
+            <numerusform>%1 injoignable&#xa0;; %n VM à l’arrêt (%2) jusqu’à l’expiration de son watchdog</numerusform>
+            <numerusform>%1 injoignable&#xa0;; %n VM à l’arrêt (%2) jusqu’à l’expiration de son watchdog</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>HA failed to recover %n guest(s) (%1): down until the HA state is reset</source>
         <translation>
-            <numerusform>La HA n’a pas pu relancer %n VM (%1) : arrêt jusqu’à la réinitialisation de l’état HA</numerusform>
-            <numerusform>La HA n’a pas pu relancer %n VM (%1) : arrêt jusqu’à la réinitialisation de l’état HA</numerusform>
+            <numerusform>La HA n’a pas pu relancer %n VM (%1)&#xa0;: arrêt jusqu’à la réinitialisation de l’état HA</numerusform>
+            <numerusform>La HA n’a pas pu relancer %n VM (%1)&#xa0;: arrêt jusqu’à la réinitialisation de l’état HA</numerusform>
         </translation>
     </message>
     <message>
@@ -9835,7 +9739,7 @@
     </message>
     <message>
         <source>HA is disarmed: guests will not fail over</source>
-        <translation>la HA est désarmée : aucune bascule n’aura lieu</translation>
+        <translation>la HA est désarmée&#xa0;: aucune bascule n’aura lieu</translation>
     </message>
     <message>
         <source>%1 waits for the watchdog of %2 to expire</source>
@@ -9847,7 +9751,7 @@
     </message>
     <message>
         <source>recovery by %1 cannot be predicted in state %2</source>
-        <translation>la reprise par %1 est imprévisible dans l’état « %2 »</translation>
+        <translation>la reprise par %1 est imprévisible dans l’état «&#xa0;%2&#xa0;»</translation>
     </message>
     <message>
         <source>%1 is in maintenance and cannot start guests</source>
@@ -9855,11 +9759,11 @@
     </message>
     <message>
         <source>unexpected “}”: no section is open</source>
-        <translation>« } » inattendue : aucune section n’est ouverte</translation>
+        <translation>«&#xa0;}&#xa0;» inattendue&#xa0;: aucune section n’est ouverte</translation>
     </message>
     <message>
         <source>“}” to close the section %1</source>
-        <translation>« } » pour fermer la section %1</translation>
+        <translation>«&#xa0;}&#xa0;» pour fermer la section %1</translation>
     </message>
     <message>
         <source>corosync is not responding on %1</source>
@@ -9891,7 +9795,7 @@
     </message>
     <message>
         <source>%1 is unmanaged, so Pacemaker does not act on it</source>
-        <translation>%1 n’est pas gérée : Pacemaker n’agit pas sur elle</translation>
+        <translation>%1 n’est pas gérée&#xa0;: Pacemaker n’agit pas sur elle</translation>
     </message>
     <message>
         <source>Move all resources off %1</source>
@@ -9927,7 +9831,7 @@
     </message>
     <message>
         <source>Quorum server failure not tolerated: %1</source>
-        <translation>Panne du serveur de quorum non tolérée : %1</translation>
+        <translation>Panne du serveur de quorum non tolérée&#xa0;: %1</translation>
     </message>
     <message>
         <source>Pacemaker stops the resources on that node, unless configured otherwise</source>
@@ -9943,7 +9847,7 @@
     </message>
     <message>
         <source>fencing is disabled: both nodes may run the same guest</source>
-        <translation>le fencing est désactivé : les deux nœuds peuvent faire tourner la même VM</translation>
+        <translation>le fencing est désactivé&#xa0;: les deux nœuds peuvent faire tourner la même VM</translation>
     </message>
     <message>
         <source>%1 cannot fence %2 and waits for manual confirmation that %2 is off</source>
@@ -9959,7 +9863,7 @@
     </message>
     <message>
         <source>%1: %2 reports %3</source>
-        <translation>%1 : %2 indique « %3 »</translation>
+        <translation>%1&#xa0;: %2 indique «&#xa0;%3&#xa0;»</translation>
     </message>
     <message>
         <source>a replication job of a guest</source>
@@ -9991,7 +9895,7 @@
     </message>
     <message>
         <source>No node has quorum, so /etc/pve is read-only</source>
-        <translation>Aucun nœud n’a le quorum : /etc/pve est en lecture seule</translation>
+        <translation>Aucun nœud n’a le quorum&#xa0;: /etc/pve est en lecture seule</translation>
     </message>
     <message>
         <source>No node has returned its %1</source>
@@ -10007,11 +9911,11 @@
     </message>
     <message>
         <source>Quorum would be lost: this file requires %1 votes and the cluster has %2. Bring the missing node or the quorum server back first</source>
-        <translation>Le quorum serait perdu : ce fichier exige %1 votes et le cluster en a %2. Rétablissez d’abord le nœud manquant ou le serveur de quorum</translation>
+        <translation>Le quorum serait perdu&#xa0;: ce fichier exige %1 votes et le cluster en a %2. Rétablissez d’abord le nœud manquant ou le serveur de quorum</translation>
     </message>
     <message>
         <source>HA is active. If this file splits the cluster, nodes without quorum self-fence after one minute. On Proxmox VE 9 or later, “ha-manager crm-command disarm-ha freeze” prevents this</source>
-        <translation>La HA est active. Si ce fichier partitionne le cluster, le watchdog réinitialise les nœuds sans quorum au bout d’une minute. À partir de Proxmox VE 9, « ha-manager crm-command disarm-ha freeze » permet de l’éviter</translation>
+        <translation>La HA est active. Si ce fichier partitionne le cluster, le watchdog réinitialise les nœuds sans quorum au bout d’une minute. À partir de Proxmox VE 9, «&#xa0;ha-manager crm-command disarm-ha freeze&#xa0;» permet de l’éviter</translation>
     </message>
     <message>
         <source>Install the new file on %1</source>
@@ -10023,7 +9927,7 @@
     </message>
     <message>
         <source>%1 is not running version %2 yet. Check “journalctl -u corosync” on that node</source>
-        <translation>%1 n’utilise pas encore la version %2. Consultez « journalctl -u corosync » sur ce nœud</translation>
+        <translation>%1 n’utilise pas encore la version %2. Consultez «&#xa0;journalctl -u corosync&#xa0;» sur ce nœud</translation>
     </message>
     <message>
         <source>Check that %1 runs version %2</source>
@@ -10031,15 +9935,11 @@
     </message>
     <message>
         <source>%2 is not responding on %1, so the expected votes cannot be lowered</source>
-        <translation>%2 ne répond pas sur %1 : impossible d’abaisser les votes attendus</translation>
-    </message>
-    <message>
-        <source>No BMC is configured for %1. Enter its login and address in the cluster's machine list</source>
-        <translation>Aucune carte IPMI n’est configurée pour %1. Indiquez son compte et son adresse dans la liste des machines du cluster</translation>
+        <translation>%2 ne répond pas sur %1&#xa0;: impossible d’abaisser les votes attendus</translation>
     </message>
     <message>
         <source>No other node has quorum, so the cluster takes no action and you are fencing %1 manually. Everything still running on it stops</source>
-        <translation>Aucun autre nœud n’a le quorum : le cluster n’intervient pas et vous fencez %1 manuellement. Tout ce qui y tourne encore s’arrête</translation>
+        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster n’intervient pas et vous fencez %1 manuellement. Tout ce qui y tourne encore s’arrête</translation>
     </message>
     <message>
         <source>Wait for %1 to leave the cluster</source>
@@ -10058,10 +9958,6 @@
         <translation>%1 est allumé selon sa carte IPMI. S’il est figé, réinitialisez-le</translation>
     </message>
     <message>
-        <source>No other node is known to have quorum. With the quorum server's vote, %1 gains quorum alone and starts the guests from its own copy, which may be outdated</source>
-        <translation>Aucun autre nœud ayant le quorum n’est détecté. Avec le vote du serveur de quorum, %1 obtient seul le quorum et démarre les VM sur sa propre copie, peut-être périmée</translation>
-    </message>
-    <message>
         <source>%1 is unreachable and can only be controlled through its BMC</source>
         <translation>%1 est injoignable et ne peut être piloté que par sa carte IPMI</translation>
     </message>
@@ -10071,7 +9967,7 @@
     </message>
     <message>
         <source>Moved to %2, some with an outage: %3. To migrate them live, put %1 into maintenance first</source>
-        <translation>Déplacées vers %2, certaines avec une coupure : %3. Pour les migrer à chaud, mettez d’abord %1 en maintenance</translation>
+        <translation>Déplacées vers %2, certaines avec une coupure&#xa0;: %3. Pour les migrer à chaud, mettez d’abord %1 en maintenance</translation>
     </message>
     <message>
         <source>Pacemaker has no pending fencing of %1 to acknowledge</source>
@@ -10091,7 +9987,7 @@
     </message>
     <message>
         <source>The file changed while it was being read. Try again</source>
-        <translation>Le fichier a changé pendant la lecture : réessayez</translation>
+        <translation>Le fichier a changé pendant la lecture&#xa0;: réessayez</translation>
     </message>
     <message>
         <source>this line exceeds the corosync limit of 510 bytes</source>
@@ -10099,11 +9995,11 @@
     </message>
     <message>
         <source>missing section name before “{”</source>
-        <translation>nom de section manquant avant « { »</translation>
+        <translation>nom de section manquant avant «&#xa0;{&#xa0;»</translation>
     </message>
     <message>
         <source>unexpected text after “{”: move it to a new line</source>
-        <translation>texte inattendu après « { » : placez-le sur une nouvelle ligne</translation>
+        <translation>texte inattendu après «&#xa0;{&#xa0;»&#xa0;: placez-le sur une nouvelle ligne</translation>
     </message>
     <message>
         <source>missing key before “:”</source>
@@ -10111,7 +10007,7 @@
     </message>
     <message>
         <source>the closing “}” must be on its own line</source>
-        <translation>l’accolade fermante « } » doit être seule sur sa ligne</translation>
+        <translation>l’accolade fermante «&#xa0;}&#xa0;» doit être seule sur sa ligne</translation>
     </message>
     <message>
         <source>The totem section is missing</source>
@@ -10123,11 +10019,11 @@
     </message>
     <message>
         <source>%1 must be an integer, not “%2”</source>
-        <translation>%1 doit être un nombre entier, et non « %2 »</translation>
+        <translation>%1 doit être un nombre entier, et non «&#xa0;%2&#xa0;»</translation>
     </message>
     <message>
         <source>%1 must be one of %2, not “%3”</source>
-        <translation>%1 doit valoir l’une des valeurs %2, et non « %3 »</translation>
+        <translation>%1 doit valoir l’une des valeurs %2, et non «&#xa0;%3&#xa0;»</translation>
     </message>
     <message>
         <source>totem requires version 2</source>
@@ -10147,7 +10043,7 @@
     </message>
     <message>
         <source>consensus must be at least 1.2 times the token timeout: %1 ms</source>
-        <translation>consensus doit valoir au moins 1,2 fois le délai du token : %1 ms</translation>
+        <translation>consensus doit valoir au moins 1,2 fois le délai du token&#xa0;: %1 ms</translation>
     </message>
     <message>
         <source>the nodes would time out before reaching consensus</source>
@@ -10155,7 +10051,7 @@
     </message>
     <message>
         <source>this node has different links from the first node: %1 instead of %2</source>
-        <translation>les liens de ce nœud diffèrent de ceux du premier : %1 au lieu de %2</translation>
+        <translation>les liens de ce nœud diffèrent de ceux du premier&#xa0;: %1 au lieu de %2</translation>
     </message>
     <message>
         <source>the quorum device requires a votes setting here</source>
@@ -10163,7 +10059,7 @@
     </message>
     <message>
         <source>votes are not counted, so both nodes keep running after a network split</source>
-        <translation>les votes ne sont pas comptés : les deux nœuds restent actifs après une coupure réseau</translation>
+        <translation>les votes ne sont pas comptés&#xa0;: les deux nœuds restent actifs après une coupure réseau</translation>
     </message>
     <message>
         <source>two nodes without a quorum server</source>
@@ -10171,7 +10067,7 @@
     </message>
     <message>
         <source>if one node fails, the other loses quorum and also stops: add a quorum server</source>
-        <translation>si un nœud tombe, l’autre perd le quorum et s’arrête aussi : ajoutez un serveur de quorum</translation>
+        <translation>si un nœud tombe, l’autre perd le quorum et s’arrête aussi&#xa0;: ajoutez un serveur de quorum</translation>
     </message>
     <message>
         <source>config_version must be greater than %1</source>
@@ -10183,7 +10079,7 @@
     </message>
     <message>
         <source>%1: the BMC password is not in the keychain; enter it in the graphical interface</source>
-        <translation>%1 : le mot de passe de la carte IPMI n’est pas dans le trousseau ; saisissez-le dans l’interface graphique</translation>
+        <translation>%1&#xa0;: le mot de passe de la carte IPMI n’est pas dans le trousseau&#xa0;; saisissez-le dans l’interface graphique</translation>
     </message>
     <message>
         <source>corosync.conf on %1 is invalid. corosync is still running, but its next start will fail</source>
@@ -10191,11 +10087,7 @@
     </message>
     <message>
         <source>%1 cannot reach the BMC of %2: %3</source>
-        <translation>%1 ne parvient pas à joindre la carte IPMI de %2 : %3</translation>
-    </message>
-    <message>
-        <source>the members' configuration versions</source>
-        <translation>les versions de configuration des membres</translation>
+        <translation>%1 ne parvient pas à joindre la carte IPMI de %2&#xa0;: %3</translation>
     </message>
     <message>
         <source>Cannot read %2 on %1</source>
@@ -10327,15 +10219,15 @@
     </message>
     <message>
         <source>checked %1 ago; switches not modelled</source>
-        <translation>vérifié il y a %1 ; switchs non pris en compte</translation>
+        <translation>vérifié il y a %1&#xa0;; switchs non pris en compte</translation>
     </message>
     <message>
         <source>checked %1 ago; power not modelled</source>
-        <translation>vérifié il y a %1 ; alimentations non prises en compte</translation>
+        <translation>vérifié il y a %1&#xa0;; alimentations non prises en compte</translation>
     </message>
     <message>
         <source>Failover with this file (%1): %2. Currently: %3</source>
-        <translation>Bascule avec ce fichier (%1) : %2. Actuellement : %3</translation>
+        <translation>Bascule avec ce fichier (%1)&#xa0;: %2. Actuellement&#xa0;: %3</translation>
     </message>
     <message>
         <source>rgmanager cannot start because cluster.conf has no &lt;rm&gt; section. Put a guest under HA first</source>
@@ -10358,22 +10250,11 @@
     </message>
     <message>
         <source>Storage %1 of %2 is not enabled for %3 in storage.cfg (nodes, disable), so qm rejects the migration</source>
-        <translation>Le stockage %1 de %2 n’est pas activé pour %3 dans storage.cfg (nodes, disable) : qm refuse la migration</translation>
+        <translation>Le stockage %1 de %2 n’est pas activé pour %3 dans storage.cfg (nodes, disable)&#xa0;: qm refuse la migration</translation>
     </message>
     <message>
         <source>the result cannot be confirmed, because the state was the same before the command</source>
         <translation>le résultat ne peut pas être confirmé, car l’état était identique avant la commande</translation>
-    </message>
-    <message>
-        <source>When the cluster starts, rgmanager starts all HA guests, including disabled ones, unless they have autostart="0" in cluster.conf</source>
-        <translation>Au démarrage du cluster, rgmanager démarre toutes les VM en HA, même désactivées, sauf celles qui ont autostart="0" dans cluster.conf</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n disabled guest(s) will start with the cluster: %1. To prevent this, first set autostart="0" in cluster.conf</source>
-        <translation>
-            <numerusform>%n VM désactivée démarrera avec le cluster : %1. Pour l’éviter, définissez d’abord autostart="0" dans cluster.conf</numerusform>
-            <numerusform>%n VM désactivées démarreront avec le cluster : %1. Pour l’éviter, définissez d’abord autostart="0" dans cluster.conf</numerusform>
-        </translation>
     </message>
     <message>
         <source>needs qdiskd to be started on each node</source>
@@ -10381,19 +10262,15 @@
     </message>
     <message>
         <source>quorum is calculated from this value; the result is the same here</source>
-        <translation>le quorum est calculé à partir de cette valeur ; ici, le résultat est le même</translation>
+        <translation>le quorum est calculé à partir de cette valeur&#xa0;; ici, le résultat est le même</translation>
     </message>
     <message>
         <source>“%1” has no cipher setting: since Proxmox VE 3.3, its agent defaults to suite 0</source>
-        <translation>« %1 » n’a pas de paramètre cipher : depuis Proxmox VE 3.3, son agent utilise la suite 0 par défaut</translation>
+        <translation>«&#xa0;%1&#xa0;» n’a pas de paramètre cipher&#xa0;: depuis Proxmox VE 3.3, son agent utilise la suite 0 par défaut</translation>
     </message>
     <message>
         <source>suite 0 requires no password, so many BMCs disable it: fencing then fails and the guests stay down</source>
-        <translation>la suite 0 n’exige aucun mot de passe, et beaucoup de cartes IPMI la désactivent : le fencing échoue alors et les VM restent arrêtées</translation>
-    </message>
-    <message>
-        <source>The host key signature of %1 cannot be verified. This computer's crypto policy may forbid old signatures. Run update-crypto-policies --set DEFAULT:SHA1</source>
-        <translation>Impossible de vérifier la signature de la clé d’hôte de %1. La politique de chiffrement de ce poste interdit peut-être les anciennes signatures. Exécutez update-crypto-policies --set DEFAULT:SHA1</translation>
+        <translation>la suite 0 n’exige aucun mot de passe, et beaucoup de cartes IPMI la désactivent&#xa0;: le fencing échoue alors et les VM restent arrêtées</translation>
     </message>
     <message>
         <source>The host key signature of %1 is invalid. This may be a man-in-the-middle attack</source>
@@ -10413,7 +10290,7 @@
     </message>
     <message>
         <source>“%1” is not a valid address</source>
-        <translation>« %1 » n’est pas une adresse valide</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas une adresse valide</translation>
     </message>
     <message>
         <source>each node in the nodelist requires an address</source>
@@ -10437,7 +10314,7 @@
     </message>
     <message>
         <source>check with corosync-cfgtool -s that the other link is connected on each node: it will carry all cluster traffic</source>
-        <translation>vérifier avec corosync-cfgtool -s que l’autre lien est connecté sur chaque nœud : tout le trafic du cluster y passera</translation>
+        <translation>vérifier avec corosync-cfgtool -s que l’autre lien est connecté sur chaque nœud&#xa0;: tout le trafic du cluster y passera</translation>
     </message>
     <message>
         <source>add the link again with its new addresses, in a separate version</source>
@@ -10445,11 +10322,11 @@
     </message>
     <message>
         <source>Proxmox VE adds the quorum server itself, but not while two_node is set: remove that line and activate the file first</source>
-        <translation>Proxmox VE ajoute lui-même le serveur de quorum, sauf si two_node est défini : retirez d’abord cette ligne et activez le fichier</translation>
+        <translation>Proxmox VE ajoute lui-même le serveur de quorum, sauf si two_node est défini&#xa0;: retirez d’abord cette ligne et activez le fichier</translation>
     </message>
     <message>
         <source>Proxmox VE adds the quorum server and its certificates itself: install corosync-qnetd on %1 and corosync-qdevice on both nodes, disarm HA, and run “pvecm qdevice setup %1” on one node</source>
-        <translation>Proxmox VE ajoute lui-même le serveur de quorum, avec ses certificats : installez corosync-qnetd sur %1 et corosync-qdevice sur les deux nœuds, désarmez la HA, puis lancez « pvecm qdevice setup %1 » sur un nœud</translation>
+        <translation>Proxmox VE ajoute lui-même le serveur de quorum, avec ses certificats&#xa0;: installez corosync-qnetd sur %1 et corosync-qdevice sur les deux nœuds, désarmez la HA, puis lancez «&#xa0;pvecm qdevice setup %1&#xa0;» sur un nœud</translation>
     </message>
     <message>
         <source>the quorum section is missing</source>
@@ -10461,19 +10338,19 @@
     </message>
     <message>
         <source>check with corosync-qnetd-tool -l that %1 serves no other cluster named %2: one of the two would lose its vote</source>
-        <translation>vérifier avec corosync-qnetd-tool -l que %1 ne sert aucun autre cluster nommé %2 : l’un des deux perdrait son vote</translation>
+        <translation>vérifier avec corosync-qnetd-tool -l que %1 ne sert aucun autre cluster nommé %2&#xa0;: l’un des deux perdrait son vote</translation>
     </message>
     <message>
         <source>create the certificates, as root on one node: corosync-qdevice-net-certutil -Q -n %1 %2 %3</source>
-        <translation>créer les certificats, en root sur un nœud : corosync-qdevice-net-certutil -Q -n %1 %2 %3</translation>
+        <translation>créer les certificats, en root sur un nœud&#xa0;: corosync-qdevice-net-certutil -Q -n %1 %2 %3</translation>
     </message>
     <message>
         <source>check that both nodes are online: after activation, 2 of 3 votes are required and the quorum server does not vote yet</source>
-        <translation>vérifier que les deux nœuds sont en ligne : dès l’activation, il faut 2 votes sur 3, et le serveur de quorum ne vote pas encore</translation>
+        <translation>vérifier que les deux nœuds sont en ligne&#xa0;: dès l’activation, il faut 2 votes sur 3, et le serveur de quorum ne vote pas encore</translation>
     </message>
     <message>
         <source>start the QDevice daemon on both nodes: systemctl enable --now corosync-qdevice</source>
-        <translation>démarrer le démon QDevice sur les deux nœuds : systemctl enable --now corosync-qdevice</translation>
+        <translation>démarrer le démon QDevice sur les deux nœuds&#xa0;: systemctl enable --now corosync-qdevice</translation>
     </message>
     <message>
         <source>check with corosync-quorumtool -s that both nodes show 3 of 3 votes</source>
@@ -10493,7 +10370,7 @@
     </message>
     <message>
         <source>Proxmox VE removes the quorum server and its certificates itself: disarm HA, and run “pvecm qdevice remove” on one node. The cluster will no longer tolerate a node failure</source>
-        <translation>Proxmox VE retire lui-même le serveur de quorum et ses certificats : désarmez la HA, puis lancez « pvecm qdevice remove » sur un nœud. Le cluster ne tolérera plus la panne d’un nœud</translation>
+        <translation>Proxmox VE retire lui-même le serveur de quorum et ses certificats&#xa0;: désarmez la HA, puis lancez «&#xa0;pvecm qdevice remove&#xa0;» sur un nœud. Le cluster ne tolérera plus la panne d’un nœud</translation>
     </message>
     <message>
         <source>set a delay (pcmk_delay_base) on the fence device of one node, or the nodes will fence each other after a network split</source>
@@ -10505,7 +10382,7 @@
     </message>
     <message>
         <source>stop the QDevice daemon on both nodes: systemctl disable --now corosync-qdevice</source>
-        <translation>arrêter le démon QDevice sur les deux nœuds : systemctl disable --now corosync-qdevice</translation>
+        <translation>arrêter le démon QDevice sur les deux nœuds&#xa0;: systemctl disable --now corosync-qdevice</translation>
     </message>
     <message>
         <source>check with corosync-quorumtool -s that both nodes show the 2Node flag</source>
@@ -10513,7 +10390,7 @@
     </message>
     <message>
         <source>stop corosync-qdevice on both nodes, then start it on both: with a rolling restart, the first node would get no vote</source>
-        <translation>arrêter corosync-qdevice sur les deux nœuds, puis le démarrer sur les deux : en procédant nœud par nœud, le premier n’obtiendrait pas de vote</translation>
+        <translation>arrêter corosync-qdevice sur les deux nœuds, puis le démarrer sur les deux&#xa0;: en procédant nœud par nœud, le premier n’obtiendrait pas de vote</translation>
     </message>
     <message>
         <source>the token timeout is already %1 ms</source>
@@ -10521,11 +10398,11 @@
     </message>
     <message>
         <source>with a token timeout above 20 s, Proxmox VE nodes may self-fence before a failed node is detected: they wait only one minute</source>
-        <translation>avec un délai de token supérieur à 20 s, les nœuds Proxmox VE peuvent se réinitialiser avant la détection d’une panne : ils n’attendent qu’une minute</translation>
+        <translation>avec un délai de token supérieur à 20 s, les nœuds Proxmox VE peuvent se réinitialiser avant la détection d’une panne&#xa0;: ils n’attendent qu’une minute</translation>
     </message>
     <message>
         <source>check that corosync-cmapctl runtime.config.totem.token shows %1 on each node: a node failure is detected only after this time</source>
-        <translation>vérifier que corosync-cmapctl runtime.config.totem.token affiche %1 sur chaque nœud : la panne d’un nœud n’est détectée qu’après ce délai</translation>
+        <translation>vérifier que corosync-cmapctl runtime.config.totem.token affiche %1 sur chaque nœud&#xa0;: la panne d’un nœud n’est détectée qu’après ce délai</translation>
     </message>
     <message>
         <source>%1 had no outage</source>
@@ -10545,7 +10422,7 @@
     </message>
     <message>
         <source>%1 (predicted: %2)</source>
-        <translation>%1 (prévu : %2)</translation>
+        <translation>%1 (prévu&#xa0;: %2)</translation>
     </message>
     <message>
         <source>The test requires %1 to be connected and in sync on both nodes</source>
@@ -10553,15 +10430,15 @@
     </message>
     <message>
         <source>The cluster is not predicted to survive this test: %1</source>
-        <translation>La prévision ne garantit pas que le cluster supportera ce test : %1</translation>
+        <translation>La prévision ne garantit pas que le cluster supportera ce test&#xa0;: %1</translation>
     </message>
     <message>
         <source>The BMC of %1 is not responding, so the node could not be powered on again</source>
-        <translation>La carte IPMI de %1 ne répond pas : le nœud ne pourrait pas être rallumé</translation>
+        <translation>La carte IPMI de %1 ne répond pas&#xa0;: le nœud ne pourrait pas être rallumé</translation>
     </message>
     <message>
         <source>Test failover: power off %1</source>
-        <translation>Tester la bascule : couper l’alimentation de %1</translation>
+        <translation>Tester la bascule&#xa0;: couper l’alimentation de %1</translation>
     </message>
     <message>
         <source>Find the guests of %1 and test access from this computer</source>
@@ -10597,7 +10474,7 @@
     </message>
     <message>
         <source>Split brain on %1: the copies have diverged and will not reconnect automatically</source>
-        <translation>Split-brain sur %1 : les copies ont divergé et ne se reconnecteront pas automatiquement</translation>
+        <translation>Split-brain sur %1&#xa0;: les copies ont divergé et ne se reconnecteront pas automatiquement</translation>
     </message>
     <message>
         <source>storage %1 is not enabled for %2 in storage.cfg</source>
@@ -10645,7 +10522,7 @@
     </message>
     <message>
         <source>The cluster configuration lists no BMC. To monitor and control node power, enter login@address in the BMC field.</source>
-        <translation>La configuration du cluster n’indique aucune carte IPMI. Pour surveiller et commander l’alimentation des nœuds, saisissez compte@adresse dans le champ « Carte IPMI ».</translation>
+        <translation>La configuration du cluster n’indique aucune carte IPMI. Pour surveiller et commander l’alimentation des nœuds, saisissez compte@adresse dans le champ «&#xa0;Carte IPMI&#xa0;».</translation>
     </message>
     <message>
         <source>no data is lost, because neither node has written since the split</source>
@@ -10661,7 +10538,7 @@
     </message>
     <message>
         <source>This machine is not a cluster node: it has neither cluster.conf nor corosync.conf.</source>
-        <translation>Cette machine n’est pas un nœud de cluster : elle n’a ni cluster.conf ni corosync.conf.</translation>
+        <translation>Cette machine n’est pas un nœud de cluster&#xa0;: elle n’a ni cluster.conf ni corosync.conf.</translation>
     </message>
     <message>
         <source>The log stream from %1 has stopped</source>
@@ -10669,7 +10546,7 @@
     </message>
     <message>
         <source>the cluster continues over another link; guests stay on %1, unreachable for their users</source>
-        <translation>le cluster utilise un autre lien ; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
+        <translation>le cluster utilise un autre lien&#xa0;; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
     </message>
     <message>
         <source>Cluster link %1 is down on %2. The cluster is using the remaining links</source>
@@ -10681,7 +10558,7 @@
     </message>
     <message>
         <source>The name “%1” is already in use.</source>
-        <translation>Le nom « %1 » est déjà utilisé.</translation>
+        <translation>Le nom «&#xa0;%1&#xa0;» est déjà utilisé.</translation>
     </message>
     <message>
         <source>A move command left a location constraint that pins %1 to a node</source>
@@ -10725,11 +10602,11 @@
     </message>
     <message>
         <source>Test failover: disconnect the network of %1</source>
-        <translation>Tester la bascule : couper le réseau de %1</translation>
+        <translation>Tester la bascule&#xa0;: couper le réseau de %1</translation>
     </message>
     <message>
         <source>%1 does not reach %3 through %2, so disabling that interface would not isolate it. Nothing was changed</source>
-        <translation>%1 n’atteint pas %3 par %2 : couper cette interface ne l’isolerait pas. Rien n’a été modifié</translation>
+        <translation>%1 n’atteint pas %3 par %2&#xa0;: couper cette interface ne l’isolerait pas. Rien n’a été modifié</translation>
     </message>
     <message>
         <source>%2 on %1 has no uplink port. Nothing was changed</source>
@@ -10749,7 +10626,7 @@
     </message>
     <message>
         <source>%1 may keep access to the quorum disk without its network, so the nodes could fence each other</source>
-        <translation>%1 pourrait garder l’accès au disque de quorum sans son réseau : les nœuds risqueraient de se fencer mutuellement</translation>
+        <translation>%1 pourrait garder l’accès au disque de quorum sans son réseau&#xa0;: les nœuds risqueraient de se fencer mutuellement</translation>
     </message>
     <message>
         <source>Schedule %1 to restore its network after %2</source>
@@ -10769,7 +10646,7 @@
     </message>
     <message>
         <source>%1 did not fence %2 within the predicted time, so its guests are not recovered</source>
-        <translation>%1 n’a pas fencé %2 dans le délai prévu : ses VM ne sont pas relancées</translation>
+        <translation>%1 n’a pas fencé %2 dans le délai prévu&#xa0;: ses VM ne sont pas relancées</translation>
     </message>
     <message>
         <source>%1 could not be powered on again (%2). Power it on manually</source>
@@ -10777,7 +10654,7 @@
     </message>
     <message>
         <source>the network of %1 is restored automatically, but its power state is unknown: %2</source>
-        <translation>le réseau de %1 se rétablit automatiquement, mais son état d’alimentation est inconnu : %2</translation>
+        <translation>le réseau de %1 se rétablit automatiquement, mais son état d’alimentation est inconnu&#xa0;: %2</translation>
     </message>
     <message>
         <source>command output, but the command printed nothing or only the command line was copied</source>
@@ -10797,7 +10674,7 @@
     </message>
     <message>
         <source>%1 has no record of “%2”. The command was never started, or %1 has rebooted since</source>
-        <translation>%1 n’a aucune trace de « %2 ». La commande n’a pas été lancée, ou %1 a redémarré depuis</translation>
+        <translation>%1 n’a aucune trace de «&#xa0;%2&#xa0;». La commande n’a pas été lancée, ou %1 a redémarré depuis</translation>
     </message>
     <message>
         <source>storage %2 is not enabled for node %1 in storage.cfg</source>
@@ -10805,7 +10682,7 @@
     </message>
     <message>
         <source>no mapping exists on %1 for its devices: %2</source>
-        <translation>aucun mappage n’existe sur %1 pour ses périphériques : %2</translation>
+        <translation>aucun mappage n’existe sur %1 pour ses périphériques&#xa0;: %2</translation>
     </message>
     <message>
         <source>an HA rule keeps it separate from %1</source>
@@ -10813,7 +10690,7 @@
     </message>
     <message>
         <source>the reported reason is “%1”</source>
-        <translation>la raison indiquée est « %1 »</translation>
+        <translation>la raison indiquée est «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>no reason reported</source>
@@ -10821,31 +10698,31 @@
     </message>
     <message>
         <source>it uses local devices on %1: %2</source>
-        <translation>elle utilise des périphériques locaux de %1 : %2</translation>
+        <translation>elle utilise des périphériques locaux de %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>its CD drive contains %1, which is local to %2; eject it</source>
-        <translation>son lecteur de CD contient %1, local à %2 ; éjectez-le</translation>
+        <translation>son lecteur de CD contient %1, local à %2&#xa0;; éjectez-le</translation>
     </message>
     <message>
         <source>its local disks on %1 are copied, which can take a long time: %2</source>
-        <translation>ses disques locaux sur %1 sont copiés, ce qui peut être long : %2</translation>
+        <translation>ses disques locaux sur %1 sont copiés, ce qui peut être long&#xa0;: %2</translation>
     </message>
     <message>
         <source>HA also moves: %1</source>
-        <translation>la HA déplace aussi : %1</translation>
+        <translation>la HA déplace aussi&#xa0;: %1</translation>
     </message>
     <message>
         <source>its mapped devices are migrated too, which is experimental in Proxmox VE: %1</source>
-        <translation>ses périphériques mappés sont aussi migrés, ce qui est expérimental dans Proxmox VE : %1</translation>
+        <translation>ses périphériques mappés sont aussi migrés, ce qui est expérimental dans Proxmox VE&#xa0;: %1</translation>
     </message>
     <message>
         <source>Proxmox VE does not allow migrating %1 to %2: %3</source>
-        <translation>Proxmox VE n’autorise pas la migration de %1 vers %2 : %3</translation>
+        <translation>Proxmox VE n’autorise pas la migration de %1 vers %2&#xa0;: %3</translation>
     </message>
     <message>
         <source>Proxmox VE allows migrating %1 to %2: %3</source>
-        <translation>Proxmox VE autorise la migration de %1 vers %2 : %3</translation>
+        <translation>Proxmox VE autorise la migration de %1 vers %2&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 cannot check the migration preconditions of %2 (%3). Any problem will appear during the migration</source>
@@ -10857,15 +10734,15 @@
     </message>
     <message>
         <source>%1 stays down while its local disks are copied from %3 to %2: %4</source>
-        <translation>%1 reste à l’arrêt pendant la copie de ses disques locaux de %3 vers %2 : %4</translation>
+        <translation>%1 reste à l’arrêt pendant la copie de ses disques locaux de %3 vers %2&#xa0;: %4</translation>
     </message>
     <message>
         <source>%1 is a container and cannot be reset. Stop it, then start it</source>
-        <translation>%1 est un conteneur : le reset est impossible. Arrêtez-le, puis démarrez-le</translation>
+        <translation>%1 est un conteneur&#xa0;: le reset est impossible. Arrêtez-le, puis démarrez-le</translation>
     </message>
     <message>
         <source>output from one machine, but “%1” appears a second time</source>
-        <translation>la sortie d’une seule machine, mais « %1 » apparaît une deuxième fois</translation>
+        <translation>la sortie d’une seule machine, mais «&#xa0;%1&#xa0;» apparaît une deuxième fois</translation>
     </message>
     <message>
         <source>as predicted, %1</source>
@@ -10877,15 +10754,15 @@
     </message>
     <message>
         <source>no node returned its configuration; showing previously recorded versions</source>
-        <translation>aucun nœud n’a renvoyé sa configuration ; affichage des versions déjà enregistrées</translation>
+        <translation>aucun nœud n’a renvoyé sa configuration&#xa0;; affichage des versions déjà enregistrées</translation>
     </message>
     <message>
         <source>Cannot reach the BMC of %1 yet: no node has returned its configuration</source>
-        <translation>Impossible de joindre la carte IPMI de %1 pour l’instant : aucun nœud n’a renvoyé sa configuration</translation>
+        <translation>Impossible de joindre la carte IPMI de %1 pour l’instant&#xa0;: aucun nœud n’a renvoyé sa configuration</translation>
     </message>
     <message>
         <source>Cannot read or write the configuration history: %1</source>
-        <translation>Impossible de lire ou d’écrire l’historique de la configuration : %1</translation>
+        <translation>Impossible de lire ou d’écrire l’historique de la configuration&#xa0;: %1</translation>
     </message>
     <message>
         <source>The configuration history was written by a newer release</source>
@@ -10897,11 +10774,11 @@
     </message>
     <message>
         <source>if %1 fails now, %2</source>
-        <translation>si %1 tombe maintenant : %2</translation>
+        <translation>si %1 tombe maintenant&#xa0;: %2</translation>
     </message>
     <message>
         <source>if %1 fails now, %2, because %3</source>
-        <translation>si %1 tombe maintenant : %2, car %3</translation>
+        <translation>si %1 tombe maintenant&#xa0;: %2, car %3</translation>
     </message>
     <message>
         <source>To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). It stays stopped until started manually</source>
@@ -10913,7 +10790,7 @@
     </message>
     <message>
         <source>Guest %1 cannot be disabled: %2 is not responding on any node with quorum</source>
-        <translation>La VM %1 ne peut pas être désactivée : %2 ne répond sur aucun nœud ayant le quorum</translation>
+        <translation>La VM %1 ne peut pas être désactivée&#xa0;: %2 ne répond sur aucun nœud ayant le quorum</translation>
     </message>
     <message>
         <source>the copies differ by %1</source>
@@ -10937,7 +10814,7 @@
     </message>
     <message>
         <source>The copies differ by %1. DRBD 9 may lose track of the differing blocks on reconnection, so verify again afterwards</source>
-        <translation>Les copies diffèrent de %1. DRBD 9 peut perdre la trace des blocs concernés à la reconnexion : relancez ensuite une vérification</translation>
+        <translation>Les copies diffèrent de %1. DRBD 9 peut perdre la trace des blocs concernés à la reconnexion&#xa0;: relancez ensuite une vérification</translation>
     </message>
     <message>
         <source>%1 on %2 is %3, and adjusting would connect it. Use Connect first, which checks why it is disconnected</source>
@@ -10953,7 +10830,7 @@
     </message>
     <message>
         <source>Cluster link %1 is flapping: down %2 times in %3</source>
-        <translation>Le lien %1 du cluster est instable : %2 coupures en %3</translation>
+        <translation>Le lien %1 du cluster est instable&#xa0;: %2 coupures en %3</translation>
     </message>
     <message>
         <source>The local disks of %1 are first copied from %2 to %3, which can take a long time</source>
@@ -10961,7 +10838,7 @@
     </message>
     <message>
         <source>%1 has local disks on %2 that are copied to %3 first: %4. This can take a long time, and the migration cannot be cancelled during the copy</source>
-        <translation>%1 a des disques locaux sur %2, qui sont d’abord copiés vers %3 : %4. La copie peut être longue, et la migration ne peut être annulée qu’ensuite</translation>
+        <translation>%1 a des disques locaux sur %2, qui sont d’abord copiés vers %3&#xa0;: %4. La copie peut être longue, et la migration ne peut être annulée qu’ensuite</translation>
     </message>
     <message>
         <source>%1 does not report the change yet</source>
@@ -10969,11 +10846,11 @@
     </message>
     <message>
         <source>%1 is a container, and Binôme does not check container migrations. To migrate it anyway, run on %2: pvectl migrate %3 %4 --online</source>
-        <translation>%1 est un conteneur, et Binôme ne contrôle pas la migration des conteneurs. Pour le migrer malgré tout, exécutez sur %2 : pvectl migrate %3 %4 --online</translation>
+        <translation>%1 est un conteneur, et Binôme ne contrôle pas la migration des conteneurs. Pour le migrer malgré tout, exécutez sur %2&#xa0;: pvectl migrate %3 %4 --online</translation>
     </message>
     <message>
         <source>“%1” is not a valid encoding</source>
-        <translation>« %1 » n’est pas un encodage valide</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un encodage valide</translation>
     </message>
     <message>
         <source>%2 is in use on %3, and its writes are not replicated to %4. If %1 is stored on it, it would start there with outdated data or fail to start</source>
@@ -10985,19 +10862,19 @@
     </message>
     <message>
         <source>Monitoring stopped on request. Commands already sent continue, and any remaining steps were not run.</source>
-        <translation>Suivi interrompu à votre demande. Les commandes déjà envoyées se poursuivent ; les étapes restantes n’ont pas été exécutées.</translation>
+        <translation>Suivi interrompu à votre demande. Les commandes déjà envoyées se poursuivent&#xa0;; les étapes restantes n’ont pas été exécutées.</translation>
     </message>
     <message>
         <source>%1: the writes saved from %2 on %3 are discarded, and the current version (%4) is kept</source>
-        <translation>%1 : abandon des écritures sauvegardées depuis %2 le %3 ; la version actuelle est conservée (%4)</translation>
+        <translation>%1&#xa0;: abandon des écritures sauvegardées depuis %2 le %3&#xa0;; la version actuelle est conservée (%4)</translation>
     </message>
     <message>
         <source>Discarded without a copy: the writes of %1 to %2</source>
-        <translation>Abandon sans copie : les écritures de %1 dans %2</translation>
+        <translation>Abandon sans copie&#xa0;: les écritures de %1 dans %2</translation>
     </message>
     <message>
         <source>Recommended: the data was written on %1 only, and not since the repair</source>
-        <translation>Recommandé : les écritures n’ont eu lieu que sur %1, et aucune depuis la réparation</translation>
+        <translation>Recommandé&#xa0;: les écritures n’ont eu lieu que sur %1, et aucune depuis la réparation</translation>
     </message>
     <message>
         <source>no other decision is pending</source>
@@ -11033,7 +10910,7 @@
     </message>
     <message>
         <source>Stopped without failover: %1</source>
-        <translation>Arrêt sans bascule : %1</translation>
+        <translation>Arrêt sans bascule&#xa0;: %1</translation>
     </message>
     <message>
         <source>fencing of %2 by %1 is not verified (fencing levels by node attribute are not checked)</source>
@@ -11049,19 +10926,15 @@
     </message>
     <message>
         <source>These unmanaged resources keep running on %1: %2. %1 must rejoin before Pacemaker manages them again, or it will be fenced.</source>
-        <translation>Ces ressources non gérées continueront de tourner sur %1 : %2. Réintégrez %1 avant que Pacemaker ne les gère de nouveau, sinon il sera fencé.</translation>
+        <translation>Ces ressources non gérées continueront de tourner sur %1&#xa0;: %2. Réintégrez %1 avant que Pacemaker ne les gère de nouveau, sinon il sera fencé.</translation>
     </message>
     <message>
         <source>%2 has not reported the status of %1</source>
         <translation>%2 n’a pas indiqué l’état de %1</translation>
     </message>
     <message>
-        <source>depends on Pacemaker's monitors and connectivity rules on %1</source>
-        <translation>dépend de la surveillance et des règles de connectivité de Pacemaker sur %1</translation>
-    </message>
-    <message>
         <source>the nodes can lose contact: add the new link first, and remove the old one once the new one is connected</source>
-        <translation>les nœuds risquent de perdre le contact : ajoutez d’abord le nouveau lien, puis retirez l’ancien une fois le nouveau connecté</translation>
+        <translation>les nœuds risquent de perdre le contact&#xa0;: ajoutez d’abord le nouveau lien, puis retirez l’ancien une fois le nouveau connecté</translation>
     </message>
     <message>
         <source>two partitions of the cluster can have quorum at the same time</source>
@@ -11073,7 +10946,7 @@
     </message>
     <message>
         <source>the replication schedule “%1” cannot be evaluated</source>
-        <translation>la planification de réplication « %1 » ne peut pas être évaluée</translation>
+        <translation>la planification de réplication «&#xa0;%1&#xa0;» ne peut pas être évaluée</translation>
     </message>
     <message>
         <source>%1 has not reported the status of pve-ha-lrm</source>
@@ -11085,11 +10958,11 @@
     </message>
     <message>
         <source>only changes are sent for its replicated disks: %1</source>
-        <translation>pour ses disques répliqués, seules les modifications sont envoyées : %1</translation>
+        <translation>pour ses disques répliqués, seules les modifications sont envoyées&#xa0;: %1</translation>
     </message>
     <message>
         <source>Down until %1 is back, because HA does not move them: %3</source>
-        <translation>À l’arrêt jusqu’au retour de %1, car la HA ne les déplace pas : %3</translation>
+        <translation>À l’arrêt jusqu’au retour de %1, car la HA ne les déplace pas&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 is not listed as a member</source>
@@ -11097,11 +10970,142 @@
     </message>
     <message>
         <source>the VMs may not fit on %1: it has %2 free, and %3 uses %4</source>
-        <translation>la mémoire de %1 pourrait ne pas suffire : il lui reste %2, et %3 utilise %4</translation>
+        <translation>la mémoire de %1 pourrait ne pas suffire&#xa0;: il lui reste %2, et %3 utilise %4</translation>
     </message>
     <message>
         <source>%1 is in standby, which persists across reboots. No resource starts there until standby is ended</source>
         <translation>%1 est en standby, y compris après un redémarrage. Aucune ressource n’y démarre tant que le standby n’est pas levé</translation>
+    </message>
+    <message>
+        <source>The BMC %1 cannot run this command in the machine&apos;s current state.</source>
+        <translation>La carte IPMI %1 ne peut pas exécuter cette commande dans l’état actuel de la machine.</translation>
+    </message>
+    <message>
+        <source>read a tool&apos;s output and print JSON</source>
+        <translation>convertir la sortie d’un outil en JSON</translation>
+    </message>
+    <message>
+        <source>The server&apos;s host key cannot be read</source>
+        <translation>Impossible de lire la clé d’hôte du serveur</translation>
+    </message>
+    <message>
+        <source>%1 rejected the peer&apos;s shared secret; compare the configuration on both nodes</source>
+        <translation>%1 a rejeté le secret partagé du pair&#xa0;; comparez la configuration des deux nœuds</translation>
+    </message>
+    <message>
+        <source>protocol B: a write completes once it reaches the peer&apos;s memory</source>
+        <translation>protocole B&#xa0;: une écriture est validée une fois reçue en mémoire par le pair</translation>
+    </message>
+    <message>
+        <source>fencing: the handler marks the peer&apos;s copy Outdated while writes continue</source>
+        <translation>fencing&#xa0;: le handler marque la copie du pair Outdated, sans suspendre les écritures</translation>
+    </message>
+    <message>
+        <source>on I/O error: the disk is detached and the node uses the peer&apos;s copy</source>
+        <translation>en cas d’erreur d’E/S&#xa0;: le disque est détaché et le nœud utilise la copie du pair</translation>
+    </message>
+    <message>
+        <source>%1 on %2 contains someone else&apos;s pending change. Nothing was written</source>
+        <translation>%1 sur %2 contient une modification d’un tiers, pas encore activée. Rien n’a été écrit</translation>
+    </message>
+    <message>
+        <source>no heuristic and no master_wins: both nodes keep the disk&apos;s vote after a network split</source>
+        <translation>ni heuristique ni master_wins&#xa0;: les deux nœuds gardent le vote du disque après une coupure réseau</translation>
+    </message>
+    <message>
+        <source>set FENCE_JOIN=&quot;yes&quot; in /etc/default/redhat-cluster-pve on each node</source>
+        <translation>définir FENCE_JOIN=&quot;yes&quot; dans /etc/default/redhat-cluster-pve sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>control a machine&apos;s power through its BMC</source>
+        <translation>allumer ou éteindre une machine par sa carte IPMI</translation>
+    </message>
+    <message>
+        <source>The BMC has not confirmed that %1 is off. If both nodes gain quorum separately, they will corrupt the guests&apos; disks</source>
+        <translation>La carte IPMI n’a pas confirmé l’extinction de %1. Si chaque nœud obtient le quorum de son côté, les disques des VM seront corrompus</translation>
+    </message>
+    <message>
+        <source>seconds between each node&apos;s writes to the disk</source>
+        <translation>secondes entre deux écritures de chaque nœud sur le disque</translation>
+    </message>
+    <message>
+        <source>minimum heuristic score for a node to keep the disk&apos;s vote</source>
+        <translation>score minimal des heuristiques pour qu’un nœud garde le vote du disque</translation>
+    </message>
+    <message>
+        <source>1: only the master counts the disk&apos;s votes, which prevents a fence race; do not use with heuristics</source>
+        <translation>1&#xa0;: seul le maître compte les votes du disque, ce qui évite un duel de fencing&#xa0;; incompatible avec les heuristiques</translation>
+    </message>
+    <message>
+        <source>a program whose success adds to the node&apos;s score</source>
+        <translation>programme dont la réussite augmente le score du nœud</translation>
+    </message>
+    <message>
+        <source>This action overrides a cluster safeguard, so --yes is not enough. Add --confirm &quot;%1&quot;</source>
+        <translation>Cette action contourne une protection du cluster&#xa0;: --yes ne suffit pas. Ajoutez --confirm &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>diff compares two files, or two configuration versions of a cluster, by line and by meaning; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, local, pending, one of these on a given node (node2:local), or a file. history lists all recorded versions; --offline skips polling the cluster. activate writes FILE next to cluster.conf, validates it on the node, activates it and verifies it on every member. rollback does the same with an earlier version, using the next version number and the nodes&apos; current passwords. rescue restores FILE when no node has quorum.</source>
+        <translation>diff compare deux fichiers, ou deux versions de la configuration d’un cluster, ligne par ligne et sur le fond&#xa0;; les mots de passe sont masqués. FROM et TO désignent une version (12, ou @5 pour l’entrée 5 de l’historique), committed, local, pending, l’un d’eux sur un nœud donné (node2:local), ou un fichier. history liste toutes les versions enregistrées&#xa0;; --offline n’interroge pas le cluster. activate écrit FILE à côté de cluster.conf, le valide sur le nœud, l’active et le vérifie sur chaque membre. rollback fait de même avec une version antérieure, sous le numéro suivant et avec les mots de passe actuels des nœuds. rescue restaure FILE quand aucun nœud n’a le quorum.</translation>
+    </message>
+    <message>
+        <source>show this computer&apos;s audit log for a cluster</source>
+        <translation>afficher le journal d’audit d’un cluster sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>if the PDU or its network fails, fencing fails and the guests stay down; add the server&apos;s BMC as a second method</source>
+        <translation>si le PDU ou son réseau tombe en panne, le fencing échoue et les VM restent arrêtées&#xa0;; ajoutez la carte IPMI du serveur en seconde méthode</translation>
+    </message>
+    <message>
+        <source>To keep an HA guest off, disable its service first (clusvcadm -d). It stays disabled until the cluster loses quorum or the last rgmanager stops. To make this permanent, also set autostart=&quot;0&quot; for it in cluster.conf</source>
+        <translation>Pour garder une VM en HA à l’arrêt, désactivez d’abord son service (clusvcadm -d). Il reste désactivé jusqu’à la perte du quorum ou l’arrêt du dernier rgmanager. Pour un effet permanent, définissez aussi autostart=&quot;0&quot; dans cluster.conf</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. This computer&apos;s crypto policy may forbid old RSA signatures. Use an ECDSA key, or run update-crypto-policies --set DEFAULT:SHA1</source>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. La politique de chiffrement de ce poste interdit peut-être les anciennes signatures RSA. Utilisez une clé ECDSA ou exécutez update-crypto-policies --set DEFAULT:SHA1</translation>
+    </message>
+    <message>
+        <source>split-brain risk: guests on both nodes write to %1, and only one node&apos;s writes can be kept</source>
+        <translation>risque de split-brain&#xa0;: des VM des deux nœuds écrivent sur %1, et seules les écritures d’un nœud pourront être conservées</translation>
+    </message>
+    <message>
+        <source>“%1” has lanplus=&quot;%2&quot;, which means off since Proxmox VE 3.3 and on in earlier versions</source>
+        <translation>«&#xa0;%1&#xa0;» a lanplus=&quot;%2&quot;, qui signifie désactivé depuis Proxmox VE 3.3 et activé dans les versions antérieures</translation>
+    </message>
+    <message>
+        <source>No BMC is configured for %1. Enter its login and address in the cluster&apos;s machine list</source>
+        <translation>Aucune carte IPMI n’est configurée pour %1. Indiquez son compte et son adresse dans la liste des machines du cluster</translation>
+    </message>
+    <message>
+        <source>No other node is known to have quorum. With the quorum server&apos;s vote, %1 gains quorum alone and starts the guests from its own copy, which may be outdated</source>
+        <translation>Aucun autre nœud ayant le quorum n’est détecté. Avec le vote du serveur de quorum, %1 obtient seul le quorum et démarre les VM sur sa propre copie, peut-être périmée</translation>
+    </message>
+    <message>
+        <source>the members&apos; configuration versions</source>
+        <translation>les versions de configuration des membres</translation>
+    </message>
+    <message>
+        <source>When the cluster starts, rgmanager starts all HA guests, including disabled ones, unless they have autostart=&quot;0&quot; in cluster.conf</source>
+        <translation>Au démarrage du cluster, rgmanager démarre toutes les VM en HA, même désactivées, sauf celles qui ont autostart=&quot;0&quot; dans cluster.conf</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n disabled guest(s) will start with the cluster: %1. To prevent this, first set autostart=&quot;0&quot; in cluster.conf</source>
+        <translation>
+            <numerusform>%n VM désactivée démarrera avec le cluster&#xa0;: %1. Pour l’éviter, définissez d’abord autostart=&quot;0&quot; dans cluster.conf</numerusform>
+            <numerusform>%n VM désactivées démarreront avec le cluster&#xa0;: %1. Pour l’éviter, définissez d’abord autostart=&quot;0&quot; dans cluster.conf</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The host key signature of %1 cannot be verified. This computer&apos;s crypto policy may forbid old signatures. Run update-crypto-policies --set DEFAULT:SHA1</source>
+        <translation>Impossible de vérifier la signature de la clé d’hôte de %1. La politique de chiffrement de ce poste interdit peut-être les anciennes signatures. Exécutez update-crypto-policies --set DEFAULT:SHA1</translation>
+    </message>
+    <message>
+        <source>depends on Pacemaker&apos;s monitors and connectivity rules on %1</source>
+        <translation>dépend de la surveillance et des règles de connectivité de Pacemaker sur %1</translation>
+    </message>
+    <message>
+        <source>Unsafe failover if %2 fails: %1</source>
+        <translation>Bascule dangereuse si %2 tombe : %1</translation>
     </message>
 </context>
 <context>

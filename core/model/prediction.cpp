@@ -95,6 +95,11 @@ Message nameOf(const Prediction &prediction)
 
 Message notSurvived(const Prediction &prediction)
 {
+    if (prediction.state == VerdictState::Bad
+        && firstWith(prediction.guests, &GuestFate::fate, Fate::RestartsOnOldData)) {
+        return Message::tr("Unsafe failover if %2 fails: %1",
+                           {MessageList{outcomeOf(prediction)}, MessageList{nameOf(prediction)}});
+    }
     const Failure failure = prediction.failures.value(0);
     const bool alone = prediction.shared.isEmpty();
     return message(
