@@ -150,7 +150,7 @@ void TstIpmiClient::tellsAnUnknownUserWhenReading()
     const auto state = settled(client(QStringLiteral("nobody"))->power());
     QVERIFY(!state);
     QCOMPARE(state.error().kind, ErrorKind::AuthRefused);
-    QCOMPARE(state.error().what.source, "The BMC %1 does not know this user.");
+    QCOMPARE(state.error().what.source, "The BMC %1 does not recognize this user.");
 }
 
 void TstIpmiClient::tellsAnUnknownUserWhenSwitching()
@@ -158,7 +158,7 @@ void TstIpmiClient::tellsAnUnknownUserWhenSwitching()
     const auto answer = settled(client(QStringLiteral("nobody"))->setPower(PowerState::Off));
     QVERIFY(!answer);
     QCOMPARE(answer.error().kind, ErrorKind::AuthRefused);
-    QCOMPARE(answer.error().what.source, "The BMC %1 does not know this user.");
+    QCOMPARE(answer.error().what.source, "The BMC %1 does not recognize this user.");
 }
 
 void TstIpmiClient::tellsAPrivilegeTooLow_data()
@@ -176,7 +176,8 @@ void TstIpmiClient::tellsAPrivilegeTooLow()
     const auto answer = settled(bmc.setPower(PowerState::Off));
     QVERIFY(!answer);
     QCOMPARE(answer.error().kind, ErrorKind::Refused);
-    QVERIFY(QByteArrayView(answer.error().what.source).startsWith("The user is known"));
+    QVERIFY(QByteArrayView(answer.error().what.source)
+                .startsWith("The user has insufficient privileges"));
     QCOMPARE(newOrders(), QStringList());
     QVERIFY(settled(bmc.power())); // and it can still read
 }
@@ -188,9 +189,9 @@ void TstIpmiClient::tellsWhatASessionWasRefusedFor_data()
     QTest::newRow("suite 17 only")
         << StrictBmc::Refuses::Suite3 << QStringLiteral("does not accept cipher suite 3");
     QTest::newRow("IPMI 1.5 only")
-        << StrictBmc::Refuses::Version2 << QStringLiteral("speaks only IPMI 1.5");
+        << StrictBmc::Refuses::Version2 << QStringLiteral("only supports IPMI 1.5");
     QTest::newRow("every session taken")
-        << StrictBmc::Refuses::Sessions << QStringLiteral("has no free session");
+        << StrictBmc::Refuses::Sessions << QStringLiteral("has reached its session limit");
 }
 
 void TstIpmiClient::tellsWhatASessionWasRefusedFor()

@@ -44,22 +44,25 @@ void TstIpmiErrors::sessionErrorsAreToldApart_data()
     row("failed check", EINVAL, "", ErrorKind::AuthRefused, "refused the password");
     row("check failed there", ofRmcpPlus | 0x0f, "", ErrorKind::AuthRefused,
         "refused the password");
-    row("unknown name", ofRmcpPlus | 0x0d, "", ErrorKind::AuthRefused, "does not know this user");
-    row("unauthorised role", ofRmcpPlus | 0x0a, "", ErrorKind::Refused, "lacks the privilege");
-    row("level not for the user", ofIpmi | 0x80, "", ErrorKind::Refused, "lacks the privilege");
-    row("level above the limit", ofIpmi | 0x81, "", ErrorKind::Refused, "lacks the privilege");
-    row("command above the level", ofIpmi | 0xd4, "", ErrorKind::Refused, "lacks the privilege");
-    row("no resources", ofRmcpPlus | 0x01, "", ErrorKind::Refused, "no free session");
-    row("no slot", ofIpmi | 0xc4, "", ErrorKind::Refused, "no free session");
+    row("unknown name", ofRmcpPlus | 0x0d, "", ErrorKind::AuthRefused,
+        "does not recognize this user");
+    row("unauthorised role", ofRmcpPlus | 0x0a, "", ErrorKind::Refused, "insufficient privileges");
+    row("level not for the user", ofIpmi | 0x80, "", ErrorKind::Refused, "insufficient privileges");
+    row("level above the limit", ofIpmi | 0x81, "", ErrorKind::Refused, "insufficient privileges");
+    row("command above the level", ofIpmi | 0xd4, "", ErrorKind::Refused,
+        "insufficient privileges");
+    row("no resources", ofRmcpPlus | 0x01, "", ErrorKind::Refused, "session limit");
+    row("no slot", ofIpmi | 0xc4, "", ErrorKind::Refused, "session limit");
     row("algorithm refused", ofRmcpPlus | 0x04, "", ErrorKind::Refused, "cipher suite 3");
     row("no suite", ofRmcpPlus | 0x11, "", ErrorKind::Refused, "cipher suite 3");
     row("algorithm changed", EINVAL, "BMC returned an auth algorithm that was not asked for",
         ErrorKind::Refused, "cipher suite 3");
     row("no capabilities", ENOENT, "", ErrorKind::Refused, "IPMI 1.5");
-    row("short answer", EINVAL, "Message data too short", ErrorKind::ParseFailed, "not IPMI 2.0");
-    row("no answer to a step", ofIpmi | 0xc3, "", ErrorKind::Unreachable, "does not answer");
-    row("lost", ETIMEDOUT, "", ErrorKind::Unreachable, "does not answer");
-    row("anything else", ENOMEM, "", ErrorKind::CommandFailed, "answered with an error");
+    row("short answer", EINVAL, "Message data too short", ErrorKind::ParseFailed,
+        "invalid IPMI 2.0 response");
+    row("no answer to a step", ofIpmi | 0xc3, "", ErrorKind::Unreachable, "is not responding");
+    row("lost", ETIMEDOUT, "", ErrorKind::Unreachable, "is not responding");
+    row("anything else", ENOMEM, "", ErrorKind::CommandFailed, "returned an error");
 }
 
 void TstIpmiErrors::sessionErrorsAreToldApart()
@@ -79,13 +82,13 @@ void TstIpmiErrors::completionCodesAreToldApart_data()
     QTest::addColumn<ErrorKind>("kind");
     QTest::addColumn<QString>("words");
     QTest::newRow("privilege") << quint8(0xd4) << ErrorKind::Refused
-                               << QStringLiteral("lacks the privilege");
-    QTest::newRow("state") << quint8(0xd5) << ErrorKind::Refused << QStringLiteral("present state");
+                               << QStringLiteral("insufficient privileges");
+    QTest::newRow("state") << quint8(0xd5) << ErrorKind::Refused << QStringLiteral("current state");
     QTest::newRow("busy") << quint8(0xc0) << ErrorKind::Refused << QStringLiteral("is busy");
     QTest::newRow("time") << quint8(0xc3) << ErrorKind::Unreachable
-                          << QStringLiteral("does not answer");
+                          << QStringLiteral("is not responding");
     QTest::newRow("other") << quint8(0xff) << ErrorKind::CommandFailed
-                           << QStringLiteral("answered with an error");
+                           << QStringLiteral("returned an error");
 }
 
 void TstIpmiErrors::completionCodesAreToldApart()

@@ -94,7 +94,7 @@ void TstOldServers::keyRefusedByAnOldServerComesWithAdvice()
     endpoint.identityFile = keys.path(QStringLiteral("rsa_key"));
     connectTo(endpoint);
     QCOMPARE(errorKind(), ErrorKind::AuthRefused);
-    QVERIFY2(errorText().contains(QLatin1String("allow old algorithms")), qPrintable(errorText()));
+    QVERIFY2(errorText().contains(QLatin1String("Allow old algorithms")), qPrintable(errorText()));
 }
 
 void TstOldServers::oldServerConnectsWithOldAlgorithms()

@@ -156,7 +156,7 @@ void TstSshFaults::otherServiceIsNoSshServer()
     connectTo(server.port());
     QCOMPARE(m_session->state(), TransportState::Lost);
     QCOMPARE(m_session->lastError()->kind, ErrorKind::Unreachable);
-    QVERIFY2(errorText().contains(QLatin1String("no SSH server")), qPrintable(errorText()));
+    QVERIFY2(errorText().contains(QLatin1String("not an SSH server")), qPrintable(errorText()));
     QVERIFY(m_session->lastError()->detail.contains(QLatin1String("ESMTP")));
 }
 

@@ -258,7 +258,7 @@ void TstGuestConsole::theNodesEndIsSaidOnce()
     emit c.node->errorData("first\nVM 100 not running\n");
     emit c.node->closed(255);
     QCOMPARE(c.ends.size(), 1);
-    QVERIFY(logText(c.ends.first()->what).contains(u"does not run on node1"_s));
+    QVERIFY(logText(c.ends.first()->what).contains(u"is not running on node1"_s));
     QCOMPARE(c.ends.first()->detail, u"VM 100 not running"_s);
     QVERIFY(c.viewerGone());
     QCOMPARE(c.ends.size(), 1);

@@ -69,17 +69,18 @@ void TstVncTrouble::troubleIsNamed_data()
     const auto row = [](const char *name, int exit, const char *complaint, const char *words) {
         QTest::newRow(name) << exit << QByteArray(complaint) << QString::fromLatin1(words);
     };
-    row("not running", 255, "VM 100 not running\n", "does not run on node1");
+    row("not running", 255, "VM 100 not running\n", "is not running on node1");
     row("older qm", 2, "unable to connect to socket '/var/run/qemu-server/100.vnc' - No such file",
-        "does not run on node1");
+        "is not running on node1");
     row("moved", 255, "Configuration file 'nodes/node1/qemu-server/100.conf' does not exist\n",
-        "not on node1 any more");
-    row("no root", 255, "please run as root\n", "wants root");
+        "no longer on node1");
+    row("no root", 255, "please run as root\n", "requires root");
     row("sudo", 1, "sudo: a password is required\n", "sudo on node1");
-    row("hung", 255, "VM 100 qmp command 'change' failed - got timeout\n", "stopped answering");
-    row("qemu", 255, "VM 100 qmp command 'change' failed - no\n", "QEMU of guest 100");
-    row("no qm", 127, "sh: 1: exec: qm: not found\n", "no qm on node1");
-    row("in order", 0, "", "was closed on node1");
+    row("hung", 255, "VM 100 qmp command 'change' failed - got timeout\n", "stopped responding");
+    row("qemu", 255, "VM 100 qmp command 'change' failed - no\n",
+        "QEMU refused to open the console of guest 100");
+    row("no qm", 127, "sh: 1: exec: qm: not found\n", "qm was not found on node1");
+    row("in order", 0, "", "on node1 was closed");
     row("unknown", 3, "\xff\xfe what\n", "ended with an error");
     row("killed", -1, "", "ended with an error");
 }

@@ -69,13 +69,14 @@ void TstActionRunner::theOutcomeSaysWhatIsSoNow()
     rig.plan.verb = Verb{VerbKind::Migrate};
     rig.plan.verb->vmid = 100;
     rig.plan.steps = {step(u"move"_s, [](Shell &sh) {
-        sh.tell({message("moved in 17 s, frozen for 4 ms"), 1.0});
+        sh.tell({message("migrated in 17 s, downtime 4 ms"), 1.0});
         return doneBy(sh.run(node1, shell(u"true"_s)));
     })};
     const ActionRunPtr run = rig.start();
     QVERIFY(rig.over(run));
-    QCOMPARE(logText(run->outcome()->result),
-             u"guest 100 runs on node1 (HA service: started); moved in 17 s, frozen for 4 ms"_s);
+    QCOMPARE(
+        logText(run->outcome()->result),
+        u"guest 100 is running on node1 (HA service: started); migrated in 17 s, downtime 4 ms"_s);
 }
 
 void TstActionRunner::nothingComesBeforeRunReturns()
@@ -124,7 +125,7 @@ void TstActionRunner::anAnswerThatCameLateIsNoChange()
     Rig rig;
     rig.plan.steps = {commanded(u"true"_s)};
     rig.again = rig.plan;
-    rig.again->title = message("not known: which guests run on node2");
+    rig.again->title = message("the guests running on node2 are unknown");
     rig.againFor = 1;
     const ActionRunPtr run = rig.start();
     QVERIFY(rig.over(run));

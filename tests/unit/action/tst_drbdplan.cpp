@@ -223,7 +223,7 @@ void TstDrbdPlan::heldOpenIsNamed()
     shell.answers[QStringLiteral("drbdadm secondary r1")]
         = {11, {}, "1: State change failed: (-12) Device is held open by someone\n", {}};
     const FakeRun run = runPlan(planDrbd(verb(VerbKind::Secondary), s), shell);
-    QVERIFY(logText(run.error->what).contains(QStringLiteral("held open on node1")));
+    QVERIFY(logText(run.error->what).contains(QStringLiteral("in use on node1")));
 }
 
 void TstDrbdPlan::theRolesAreReadAgainBeforeBlocksAreOverwritten()
@@ -290,7 +290,7 @@ void TstDrbdPlan::drbd9CountsWhatItFound()
     QCOMPARE(plan.steps.back().info.preview, QStringLiteral("drbdsetup status r1"));
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), qPrintable(run.error ? logText(run.error->what) : QString()));
-    QCOMPARE(logText(shell.told.last().text), QStringLiteral("128 KiB differ between the copies"));
+    QCOMPARE(logText(shell.told.last().text), QStringLiteral("the copies differ by 128 KiB"));
 }
 
 void TstDrbdPlan::adjustingRefusesToDisconnectTwoPrimaries()
@@ -323,7 +323,7 @@ void TstDrbdPlan::theRateIsForetold()
         if (finding.id == QStringLiteral("drbd.forecast"))
             QCOMPARE(logText(finding.text),
                      QStringLiteral(
-                         "At 60.0 MiB/s the remaining 600 MiB take 10 s, instead of 60 s now"));
+                         "At 60.0 MiB/s, the remaining 600 MiB will take 10 s instead of 60 s"));
     }
 }
 

@@ -234,8 +234,8 @@ private slots:
             shell.picture.machines[node(2)].running.value->ids = {102};
         });
         QCOMPARE(drilled.run.step, 2);
-        QCOMPARE(logText(drilled.run.error->what), u"Guest 100 does not run on node2 yet"_s);
-        QVERIFY2(drilled.lastWord().startsWith(u"not as foretold"_s),
+        QCOMPARE(logText(drilled.run.error->what), u"Guest 100 is not running on node2 yet"_s);
+        QVERIFY2(drilled.lastWord().startsWith(u"not as predicted"_s),
                  qPrintable(drilled.lastWord()));
     }
 };

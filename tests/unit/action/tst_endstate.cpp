@@ -123,7 +123,7 @@ private slots:
         const EndState end = endOf({.kind = VerbKind::Migrate, .target = node(2), .vmid = 100});
         QCOMPARE(end.failover.before.state, VerdictState::Ok);
         QCOMPARE(end.failover.after.value_or(Verdict()).state, VerdictState::Warning);
-        QVERIFY(afterwards(end, u"Failover"_s).contains(u"guests of both nodes write to r1"));
+        QVERIFY(afterwards(end, u"Failover"_s).contains(u"guests on both nodes write to r1"));
     }
 
     void memoryMovesWithTheGuest()
@@ -161,7 +161,7 @@ private slots:
         const Impact impact = planVerb({VerbKind::Fence, node(1)}, s).impact();
         QCOMPARE(impact.harm, Harm::Down);
         QVERIFY2(logText(impact.text)
-                     .startsWith(u"Stopped, and started nowhere: 103. Restarted on node2: 100, 101 "
+                     .startsWith(u"Stopped without failover: 103. Restarted on node2: 100, 101 "
                                  u"(down for about "),
                  qPrintable(logText(impact.text)));
     }

@@ -344,7 +344,7 @@ void TstHaPlan::whatUsersNoticeComesFirst()
     QVERIFY2(!plan.blocked(), words(plan).constData());
     QCOMPARE(plan.impact().harm, harm);
     if (kind == VerbKind::DisableService)
-        QVERIFY(words(plan).contains("or the cluster has lost its quorum"));
+        QVERIFY(words(plan).contains("or the cluster loses and regains quorum"));
     QCOMPARE(plan.noReturn(), noReturn);
 }
 
@@ -372,7 +372,7 @@ void TstHaPlan::disabledWithAProcessLeftIsNoRefusal()
     const FakeRun run
         = runPlan(planService(of(VerbKind::RecoverService, 100), shell.picture), shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    QVERIFY(logText(shell.told.last().text).contains(u"a process may be left"_s));
+    QVERIFY(logText(shell.told.last().text).contains(u"a process may remain"_s));
 }
 
 void TstHaPlan::whatRanBeforeProvesNothing_data()

@@ -147,7 +147,7 @@ void TstMigrateFindings::whatTheFilesTellIsSaidBefore_data()
     row("memory", Severity::Blocker, "migrate.memory", "512 MiB", [](ClusterSnapshot &s) {
         s.machines[node(1)].capacity.value->freeMemory = Bytes{512LL << 20};
     });
-    row("memory by default", Severity::Blocker, "migrate.memory", "512 MiB are needed",
+    row("memory by default", Severity::Blocker, "migrate.memory", "512 MiB is required",
         [](ClusterSnapshot &s) {
             settings(s, 102).memory.reset();
             s.machines[node(1)].capacity.value->freeMemory = Bytes{511LL << 20};
@@ -182,7 +182,7 @@ void TstMigrateFindings::roomIsToldWithItsFigures()
     QVERIFY(has(plan, Severity::Note, "migrate.memory"));
     QVERIFY(!has(plan, Severity::Blocker, "migrate.processor"));
     for (const Finding &one : plan.findings)
-        QVERIFY2(!logText(one.text).startsWith(u"Not known"_s), qPrintable(logText(one.text)));
+        QVERIFY2(!logText(one.text).startsWith(u"Unknown"_s), qPrintable(logText(one.text)));
     // Memory moves all the time: what was approved still stands.
     s.machines[node(1)].capacity.value->freeMemory = Bytes{3LL << 30};
     QVERIFY(planMigrate(migrating(102, 1), s).sameAs(plan));
@@ -226,7 +226,7 @@ void TstMigrateFindings::whatOnlyTheNodesKnowIsAskedFirst_data()
     QTest::newRow("processor") << QByteArray("cpu: host\n") << room << u"processor"_s;
     QTest::newRow("memory") << QByteArray("memory: 4096\n")
                             << QByteArray("MemTotal: 2000000 kB\nMemFree: 100000 kB\n")
-                            << u"memory free"_s;
+                            << u"free memory"_s;
 }
 
 void TstMigrateFindings::whatOnlyTheNodesKnowIsAskedFirst()

@@ -80,7 +80,7 @@ void TstMigratePlan::theLogIsFollowedAndSummedUp()
     shell.migrationLog = taskLog;
     QVERIFY(runPlan(planMigrate(migrating(102), mixed()), shell).done());
     QCOMPARE(shell.told.size(), 2);
-    QVERIFY(logText(shell.told.first().text).contains(u"left"_s));
+    QVERIFY(logText(shell.told.first().text).contains(u"remaining"_s));
     QVERIFY(logText(shell.told.last().text).contains(u"54 ms"_s));
     QCOMPARE(shell.told.last().fraction, std::optional(1.0));
 }
@@ -101,7 +101,7 @@ void TstMigratePlan::calledBackItStaysWhereItWas()
     const FakeRun run = runPlan(plan, shell);
     QVERIFY(!run.done());
     QCOMPARE(run.error->kind, ErrorKind::Cancelled);
-    QVERIFY2(logText(run.error->what).contains(u"runs on node2 and only there"_s),
+    QVERIFY2(logText(run.error->what).contains(u"is running on node2 only"_s),
              qPrintable(logText(run.error->what)));
     QCOMPARE(shell.sent.count(u"node2# qm monitor 102"_s), 1);
 }
@@ -112,7 +112,7 @@ void TstMigratePlan::calledBackTooLateItIsSaid()
     shell.recalled = true;
     shell.migrationLog = taskLog;
     QVERIFY(runPlan(planMigrate(migrating(102, 1), ::told()), shell).done());
-    QVERIFY2(logText(shell.told.last().text).contains(u"too late"_s),
+    QVERIFY2(logText(shell.told.last().text).contains(u"Too late to cancel"_s),
              qPrintable(logText(shell.told.last().text)));
 }
 
@@ -141,7 +141,7 @@ void TstMigratePlan::rgmanagerIsNotCalledBack()
     shell.migrationLog = taskLog;
     const ActionPlan plan = planMigrate(migrating(100), ready());
     QVERIFY(plan.steps.back().info.recall.isEmpty());
-    QVERIFY(logText(plan.steps.back().info.noRecall).contains(u"no cancel"_s));
+    QVERIFY(logText(plan.steps.back().info.noRecall).contains(u"cannot be cancelled"_s));
     QVERIFY(runPlan(plan, shell).done());
     QVERIFY(!shell.sent.join(u'\n').contains(u"qm monitor"_s));
 }
@@ -158,7 +158,7 @@ void TstMigratePlan::refusalOfRgmanagerIsExplained()
     };
     const FakeRun run = runPlan(plan, shell);
     QCOMPARE(run.step, 1);
-    QVERIFY2(logText(run.error->what).contains(u"it runs where it was"_s),
+    QVERIFY2(logText(run.error->what).contains(u"still running on its original node"_s),
              qPrintable(logText(run.error->what)));
 }
 
@@ -220,8 +220,7 @@ void TstMigratePlan::dirtyRateIsSaidWhenItDoesNotConverge()
                              .toUtf8(),
                          std::chrono::seconds(2 * i));
     QVERIFY(last);
-    QVERIFY2(logText(last->text).startsWith(u"Does not converge"_s),
-             qPrintable(logText(last->text)));
+    QVERIFY2(logText(last->text).startsWith(u"Not converging"_s), qPrintable(logText(last->text)));
     QVERIFY(logText(last->text).contains(u"47.7 MiB/s"_s)); // 100 MB in 2 s, written and sent alike
 }
 

@@ -466,7 +466,7 @@ void TstNodePlan::aGuestMayComeBackWithItsNode()
     ClusterSnapshot s = ready();
     s.machines[node(2)].running.value->ids << 103; // not under HA
     const auto impact = [&s] { return logText(plan(VerbKind::RebootNode, s).impact().text); };
-    QVERIFY(impact().startsWith(u"Stopped, and started nowhere: 103. Restarted on node1: 102"));
+    QVERIFY(impact().startsWith(u"Stopped without failover: 103. Restarted on node1: 102"));
     s.machines[node(2)].bootGuests = Sample::told(node(2), "boot-guests", BootGuests{{103}});
     QVERIFY(impact().startsWith(u"Down until the node is back: 103."));
 }

@@ -167,7 +167,7 @@ void TstOverridePlan::fencedThatDoesNotListenIsAFailure()
     shell.answers[u"timeout 120 fence_ack_manual node2"_s] = late;
     const FakeRun run = runPlan(ack(fencing()), shell);
     QVERIFY(!run.done());
-    QVERIFY2(logText(run.error->what).contains(u"did not listen"_s),
+    QVERIFY2(logText(run.error->what).contains(u"did not accept the acknowledgement"_s),
              qPrintable(logText(run.error->what)));
 }
 
@@ -225,7 +225,7 @@ void TstOverridePlan::whatSpeaksAgainstLoweringTheVotes_data()
     };
     row("it has quorum", "votes.quorate",
         [](ClusterSnapshot &s) { s.machines[node(1)].quorum.value->quorate = true; });
-    row("cman does not run", "votes.cman",
+    row("cman is not running", "votes.cman",
         [](ClusterSnapshot &s) { s.machines[node(1)].quorum = {}; });
     row("it is silent itself", "votes.cman", [](ClusterSnapshot &s) { silence(s, 1); });
     row("the other is on", "dead.on",

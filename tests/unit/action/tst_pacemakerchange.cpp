@@ -115,7 +115,7 @@ private slots:
     {
         const ActionPlan plan = simulatedPlan(verbOn(VerbKind::DisableService, u"nfs-fs"_s),
                                               u"healthy"_s, u"stop-nfs-fs"_s);
-        QCOMPARE(logText(plan.impact().text), u"Stopped, and started nowhere: nfs-fs, nfs-ip"_s);
+        QCOMPARE(logText(plan.impact().text), u"Stopped without failover: nfs-fs, nfs-ip"_s);
         QVERIFY(findingText(plan.findings, "impact.unasked").endsWith(u": nfs-ip"));
     }
 

@@ -63,7 +63,8 @@ void TstPowerPlan::switchingOnIsOneClick()
     withoutCurrent.powers[node2] = PowerState::Off;
     QVERIFY(runPlan(plan, withoutCurrent).error);
     QCOMPARE(withoutCurrent.told.size(), 1);
-    QCOMPARE(rendered(withoutCurrent.told.first().text), u"The BMC of node2 still says off"_s);
+    QCOMPARE(rendered(withoutCurrent.told.first().text),
+             u"The BMC of node2 still reports power off"_s);
 }
 
 void TstPowerPlan::resetIsForANodeThatHangs()

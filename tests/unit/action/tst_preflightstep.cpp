@@ -88,20 +88,20 @@ void TstPreflightStep::whatSpeaksAgainstItEndsThePlan_data()
         QTest::newRow(name) << json(members) << QString::fromUtf8(reason);
     };
     row("a device", R"("local_resources":["hostpci0","virtiofs"])",
-        "it uses devices of pve1: hostpci0, virtiofs");
+        "it uses local devices on pve1: hostpci0, virtiofs");
     row("an image", R"("local_disks":[{"cdrom":1,"volid":"local:iso/debian.iso"}])",
-        "its CD drive holds local:iso/debian.iso, which is on pve1 alone: eject it");
+        "its CD drive contains local:iso/debian.iso, which is local to pve1; eject it");
     row("a storage", R"("not_allowed_nodes":{"pve2":{"unavailable_storages":["fast"]}})",
-        "storage.cfg does not give pve2 the storage fast");
+        "storage fast is not enabled for node pve2 in storage.cfg");
     row("a mapping", R"("not_allowed_nodes":{"pve2":{"unavailable-resources":["usb0"]}})",
-        "nothing is mapped on pve2 for its devices: usb0");
+        "no mapping exists on pve2 for its devices: usb0");
     row("two reasons",
         R"("local_resources":["usb1"],"not_allowed_nodes":{"pve2":{"blocking-ha-resources":[
 {"sid":"vm:101","cause":"resource-affinity"}]}})",
-        "HA keeps it apart from vm:101; it uses devices of pve1: usb1");
+        "an HA rule keeps it separate from vm:101; it uses local devices on pve1: usb1");
     row("a reason of tomorrow", R"("not_allowed_nodes":{"pve2":{"full-moon":1}})",
-        "it gives “full-moon” as the reason");
-    row("no reason", R"("allowed_nodes":["pve3"],"not_allowed_nodes":{})", "it gives no reason");
+        "the reported reason is “full-moon”");
+    row("no reason", R"("allowed_nodes":["pve3"],"not_allowed_nodes":{})", "no reason reported");
     QTest::newRow("a lock") << CommandOutput{255, {}, "VM is locked (backup)\n", {}}
                             << u"VM is locked (backup)"_s;
 }
@@ -114,7 +114,8 @@ void TstPreflightStep::whatSpeaksAgainstItEndsThePlan()
     QVERIFY(asked.error);
     QCOMPARE(asked.error->kind, ErrorKind::Refused);
     const QString words = logText(asked.error->what);
-    QVERIFY2(words.endsWith(u" go to pve2: "_s + reason), qPrintable(words));
+    QVERIFY2(words.startsWith(u"Proxmox VE does not allow migrating "_s), qPrintable(words));
+    QVERIFY2(words.endsWith(u" to pve2: "_s + reason), qPrintable(words));
 }
 
 void TstPreflightStep::whatGoesAlongIsTold()
@@ -124,7 +125,7 @@ void TstPreflightStep::whatGoesAlongIsTold()
 "dependent-ha-resources":["vm:101"])"));
     QVERIFY2(!asked.error, asked.error ? qPrintable(logText(asked.error->what)) : "");
     QVERIFY2(asked.told.contains(u"local-zfs:vm-100-disk-0 (8.0 GiB)"_s), qPrintable(asked.told));
-    QVERIFY2(asked.told.contains(u"HA moves these along: vm:101"_s), qPrintable(asked.told));
+    QVERIFY2(asked.told.contains(u"HA also moves: vm:101"_s), qPrintable(asked.told));
     const Answered plain(json(R"("local_disks":[],"local_resources":[])"));
     QVERIFY(!plain.error && plain.told.isEmpty());
 }

@@ -82,10 +82,10 @@ void TstProxmoxVe::theQuorumServerSaysWhyThereIsNoVote()
     pair.thirdVote = "A,NV,NMW";
     QCOMPARE(why(pair), QString()); // it may be their network
     pair.qnetd = "Cluster \"an old name\":\n";
-    QCOMPARE(why(pair), u"No node of the cluster duo is connected to corosync-qnetd on quorum"_s);
+    QCOMPARE(why(pair), u"No node of cluster duo is connected to corosync-qnetd on quorum"_s);
     pair.qnetd.clear();
     pair.qnetdExit = 3;
-    QCOMPARE(why(pair), u"corosync-qnetd does not answer on quorum"_s);
+    QCOMPARE(why(pair), u"corosync-qnetd is not responding on quorum"_s);
 }
 
 void TstProxmoxVe::aNodeWithoutTheThirdVoteMayNotBeLeftAlone()
@@ -115,13 +115,12 @@ void TstProxmoxVe::withoutQuorumTheManagersFileIsHistory()
     QVERIFY(guest && !guest->service && guest->hosts.isEmpty());
     const std::optional<Incident> incident = incidentOf(now, PvePair::at());
     QVERIFY(incident && incident->kind == IncidentKind::QuorumLost);
-    EXPLAINED(logText(incident->what).contains(u"resets itself"_s),
-              logText(incident->what).toUtf8());
+    EXPLAINED(logText(incident->what).contains(u"self-fence"_s), logText(incident->what).toUtf8());
     // The last word of the manager is a second old; its watchdog waits a minute.
-    EXPLAINED(logText(incident->next).contains(u"resets itself at about"_s),
+    EXPLAINED(logText(incident->next).contains(u"will self-fence at about"_s),
               logText(incident->next).toUtf8());
     const auto later = incidentOf(now, PvePair::at().addSecs(120));
-    QVERIFY(later && !logText(later->next).contains(u"resets itself"_s));
+    QVERIFY(later && !logText(later->next).contains(u"self-fence"_s));
 }
 
 void TstProxmoxVe::aDeadNodeIsWaitedForByTime()
@@ -270,7 +269,7 @@ void TstProxmoxVe::maintenanceSaysWhoMayNotFail()
     const ActionPlan plan = planVerb(verb, pair.snapshot());
     EXPLAINED(!plan.blocked(), pair.told(plan));
     QCOMPARE(plan.steps[0].info.preview, u"ha-manager crm-command node-maintenance enable pve2"_s);
-    QVERIFY(pair.told(plan).contains("pve1 must not fail"));
+    QVERIFY(pair.told(plan).contains("if pve1 fails, nothing starts on"));
     pair.nodeStates = {"online", "maintenance"};
     QVERIFY(planVerb(verb, pair.snapshot()).blocked());
     verb.kind = VerbKind::EndMaintenance;

@@ -356,16 +356,16 @@ void TstPveHaPlans::replicatedDisksAreNotCalledSlow()
     pair.storage = "storage.cfg:zfspool: tank\n"
                    "replication.cfg:local: 101-0\nreplication.cfg:\ttarget pve1\n"
                    "nodes/pve2/qemu-server/101.conf:scsi0: tank:vm-101-disk-0,size=8G\n";
-    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::Migrate, 101, pair)), "can take long");
+    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::Migrate, 101, pair)), "can take a long time");
     pair.copies = R"({"101":{"local/pve1":{"last_sync":1797810000}}})";
     for (const char *services : {"", " "}) { // under HA, and outside it
         pair.services = services;
         const QByteArray findings = PvePair::told(guestPlan(VerbKind::Migrate, 101, pair));
-        VERIFY_HAS(findings, "only the changes are sent");
-        QVERIFY(!findings.contains("can take long"));
+        VERIFY_HAS(findings, "only changes are sent");
+        QVERIFY(!findings.contains("can take a long time"));
     }
     pair.services.clear();
-    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::Relocate, 101, pair)), "only the changes");
+    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::Relocate, 101, pair)), "only changes are sent");
 }
 
 BINOME_TEST(TstPveHaPlans)

@@ -97,11 +97,11 @@ void TstRejoin::aWishSurvivesTheJournal()
 void TstRejoin::whatAGuestBecameIsLookedUp()
 {
     QCOMPARE(logText(aftermath(migrating(100), whole())),
-             u"guest 100 runs on node1 (HA service: started)"_s);
+             u"guest 100 is running on node1 (HA service: started)"_s);
     ClusterSnapshot s = whole();
     stopGuests(s, 1);
     QCOMPARE(logText(aftermath(migrating(100), s)),
-             u"guest 100 runs nowhere (HA service: started)"_s);
+             u"guest 100 is not running on any node (HA service: started)"_s);
 }
 
 void TstRejoin::whatAFenceBecameIsLookedUp()
@@ -109,10 +109,10 @@ void TstRejoin::whatAFenceBecameIsLookedUp()
     Verb fence;
     fence.kind = VerbKind::Fence;
     fence.node = node(2);
-    QVERIFY(logText(aftermath(fence, whole())).contains(u"node2 is a member since"_s));
+    QVERIFY(logText(aftermath(fence, whole())).contains(u"node2 has been a member since"_s));
     ClusterSnapshot s = whole();
     (*s.machines[node(1)].members.value)[1].state = MemberState::Dead;
-    QVERIFY(logText(aftermath(fence, s)).contains(u"node2 is no member"_s));
+    QVERIFY(logText(aftermath(fence, s)).contains(u"node2 is not a cluster member"_s));
     QVERIFY(logText(aftermath(fence, s)).contains(u"the BMC of node2"_s));
 }
 
@@ -127,12 +127,13 @@ void TstRejoin::aStartOfRgmanagerWithoutServicesIsToldAsProven()
     Verb verb;
     verb.node = node(2);
     verb.kind = VerbKind::StartHa;
-    QCOMPARE(logText(resultOf(verb, s)), u"rgmanager runs on node2"_s);
-    QCOMPARE(logText(aftermath(verb, s)), u"no node tells whether rgmanager runs on node2"_s);
+    QCOMPARE(logText(resultOf(verb, s)), u"rgmanager is running on node2"_s);
+    QCOMPARE(logText(aftermath(verb, s)),
+             u"no node reports whether rgmanager is running on node2"_s);
     verb.kind = VerbKind::StopHa;
-    QCOMPARE(logText(resultOf(verb, s)), u"rgmanager does not run on node2"_s);
+    QCOMPARE(logText(resultOf(verb, s)), u"rgmanager is not running on node2"_s);
     verb.kind = VerbKind::EndMaintenance;
-    QVERIFY(logText(resultOf(verb, s)).endsWith(u"rgmanager runs on node2"_s));
+    QVERIFY(logText(resultOf(verb, s)).endsWith(u"rgmanager is running on node2"_s));
     s.configuration->haManager = false; // nobody wants one
     QVERIFY(!logText(resultOf(verb, s)).contains(u"rgmanager"_s));
 }
@@ -143,12 +144,12 @@ void TstRejoin::whatAnOverrideBecameIsLookedUp()
     verb.kind = VerbKind::AckFence;
     verb.node = node(2);
     QCOMPARE(wishFrom(wishJson(verb)), std::optional(verb));
-    QVERIFY(logText(aftermath(verb, whole())).contains(u"node1 waits for no node"_s));
+    QVERIFY(logText(aftermath(verb, whole())).contains(u"no fencing is pending on node1"_s));
     ClusterSnapshot s = whole();
     s.machines[node(1)].fenceDomain.value->victimNow = 2;
     QVERIFY(logText(aftermath(verb, s)).contains(u"nothing was acknowledged"_s));
     silence(s, 1);
-    QVERIFY(logText(aftermath(verb, s)).startsWith(u"no node tells"_s));
+    QVERIFY(logText(aftermath(verb, s)).startsWith(u"no node reports"_s));
     verb.kind = VerbKind::LowerVotes;
     QCOMPARE(wishFrom(wishJson(verb)), std::optional(verb));
     s = whole();
@@ -156,7 +157,7 @@ void TstRejoin::whatAnOverrideBecameIsLookedUp()
     s.machines[node(2)].quorum.value->quorate = false;
     QVERIFY(logText(aftermath(verb, s)).contains(u"node2 has no quorum"_s));
     silence(s, 2);
-    QVERIFY(logText(aftermath(verb, s)).contains(u"does not tell"_s));
+    QVERIFY(logText(aftermath(verb, s)).contains(u"does not report"_s));
 }
 
 void TstRejoin::whatChangesSeveralThingsIsToldOfAll()
@@ -165,11 +166,11 @@ void TstRejoin::whatChangesSeveralThingsIsToldOfAll()
     verb.kind = VerbKind::Maintenance;
     verb.node = node(2);
     QString told = logText(aftermath(verb, whole()));
-    QVERIFY2(told.contains(u"node2 is a member since"_s) && told.contains(u"on node2"_s),
+    QVERIFY2(told.contains(u"node2 has been a member since"_s) && told.contains(u"on node2"_s),
              qPrintable(told));
     verb.kind = VerbKind::EndMaintenance;
     told = logText(aftermath(verb, whole()));
-    QVERIFY2(told.contains(u"node2 is a member since"_s) && told.contains(u"rgmanager"_s),
+    QVERIFY2(told.contains(u"node2 has been a member since"_s) && told.contains(u"rgmanager"_s),
              qPrintable(told));
     verb.kind = VerbKind::StopBoth;
     told = logText(aftermath(verb, whole()));
@@ -187,7 +188,7 @@ void TstRejoin::bothCopiesAreLookedUp()
     QVERIFY2(told.contains(u"r1 on node2 is WFConnection, Secondary"_s), qPrintable(told));
     silence(s, 2);
     QVERIFY(logText(aftermath(verb(VerbKind::Disconnect), s))
-                .contains(u"not known: the state of r1 on node2"_s));
+                .contains(u"the state of r1 on node2 is unknown"_s));
 }
 
 void TstRejoin::theRunningVersionIsLookedUp()
@@ -197,7 +198,7 @@ void TstRejoin::theRunningVersionIsLookedUp()
     silence(s, 2);
     const QString told = logText(aftermath(verb(VerbKind::ActivateConfig), s));
     QVERIFY2(told.contains(u"node1 runs version 12"_s), qPrintable(told));
-    QVERIFY2(told.contains(u"node2 does not tell"_s), qPrintable(told));
+    QVERIFY2(told.contains(u"node2 does not report"_s), qPrintable(told));
 }
 
 void TstRejoin::aFreezeIsLookedUp()
@@ -212,14 +213,15 @@ void TstRejoin::nothingIsClaimedOfASilentNode()
 {
     ClusterSnapshot s = whole();
     silence(s, 1);
-    QVERIFY(logText(aftermath(migrating(100), s)).startsWith(u"not known"_s));
+    QVERIFY(logText(aftermath(migrating(100), s))
+                .startsWith(u"the location of guest 100 is unknown"_s));
 }
 
 void TstRejoin::everyVerbHasItsLook()
 {
     for (int kind = 0; kind <= int(lastVerb); ++kind) {
         const QString told = logText(aftermath(verb(VerbKind(kind)), whole()));
-        QVERIFY2(!told.isEmpty() && !told.startsWith(u"Look at it"_s),
+        QVERIFY2(!told.isEmpty() && !told.startsWith(u"Check the result"_s),
                  qPrintable(QString::number(kind)));
     }
 }

@@ -178,7 +178,7 @@ private slots:
         ClusterSnapshot s = bothWrote();
         for (const int id : {1, 2})
             s.machines[node(id)].drbd = {};
-        QVERIFY(words(planRepair(saving(2), s)).contains("not known: the state of DRBD"));
+        QVERIFY(words(planRepair(saving(2), s)).contains("the state of DRBD is unknown"));
     }
 
     void twoWaitingSidesMeanThatTheLinkIsDown()

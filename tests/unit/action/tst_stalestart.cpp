@@ -117,7 +117,7 @@ void TstStaleStart::nothingStartsOnTheOlderCopy()
     ClusterSnapshot s = cut();
     const ActionPlan relocate = planService(of(VerbKind::Relocate, 100), s);
     QVERIFY2(has(relocate, Severity::Blocker, "copy.older"), words(relocate).constData());
-    QVERIFY2(words(relocate).contains("data of 2013-10-22 02:14"), words(relocate).constData());
+    QVERIFY2(words(relocate).contains("data from 2013-10-22 02:14"), words(relocate).constData());
     drbd(s, 1, 1).counters.outOfSync = Bytes{0}; // it writes there until it is stopped
     QVERIFY(planService(of(VerbKind::Relocate, 100), s).blocked());
     s = cut();
@@ -147,7 +147,7 @@ void TstStaleStart::whoseNodeIsLostIsAnAdministratorsToDecide()
     const ActionPlan enable = enabled(s, 100, 2);
     QVERIFY2(!enable.blocked(), words(enable).constData());
     QVERIFY2(has(enable, Severity::Error, "copy.older"), words(enable).constData());
-    QVERIFY2(words(enable).contains("data of 2013-10-22 02:14"), words(enable).constData());
+    QVERIFY2(words(enable).contains("data from 2013-10-22 02:14"), words(enable).constData());
     QCOMPARE(enable.needs, UserRole::Administrator);
     QCOMPARE(enable.confirmation, (Confirmation{ConfirmationKind::TypeName, u"100"_s, true}));
 }
@@ -261,8 +261,9 @@ void TstStaleStart::fencingNamesWhomToDisable()
     verb.node = node(1);
     const ActionPlan fence = planFence(verb, cut());
     QVERIFY2(has(fence, Severity::Warning, "copy.apart"), words(fence).constData());
-    QVERIFY2(words(fence).contains("start 100, 101 elsewhere with data of 2013-10-22 02:14"),
-             words(fence).constData());
+    QVERIFY2(
+        words(fence).contains("start 100, 101 on another node with data from 2013-10-22 02:14"),
+        words(fence).constData());
     QVERIFY(words(fence).contains("clusvcadm -d"));
     QVERIFY(words(fence).contains("autostart")); // disabled alone does not last
 }
@@ -298,7 +299,7 @@ void TstStaleStart::whoIsOutsideHaStartsNowhere()
     Verb fence;
     fence.node = node(2);
     const ActionPlan plan = planFence(fence, s);
-    QVERIFY2(words(plan).contains("start nowhere else: 102"), words(plan).constData());
+    QVERIFY2(words(plan).contains("will not fail over: 102"), words(plan).constData());
     QVERIFY(!has(plan, Severity::Warning, "guests.stop"));
     setRoles(s, 2, Role::Secondary, Role::Primary);
     const ActionPlan disconnect = planDrbd(verb(VerbKind::Disconnect, 2, "r2"), s);

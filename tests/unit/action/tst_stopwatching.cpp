@@ -54,7 +54,7 @@ void TstStopWatching::whatWasSentIsNoLongerWatched()
     QVERIFY(rig.over(run));
     QCOMPARE(run->outcome()->kind, OutcomeKind::NotConfirmed);
     QCOMPARE(run->outcome()->step, 1);
-    QVERIFY(rendered(run->outcome()->error->what).contains(u"No longer watched"_s));
+    QVERIFY(rendered(run->outcome()->error->what).contains(u"Monitoring stopped"_s));
 }
 
 void TstStopWatching::theNextActionMayFollow()
@@ -124,7 +124,7 @@ void TstStopWatching::whatGoesOnAloneIsLeftToItself()
     run->cancel();
     QVERIFY(rig.over(run));
     QCOMPARE(run->outcome()->kind, OutcomeKind::NotConfirmed);
-    QVERIFY(rendered(run->outcome()->error->what).contains(u"No longer watched"_s));
+    QVERIFY(rendered(run->outcome()->error->what).contains(u"Monitoring stopped"_s));
     QVERIFY(!rig.lines.contains(u"ended"_s));
 }
 

@@ -84,8 +84,8 @@ void TstMessage::numbersFollowTheLocale()
 void TstMessage::theLogGetsAWholeSentence()
 {
     const Message text
-        = message("No answer from %1, port %2", {QStringLiteral("node2"), qint64(22)});
-    QCOMPARE(logText(text), QStringLiteral("No answer from node2, port 22"));
+        = message("No response from %1, port %2", {QStringLiteral("node2"), qint64(22)});
+    QCOMPARE(logText(text), QStringLiteral("No response from node2, port 22"));
 }
 
 void TstMessage::equalityLooksAtTheText()

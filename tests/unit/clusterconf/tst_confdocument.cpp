@@ -120,24 +120,25 @@ void TstConfDocument::badTextNamesItsPlace_data()
         = [](const char *name, const QByteArray &text, const char *where, const char *words) {
               QTest::newRow(name) << text << QString::fromLatin1(where) << QString::fromUtf8(words);
           };
-    row("empty", "", "1, 1", "ends too early");
-    row("no XML", "\ntotem {\n}\n", "2, 1", "no XML");
+    row("empty", "", "1, 1", "unexpected end of file");
+    row("no XML", "\ntotem {\n}\n", "2, 1", "not XML");
     row("no quotes", "<a>\n  <b x=1/>\n</a>", "2, 8", "“x” needs a value in quotes");
     row("no value", "<a>\n<b x y=\"1\"/></a>", "2, 6", "“x” needs a value in quotes");
-    row("attribute twice", "<a>\n<b x=\"1\" x=\"2\"/></a>", "2, 10", "“x” is here already");
+    row("attribute twice", "<a>\n<b x=\"1\" x=\"2\"/></a>", "2, 10", "“x” is already here");
     row("raw ampersand", "<a x=\"R&D\"/>", "1, 8", "“&amp;”");
     row("ampersand in text", "<a>\nR & D</a>", "2, 3", "“&amp;”");
     row("unknown entity", "<a x=\"&oops;\"/>", "1, 7", "“&amp;”");
     row("raw less", "<a x=\"1<2\"/>", "1, 8", "“&lt;”");
     row("quote forgotten", "<a x=\"1>\n<b/></a>", "2, 1", "a quote is missing before it");
     row("quote at the end", "<a x=\"1\" y\" z>\n", "1, 11", "“y” needs a value in quotes");
-    row("quote never closed", "<a x=\"1\" b=\"2 c>\n", "2, 1", "ends too early");
-    row("wrong end", "<a>\n <b>\n </c>\n</a>", "3, 2", "where “</b>” of line 2 was expected");
-    row("open at the end", "<a>\n<b>\n</b>\n", "4, 1", "“<a>” of line 1 is still open");
+    row("quote never closed", "<a x=\"1\" b=\"2 c>\n", "2, 1", "unexpected end of file");
+    row("wrong end", "<a>\n <b>\n </c>\n</a>", "3, 2", "expected “</b>” (opened in line 2)");
+    row("open at the end", "<a>\n<b>\n</b>\n", "4, 1", "“<a>” in line 1 is not closed");
     row("two roots", "<a/>\n<b/>\n", "2, 1", "nothing may follow the end of “<a>”");
     row("control character", "<a>\n\x01</a>", "2, 1", "not well-formed");
     row("not UTF-8", "<a>\n<b x=\"\xE9\"/></a>", "2, 7", "not UTF-8");
-    row("entities", "<!DOCTYPE a [<!ENTITY e \"e\">]><a>&e;</a>", "1, 1", "no entity");
+    row("entities", "<!DOCTYPE a [<!ENTITY e \"e\">]><a>&e;</a>", "1, 1",
+        "entity declarations are not allowed");
 }
 
 void TstConfDocument::badTextNamesItsPlace()

@@ -362,8 +362,8 @@ void TstConflint::reasonOfOneWayFitsTheDevice()
         const Finding *one = finding(result, QStringLiteral("C05"));
         return one ? rendered(one->reason, QLocale::c()) : QString();
     };
-    QVERIFY(reason(byBmc).contains(QStringLiteral("BMC loses its power")));
-    QVERIFY(reason(byStrip).contains(QStringLiteral("power strip or its network fails")));
+    QVERIFY(reason(byBmc).contains(QStringLiteral("loses power, so does its BMC")));
+    QVERIFY(reason(byStrip).contains(QStringLiteral("PDU or its network fails")));
 }
 
 void TstConflint::marginNamesTheNodeThatCounts()
@@ -372,9 +372,10 @@ void TstConflint::marginNamesTheNodeThatCounts()
         = lint(twoNode("").replace("nodeid=\"2\" votes=\"1\"", "nodeid=\"2\" votes=\"2\""));
     const Finding *margin = finding(result, QStringLiteral("conf.margin"));
     QVERIFY(margin);
-    QCOMPARE(rendered(margin->text, QLocale::c()),
-             QStringLiteral("beta has 2 of 3 votes: its loss stops alpha, and the loss of alpha "
-                            "does not stop it"));
+    QCOMPARE(
+        rendered(margin->text, QLocale::c()),
+        QStringLiteral(
+            "beta has 2 of 3 votes: it keeps quorum without alpha, but alpha stops if it fails"));
 }
 
 BINOME_TEST(TstConflint)

@@ -96,7 +96,7 @@ void TstConfmeaning::eachChangeInWords_data()
     row("cluster: cluster: name changed from pair to duo", with("\"pair\"", "\"duo\""));
     row("live: <cman>: expected_votes changed from 3 to 1", with("votes=\"3\"", "votes=\"1\""));
     row("live: <cman>: two_node set to 1", with("<cman ", "<cman two_node=\"1\" "));
-    row("cluster: <cman>: expected_votes removed, it was 3", with(" expected_votes=\"3\"", ""));
+    row("cluster: <cman>: expected_votes removed (was 3)", with(" expected_votes=\"3\"", ""));
     row("cluster: <cman>: transport set to udpu", with("<cman ", "<cman transport=\"udpu\" "));
     row("cluster: <cman> removed", with("<cman expected_votes=\"3\"/>", ""));
     row("cluster: <totem>: token changed from 54000 to 10000", with("54000", "10000"));

@@ -154,7 +154,7 @@ void TstConfrecipes::quorumDiskGoesInTheSafeOrder()
     // The vote of the disk is moved away from its master before that one is restarted.
     QVERIFY(inOrder(true,
                     {u"mkqdisk -L"_s, u"clusvcadm -d"_s, u"activate"_s, u"qdiskd -Q"_s, seen,
-                     u"that is not the master stop"_s, u"on the master stop qdiskd"_s,
+                     u"that is not the master, stop"_s, u"on the master, stop qdiskd"_s,
                      u"clusvcadm -e"_s}));
 }
 

@@ -81,28 +81,28 @@ void TstConfschema::invalidTextsSayWhereAndWhy_data()
     const auto row = [](const char *wanted, const QByteArray &text) {
         QTest::newRow(wanted) << text << QString::fromUtf8(wanted);
     };
-    row("1, 1: the first element of cluster.conf is “<cluster>”", "<clustat/>");
+    row("1, 1: the root element of cluster.conf must be “<cluster>”", "<clustat/>");
     row("1, 1: “<cluster>” needs “<clusternodes>” inside",
         "<cluster name=\"a\" config_version=\"1\"/>");
-    row("1, 1: “<cluster>” needs the attribute “name”", cluster("").replace("name=\"a\" ", ""));
+    row("1, 1: “<cluster>” requires the attribute “name”", cluster("").replace("name=\"a\" ", ""));
     row("1, 10: “<cluster>” has no attribute “alias”",
         cluster("").replace("name=", "alias=\"b\" name="));
-    row("3, 1: “<grub>” is not known inside of “<cluster>”", cluster("<grub><menu/></grub>"));
-    row("3, 8: “<cman>” may stand here only once", cluster("<cman/><cman/>"));
+    row("3, 1: unknown element “<grub>” in “<cluster>”", cluster("<grub><menu/></grub>"));
+    row("3, 8: “<cman>” is allowed only once here", cluster("<cman/><cman/>"));
     row("3, 10: “<quorumd>” has no attribute “master_wait”",
         cluster("<quorumd master_wait=\"5\"/>"));
-    row("3, 5: “<fs>” is not known inside of “<rm>”", cluster("<rm><fs/></rm>"));
+    row("3, 5: unknown element “<fs>” in “<rm>”", cluster("<rm><fs/></rm>"));
     row("3, 7: “expected_votes” must be a whole number above 0, not “0”",
         cluster("<cman expected_votes=\"0\"/>"));
     row("3, 7: “expected_votes” must be a whole number above 0, not “1000000000000000000000000”",
         cluster("<cman expected_votes=\"1000000000000000000000000\"/>"));
     row("3, 7: “transport” must be one of udp, udpb, udpu, rdma, not “tcp”",
         cluster("<cman transport=\"tcp\"/>"));
-    row("3, 28: “1st” cannot be the name of a fence device",
+    row("3, 28: “1st” is not a valid fence device name",
         cluster("<fencedevices><fencedevice name=\"1st\" agent=\"x\"/></fencedevices>"));
-    row("3, 28: “µ” cannot be the name of a fence device",
+    row("3, 28: “µ” is not a valid fence device name",
         cluster("<fencedevices><fencedevice name=\"µ\" agent=\"x\"/></fencedevices>"));
-    row("3, 7: “<cman>” holds no text", cluster("<cman>two_node</cman>"));
+    row("3, 7: “<cman>” cannot contain text", cluster("<cman>two_node</cman>"));
 }
 
 void TstConfschema::invalidTextsSayWhereAndWhy()

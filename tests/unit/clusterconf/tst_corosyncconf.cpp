@@ -262,7 +262,7 @@ void TstCorosyncConf::changesAreToldBySetting()
         QStringList(
             {u"totem: transport changed from knet to udpu; stop corosync on all nodes first"_s,
              u"node pve2: ring0_addr changed from 10.77.0.12 to 10.77.0.13; stop corosync on all nodes first"_s,
-             u"totem: token removed, it was 3000"_s}));
+             u"totem: token removed (was 3000)"_s}));
     QCOMPARE(changes->first().effect, Effect::Corosync);
     QVERIFY(!changesBetween(whole, "totem {"));
 }

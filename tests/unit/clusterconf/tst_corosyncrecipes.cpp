@@ -276,33 +276,32 @@ void TstCorosyncRecipes::whatDoesNotFitIsRefused_data()
               return withSecondLink(changed(ofPacemaker, {{from, to}}), wish, known(true));
           };
     row(link("version: 2", "version: 2\n\ttransport: udpu"),
-        "the transport udpu has one link only, and that of a running cluster cannot be changed: "
-        "both nodes have to be stopped for it");
+        "the transport udpu supports only one link, and changing the transport requires stopping "
+        "both nodes");
     row(link("ring0_addr: 10.0.0.1", "# none"), "n1 has no address (ring0_addr) yet");
     row(link("\t\tname: n1\n", ""), "with several links each node needs a name");
-    row(link("nodelist", "nodes"), "each node of the nodelist needs its address");
-    row(link("totem {", "totems {"), "There is no section totem");
+    row(link("nodelist", "nodes"), "each node in the nodelist requires an address");
+    row(link("totem {", "totems {"), "The totem section is missing");
     row(link("", "", {u"10.78.0.11"_s, {}}), "an address is missing");
-    row(link("", "", {u"10.78.0.11"_s, u"10.78.0"_s}), "“10.78.0” is no address");
-    row(link("", "", {u"10.78.0.11"_s, u"n2 }"_s}), "“n2 }” is no address");
+    row(link("", "", {u"10.78.0.11"_s, u"10.78.0"_s}), "“10.78.0” is not a valid address");
+    row(link("", "", {u"10.78.0.11"_s, u"n2 }"_s}), "“n2 }” is not a valid address");
     row(link("", "", {u"10.78.0.11"_s, u"10.0.0.1"_s}), "“10.0.0.1” is used twice");
-    row(link("quorum {", "quorum"),
-        "line 20, column 1: neither a section nor a setting stands here");
-    row(withQuorumServer(withServer(), u"q"_s, pacemaker), "there is a quorum server already");
+    row(link("quorum {", "quorum"), "line 20, column 1: expected a section or a setting");
+    row(withQuorumServer(withServer(), u"q"_s, pacemaker), "a quorum server is already configured");
     row(withQuorumServer(changed(ofPacemaker, {{"quorum {", "quora {"}}), u"q"_s, pacemaker),
-        "the section quorum is missing");
+        "the quorum section is missing");
     row(withQuorumServer(changed(ofPacemaker, {{"cluster_name", "# name"}}), u"q"_s, pacemaker),
-        "the quorum server knows a cluster by its cluster_name: totem has none");
+        "the quorum server identifies a cluster by cluster_name, which is missing from totem");
     // It can only go with both nodes stopped.
     row(withQuorumServer(changed(ofPacemaker, {{"two_node", "auto_tie_breaker"}}), u"q"_s,
                          pacemaker),
-        "auto_tie_breaker and a quorum device exclude each other");
-    row(withoutQuorumServer(ofPacemaker, pacemaker), "there is no quorum server");
-    row(withTieBreaker(withServer(), u"n3"_s, pacemaker), "no node is called n3 here");
-    row(withLongerToken(ofProxmoxVe, 3s, proxmoxVe), "the token is 3000 ms already");
+        "auto_tie_breaker cannot be used with a quorum device");
+    row(withoutQuorumServer(ofPacemaker, pacemaker), "no quorum server is configured");
+    row(withTieBreaker(withServer(), u"n3"_s, pacemaker), "this file has no node named n3");
+    row(withLongerToken(ofProxmoxVe, 3s, proxmoxVe), "the token timeout is already 3000 ms");
     row(withLongerToken(ofProxmoxVe, 30s, proxmoxVe),
-        "with a token above 20 s the nodes of Proxmox VE may reset themselves before one of them "
-        "counts as lost: they wait a minute only");
+        "with a token timeout above 20 s, Proxmox VE nodes may self-fence before a failed node is "
+        "detected: they wait only one minute");
 }
 
 void TstCorosyncRecipes::whatDoesNotFitIsRefused()

@@ -33,12 +33,12 @@ void TstUnreadableConf::whatWasCopiedAlongIsNamed_data()
         = "<cluster name=\"pair\" config_version=\"2\"><cman "
           "expected_votes=\"1\" two_node=\"1\" transport=\"udpu\"/></cluster>\n";
     row("an empty line first", "\n" + good, 1, "not even an empty line");
-    row("a prompt first", "root@alpha:~# cat cluster.conf\n" + good, 1, "no part of the file");
+    row("a prompt first", "root@alpha:~# cat cluster.conf\n" + good, 1, "unexpected text");
     row("a prompt behind", good + "root@alpha:~# ", int(good.count('\n')) + 1,
         "nothing may follow");
     row("a no-break space", with("<cman ", "<cman\xC2\xA0"), lineOf("<cman "), "no-break space");
     row("curved quotes", with("<cman expected_votes=\"3\"", "<cman expected_votes=”3”"),
-        lineOf("<cman "), "curved quotation mark");
+        lineOf("<cman "), "curly quotation mark");
     row("a Latin letter", with("<rm>", "<rm><!-- \xE9 -->"), lineOf("<rm>"), "ISO 8859-1");
     row("cut by a terminal", QByteArray(oneLine).insert(80, '\n'), 1, "column 80");
 }
@@ -71,7 +71,7 @@ void TstUnreadableConf::hugeTextIsSaid()
         = with("</cluster>", "<!--" + QByteArray(5 * 1024 * 1024, 'x') + "--></cluster>");
     const LintResult result = lint(five);
     QVERIFY(!result.wellFormed);
-    QVERIFY(allWords(result).contains(QStringLiteral("larger than")));
+    QVERIFY(allWords(result).contains(QStringLiteral("exceeds the pmxcfs limit")));
     QVERIFY(result.findings.first().reason.isEmpty()); // nobody said that a daemon cannot read it
 }
 

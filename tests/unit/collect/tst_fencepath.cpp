@@ -375,8 +375,8 @@ private slots:
         QCOMPARE(findings.size(), 1);
         QCOMPARE(findings[0].severity, Severity::Error);
         QCOMPARE(rendered(findings[0].text),
-                 QStringLiteral("node1 could not fence node2 now: The BMC 10.1.0.2:6230 refused "
-                                "the password."));
+                 QStringLiteral("node1 is currently unable to fence node2: The BMC 10.1.0.2:6230 "
+                                "refused the password."));
         s.machines[one].contact.state = ContactState::Lost;
         QVERIFY(fencePathFindings(s).isEmpty()); // what it said is old
     }

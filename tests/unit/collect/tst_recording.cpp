@@ -41,7 +41,7 @@ Record answer(std::chrono::milliseconds at, const QByteArray &output, int status
 
 Record silence(std::chrono::milliseconds at)
 {
-    const Error error{ErrorKind::Timeout, message("No answer within %1", {u"1.5 s"_s}), u"raw"_s};
+    const Error error{ErrorKind::Timeout, message("No response within %1", {u"1.5 s"_s}), u"raw"_s};
     return {at, RecordedContact{NodeName(u"node1"_s), {ContactState::Silent, start, error}}};
 }
 

@@ -25,8 +25,7 @@ private slots:
     {
         QTest::addColumn<QByteArray>("document");
         QTest::addColumn<QString>("sentence");
-        const QString noJson
-            = u"The answer does not tell a version: it is not the JSON that is expected."_s;
+        const QString noJson = u"The response is not the expected JSON and contains no version."_s;
         QTest::newRow("empty") << QByteArray() << noJson;
         QTest::newRow("a page of a portal") << QByteArray("<html>Log in</html>") << noJson;
         QTest::newRow("a list") << QByteArray("[1]") << noJson;
@@ -35,10 +34,10 @@ private slots:
         QTest::newRow("no version") << QByteArray("{\"page\":\"https://example.org\"}")
                                     << u"“version” is missing or empty."_s;
         QTest::newRow("too big") << QByteArray(64 * 1024 + 1, ' ')
-                                 << u"The answer is larger than 64.0 KiB."_s;
+                                 << u"The response is larger than 64.0 KiB."_s;
         QTest::newRow("a number") << QByteArray(
             "{\"version\":1.2,\"page\":\"https://example.org\"}")
-                                  << u"“version” must be a text on one line."_s;
+                                  << u"“version” must be a single-line string."_s;
     }
 
     void whatIsNoNoticeIsSaid()
@@ -98,7 +97,7 @@ private slots:
     {
         QTest::addColumn<QString>("address");
         QTest::addColumn<QString>("sentence");
-        const QString whole = u"Only a whole address that begins with https:// is asked."_s;
+        const QString whole = u"The address must be a full URL starting with https://."_s;
         QTest::newRow("https") << u"https://example.org/notice.json"_s << QString();
         QTest::newRow("with blanks") << u" https://example.org/n "_s << QString();
         QTest::newRow("loopback") << u"http://127.0.0.1:8080/n"_s << QString();
@@ -109,9 +108,9 @@ private slots:
         QTest::newRow("file") << u"file:///etc/passwd"_s << whole;
         QTest::newRow("file on loopback") << u"file://127.0.0.1/n"_s << whole;
         QTest::newRow("half typed") << u"https:/"_s << whole;
-        QTest::newRow("empty") << u"  "_s << u"No address to ask is set."_s;
+        QTest::newRow("empty") << u"  "_s << u"No update address is configured."_s;
         QTest::newRow("login") << u"https://me:secret@example.org/"_s
-                               << u"The address may not carry a login."_s;
+                               << u"The address must not contain a login."_s;
     }
 
     void onlyASafeAddressIsAsked()

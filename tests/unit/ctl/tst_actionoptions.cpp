@@ -35,7 +35,7 @@ namespace
 ActionPlan acknowledging()
 {
     ActionPlan plan;
-    plan.title = message("Acknowledge the fencing of %1 by hand", {u"node2"_s});
+    plan.title = message("Manually acknowledge the fencing of %1", {u"node2"_s});
     plan.touches = {NodeName(u"node1"_s)};
     plan.confirmation = {ConfirmationKind::TypeName, u"absolutely node2"_s, true};
     plan.needs = UserRole::Administrator;

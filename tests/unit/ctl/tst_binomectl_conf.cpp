@@ -200,8 +200,9 @@ void TstBinomectlConf::diffAsText()
                                 "+  <cman expected_votes=\"1\"/>\n"),
         outcome.output.constData());
     QVERIFY(
-        outcome.output.endsWith("* <cman>: two_node removed, it was 1 (takes effect at once)\n"));
-    QCOMPARE(run({u"conf"_s, u"diff"_s, a, a}).output, QByteArray("Both say the same.\n"));
+        outcome.output.endsWith("* <cman>: two_node removed (was 1) (takes effect immediately)\n"));
+    QCOMPARE(run({u"conf"_s, u"diff"_s, a, a}).output,
+             QByteArray("The configurations are equivalent.\n"));
 }
 
 void TstBinomectlConf::diffNeverShowsAPassword()

@@ -181,7 +181,7 @@ void TstSensorRecord::anEntryOfTheLogIsRead()
     QVERIFY(!read->sinceStart);
     QCOMPARE(rendered(selMeaning(*read)), u"input lost"_s);
     bytes[12] = char(0xef); // it went away
-    QCOMPARE(rendered(selMeaning(*selRecord(bytes))), u"no longer: input lost"_s);
+    QCOMPARE(rendered(selMeaning(*selRecord(bytes))), u"cleared: input lost"_s);
     bytes[12] = 0x01;
     bytes[13] = 0x59; // with reading and threshold behind it
     QCOMPARE(rendered(selMeaning(*selRecord(bytes))), u"above the upper critical threshold"_s);

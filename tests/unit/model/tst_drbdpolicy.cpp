@@ -141,19 +141,19 @@ private slots:
         const QStringList all = words("protocol C; net { after-sb-0pri discard-zero-changes; } "
                                       "syncer { rate 30M; } disk { on-io-error explode; }");
         QVERIFY(
-            all.contains(QStringLiteral("protocol C: a write is done once both disks have it")));
-        QVERIFY(all.contains(QStringLiteral("one side alone may be Primary")));
-        QVERIFY(all.contains(QStringLiteral("split brain, no side Primary: a side that wrote "
-                                            "nothing follows the other; if both wrote they stay "
-                                            "apart")));
-        QVERIFY(all.contains(QStringLiteral("resync at 30M a second")));
-        QVERIFY(all.contains(QStringLiteral("an error of the disk: explode")));
+            all.contains(QStringLiteral("protocol C: a write completes once it is on both disks")));
+        QVERIFY(all.contains(QStringLiteral("only one node can be Primary")));
+        QVERIFY(all.contains(
+            QStringLiteral("split brain, no Primary: a node without changes syncs from the other; "
+                           "if both have changes, they stay disconnected")));
+        QVERIFY(all.contains(QStringLiteral("resync rate: 30M per second")));
+        QVERIFY(all.contains(QStringLiteral("on I/O error: explode")));
     }
 
     void defaultsAreInWordsToo()
     {
-        QVERIFY(
-            words("").contains(QStringLiteral("split brain, both sides Primary: they stay apart")));
+        QVERIFY(words("").contains(
+            QStringLiteral("split brain, two Primaries: the nodes stay disconnected")));
     }
 
     void ratesAreRead_data()

@@ -115,12 +115,12 @@ private slots:
         const std::chrono::seconds end(90);
         Drill drill = run(prediction(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
         QCOMPARE(logText(resultOf(drill)),
-                 QStringLiteral("as foretold, by the cluster's word 100 was down for 80 s "
-                                "(foretold: 45 s to 90 s)"));
+                 QStringLiteral("as predicted, according to the cluster, 100 was down for 80 s "
+                                "(predicted: 45 s to 90 s)"));
         drill.hear({{100, GuestOutage{100, lostAt, lostAt.addSecs(96)}}});
         QCOMPARE(logText(resultOf(drill)),
-                 QStringLiteral("not as foretold, 100 did not answer this computer for 96 s "
-                                "(foretold: 45 s to 90 s)"));
+                 QStringLiteral("not as predicted, 100 was unreachable from this computer for 96 s "
+                                "(predicted: 45 s to 90 s)"));
         drill.hear({{100, std::nullopt}}); // another machine at its address
         QVERIFY(!drill.guests().first().heard);
         QCOMPARE(drill.state(), VerdictState::Ok);
@@ -131,8 +131,8 @@ private slots:
     {
         const TimeRange wanted{std::chrono::seconds(70), std::chrono::seconds(120)};
         QCOMPARE(logText(resultOf(run(prediction(Fate::Restarts, wanted), 145, true))),
-                 QStringLiteral("not as foretold, by the cluster's word 100 was down for 145 s "
-                                "(foretold: 70 s to 120 s)"));
+                 QStringLiteral("not as predicted, according to the cluster, 100 was down for 145 "
+                                "s (predicted: 70 s to 120 s)"));
     }
 
     void nothingIsDecidedBeforeItIsOver()

@@ -74,7 +74,7 @@ private slots:
         const Verdict verdict = healthOf(proven(), age).nextFailure;
         QVERIFY(rendered(verdict.headline).startsWith(u"Ready"));
         QCOMPARE(verdict.state, VerdictState::Ok);
-        QVERIFY(rendered(verdict.reason, QLocale::c()).startsWith(u"oldest proof: 4 min ago"_s));
+        QVERIFY(rendered(verdict.reason, QLocale::c()).startsWith(u"checked 4 min ago"_s));
         QVERIFY(!verdict.evidence.isEmpty());
     }
 
@@ -86,7 +86,7 @@ private slots:
         const Verdict verdict = healthOf(proven(), age).nextFailure;
         QCOMPARE(verdict.state, VerdictState::Unknown);
         QCOMPARE(rendered(verdict.reason, QLocale::c()),
-                 u"whether node2 still reaches the BMC of node1: tried 16 min ago"_s);
+                 u"access from node2 to the BMC of node1 was last tested 16 min ago"_s);
         QCOMPARE(healthOf(proven(), all(5min)).nextFailure.state, VerdictState::Unknown);
         QCOMPARE(healthOf(proven()).nextFailure.state, VerdictState::Unknown);
     }
@@ -111,9 +111,10 @@ private slots:
         row(
             "DRBD", [](Machine &m) { forget(m.drbd); }, u"volume group vg1"_s);
         row(
-            "guests", [](Machine &m) { forget(m.running); }, u"which guests run"_s);
+            "guests", [](Machine &m) { forget(m.running); },
+            u"has not reported its running guests"_s);
         row(
-            "disks", [](Machine &m) { forget(m.guestStorage); }, u"where the disks lie"_s);
+            "disks", [](Machine &m) { forget(m.guestStorage); }, u"storage not identified"_s);
         row(
             "volume groups", [](Machine &m) { forget(m.physicalVolumes); }, u"volume group"_s);
         row(
@@ -132,7 +133,7 @@ private slots:
             omit(s.machines[node(id)]);
         s.configuration.reset();
         s = applied(s, QList<Patch>());
-        QCOMPARE(headline(s), u"Not known"_s);
+        QCOMPARE(headline(s), u"Unknown"_s);
         QVERIFY2(reason(s).contains(missing), qPrintable(reason(s)));
     }
 
@@ -141,7 +142,7 @@ private slots:
         ClusterSnapshot s = proven();
         loseThirdVote(s);
         QCOMPARE(verdictOf(s).state, VerdictState::Warning);
-        QCOMPARE(headline(s), u"Not node1: 100, 101 and 102 would stay down"_s);
+        QCOMPARE(headline(s), u"No failover if node1 fails: 100, 101 and 102 would stay down"_s);
         QCOMPARE(reason(s), u"node2 loses quorum (votes left: 1, needed: 2)"_s);
     }
 
@@ -149,8 +150,8 @@ private slots:
     {
         ClusterSnapshot s = proven();
         s.machines[NodeName(u"quorum"_s)].contact.state = ContactState::Silent;
-        QCOMPARE(headline(s), u"Not known"_s);
-        QCOMPARE(reason(s), u"whether the vote of quorum lasts: it is silent"_s);
+        QCOMPARE(headline(s), u"Unknown"_s);
+        QCOMPARE(reason(s), u"the quorum server quorum is unreachable"_s);
     }
 
     void guestsOfANodeThatCannotBeFencedStayDown()
@@ -158,7 +159,7 @@ private slots:
         ClusterSnapshot s = proven();
         s.machines[node(1)].bmc[node(2)].error
             = Error{ErrorKind::Timeout, message("no answer"), {}};
-        QCOMPARE(headline(s), u"Not node1: 100 and 101 would stay down"_s);
+        QCOMPARE(headline(s), u"No failover if node1 fails: 100 and 101 would stay down"_s);
         QVERIFY2(reason(s).startsWith(u"node2 cannot fence node1"_s), qPrintable(reason(s)));
     }
 
@@ -168,7 +169,8 @@ private slots:
         for (const int id : {1, 2})
             drbd(s, id, 1).peers[0].connection = DrbdConnection::WFConnection;
         QCOMPARE(verdictOf(s).state, VerdictState::Bad);
-        QCOMPARE(headline(s), u"Not node1: 100 and 101 would restart on old data"_s);
+        QCOMPARE(headline(s),
+                 u"Unsafe failover if node1 fails: 100 and 101 would restart on old data"_s);
     }
 
     void dataOnOneNodeAloneAreNoYesWhileNoGuestRunsOnThem()
@@ -183,14 +185,15 @@ private slots:
 
         ClusterSnapshot copying = idle;
         drbd(copying, 1, 1).disk = DiskState::Inconsistent;
-        QCOMPARE(headline(copying), u"Not node2: node1 has no current copy of r1"_s);
+        QCOMPARE(headline(copying),
+                 u"No failover if node2 fails: node1 has no current copy of r1"_s);
 
         ClusterSnapshot apart = idle;
         for (const int id : {1, 2})
             drbd(apart, id, 1).peers[0].connection = DrbdConnection::WFConnection;
         QCOMPARE(verdictOf(apart).state, VerdictState::Ok); // nothing was written since
         drbd(apart, 1, 1).counters.outOfSync = Bytes{4096};
-        QCOMPARE(headline(apart), u"Not node1: node2 has no current copy of r1"_s);
+        QCOMPARE(headline(apart), u"No failover if node1 fails: node2 has no current copy of r1"_s);
         QCOMPARE(verdictOf(apart).state, VerdictState::Warning);
     }
 
@@ -229,7 +232,7 @@ private slots:
                     f.disks << GuestDisk{100, u"ide2"_s, u"local"_s, u"iso/rescue.iso"_s, 0};
                 });
             },
-            u"the drive ide2 is on its node alone: local:iso/rescue.iso"_s);
+            u"drive ide2 is on local storage: local:iso/rescue.iso"_s);
         row(
             "a storage that is not given to the other node",
             [files](ClusterSnapshot &s) {
@@ -239,7 +242,7 @@ private slots:
                     f.storages.last().nodes = {node(1)};
                 });
             },
-            u"storage.cfg does not give here to node2"_s);
+            u"storage here is not enabled for node2 in storage.cfg"_s);
         row(
             "a bridge of its node",
             [files](ClusterSnapshot &s) {
@@ -256,7 +259,7 @@ private slots:
         QFETCH(const QString, why);
         ClusterSnapshot s = proven();
         change(s);
-        QCOMPARE(headline(s), u"Not node1: 100 would stay down"_s);
+        QCOMPARE(headline(s), u"No failover if node1 fails: 100 would stay down"_s);
         QVERIFY2(reason(s).contains(why), qPrintable(reason(s)));
     }
 
@@ -265,7 +268,7 @@ private slots:
         ClusterSnapshot s = proven();
         s.machines[node(2)].capacity.value->freeMemory = Bytes{1LL << 30};
         QCOMPARE(verdictOf(s).state, VerdictState::Warning);
-        QCOMPARE(reason(s), u"node2 has 1.0 GiB of memory free, they need 2.0 GiB"_s);
+        QCOMPARE(reason(s), u"node2 has 1.0 GiB of free memory; 2.0 GiB required"_s);
     }
 
     void aFailoverIsToldStepByStep()
@@ -326,13 +329,13 @@ private slots:
         QTest::addColumn<HaGuest>("guest");
         QTest::addColumn<QString>("why"); // empty: it restarts
         QTest::newRow("a domain of its node")
-            << HaGuest{100, true, QList{node(1)}} << u"its failover domain keeps it off node2"_s;
+            << HaGuest{100, true, QList{node(1)}} << u"its failover domain excludes node2"_s;
         QTest::newRow("a domain of both")
             << HaGuest{100, true, QList{node(1), node(2)}} << QString();
-        QTest::newRow("exclusive")
-            << HaGuest{100, true, {}, true} << u"exclusive: it cannot run beside pvevm:102"_s;
+        QTest::newRow("exclusive") << HaGuest{100, true, {}, true}
+                                   << u"exclusive: it cannot share a node with pvevm:102"_s;
         QTest::newRow("beside an exclusive one")
-            << HaGuest{102, true, {}, true} << u"exclusive: it cannot run beside"_s;
+            << HaGuest{102, true, {}, true} << u"exclusive: it cannot share a node with"_s;
     }
     void clusterConfCanKeepAGuestFromTheOtherNode()
     {
@@ -364,8 +367,8 @@ private slots:
             QStringList({
                 u"first the replication link, then node1: 100 and 101 would restart on old data"_s,
                 u"first the replication link, then node2: 102 would restart on old data"_s,
-                u"first the third vote, then node1: 100, 101 and 102 would stay down"_s,
-                u"first the third vote, then node2: 100, 101 and 102 would stay down"_s,
+                u"first the quorum server, then node1: 100, 101 and 102 would stay down"_s,
+                u"first the quorum server, then node2: 100, 101 and 102 would stay down"_s,
                 u"first the BMC of node1, then node1: 100 and 101 would stay down"_s,
                 u"first the BMC of node2, then node2: 102 would stay down"_s,
             }));
@@ -395,10 +398,10 @@ private slots:
     {
         ClusterSnapshot s = proven();
         silence(s, 2);
-        QCOMPARE(headline(s), u"Not known"_s);
+        QCOMPARE(headline(s), u"Unknown"_s);
         s.machines[node(1)].members.value->last().state = MemberState::Dead;
         QCOMPARE(verdictOf(s).state, VerdictState::Warning);
-        QCOMPARE(reason(s), u"node2 is lost already: nobody takes over"_s);
+        QCOMPARE(reason(s), u"node2 is already down, so no node can take over"_s);
     }
 
     void onlyTwoNodesAreForetold()

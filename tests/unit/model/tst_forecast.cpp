@@ -267,7 +267,7 @@ void TstForecast::moreToCopyIsTold()
     QVERIFY(forecast(samples, syncing()).notice.isEmpty());
     samples << SyncSample{samples.last().at + 1s, Bytes{samples.last().left.value + 5 * 1024}};
     QCOMPARE(logText(forecast(samples, syncing()).notice),
-             QStringLiteral("5.0 KiB more to copy: new writes were added"));
+             QStringLiteral("5.0 KiB more to sync because of new writes"));
 }
 
 void TstForecast::aLaterEndIsTold()
@@ -276,8 +276,9 @@ void TstForecast::aLaterEndIsTold()
     const QList<SyncSample> samples = series(9000 * MiB, rate, 1, 90);
     QVERIFY(forecast(samples.first(59), syncing()).notice.isEmpty());
     const Forecast now = forecast(samples.first(80), syncing());
-    QVERIFY2(logText(now.notice).startsWith(QStringLiteral("later than said by ")),
-             qPrintable(logText(now.notice)));
+    QVERIFY2(
+        logText(now.notice).contains(QStringLiteral(" later than estimated; the rate is now ")),
+        qPrintable(logText(now.notice)));
 }
 
 void TstForecast::asItWasIsNotTold()
@@ -359,12 +360,12 @@ void TstForecast::stallsHaveTheirCause_data()
     row("r-----", DrbdConnection::WFConnection, "the replication link is down");
     row("r--u--", DrbdConnection::PausedSyncT, "paused on this side (pause-sync)");
     row("r-p---", DrbdConnection::PausedSyncS, "paused on the other side (pause-sync)");
-    row("ra----", DrbdConnection::PausedSyncT, "another resource goes first (resync-after)");
-    row("s-----", DrbdConnection::SyncTarget, "its input and output are suspended");
+    row("ra----", DrbdConnection::PausedSyncT, "waiting for another resource (resync-after)");
+    row("s-----", DrbdConnection::SyncTarget, "I/O is suspended");
     row("r---n-", DrbdConnection::SyncTarget, "the replication link is congested");
     row("r---b-", DrbdConnection::SyncTarget, "the disk is congested");
-    row("r----", DrbdConnection::SyncTarget, "for a reason that DRBD does not tell");
-    row("", DrbdConnection::SyncTarget, "for a reason that DRBD does not tell");
+    row("r----", DrbdConnection::SyncTarget, "DRBD reports no reason");
+    row("", DrbdConnection::SyncTarget, "DRBD reports no reason");
 }
 
 void TstForecast::stallsHaveTheirCause()
@@ -394,7 +395,7 @@ void TstForecast::slownessHasItsCause()
     QVERIFY(forecast(samples, conditions).cause.isEmpty());
     conditions.guestsWrite = true;
     QCOMPARE(logText(forecast(samples, conditions).cause),
-             QStringLiteral("held at c-min-rate while the guests write"));
+             QStringLiteral("throttled to c-min-rate while guests write"));
 }
 
 void TstForecast::nothingLeftIsDone()

@@ -80,7 +80,7 @@ void TstGuestHealth::disabledHaGuestNeedsNotRun()
         s.machines[node(id)].ha.value->services[1].state = ServiceState::Disabled;
     const Verdict verdict = healthOf(s).service;
     QCOMPARE(verdict.state, VerdictState::Ok);
-    QCOMPARE(rendered(verdict.headline), QStringLiteral("2 of 2 guest(s) run"));
+    QCOMPARE(rendered(verdict.headline), QStringLiteral("2 of 2 guest(s) running"));
 }
 
 // `qm list` has virtual machines alone.
@@ -107,7 +107,7 @@ void TstGuestHealth::guestOfASilentOwnerIsUnknown()
     silence(s, 2); // clustat on node1 still says started on node2 until fencing ends
     const Verdict verdict = healthOf(s).service;
     QCOMPARE(verdict.state, VerdictState::Unknown);
-    QVERIFY(rendered(verdict.reason).contains(QStringLiteral("owner lost")));
+    QVERIFY(rendered(verdict.reason).contains(QStringLiteral("its node node2 is unreachable")));
 }
 
 void TstGuestHealth::guestOutsideHaOnASilentNodeIsNoGreen()
@@ -135,8 +135,9 @@ void TstGuestHealth::guestOutsideHaFellWithItsNode()
     s.machines[node(2)].running.value->ids = {103};
     const Verdict verdict = healthOf(withNode2Off(s)).service;
     QCOMPARE(verdict.state, VerdictState::Bad);
-    QCOMPARE(rendered(verdict.headline), QStringLiteral("Guest 103 does not run"));
-    QCOMPARE(rendered(verdict.reason), QStringLiteral("it ran on node2, which is off"));
+    QCOMPARE(rendered(verdict.headline), QStringLiteral("Guest 103 is not running"));
+    QCOMPARE(rendered(verdict.reason),
+             QStringLiteral("it was running on node2, which is powered off"));
     s.machines[node(2)].running.value->ids = {}; // a person had stopped it
     QCOMPARE(healthOf(withNode2Off(s)).service.state, VerdictState::Ok);
 }
@@ -145,7 +146,7 @@ void TstGuestHealth::guestUnderHaIsNotKnownUntilItsNodeIsFenced()
 {
     const Verdict verdict = healthOf(withNode2Off(healthy())).service;
     QCOMPARE(verdict.state, VerdictState::Unknown);
-    QVERIFY(rendered(verdict.reason).contains(QStringLiteral("owner lost")));
+    QVERIFY(rendered(verdict.reason).contains(QStringLiteral("its node node2 is unreachable")));
 }
 
 void TstGuestHealth::severalGuestsOfASilentNodeAreAllNamed()
@@ -156,7 +157,7 @@ void TstGuestHealth::severalGuestsOfASilentNodeAreAllNamed()
     silence(s, 2);
     const Verdict verdict = healthOf(s).service;
     QCOMPARE(verdict.state, VerdictState::Unknown);
-    QCOMPARE(rendered(verdict.headline), QStringLiteral("Not known whether 2 guest(s) run"));
+    QCOMPARE(rendered(verdict.headline), QStringLiteral("State of 2 guest(s) unknown"));
     QCOMPARE(rendered(verdict.reason), QStringLiteral("102, 103"));
 }
 
@@ -166,7 +167,7 @@ void TstGuestHealth::severalStoppedGuestsAreAllNamed()
     s.machines[node(1)].running.value->ids = {};
     const Verdict verdict = healthOf(s).service;
     QCOMPARE(verdict.state, VerdictState::Bad);
-    QCOMPARE(rendered(verdict.headline), QStringLiteral("2 guest(s) do not run"));
+    QCOMPARE(rendered(verdict.headline), QStringLiteral("2 guest(s) not running"));
     QCOMPARE(rendered(verdict.reason), QStringLiteral("100, 101"));
 }
 
@@ -247,7 +248,7 @@ void TstGuestHealth::guestPausedByWishIsNoTrouble()
     s.machines[node(1)].running.value->ids << 103;
     const Verdict verdict = healthOf(s).service;
     QCOMPARE(verdict.state, VerdictState::Ok);
-    QCOMPARE(rendered(verdict.headline), QStringLiteral("3 of 3 guest(s) run"));
+    QCOMPARE(rendered(verdict.headline), QStringLiteral("3 of 3 guest(s) running"));
     s.machines[node(1)].qemuStates.value->first().state = GuestState::IoError;
     QCOMPARE(healthOf(s).service.state, VerdictState::Bad); // nobody wishes that
 }
@@ -269,7 +270,7 @@ void TstGuestHealth::whatNobodyLooksIntoIsNotHealthy()
     states.value->last().state = GuestState::Running;
     const Verdict verdict = healthOf(s).service;
     QCOMPARE(verdict.state, VerdictState::Unknown);
-    QCOMPARE(rendered(verdict.headline), QStringLiteral("Not known whether 2 guest(s) are paused"));
+    QCOMPARE(rendered(verdict.headline), QStringLiteral("2 guest(s) may be paused"));
     states.error->kind = ErrorKind::Timeout; // one answer that came late
     QCOMPARE(healthOf(s).service.state, VerdictState::Ok);
 }

@@ -28,7 +28,7 @@ void TstHealth::healthyClusterIsGreenWithEvidence()
 {
     const Health health = healthOf(healthy());
     QCOMPARE(health.service.state, VerdictState::Ok);
-    QCOMPARE(rendered(health.service.headline), QStringLiteral("3 of 3 guest(s) run"));
+    QCOMPARE(rendered(health.service.headline), QStringLiteral("3 of 3 guest(s) running"));
     QVERIFY(!health.service.evidence.isEmpty());
     QCOMPARE(health.data.state, VerdictState::Ok);
     QVERIFY(!health.data.evidence.isEmpty());

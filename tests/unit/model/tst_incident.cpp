@@ -78,10 +78,11 @@ private slots:
         QVERIFY(one);
         QCOMPARE(one->kind, IncidentKind::FencingFails);
         QCOMPARE(inEnglish(one->what),
-                 QStringLiteral("node2 cannot fence node1: 2 guest(s) stay down (100, 101) until "
-                                "node1 is known to be off"));
-        QCOMPARE(inEnglish(one->next),
-                 QStringLiteral("Make sure that node1 has no power, then acknowledge that"));
+                 QStringLiteral("node2 cannot fence node1: 2 guest(s) down (100, 101) until node1 "
+                                "is confirmed off"));
+        QCOMPARE(
+            inEnglish(one->next),
+            QStringLiteral("Make sure that node1 is powered off, then acknowledge the fencing"));
         QCOMPARE(one->remedy, Remedy::AckFence);
         QCOMPARE(one->node, node(1));
     }
@@ -94,7 +95,7 @@ private slots:
         QCOMPARE(one->kind, IncidentKind::Fencing);
         QCOMPARE(one->remedy, Remedy::None);
         QCOMPARE(inEnglish(one->next),
-                 QStringLiteral("They start again on node2 at about ")
+                 QStringLiteral("Restart on node2 expected at about ")
                      + clockOf(cutAt.addSecs(84)));
         QCOMPARE(incidentOf(s, cutAt.addSecs(600))->kind,
                  IncidentKind::FencingFails); // for too long
@@ -108,10 +109,12 @@ private slots:
         QVERIFY(one);
         QCOMPARE(one->kind, IncidentKind::NodeSilent);
         QCOMPARE(one->state, VerdictState::Warning);
-        QVERIFY(inEnglish(one->next).startsWith(QStringLiteral("If it is dead, node2 notices")));
+        QVERIFY(inEnglish(one->next).startsWith(
+            QStringLiteral("If it has failed, node2 will detect this")));
         QVERIFY(!incidentOf(s, cutAt.addSecs(600))); // node2 sees it: only our way there is cut
         QVERIFY(inEnglish(incidentOf(withBmc(s, PowerState::Off), cutAt.addSecs(5))->next)
-                    .startsWith(QStringLiteral("Its BMC says that it is off: node2 notices")));
+                    .startsWith(QStringLiteral(
+                        "Its BMC reports power off. node2 will detect the failure")));
         s.machines[node(1)].contact.state = ContactState::NeedsAnswer;
         QVERIFY(!incidentOf(s, cutAt.addSecs(5))); // we wait for a person, not for the node
     }
@@ -150,7 +153,7 @@ private slots:
         s.machines[node(1)].drbdLog = told(node(1), "drbd-log", log);
         const auto one = incidentOf(s, cutAt);
         QCOMPARE(one->kind, IncidentKind::SplitBrain);
-        QVERIFY(inEnglish(one->what).startsWith(QStringLiteral("Split brain of r1, r2:")));
+        QVERIFY(inEnglish(one->what).startsWith(QStringLiteral("Split brain on r1, r2:")));
         QCOMPARE(one->remedy, Remedy::RepairSplitBrain);
         QCOMPARE(one->resource, ResourceName(QStringLiteral("r1")));
 
@@ -158,7 +161,7 @@ private slots:
             drbd(s, id, 2).name = one->resource;
             drbd(s, id, 2).volume = 1;
         }
-        QVERIFY(inEnglish(incidentOf(s, cutAt)->what).startsWith(u"Split brain of r1:"));
+        QVERIFY(inEnglish(incidentOf(s, cutAt)->what).startsWith(u"Split brain on r1:"));
     }
 
     void whatWasSwitchedOffFromHereIsNoAccident()
@@ -185,7 +188,7 @@ private slots:
             s.machines[node(2)].ha.value->services[i].owner = node(2);
         }
         QCOMPARE(inEnglish(incidentOf(s, cutAt.addSecs(90))->what),
-                 QStringLiteral("node1 was fenced: 2 guest(s) start on node2 now (100, 101)"));
+                 QStringLiteral("node1 was fenced; 2 guest(s) starting on node2 (100, 101)"));
         for (const int i : {0, 1})
             s.machines[node(2)].ha.value->services[i].state = ServiceState::Started;
         s.machines[node(2)].running.value->ids = {100, 101, 102};

@@ -99,8 +99,8 @@ void TstLinkStats::aLinkThatComesAndGoesIsTold()
     const ClusterSnapshot snapshot
         = after({link(0, 1) + link(1, 4), link(0, 1) + link(1, 5), link(0, 1) + link(1, 7)});
     QCOMPARE(toldOf(snapshot),
-             QStringList{u"Link 1 of the cluster network comes and goes: lost 3 times within 20 "
-                         "min <- corosync-link-stats"_s});
+             QStringList{
+                 u"Cluster link 1 is flapping: down 3 times in 20 min <- corosync-link-stats"_s});
 }
 
 void TstLinkStats::itIsForgottenAnHourAfterTheLastLoss()

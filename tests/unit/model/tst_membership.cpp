@@ -96,7 +96,7 @@ private slots:
         const Health health = healthOf(s);
         QCOMPARE(health.nextFailure.state, VerdictState::Warning);
         QCOMPARE(rendered(health.nextFailure.headline),
-                 QStringLiteral("Not node1: 100 and 101 would stay down"));
+                 QStringLiteral("No failover if node1 fails: 100 and 101 would stay down"));
         QVERIFY(rendered(health.nextFailure.reason)
                     .startsWith(QStringLiteral("node2 is not in the fence domain")));
         QCOMPARE(health.findings.first().id, QStringLiteral("health.nextFailure"));

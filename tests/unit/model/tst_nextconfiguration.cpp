@@ -37,8 +37,7 @@ private slots:
         row(
             "another BMC, which nobody tried",
             [](ClusterConfig &next) { next.fenceDevices[0].address = u"10.0.0.9"_s; },
-            u"warning “node1 hangs”: not known: whether node2 reaches the BMC of node1. "
-            "Today: 100 and 101 would restart"_s);
+            u"warning “node1 hangs”: unknown: access from node2 to the BMC of node1 is not verified. Today: 100 and 101 would restart"_s);
         row(
             "guest taken out of HA", [](ClusterConfig &next) { next.haGuests.removeFirst(); },
             u"warning “node1 hangs”: 101 would restart. "

@@ -26,9 +26,9 @@ private slots:
         const auto lost = outlook.record(s);
         QVERIFY(lost);
         QCOMPARE(lost->severity, VerdictState::Warning);
-        QCOMPARE(rendered(lost->text, QLocale::c()),
-                 u"should node1 fail now, 100, 101 and 102 would stay down, because node2 loses "
-                 "quorum (votes left: 1, needed: 2)"_s);
+        QCOMPARE(
+            rendered(lost->text, QLocale::c()),
+            u"if node1 fails now, 100, 101 and 102 would stay down, because node2 loses quorum (votes left: 1, needed: 2)"_s);
         QVERIFY(!outlook.record(s));
         const auto back = outlook.record(proven());
         QVERIFY(back);

@@ -202,7 +202,7 @@ void TstPveFailover::survivorNeedsItsHaServices_data()
     row(PvePair::lrmStatus("active", "maintenance"), "", Warning, "in maintenance");
     row(PvePair::lrmStatus(waiting), "stopped pve-ha-crm\n", Warning, "pve-ha-crm is not running");
     row(PvePair::lrmStatus(waiting), "stopped watchdog-mux\n", Warning, "watchdog-mux");
-    row("", "", Unknown, "whether pve-ha-lrm");
+    row("", "", Unknown, "has not reported the status of pve-ha-lrm");
     row("{\"time", "", Unknown, "is running on pve1");
 }
 
@@ -247,7 +247,7 @@ void TstPveFailover::watchdogFollowsTheLrm()
         pair.lrm[0] = PvePair::lrmStatus(armed ? "active" : "wait_for_agent_lock");
         const ClusterSnapshot now = pair.snapshot();
         QCOMPARE(kindOf(now).stopsWithoutQuorum(*guestNumber(100, now), now), armed);
-        QCOMPARE(logText(incidentOf(now, PvePair::at())->next).contains(u"resets itself"), armed);
+        QCOMPARE(logText(incidentOf(now, PvePair::at())->next).contains(u"self-fence"), armed);
     }
 }
 

@@ -85,8 +85,7 @@ private slots:
         const Half half{Role::Secondary, DiskState::UpToDate, 264 * 1024};
         const ClusterSnapshot s = partedAt(1, half, half);
         QCOMPARE(healthOf(s).data.state, VerdictState::Warning);
-        QCOMPARE(headline(s),
-                 QStringLiteral("r1: 264 KiB differ between the copies, not replicating"));
+        QCOMPARE(headline(s), QStringLiteral("r1: 264 KiB out of sync, not replicating"));
     }
 
     // The side that is given up becomes Secondary before its repair, and is not behind by that.
@@ -142,14 +141,14 @@ private slots:
         QCOMPARE(healthOf(s).data.state, VerdictState::Ok);
         drbd(s, 1, 1).counters.outOfSync = Bytes{256 * 1024};
         QCOMPARE(healthOf(s).data.state, VerdictState::Warning);
-        QCOMPARE(headline(s), QStringLiteral("r1: 256 KiB differ so far, still verifying"));
+        QCOMPARE(headline(s), QStringLiteral("r1: verifying, 256 KiB out of sync so far"));
     }
 
     void eachDivergedResourceIsTold()
     {
         const Half half{Role::Primary, DiskState::UpToDate, oneMebi};
         const Health health = healthOf(partedAt(2, half, half, partedAt(1, half, half)));
-        QCOMPARE(rendered(health.data.reason), QStringLiteral("r2 as well"));
+        QCOMPARE(rendered(health.data.reason), QStringLiteral("also affected: r2"));
         QStringList told;
         for (const Finding &finding : health.findings) {
             if (finding.id == QStringLiteral("health.data"))
@@ -210,7 +209,7 @@ private slots:
         const Verdict verdict = healthOf(s).data;
         QCOMPARE(verdict.state, VerdictState::Bad);
         QCOMPARE(rendered(verdict.headline, QLocale::c()),
-                 QStringLiteral("r2: split brain: 4.0 KiB only on node1, node2 does not answer"));
+                 QStringLiteral("r2: split brain: 4.0 KiB only on node1, node2 is not responding"));
     }
 
     void aLoneSideWithoutProofIsAWarning()
@@ -221,7 +220,7 @@ private slots:
         const Verdict verdict = healthOf(s).data;
         QCOMPARE(verdict.state, VerdictState::Warning);
         QCOMPARE(rendered(verdict.headline, QLocale::c()),
-                 QStringLiteral("r2: not replicating, node2 does not answer"));
+                 QStringLiteral("r2: not replicating, node2 is not responding"));
     }
 
     void whatAVerificationFoundWasNotWrittenSince()
@@ -230,7 +229,7 @@ private slots:
         part(s, DrbdConnection::WFConnection, 4096, 4096);
         silence(s, 2);
         QCOMPARE(rendered(healthOf(s).data.headline, QLocale::c()),
-                 QStringLiteral("r2: node2 is at least 4.0 KiB behind, and does not answer"));
+                 QStringLiteral("r2: node2 is unreachable and at least 4.0 KiB behind"));
     }
 
     void anUnfinishedCopyIsBehindWhoeverAnswers_data()
@@ -293,7 +292,7 @@ private slots:
         drbd(s, 1, 1).peers[0].connection = DrbdConnection::WFConnection;
         const Verdict verdict = healthOf(s).data;
         QCOMPARE(verdict.state, VerdictState::Warning);
-        QVERIFY(rendered(verdict.headline).contains(QStringLiteral("disagree")));
+        QVERIFY(rendered(verdict.headline).contains(QStringLiteral("conflicting states")));
     }
 
     void halfSeenReplicationIsUnknown()

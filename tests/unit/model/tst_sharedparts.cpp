@@ -73,7 +73,7 @@ private slots:
         const Prediction *loss = lossOf(health, u"UPS A"_s);
         QVERIFY(loss);
         QVERIFY(loss->state != VerdictState::Ok);
-        QVERIFY(logText(sentenceOf(*loss)).startsWith(u"UPS A fails: node1 without power"_s));
+        QVERIFY(logText(sentenceOf(*loss)).startsWith(u"UPS A fails: node1 loses power"_s));
         QVERIFY(health.nextFailure.state != VerdictState::Ok);
     }
 

@@ -68,7 +68,7 @@ void TstSnapshotDiff::guestMoveIsToldOnce()
     after.machines[node(2)].running.value->ids = {100, 102};
     const QList<Event> events = diff(healthy(), after);
     QCOMPARE(events.size(), 1);
-    QCOMPARE(rendered(events.first().text), QStringLiteral("guest 100 runs on node2"));
+    QCOMPARE(rendered(events.first().text), QStringLiteral("guest 100 is running on node2"));
 }
 
 void TstSnapshotDiff::guestThatStandsStillIsNotSaidToRun()
@@ -83,7 +83,7 @@ void TstSnapshotDiff::guestThatStandsStillIsNotSaidToRun()
     QCOMPARE(rendered(events.first().text),
              QStringLiteral("guest 100 is paused on node1: its disk reported an error"));
     QCOMPARE(rendered(diff(after, healthy()).value(0).text),
-             QStringLiteral("guest 100 runs on node1"));
+             QStringLiteral("guest 100 is running on node1"));
 }
 
 void TstSnapshotDiff::quorumLossAndReturn()

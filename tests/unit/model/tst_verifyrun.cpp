@@ -112,12 +112,11 @@ private slots:
         const QByteArray clean = "Starting Online Verify from sector 0\nOnline verify done (x)\n";
         QByteArray other = first;
         other.replace("102400", "999424");
-        QCOMPARE(wordsOf(clean), QStringLiteral("no block differs"));
-        QVERIFY(
-            wordsOf(first).startsWith(QStringLiteral("3.0 MiB differ between the copies, in ")));
-        QVERIFY(wordsOf(first + first).contains(QStringLiteral("suspect the storage")));
+        QCOMPARE(wordsOf(clean), QStringLiteral("no differing blocks"));
+        QVERIFY(wordsOf(first).startsWith(QStringLiteral("3.0 MiB out of sync in ")));
+        QVERIFY(wordsOf(first + first).contains(QStringLiteral("check the storage")));
         QVERIFY(wordsOf(first + other).contains(QStringLiteral("buffers")));
-        QCOMPARE(wordsOf({}), QStringLiteral("no complete verification is known"));
+        QCOMPARE(wordsOf({}), QStringLiteral("no completed verification on record"));
     }
     void theRunningRateIsRead_data()
     {

@@ -51,31 +51,30 @@ void TstWronggreens::isToldInWords_data()
         QTest::newRow(file) << QString::fromLatin1(file) << QString::fromUtf8(sentence);
     };
     row("corosync-quorum/3.1/third_vote_service_stopped",
-        "corosync-qdevice does not run on n2: the third vote does not count for it");
+        "corosync-qdevice is not running on n2, so the node has no QDevice vote");
     row("corosync-quorum/3.1/third_vote_unreachable",
         "n2 does not get the vote of the quorum server");
     row("corosync-links/3.1/second_link_cut",
-        "Link 1 of the cluster network is cut, from 10.78.0.11 to 10.78.0.12: the cluster goes on "
-        "over the others");
+        "Cluster link 1 is down from 10.78.0.11 to 10.78.0.12. The cluster is using the remaining "
+        "links");
     row("crm-mon/2.1/guest_banned",
-        "vm-100 may not run on n1 since a command banned it there: it is not taken over when the "
-        "other node fails");
+        "vm-100 is banned from n1 by a command and will not fail over to that node");
     row("crm-mon/2.1/fencing_path_broken",
-        "The fence device fence-n2 failed on n1: the node that it cuts may not be fenced when it "
-        "must be");
+        "The fence device fence-n2 failed on n1. Fencing of its target node may fail");
     row("crm-mon/3.0/guest_blocked",
-        "Fencing is switched off (stonith-enabled=false): when the nodes lose each other, both may "
-        "run the same guest");
+        "Fencing is disabled (stonith-enabled=false). If the nodes lose contact, both may run the "
+        "same guest");
     row("crm-mon/2.1/cluster_maintenance",
-        "Pacemaker is in maintenance mode: no guest is watched or started elsewhere, and no node "
-        "fenced, until HA is armed again");
+        "Pacemaker is in maintenance mode. No monitoring, failover or fencing takes place until HA "
+        "is armed again");
     row("crm-mon/2.1/node_standby",
-        "n2 is in standby, also after a restart: no resource starts there until somebody ends "
-        "it");
+        "n2 is in standby, which persists across reboots. No resource starts there until standby "
+        "is ended");
     row("crm-mon/2.1/node_maintenance",
-        "What runs on n2 is not watched, and nothing starts there, until somebody ends its "
-        "maintenance");
-    row("crm-mon/2.1/fencing_confirmed", "That n2 was off is a person's word: no device saw it");
+        "n2 is in maintenance mode. Its resources are not monitored and none starts there until "
+        "maintenance is ended");
+    row("crm-mon/2.1/fencing_confirmed",
+        "Fencing of n2 was confirmed manually, not by a fence device");
 }
 
 void TstWronggreens::isToldInWords()

@@ -138,15 +138,16 @@ void TstPasted::twoAnswersAreRefused()
     const QByteArray text = "jo@n1:~$ show rows\nrow 1\njo@n2:~$ show rows\nrow 2\n";
     QCOMPARE(
         mended(text, rows),
-        QByteArray("line 4, column 1: expected one answer at a time: a second one begins here"));
+        QByteArray("line 4, column 1: expected a single output, but a second one starts here"));
 }
 
 void TstPasted::secondNameIsOfAnotherMachine()
 {
     QCOMPARE(mended("pve\nreeds\n", names), QByteArray("pve\nreeds\n"));
-    QCOMPARE(mended("pve\nreeds\n\npve\n", names),
-             QByteArray("line 4, column 1: expected one machine at a time: “pve” stands here for "
-                        "the second time"));
+    QCOMPARE(
+        mended("pve\nreeds\n\npve\n", names),
+        QByteArray(
+            "line 4, column 1: expected output from one machine, but “pve” appears a second time"));
 }
 
 void TstPasted::logsMayFollowEachOther()

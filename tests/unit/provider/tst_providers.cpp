@@ -234,7 +234,7 @@ void TstProviders::failuresKeepTheirMeaning_data()
     QTest::addColumn<int>("kind");
     QTest::addColumn<QString>("words");
     QTest::newRow("too slow") << 124 << int(ErrorKind::Timeout)
-                              << QStringLiteral("did not end in time on hautbois");
+                              << QStringLiteral("timed out on hautbois");
     QTest::newRow("absent") << 127 << int(ErrorKind::CommandFailed)
                             << QStringLiteral("is not installed on hautbois");
     QTest::newRow("killed") << 137 << int(ErrorKind::CommandFailed)
@@ -267,35 +267,35 @@ void TstProviders::downDaemonsAreNamed_data()
                              << QString::fromLatin1(words);
     };
     row("cman-status", 1, "cman_tool: Cannot open connection to cman, is it running ?\n",
-        "cman does not answer on hautbois");
-    row("cman-nodes", 1, "", "cman does not answer on hautbois");
+        "cman is not responding on hautbois");
+    row("cman-nodes", 1, "", "cman is not responding on hautbois");
     row("fence-domain", 1, "", "hautbois is not in the fence domain, or fenced is not running");
     row("clustat", 1, "Could not connect to CMAN: No such file or directory\n",
-        "clustat cannot ask cman on hautbois");
+        "clustat cannot query cman on hautbois");
     row("drbd", 1, "cat: /proc/drbd: No such file or directory\n",
         "DRBD is not loaded on hautbois");
     row("drbd-names", 10, "drbd.conf:1: Parse error\n",
-        "drbdadm cannot tell the resources of hautbois");
+        "drbdadm cannot list the resources on hautbois");
     row("drbd-config", 1, "cannot read /etc/drbd.conf\n",
-        "The configuration of DRBD cannot be read on hautbois");
+        "Cannot read the DRBD configuration on hautbois");
     row("drbd-generations", 10, "drbd.conf:1: Parse error\n",
-        "drbdadm cannot tell the data generations of hautbois");
+        "drbdadm cannot read the generation identifiers on hautbois");
     row("drbd-log", 1, "", "The kernel log of hautbois cannot be read");
     row("vgs", 5, "  Volume group reeds not found\n", "LVM cannot read its volumes on hautbois");
     row("iscsi-sessions", 20, "iscsiadm: can not connect to iSCSI daemon\n",
-        "open-iscsi does not answer on hautbois");
+        "open-iscsi is not responding on hautbois");
     row("iscsi-targets", 107, "tgtadm: failed to send request hdr to tgt daemon\n",
-        "tgtd does not answer on hautbois");
+        "tgtd is not responding on hautbois");
     row("vmlist", 1, "cat: /etc/pve/.vmlist: No such file or directory\n",
         "/etc/pve/.vmlist cannot be read on hautbois");
     row("boot-guests", 1, "cd: can't cd to /etc/pve/nodes\n",
-        "The guests' files cannot be read on hautbois");
+        "Cannot read the guest configuration files on hautbois");
     row("guest-storage", 1, "cd: can't cd to /etc/pve\n",
-        "The guests' files cannot be read on hautbois");
+        "Cannot read the guest configuration files on hautbois");
     row("qm-list", 255, "ipcc_send_rec failed: Connection refused\n",
         "qm cannot list the guests of hautbois");
     row("clusterconf", 1, "cat: /etc/pve/cluster.conf: No such file or directory\n",
-        "cluster.conf of hautbois cannot be read");
+        "Cannot read cluster.conf on hautbois");
 }
 
 void TstProviders::downDaemonsAreNamed()

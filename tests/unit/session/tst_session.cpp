@@ -18,8 +18,8 @@ private slots:
     {
         QTest::addColumn<bool>("used");
         QTest::addColumn<QString>("words");
-        QTest::newRow("not used") << false << u"This computer has no way to the BMC of node2"_s;
-        QTest::newRow("used") << true << u"Not known yet how to reach the BMC of node2"_s;
+        QTest::newRow("not used") << false << u"This computer has no access to the BMC of node2"_s;
+        QTest::newRow("used") << true << u"Cannot reach the BMC of node2 yet"_s;
     }
     void aComputerThatIsNotUsedForBmcsSaysSo()
     {

@@ -161,7 +161,7 @@ void TstJournal::entryIsReadBackWhole()
         QVERIFY(waited(journal.add(*id, line)));
     entry.outcome = Outcome{OutcomeKind::NotConfirmed, 0,
                             Error{ErrorKind::Timeout, message("late"), u"raw"_s},
-                            message("guest 100 runs on %1", {u"node2"_s})};
+                            message("guest 100 is running on %1", {u"node2"_s})};
     entry.endedAt = day.addSecs(9);
     QVERIFY(waited(journal.conclude(*id, *entry.outcome, entry.endedAt)));
     entry.id = *id;
@@ -303,7 +303,7 @@ void TstJournal::changedLineIsFound()
     const auto check = waited(journal.check());
     QVERIFY(check);
     QCOMPARE(check->firstBad, std::optional<qint64>(2));
-    QVERIFY(logText(check->what).contains(u"changed"_s));
+    QVERIFY(logText(check->what).contains(u"was modified"_s));
 }
 
 void TstJournal::deletedLineIsFound()

@@ -25,7 +25,7 @@ private slots:
         QTest::newRow("nothing to try") << QStringList() << NotNeeded << u""_s << u"key file"_s;
         QTest::newRow("key") << key << NotNeeded << u""_s << u"authorized_keys"_s;
         QTest::newRow("password") << password << NotNeeded << u""_s << u"PermitRootLogin"_s;
-        QTest::newRow("old server") << key << NotAllowed << u""_s << u"allow old algorithms"_s;
+        QTest::newRow("old server") << key << NotAllowed << u""_s << u"Allow old algorithms"_s;
         QTest::newRow("Fedora") << key << PerhapsForbidden << u""_s << u"DEFAULT:SHA1"_s;
         QTest::newRow("Fedora, then a password")
             << key + password << PerhapsForbidden << u""_s << u"DEFAULT:SHA1"_s;
@@ -54,7 +54,8 @@ private slots:
         const Error fedora = unprovenHostKey(u"node1"_s, true, {});
         QCOMPARE(fedora.kind, ErrorKind::Refused);
         QVERIFY(rendered(fedora.what).contains(u"DEFAULT:SHA1"_s));
-        QVERIFY(rendered(unprovenHostKey(u"node1"_s, false, {}).what).contains(u"in between"_s));
+        QVERIFY(
+            rendered(unprovenHostKey(u"node1"_s, false, {}).what).contains(u"man-in-the-middle"_s));
     }
 };
 
