@@ -18,6 +18,6 @@ struct AutoDiscard {
 };
 
 // From the kernel logs. Leaves out resolutions that lost nothing, that a repair asked for, or that
-// somebody has acknowledged.
+// a user has acknowledged.
 QList<AutoDiscard> autoDiscards(const ClusterSnapshot &snapshot);
 } // namespace Core

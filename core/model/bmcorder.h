@@ -6,17 +6,17 @@
 
 namespace Core
 {
-// What a BMC is told that leads to no power state of its own.
+// BMC commands that have no target power state.
 enum class BmcOrder : quint8 {
     Reset, // hard, without cutting the power
-    SoftOff, // the system is asked to shut itself down, as by its power button
-    Identify, // the lamp on the case, for a quarter of a minute
+    SoftOff, // asks the operating system to shut down, like the power button
+    Identify, // lights the chassis LED for 15 seconds
 };
 
-// A BMC, and the way to it.
+// A BMC and the route to it.
 struct BmcWay {
     NodeName of;
-    NodeName through; // by ipmitool on this node; empty: this workstation's own session
+    NodeName through; // node that runs ipmitool; empty: direct from this workstation
     BmcWay() = default;
     BmcWay(NodeName machine, NodeName by = {}) // NOLINT(google-explicit-constructor)
         : of(std::move(machine)), through(std::move(by))

@@ -7,18 +7,18 @@
 #include <QMap>
 #include <QStringList>
 
-// Since when Pacemaker has a setting that somebody may have forgotten. Its configuration does not
-// tell, but each node keeps the last hundred versions of it.
+// Dates Pacemaker settings that may have been forgotten. The CIB does not record when a setting was
+// made, but each node keeps its last 100 versions.
 namespace Core
 {
 struct CibVersions {
-    QMap<qint64, QStringList> set; // by when each was written (s since the epoch): ids of settings
+    QMap<qint64, QStringList> set; // setting ids by write time (seconds since the epoch)
     friend bool operator==(const CibVersions &, const CibVersions &) = default;
 };
 
-// A node that was away has no version of what was done meanwhile: the others have.
+// Merges two histories, since a node lacks the versions written while it was offline.
 CibVersions together(CibVersions one, const CibVersions &other);
 
-// None: the newest version does not have it.
+// Returns nullopt if the newest version lacks the setting.
 std::optional<Since> setSince(const QString &id, const CibVersions &versions);
 } // namespace Core

@@ -10,8 +10,8 @@
 #include <chrono>
 #include <optional>
 
-// What cluster.conf or corosync.conf says, as a plain value without its secrets (schema of the
-// first: cluster.rng of cluster 3.2).
+// The contents of cluster.conf or corosync.conf, without secrets. The schema of cluster.conf is
+// cluster.rng from cluster 3.2.
 namespace Core
 {
 struct FenceDeviceUse {
@@ -30,7 +30,7 @@ struct ConfiguredNode {
     int votes = 1;
     QList<FenceMethod> methods; // tried in order
     QString address = {}; // on the first link; cluster.conf has none
-    QStringList otherAddresses = {}; // on its further links
+    QStringList otherAddresses = {}; // on the other links
     friend bool operator==(const ConfiguredNode &, const ConfiguredNode &) = default;
 };
 struct FenceDevice {
@@ -44,7 +44,7 @@ struct FenceDevice {
     std::optional<int> delay; // seconds
     QString method; // "onoff", "cycle"; empty: default
     QString action;
-    std::optional<int> cipher; // suite of IPMI 2.0; none: ipmitool's own
+    std::optional<int> cipher; // IPMI 2.0 cipher suite; none: ipmitool's default
     friend bool operator==(const FenceDevice &, const FenceDevice &) = default;
 };
 struct QuorumDisk {
@@ -58,7 +58,7 @@ struct QuorumDisk {
     int heuristics = 0;
     friend bool operator==(const QuorumDisk &, const QuorumDisk &) = default;
 };
-// The third vote of corosync 3 (corosync-qdevice), given by a program on another machine.
+// The QDevice of corosync 3 (corosync-qdevice), whose vote comes from another machine.
 struct QuorumServer {
     QString host;
     QString algorithm; // "ffsplit", "lms"
@@ -68,8 +68,8 @@ struct QuorumServer {
 struct HaGuest {
     int vmid = 0;
     bool autostart = true;
-    std::optional<QList<NodeName>> onlyOn = {}; // its failover domain is restricted to them
-    bool exclusive = false; // shares its node with no other
+    std::optional<QList<NodeName>> onlyOn = {}; // nodes of its restricted failover domain
+    bool exclusive = false; // does not share a node with other services
     friend bool operator==(const HaGuest &, const HaGuest &) = default;
 };
 struct ClusterConfig {
@@ -77,7 +77,7 @@ struct ClusterConfig {
     std::optional<quint32>
         version; // config_version; none: not a number, and pmxcfs ignores such a file
     bool twoNode = false;
-    std::optional<bool> waitForAll; // of corosync.conf; none: not written
+    std::optional<bool> waitForAll; // corosync.conf only; none: not set
     std::optional<int> expectedVotes;
     std::optional<std::chrono::milliseconds> totemToken;
     std::optional<QuorumDisk> quorumDisk;
@@ -85,7 +85,7 @@ struct ClusterConfig {
     QList<FenceDevice> fenceDevices;
     QList<HaGuest> haGuests;
     std::optional<QuorumServer> quorumServer;
-    bool haManager = true; // has something for it: it does not start for nothing
+    bool haManager = true; // has HA resources; the manager does not start without any
     friend bool operator==(const ClusterConfig &, const ClusterConfig &) = default;
 };
 } // namespace Core

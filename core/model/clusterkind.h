@@ -7,42 +7,42 @@
 
 namespace Core
 {
-// What a failover is made of, one after the other.
+// The durations of the phases of a failover, in order.
 struct FailoverTimes {
-    TimeRange noticed; // a silent node counts as lost
+    TimeRange noticed; // until a silent node is declared lost
     TimeRange fenced;
-    TimeRange booted; // a guest, from its start until it answers
+    TimeRange booted; // from a guest's start until it responds
 };
 
-// What the parts of a kind of cluster are called; the names are never translated.
+// A stack's component names, which are never translated.
 struct ClusterWords {
     QString haManager; // "Pacemaker"
     QString configuration; // "corosync.conf"
     QString membership; // "corosync"
-    Message withoutQuorum; // what that means there, as the reason of a verdict
+    Message withoutQuorum; // the effect of losing quorum, as a verdict's reason
 };
 
-// Where a node keeps the file that configures the cluster; absolute paths.
+// Absolute paths of the cluster configuration file on a node.
 struct ConfigurationFiles {
-    QString committed; // an edit begins from it
+    QString committed; // the starting point for edits
     QString pending; // written, not activated
-    QString local; // read by the node's own daemon; the committed one itself where nobody copies it
+    QString local; // read by the node's daemon; equals `committed` if there is no copy
 };
 
-// What is so for a kind of cluster whatever happens to it.
+// The fixed properties of a cluster type.
 struct ClusterTraits {
     ClusterWords words;
     ConfigurationFiles files;
-    bool fencesByBmc = false; // else a dead one changes nothing
-    bool hasFenceDomain = false; // that tells who is being fenced
-    Message howToKeepOff; // a guest under HA from being started, and for how long: a sentence
-    const char *withoutQuorum = ""; // what a node does that has none any more; %1: the node
-    // What its HA manager does to a guest that it stops and that does not react; empty: not told.
+    bool fencesByBmc = false; // if false, a failed BMC has no effect
+    bool hasFenceDomain = false; // which reports the node being fenced
+    Message howToKeepOff; // a sentence: how to keep an HA guest stopped, and for how long
+    const char *withoutQuorum = ""; // what a node does on losing quorum; %1: the node
+    // What the HA manager does to a guest that ignores a shutdown; empty: unspecified.
     Consequence hardStop = {};
-    const HaTool *haTool = nullptr; // null: only the kind's own plans give its manager orders
-    QString servicePrefix = {}; // before a guest's number, in the name of its HA service
-    QString containerTool = {}; // starts and stops a container, as qm does a virtual machine
-    bool movesLocalDisks = false; // with a guest that migrates
+    const HaTool *haTool = nullptr; // null: only the stack's own plans command the manager
+    QString servicePrefix = {}; // precedes the guest id in an HA service name
+    QString containerTool = {}; // the equivalent of qm for containers
+    bool movesLocalDisks = false; // during a migration
 };
 
 class Takeover;
@@ -76,23 +76,24 @@ public:
     QString serviceName(int vmid) const { return m_traits.servicePrefix + QString::number(vmid); }
     Consequence withoutQuorum(const NodeName &node) const;
 
-    // What its tools call well and is not.
+    // Problems that the stack's own tools do not flag.
     virtual QList<Finding> findings(const ClusterSnapshot &) const { return {}; }
-    // Its manager says so: it starts nothing there.
+    // Whether the HA manager reports the node in maintenance, and so starts nothing on it.
     virtual bool isInMaintenance(const NodeName &, const ClusterSnapshot &) const { return false; }
-    // Why the role of DRBD on that node is not a person's to change; empty: it is.
+    // Why the user must not change the DRBD role on the node; empty if that is allowed.
     virtual Message keepsDrbdRole(const NodeName &, const ClusterSnapshot &) const { return {}; }
 
     virtual std::optional<FailoverTimes> times(const ClusterSnapshot &) const
     {
         return std::nullopt;
     }
-    // Whether a node that has no quorum any more stops the guest.
+    // Whether a node that loses quorum stops the guest.
     virtual bool stopsWithoutQuorum(const GuestView &, const ClusterSnapshot &) const
     {
         return true;
     }
-    // When a node without quorum resets itself, about; none: it does not, or nobody can tell.
+    // The approximate time at which a node without quorum resets itself; nullopt if it does not, or
+    // if unknown.
     virtual std::optional<QDateTime> resetsAt(const NodeName &, const ClusterSnapshot &) const
     {
         return std::nullopt;
@@ -155,7 +156,7 @@ private:
     const ClusterTraits m_traits;
 };
 
-// The answers of fencing() and recovery(), with their rules.
+// Build the results of fencing() and recovery(), with their rules.
 Consequence fencingIs(VerdictState state, const char *text, const QList<Argument> &words,
                       const EvidenceRef &evidence);
 GuestFate fateIs(Fate fate, const char *why, const QList<Argument> &words,
@@ -163,7 +164,7 @@ GuestFate fateIs(Fate fate, const char *why, const QList<Argument> &words,
 
 const ClusterKind &kindOf(const ClusterSnapshot &snapshot);
 
-// Fenced, and not a member again: what it says of quorum is no loss for anybody. The other node has
-// quorum and waits for nothing.
+// Whether the node was fenced and has not rejoined yet. Its lack of quorum is then harmless: the
+// other node has quorum and is not waiting.
 bool startsAgain(const Machine &node, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -12,17 +12,17 @@ namespace Core
 {
 class ClusterKind;
 
-// The whole cluster at one moment, immutable once published. Comparable: equal snapshots mean that
-// no fact changed, whatever time passed.
+// The whole cluster at one moment, immutable once published. Two snapshots are equal if no fact
+// changed, regardless of the time between them.
 struct ClusterSnapshot {
-    quint64 revision = 0; // grows by one with each publication; not part of equality
+    quint64 revision = 0; // incremented at each publication; not compared
     QString clusterName;
     QMap<NodeName, Machine> machines;
     QList<Link> links; // derived by applied(): see patch.h
     std::optional<ClusterConfig>
-        configuration; // of the machine with the highest version that told it
-    DoubledGuests doubled; // derived by applied(), too
-    const ClusterKind *kind = nullptr; // by the providers of its nodes; asked for with kindOf()
+        configuration; // from the machine that reported the highest version
+    DoubledGuests doubled; // also derived by applied()
+    const ClusterKind *kind = nullptr; // from the nodes' providers; read it with kindOf()
     QStringList acceptedRisks = {}; // from the profile; see riskId()
     friend bool operator==(const ClusterSnapshot &a, const ClusterSnapshot &b)
     {
@@ -33,8 +33,8 @@ struct ClusterSnapshot {
 };
 using SnapshotPtr = std::shared_ptr<const ClusterSnapshot>;
 
-// Equal apart from what moves while nothing happens: DRBD's request counters (not its out-of-sync
-// amount), bytes of the interfaces, how fast a link answers, and the time a machine is up.
+// Compares without the values that change on an idle cluster: DRBD request counters (but not the
+// out-of-sync amount), interface byte counts, link latency and uptime.
 bool sameButCounters(const ClusterSnapshot &a, const ClusterSnapshot &b);
 
 // The members of kind Node, in name order.

@@ -12,12 +12,12 @@
 
 #include <optional>
 
-// The versions of a cluster.conf over time, as values. No secret is in any of them.
+// The version history of cluster.conf. Contains no secrets.
 namespace Core
 {
-// Where a node keeps one (Proxmox VE 3).
+// The locations of the file on a Proxmox VE 3 node.
 enum class ConfPlace : quint8 {
-    Committed, // /etc/pve/cluster.conf, the same on every node while they see each other
+    Committed, // /etc/pve/cluster.conf, identical on all connected nodes
     Local, // /etc/cluster/cluster.conf, the copy that the daemons of this node read
     Pending, // /etc/pve/cluster.conf.new: written, not activated
 };
@@ -26,17 +26,17 @@ template <>
 inline constexpr auto enumWords<ConfPlace> = std::array{"committed", "local", "pending"};
 std::optional<ConfPlace> confPlaceOf(QStringView word);
 
-// One text. There is no checksum of the file itself: beside the text without its passwords it would
-// tell whether a guess of one is right.
+// The redacted text of one version. No checksum of the original is stored: together with this text
+// it could be used to test password guesses.
 struct RedactedConf {
-    QByteArray text; // in the file's encoding, "***" for each secret; empty: none that can be kept
-    qint64 bytes = 0; // of the file as it was
+    QByteArray text; // in the file's encoding, "***" for each secret; empty: cannot be stored
+    qint64 bytes = 0; // size of the original file
     bool wellFormed = false;
-    std::optional<quint32> number; // config_version; none: none that is a number above 0
+    std::optional<quint32> number; // config_version; none: missing or not a positive number
     friend bool operator==(const RedactedConf &, const RedactedConf &) = default;
 };
 
-// A look at one place of one node.
+// One observation of one location on one node.
 struct ConfSight {
     NodeName node;
     ConfPlace place = ConfPlace::Committed;
@@ -44,7 +44,7 @@ struct ConfSight {
     std::optional<RedactedConf> file; // none: there is no file
 };
 
-// Somebody made it the running one, or tried to, with this program.
+// A user who activated the version with this program, or tried to.
 struct ConfAuthor {
     QString user;
     QString host;
@@ -53,23 +53,23 @@ struct ConfAuthor {
     friend bool operator==(const ConfAuthor &, const ConfAuthor &) = default;
 };
 
-// A stretch of time in which it lay at one place of one node.
+// A period during which a version was at one location on one node.
 struct ConfStay {
     NodeName node;
     ConfPlace place = ConfPlace::Committed;
     QDateTime from; // first seen there; UTC
-    std::optional<QDateTime> until; // something else was first seen there; none: it still is there
+    std::optional<QDateTime> until; // when a replacement was first seen; none: still there
     friend bool operator==(const ConfStay &, const ConfStay &) = default;
 };
 
 struct ConfVersion {
-    qint64 id = 0; // never used again; a later one was first seen later
+    qint64 id = 0; // never reused; ascending in order of first sighting
     std::optional<quint32> number;
     qint64 bytes = 0;
     bool wellFormed = false;
-    bool kept = false; // its text; none of a file that is no text
-    QList<ConfStay> stays; // in order of time; never empty
-    QList<ConfAuthor> authors; // in order of time; empty: nobody with this program
+    bool kept = false; // the text is stored; false for a non-text file
+    QList<ConfStay> stays; // chronological; never empty
+    QList<ConfAuthor> authors; // chronological; empty: not activated with this program
 
     QDateTime firstSeen() const { return stays.constFirst().from; }
     bool isAt(ConfPlace place) const; // on some node, as far as is known
@@ -77,10 +77,10 @@ struct ConfVersion {
 };
 using ConfVersions = QList<ConfVersion>; // the newest first
 
-// The highest config_version that any node could have read; 0: none. One that was pending and
-// never activated binds nobody.
+// The highest config_version that any node could have read, or 0. Pending versions that were never
+// activated do not count.
 quint32 highestNumber(const ConfVersions &versions);
-// By its config_version ("12") or by its number in the history ("@5"). Refused: there is none, or
-// several texts had that config_version and not just one of them is well-formed.
+// Finds a version by config_version ("12") or history id ("@5"). Fails with Refused if there is
+// none, or if several match and not exactly one of them is well-formed.
 Expected<ConfVersion> versionNamed(const ConfVersions &versions, QStringView name);
 } // namespace Core

@@ -10,14 +10,15 @@
 
 #include <optional>
 
-// What corosync 3 tells on one node, below Proxmox VE 5 to 9 and below Pacemaker alike.
+// The state that corosync 3 reports on one node, under Proxmox VE 5 to 9 or Pacemaker.
 namespace Core
 {
-// How a node stands to the third vote, whose daemon (corosync-qdevice) runs on each node.
+// A node's QDevice state. The daemon, corosync-qdevice, runs on each node.
 struct QdeviceFlags {
-    bool registered = false; // false: that daemon does not run there, and the rest says nothing
+    // False: the daemon is not running, and the other flags are meaningless.
+    bool registered = false;
     bool alive = false;
-    bool votes = false; // the quorum server gives its vote to this node's side
+    bool votes = false; // the quorum server votes for this node's partition
     bool masterWins = false;
     friend bool operator==(const QdeviceFlags &, const QdeviceFlags &) = default;
 };
@@ -26,40 +27,40 @@ struct CorosyncNode {
     quint32 id = 0;
     NodeName name; // pvecm prints the address instead
     bool local = false;
-    std::optional<quint32> votes; // none: corosync counts none
-    std::optional<QdeviceFlags> qdevice; // none: no member has a daemon for a third vote
+    std::optional<quint32> votes; // none: corosync does not count votes
+    std::optional<QdeviceFlags> qdevice; // none: no member runs corosync-qdevice
     friend bool operator==(const CorosyncNode &, const CorosyncNode &) = default;
 };
 
 struct CorosyncQdevice {
     QString name;
-    quint32 votes = 0; // that it has to give
-    quint32 given = 0; // of them to the node that was asked, now
+    quint32 votes = 0; // configured
+    quint32 given = 0; // currently granted to the queried node
     friend bool operator==(const CorosyncQdevice &, const CorosyncQdevice &) = default;
 };
 
 struct CorosyncVotes {
     quint32 expected = 0;
-    std::optional<quint32> highest = {}; // that any member expects
+    std::optional<quint32> highest = {}; // highest expected votes of any member
     quint32 total = 0;
     quint32 quorum = 0;
-    QStringList flags; // corosync's words: "2Node", "Quorate", "WaitForAll", "Qdevice"
+    QStringList flags; // as corosync prints them: "2Node", "Quorate", "WaitForAll", "Qdevice"
     friend bool operator==(const CorosyncVotes &, const CorosyncVotes &) = default;
 };
 
 struct CorosyncQuorum {
-    quint32 nodeId = 0; // of the node that was asked
+    quint32 nodeId = 0; // of the queried node
     bool quorate = false;
-    QString provider = {}; // "corosync_votequorum"; empty: not told
-    std::optional<CorosyncVotes> votes; // none: corosync counts none
-    QList<CorosyncNode> nodes; // the members only: who is gone is not listed
+    QString provider = {}; // "corosync_votequorum"; empty: not reported
+    std::optional<CorosyncVotes> votes; // none: corosync does not count votes
+    QList<CorosyncNode> nodes; // current members only
     std::optional<CorosyncQdevice> qdevice;
     friend bool operator==(const CorosyncQuorum &, const CorosyncQuorum &) = default;
 };
 
 struct CorosyncLink {
     int number = 0;
-    QString from; // addresses; empty: not told
+    QString from; // addresses; empty: not reported
     QString to;
     bool enabled = false;
     bool connected = false;
@@ -74,19 +75,19 @@ struct CorosyncPeer {
 };
 
 struct CorosyncLinks {
-    quint32 nodeId = 0; // of the node that was asked
-    QString transport; // "knet"; empty: not told
-    QList<CorosyncPeer> peers; // those that it reaches: who is gone is not listed
+    quint32 nodeId = 0; // of the queried node
+    QString transport; // "knet"; empty: not reported
+    QList<CorosyncPeer> peers; // reachable peers only
     friend bool operator==(const CorosyncLinks &, const CorosyncLinks &) = default;
 };
 
-// Which config_version each node runs, by its number; what its file says may be another one.
+// The running config_version by node id. It may differ from the version in the node's file.
 struct CorosyncVersions {
     QMap<quint32, quint32> running;
     friend bool operator==(const CorosyncVersions &, const CorosyncVersions &) = default;
 };
 
-// The clusters whose nodes are connected to the quorum server, as corosync-qnetd tells there.
+// The clusters connected to the quorum server, as reported by corosync-qnetd.
 struct QnetdClusters {
     QStringList names;
     friend bool operator==(const QnetdClusters &, const QnetdClusters &) = default;

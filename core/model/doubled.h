@@ -7,8 +7,9 @@
 #include <QList>
 #include <QMap>
 
-// Guests with a process on two nodes: moved live, or run twice, the worst that a cluster with two
-// Primary sides can do. Which of the two is told by several answers that arrive one after another.
+// Guests with a process on two nodes. This is either a live migration or a guest running twice, the
+// worst failure of a dual-primary cluster. Telling them apart takes several probe results, which
+// arrive at different times.
 namespace Core
 {
 struct ClusterSnapshot;
@@ -21,8 +22,9 @@ struct AwaitedAnswer {
 };
 struct Doubled {
     NodeName first; // where it ran before; empty: seen on both at once
-    // Who has yet to speak again before it counts as running twice: both process lists, and what
-    // would tell of a migration (its HA manager; outside HA the lock of its file).
+    // The probes that must report again before the guest counts as running twice: both process
+    // lists, and the source that would show a migration (the HA manager, or the configuration lock
+    // for a guest outside HA).
     QList<AwaitedAnswer> awaited;
     // Then both process lists are awaited once more, because a migration may have ended between
     // their answers and the one that reported no migration.
@@ -31,13 +33,14 @@ struct Doubled {
 };
 using DoubledGuests = QMap<int, Doubled>; // by guest
 
-// Of the snapshot with the facts of `patches` in place; part of applied(). A guest that is being
-// moved begins anew: the last answers of a migration are as uneven as the first ones.
+// Part of applied(); `snapshot` already contains the facts of `patches`. The check restarts for a
+// migrating guest, because probe results are as inconsistent at the end of a migration as at its
+// start.
 DoubledGuests doubledGuests(const ClusterSnapshot &snapshot, const QList<Patch> &patches);
 
-// Whether an answer, changed or not, is waited for.
+// Whether a result of this probe is awaited, even an unchanged one.
 bool isAwaited(const DoubledGuests &guests, const NodeName &machine, const ProbeId &probe);
 
-// A live migration is told for the guest: by its HA manager, or by the lock of its file.
+// Whether the HA manager or the guest's configuration lock reports a live migration.
 bool isToldToMove(int guest, const ClusterSnapshot &snapshot);
 } // namespace Core

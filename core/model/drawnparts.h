@@ -7,34 +7,35 @@
 
 namespace Core
 {
-// What can hang on a part: a machine, or the BMC of a node alone.
+// Something that can be attached to a part: a machine, or only a node's BMC.
 struct Hanger {
     NodeName machine;
     bool bmc = false;
     friend bool operator==(const Hanger &, const Hanger &) = default;
 };
 
-// Power supplies and switches while a person draws them. A value: what was before can be kept, and
-// come back.
+// The power supplies and switches being edited by the user. A value type, so earlier states can be
+// saved and restored.
 class DrawnParts
 {
 public:
     DrawnParts() = default;
-    // As they were told; `before`: what was added there and has nothing on it stays.
+    // Reads the parts from the snapshot. Parts added in `before` with nothing attached are kept.
     explicit DrawnParts(const ClusterSnapshot &snapshot, const DrawnParts &before = {});
 
     QList<Part> parts() const; // supplies first, by name
-    // A node without its BMC listed beside it has that one on the same part.
+    // A node's BMC is on the same part unless it is listed separately.
     QList<Hanger> hangersOf(const Part &part) const;
     bool carries(const Part &part, const Hanger &hanger) const;
-    bool isOnlyOneOf(const Part &part) const; // something hangs on it and on no other of its kind
-    const QMap<NodeName, HangsOn> &told() const { return m_told; } // to be kept
+    // Something depends on it and on no other part of its kind.
+    bool isOnlyOneOf(const Part &part) const;
+    const QMap<NodeName, HangsOn> &told() const { return m_told; } // to be saved
 
     void add(const Part &part);
     void remove(const Part &part);
-    // Refused with a sentence: empty, or that of another part, or one that could not be kept.
+    // Fails with Refused if the name is empty, is used by another part, or cannot be stored.
     Expected<void> rename(const Part &part, const QString &name);
-    void hang(const Hanger &hanger, const Part &part); // and stays where it hangs already
+    void hang(const Hanger &hanger, const Part &part); // keeps existing attachments
     void takeOff(const Hanger &hanger, const Part &part);
 
     friend bool operator==(const DrawnParts &, const DrawnParts &) = default;

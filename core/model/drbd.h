@@ -10,8 +10,8 @@
 #include <chrono>
 #include <optional>
 
-// States are DRBD's own words (drbd_strings of 8.0 to 9.2); what a release adds later is Unknown,
-// and its raw word stays in the evidence.
+// States use DRBD's names (drbd_strings of 8.0 to 9.2). A state added by a later release maps to
+// Unknown, and its raw name stays in the evidence.
 namespace Core
 {
 enum class DrbdConnection : quint8 {
@@ -54,7 +54,7 @@ static_assert(enumWords<DrbdConnection>.size() == size_t(DrbdConnection::Behind)
 enum class Role : quint8 { Unknown, Primary, Secondary };
 template <> inline constexpr auto enumWords<Role> = std::array{"Unknown", "Primary", "Secondary"};
 enum class DiskState : quint8 {
-    Unknown, // not told at all; DUnknown is DRBD's own word for a peer it cannot ask
+    Unknown, // not reported; DUnknown is DRBD's own state for an unreachable peer
     Diskless,
     Attaching,
     Detaching,
@@ -96,7 +96,7 @@ struct DrbdCounters {
 };
 
 struct DrbdPeer {
-    NodeName node; // empty while not known (8.x does not name the peer)
+    NodeName node; // empty while unknown (8.x does not name the peer)
     DrbdConnection connection = DrbdConnection::Unknown;
     Role role = Role::Unknown;
     DiskState disk = DiskState::Unknown;
@@ -104,7 +104,7 @@ struct DrbdPeer {
     friend bool operator==(const DrbdPeer &, const DrbdPeer &) = default;
 };
 
-// Where a tool's output tells it, from 1; 0: not told.
+// Lines in a tool's output, from 1; 0: unknown.
 struct LineRange {
     int first = 0;
     int last = 0;
@@ -113,7 +113,7 @@ struct LineRange {
 
 // One volume of a resource as one machine sees it.
 struct DrbdResource {
-    ResourceName name; // empty until `drbdadm sh-minor` told it: /proc/drbd knows minors only
+    ResourceName name; // empty until `drbdadm sh-minor` reports it; /proc/drbd has only minors
     int volume = 0;
     int minor = -1;
     Role role = Role::Unknown;
@@ -123,14 +123,14 @@ struct DrbdResource {
     DrbdCounters counters;
     QList<DrbdPeer> peers; // 8.x: exactly one
     LineRange lines; // of /proc/drbd
-    Bytes size; // 0: not told, as by /proc/drbd
+    Bytes size; // 0: not reported, as with /proc/drbd
     friend bool operator==(const DrbdResource &, const DrbdResource &) = default;
 };
 
-// "r1", of a further volume "r1/1"; "drbd3" while its name is not known. The nodes have it alike,
-// not so its minor.
+// Returns "r1", "r1/1" for an additional volume, or "drbd3" while the name is unknown. Unlike the
+// minor, the name is the same on all nodes.
 ResourceName nameOf(const DrbdResource &volume);
-DrbdConnection connectionOf(const DrbdResource &volume); // to the first of its peers
+DrbdConnection connectionOf(const DrbdResource &volume); // to the first peer
 
 struct DrbdStatus {
     QString version; // "8.3.13"; empty when the header line is missing
@@ -143,7 +143,7 @@ struct DrbdStatus {
 struct DrbdName {
     ResourceName name;
     int minor = -1;
-    QString address; // of this side's replication link, empty when not told
+    QString address; // of this side's replication link, empty when not reported
     friend bool operator==(const DrbdName &, const DrbdName &) = default;
 };
 using DrbdNames = QList<DrbdName>;
@@ -151,6 +151,6 @@ using DrbdNames = QList<DrbdName>;
 constexpr auto drbdConnection = stateCalled<DrbdConnection>;
 constexpr auto drbdRole = stateCalled<Role>;
 constexpr auto drbdDisk = stateCalled<DiskState>;
-bool isSyncing(DrbdConnection state); // data flows now: SyncSource/Target, and paused ones
-bool isConnected(DrbdConnection state); // the peers talk: Connected and everything above it
+bool isSyncing(DrbdConnection state); // SyncSource, SyncTarget and their paused states
+bool isConnected(DrbdConnection state); // Connected and all later states
 } // namespace Core

@@ -54,11 +54,11 @@ inline constexpr auto enumWords<Drbd9Replication> = std::array{
     "Behind"};
 static_assert(enumWords<Drbd9Replication>.size() == size_t(Drbd9Replication::Behind) + 1);
 
-// Who holds a resync back.
+// Why a resync is paused.
 struct Drbd9Pause {
-    bool here = false; // somebody paused it on this node
+    bool here = false; // paused on this node
     bool there = false; // on the peer
-    bool others = false; // other resources go first
+    bool others = false; // waiting for other resources
     friend bool operator==(const Drbd9Pause &, const Drbd9Pause &) = default;
 };
 
@@ -67,14 +67,14 @@ struct Drbd9PeerVolume {
     Drbd9Replication replication = Drbd9Replication::Unknown;
     DiskState disk = DiskState::Unknown;
     bool client = false; // diskless on purpose
-    std::optional<Drbd9Pause> paused; // none: not told
-    // What this node wrote and the peer lacks, or the reverse; of a peer without a disk the whole
-    // volume, which means nothing.
+    std::optional<Drbd9Pause> paused; // none: not reported
+    // The data that one side has and the other lacks. For a diskless peer this is the whole volume
+    // and is meaningless.
     std::optional<Bytes> outOfSync;
-    std::optional<double> percentDone; // of the resync or verify that runs; none: none does
+    std::optional<double> percentDone; // of the resync or verify; none: not running
     std::optional<std::chrono::seconds> finish;
     std::optional<Bytes> total; // of that run
-    std::optional<Bytes> speed, average, wanted; // of it, per second
+    std::optional<Bytes> speed, average, wanted; // of that run, per second
     std::optional<quint64> sent, received, pending, unacknowledged; // as in DrbdCounters
     friend bool operator==(const Drbd9PeerVolume &, const Drbd9PeerVolume &) = default;
 };
@@ -93,7 +93,7 @@ struct Drbd9Volume {
     int minor = -1;
     DiskState disk = DiskState::Unknown;
     bool client = false; // diskless on purpose
-    std::optional<bool> quorum; // of this volume alone; none: not told
+    std::optional<bool> quorum; // of this volume alone; none: not reported
     std::optional<Bytes> size;
     std::optional<quint64> read, written, logWrites; // as in DrbdCounters
     friend bool operator==(const Drbd9Volume &, const Drbd9Volume &) = default;
@@ -102,7 +102,7 @@ struct Drbd9Volume {
 struct Drbd9Resource {
     ResourceName name;
     Role role = Role::Unknown;
-    bool suspended = false; // its writes hang, for whatever reason
+    bool suspended = false; // I/O is suspended, for any reason
     bool suspendedByQuorum = false;
     QList<Drbd9Volume> volumes;
     QList<Drbd9Peer> peers;
@@ -110,9 +110,8 @@ struct Drbd9Resource {
 };
 using Drbd9Status = QList<Drbd9Resource>;
 
-// The same as DRBD 8 tells it, which all views of the copies are made of: a volume each, with the
-// peers that hold a copy first. What this node uses without a disk of its own is no copy and left
-// out.
+// Converts to the DRBD 8 form that all replication views use: one entry per volume, with the peers
+// that hold a replica first. Volumes that this node uses as a diskless client are omitted.
 DrbdStatus drbdStatusOf(const Drbd9Status &told);
 
 constexpr auto drbd9Connection = stateCalled<Drbd9Connection>;

@@ -12,8 +12,8 @@
 
 namespace Core
 {
-// One option as a file says it. The value of a bare flag ("no-disk-flushes;") is empty; several
-// words are joined by one blank; quotes are taken off.
+// One option from a configuration file. A bare flag ("no-disk-flushes;") has an empty value.
+// Multiple words are joined by one space, and quotes are removed.
 struct DrbdSetting {
     QString value;
     QString file;
@@ -26,39 +26,39 @@ struct DrbdHost {
     NodeName node; // for "floating", the address
     int volume = 0;
     QString device; // "/dev/drbd0"; empty when only a minor is given
-    int minor = -1; // told, or read off the device
+    int minor = -1; // explicit, or derived from the device
     QString disk;
     QString metaDisk;
     QString address; // address:port, the family left out when it is ipv4
     friend bool operator==(const DrbdHost &, const DrbdHost &) = default;
 };
 
-// A resource with what holds for it: its own settings over those of "common". Keys are
-// "SECTION/OPTION" ("net/after-sb-0pri", "handlers/split-brain"); "protocol", which 8.3 has outside
-// of any section, is "net/protocol" always. A section inside a host or a volume has that before it:
-// "on alpha/disk/size", "volume 1/disk/resync-rate".
+// A resource with its effective settings: its own override those of "common". Keys are
+// "SECTION/OPTION" ("net/after-sb-0pri", "handlers/split-brain"). "protocol", which 8.3 has outside
+// any section, is always "net/protocol". Sections inside a host or volume are prefixed: "on
+// alpha/disk/size", "volume 1/disk/resync-rate".
 struct DrbdResourceConfig {
     ResourceName name;
     QMap<QString, DrbdSetting> settings;
-    QList<DrbdHost> hosts; // by name of node as they come, then volume
-    bool sharedSecret = false; // there is one; it is never kept
+    QList<DrbdHost> hosts; // by node in file order, then by volume
+    bool sharedSecret = false; // a secret is set; it is never stored
     friend bool operator==(const DrbdResourceConfig &, const DrbdResourceConfig &) = default;
 };
 
-// What /etc/drbd.conf and the files that it includes say on one machine.
+// The contents of /etc/drbd.conf and its included files on one machine.
 struct DrbdConfig {
-    QStringList files; // read, in that order
-    QStringList missing; // included by name, and not there
-    QList<DrbdResourceConfig> resources; // as they come
+    QStringList files; // in reading order
+    QStringList missing; // included by name but not found
+    QList<DrbdResourceConfig> resources; // in file order
     friend bool operator==(const DrbdConfig &, const DrbdConfig &) = default;
 };
 
 // Null when the resource or the option is not there.
 const DrbdResourceConfig *resourceNamed(const DrbdConfig &config, const ResourceName &name);
 const DrbdSetting *settingOf(const DrbdResourceConfig &resource, const QString &key);
-// A flag by DRBD's rule: given without a word or with "yes" (8.4).
+// Whether a flag is set: present without a value, or with "yes" (8.4).
 bool isSet(const DrbdResourceConfig &resource, const QString &key);
-// A rate as drbd.conf writes it: a number with K, M or G (1024 each), KiB without (drbd.conf(5)).
-// None when it is no such thing.
+// Parses a drbd.conf(5) rate: a number with K, M or G (powers of 1024), or KiB without a suffix.
+// Returns nullopt if it is invalid.
 std::optional<Bytes> drbdRate(const QString &value);
 } // namespace Core

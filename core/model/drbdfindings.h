@@ -6,9 +6,9 @@
 
 namespace Core
 {
-// C20 dual-primary without fencing, C21 dual-primary without protocol C, C22 a split brain of two
-// Primaries resolved by discarding, C23 a boot that waits for ever, C24 one resource under the
-// guests of both nodes; "drbd.differs": the nodes are configured differently. Of the machines that
-// answer, each once, worst first.
+// Checks C20 (dual-primary without fencing), C21 (dual-primary without protocol C), C22 (split
+// brain of two Primaries resolved by discarding), C23 (boot waits forever), C24 (one resource holds
+// guests of both nodes) and "drbd.differs" (the nodes' configurations differ). Covers reachable
+// machines; no duplicates, worst first.
 QList<Finding> drbdFindings(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -10,8 +10,8 @@
 #include <array>
 #include <optional>
 
-// What a machine keeps of the past of its resources: DRBD's lines in the kernel log and the
-// generation identifiers in the metadata. Evidence of a split brain, which no state shows.
+// A machine's DRBD history: kernel log lines and the generation identifiers in the metadata. They
+// are the evidence for a split brain, which no DRBD state shows.
 namespace Core
 {
 enum class DrbdLogKind : quint8 {
@@ -20,13 +20,13 @@ enum class DrbdLogKind : quint8 {
     UnrelatedData,
     SecretMismatch, // the peer does not know the shared secret
     HandshakeSelf, // generation and dirty blocks of this side, at a handshake
-    HandshakePeer, // of the peer, as it told
-    Disconnecting, // a person (or a script) asked for it
+    HandshakePeer, // the same for the peer, as it reported them
+    Disconnecting, // requested by a user or a script
     ConnectionLost, // Connected or above to a network failure, or the peer closed it
-    Connected, // again, or the start of a resync
+    Connected, // reconnected, or a resync started
     ResyncDone,
     VerifyDone,
-    VerifyFound, // behind VerifyDone, when the copies differ
+    VerifyFound, // follows VerifyDone if the replicas differ
     VerifyBegan, // from `sector`
     OutOfSync, // found by a verification: `sectors` of 512 bytes from `sector`
     VerifyAborted,
@@ -38,13 +38,14 @@ enum class PolicyLoser : quint8 { None, ThisNode, Peer };
 struct DrbdLogEntry {
     DrbdLogKind kind = DrbdLogKind::Connected;
     QDateTime at; // UTC, by the machine's clock; invalid when the line has no time
-    ResourceName resource; // empty where the release names the minor alone
+    ResourceName resource; // empty if the release logs only the minor
     int minor = -1; // -1 where the line is about the whole connection (8.4)
-    // Blocks of 4 KiB: of a handshake, changed since the peers parted; of VerifyFound, that differ.
+    // In 4 KiB blocks. For a handshake: changed since the disconnection. For VerifyFound:
+    // differing.
     std::optional<quint64> bits;
     std::optional<quint64> sector, sectors; // of 512 bytes
-    Role peer = Role::Unknown; // of Disconnecting and ConnectionLost: what the peer was until then
-    QString text; // behind the prefix
+    Role peer = Role::Unknown; // for Disconnecting and ConnectionLost: the peer's previous role
+    QString text; // without the prefix
     int line = 0; // in the output, from 1
     quint64 generation = 0; // of a handshake: the current UUID without the role bit
     PolicyLoser policyLoser = PolicyLoser::None; // of SplitBrainSolved
@@ -54,7 +55,7 @@ struct DrbdLog {
     QList<DrbdLogEntry> entries; // oldest first
     friend bool operator==(const DrbdLog &, const DrbdLog &) = default;
 };
-// Those of one resource, which older releases tell by its minor.
+// Returns the entries for one resource. Older releases identify it by its minor.
 QList<DrbdLogEntry> entriesAbout(const ResourceName &resource, int minor, const DrbdLog &log);
 std::optional<Bytes> amountOf(const DrbdLogEntry &entry); // its `bits`
 
@@ -79,9 +80,9 @@ struct DrbdGenerations {
 enum class Kinship : quint8 {
     Unknown, // one side has never been used
     Same,
-    FirstIsNewer, // the second holds what the first once was
+    FirstIsNewer, // the second holds an earlier generation of the first
     SecondIsNewer,
-    Diverged, // both went on from a common generation: split brain
+    Diverged, // both changed since a common generation: split brain
     Unrelated, // no common generation
 };
 Kinship kinshipOf(const DrbdGeneration &first, const DrbdGeneration &second);

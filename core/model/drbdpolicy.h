@@ -5,18 +5,18 @@
 #include "core/model/clustersnapshot.h"
 #include "core/model/finding.h"
 
-// What DRBD's configuration means, and what is unwise in it.
+// Explains DRBD's configuration and its risky settings.
 namespace Core
 {
-// One setting in words. The setting is null where DRBD's default holds.
+// A description of one setting. `setting` is empty if DRBD's default applies.
 struct DrbdPolicy {
     QString key; // "net/after-sb-2pri"
     std::optional<DrbdSetting> setting;
     Message words;
     friend bool operator==(const DrbdPolicy &, const DrbdPolicy &) = default;
 };
-// Protocol, dual-primary, what follows a split brain, fencing, errors of the disk, rates, boot.
-// Options of other kinds are left out; an unknown value is quoted as it stands.
+// Covers the protocol, dual-primary, split-brain handling, fencing, disk errors, rates and startup.
+// Other options are omitted; an unknown value is quoted verbatim.
 QList<DrbdPolicy> policiesOf(const DrbdResourceConfig &resource);
 
 // The configured resync rate (8.4 disk/resync-rate, 8.3 syncer/rate), and the least that the

@@ -6,10 +6,10 @@
 
 namespace Core
 {
-// The last runs over the copies of a resource that ended, as far back as the kernel logs of the
-// nodes that answer go. Times are of a node's clock, UTC; invalid: none in the logs.
+// The last finished resync and verify of a resource, from the kernel logs of the reachable nodes.
+// Times are UTC by a node's clock, and invalid if the logs have no such run.
 struct DrbdRuns {
-    bool told = false; // a log was read at all
+    bool told = false; // at least one log was read
     QDateTime resync;
     QDateTime verify;
     Bytes differing; // what that verify found

@@ -9,16 +9,16 @@ namespace Core
 {
 struct DrillGuest {
     GuestFate prediction;
-    std::optional<TimeRange> expected; // how long it would be down; none: it never is, or for ever
-    std::optional<GuestOutage> down; // none: it was never seen to be
-    bool heard = false; // by who called it from outside; else it is the cluster's word
-    VerdictState state = VerdictState::Unknown; // Ok: as foretold; Unknown: not decided yet
+    std::optional<TimeRange> expected; // predicted downtime; none: no outage, or a permanent one
+    std::optional<GuestOutage> down; // none: never seen down
+    bool heard = false; // measured from outside; otherwise reported by the cluster
+    VerdictState state = VerdictState::Unknown; // Ok: as predicted; Unknown: not decided yet
 };
 
-// What was heard of guests from outside, by guest; none: it answered all the time.
+// Outages measured from outside the cluster, by guest; none: the guest always responded.
 using HeardOutages = QMap<int, std::optional<GuestOutage>>;
 
-// A failure that was made on purpose: what was foretold, beside what came.
+// A deliberate failure: compares the prediction with the observed result.
 class Drill
 {
 public:
@@ -26,15 +26,15 @@ public:
     Drill(Prediction prediction, const ClusterSnapshot &now, const QDateTime &at);
     void record(const ClusterSnapshot &snapshot, const QDateTime &at);
     void hear(const HeardOutages &outages) { m_heard = outages; }
-    void end() { m_ended = true; } // all has come, or is no longer waited for
+    void end() { m_ended = true; } // everything has happened, or the wait is over
 
     const Prediction &prediction() const { return m_prediction; }
     const QDateTime &began() const { return m_began; }
     const QDateTime &lastSeen() const { return m_seen; }
-    QDateTime ends() const; // all that was foretold has come by then, or will not
+    QDateTime ends() const; // the deadline for all predicted events
     bool isOver() const { return m_ended || m_seen >= ends(); }
     QList<DrillGuest> guests() const;
-    VerdictState state() const; // of all of them
+    VerdictState state() const; // over all guests
 
 private:
     DrillGuest judged(const GuestFate &fate) const;
@@ -46,8 +46,7 @@ private:
     HeardOutages m_heard;
     bool m_ended = false;
 };
-// "as foretold, 100 did not answer this computer for 71 s (foretold: 70 s to 120 s)", of one that
-// is over.
+// Summarizes a finished drill: measured and predicted downtime.
 Message resultOf(const Drill &drill);
-std::optional<bool> isAsPredicted(const Message &message); // none: it is no such result
+std::optional<bool> isAsPredicted(const Message &message); // none: not a drill result
 } // namespace Core

@@ -7,23 +7,22 @@
 
 namespace Core
 {
-// What will happen when something fails next: failures and a picture of the cluster in, timeline
-// out. Pure. What is not known is told with the fact that is missing, and never passes as good.
-// Made once for a snapshot, which has to outlive it.
+// Predicts the timeline that follows given failures in a snapshot. Pure. An unknown result names
+// the missing fact and never counts as good. The snapshot must outlive the model.
 class FailureModel
 {
 public:
     FailureModel(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies);
-    // With the guests where a plan will have put them.
+    // Uses the guest placement that a plan will produce.
     FailureModel(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies,
                  QList<GuestView> guests);
 
-    QList<Failure> single() const; // what can fail alone, and has not failed yet
-    Prediction predict(const QList<Failure> &failures) const; // all at once
+    QList<Failure> single() const; // possible single failures that have not occurred yet
+    Prediction predict(const QList<Failure> &failures) const; // simultaneous failures
 
 private:
     LostParts lossOf(const QList<Failure> &failures) const;
-    // What becomes of each guest that runs, from its fate so far.
+    // Updates the fate of one running guest.
     using Decide = std::function<void(const GuestView &guest, GuestFate &fate)>;
     void decide(Prediction &told, const Decide &one) const;
     void cutClusterLink(Prediction &told) const;
@@ -34,7 +33,7 @@ private:
     const ClusterSnapshot &m_snapshot;
     const ClusterKind &m_kind;
     const QList<ReplicationView> m_copies;
-    QList<GuestView> m_guests; // that run
+    QList<GuestView> m_guests; // running guests
     const Takeover m_takeover;
 };
 } // namespace Core

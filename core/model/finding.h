@@ -12,7 +12,7 @@ template <>
 inline constexpr auto enumWords<Severity> = std::array{
     QT_TRANSLATE_NOOP("Core", "note"), QT_TRANSLATE_NOOP("Core", "warning"),
     QT_TRANSLATE_NOOP("Core", "error"), QT_TRANSLATE_NOOP("Core", "blocker")};
-// The word of scripts and of journals; message(word(severity)) is the one for people.
+// The value for scripts and logs. Use message(word(severity)) for display.
 constexpr const char *word(Severity severity)
 {
     return enumWords<Severity>[size_t(severity)];
@@ -25,7 +25,7 @@ struct TextSpan {
     friend bool operator==(const TextSpan &, const TextSpan &) = default;
 };
 
-// Puts `text` in the place of `size` QChars of a text from `start` on.
+// Replaces `size` QChars at `start` with `text`.
 struct TextEdit {
     qsizetype start = 0;
     qsizetype size = 0;
@@ -33,9 +33,9 @@ struct TextEdit {
     friend bool operator==(const TextEdit &, const TextEdit &) = default;
 };
 
-// What would put it right at one click, in the text that was judged: edits that do not overlap.
+// A one-click fix for the checked text. The edits do not overlap.
 struct Fix {
-    Message title; // "set expected_votes to 3"
+    Message title;
     QList<TextEdit> edits;
     friend bool operator==(const Fix &, const Fix &) = default;
 };
@@ -47,7 +47,7 @@ struct Since {
     friend bool operator==(const Since &, const Since &) = default;
 };
 
-// One thing worth telling, whoever found it: lint, preflight, health, diagnosis.
+// One check result from lint, a pre-check, health monitoring or diagnosis.
 struct Finding {
     QString id; // stable: "C08", "health.splitbrain"
     Severity severity = Severity::Note;
@@ -56,19 +56,19 @@ struct Finding {
     std::optional<TextSpan> span;
     QString source; // of the rule
     std::optional<Fix> fix;
-    Message reason; // why it matters; empty: the text says it
-    NodeName about; // the node that it is about; empty: the one that saw it
-    int guest = 0; // that it is about; 0: none
-    std::optional<Since> since = {}; // none: nobody knows
+    Message reason; // why it matters; empty: clear from the text
+    NodeName about; // the affected node; empty: the reporting node
+    int guest = 0; // the affected guest; 0: none
+    std::optional<Since> since = {}; // none: unknown
     friend bool operator==(const Finding &, const Finding &) = default;
 };
-// Told by one answer; no place in a file, no rule.
+// Creates a check result from one probe output, without a file position or rule.
 inline Finding findingOf(const char *id, Severity severity, const char *text,
                          const QList<Argument> &words, const EvidenceRef &evidence)
 {
     return {QString::fromLatin1(id), severity, message(text, words), {evidence}, {}, {}};
 }
-// What is told by the same answer.
+// Collects check results that share the same evidence.
 struct AnswerFindings {
     const EvidenceRef &evidence;
     QList<Finding> all = {};

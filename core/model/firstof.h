@@ -7,7 +7,7 @@
 
 namespace Core
 {
-// The first that passes; null: none does. Of a list that outlives the answer.
+// Returns the first element that passes the test, or null. The list must outlive the result.
 template <typename List, typename Test>
 auto firstOf(List &all, Test test) -> decltype(&*all.begin())
 {
@@ -15,7 +15,8 @@ auto firstOf(List &all, Test test) -> decltype(&*all.begin())
     return found == all.end() ? nullptr : &*found;
 }
 
-// The first with this in a field: firstWith(config.nodes, &ConfiguredNode::name, name).
+// Returns the first element whose field equals `value`: firstWith(config.nodes,
+// &ConfiguredNode::name, name).
 template <typename List, typename Field, typename Value>
 auto firstWith(List &all, Field field, const Value &value) -> decltype(&*all.begin())
 {

@@ -5,22 +5,22 @@
 #include "core/base/message.h"
 #include "core/model/drbd.h"
 
-// When the two copies of a resource will be one again. Pure: samples in, value out.
+// Estimates when a resync will finish. Pure.
 namespace Core
 {
-// What was left to copy at a moment. Times are of one clock that never jumps; samples are in their
-// order, about one a second.
+// The amount left to copy at one moment. Times come from one monotonic clock. Samples are
+// chronological, about one per second.
 struct SyncSample {
     std::chrono::milliseconds at{0};
     Bytes left;
     friend bool operator==(const SyncSample &, const SyncSample &) = default;
 };
 
-// What else is known of the run now, from the side that tells the most.
+// The current state of the resync, from the side that reports the most.
 struct SyncConditions {
     DrbdConnection connection = DrbdConnection::Unknown;
     QString flags; // of /proc/drbd: r/s a p u d s
-    std::optional<Rate> minimum; // c-min-rate; none: not known
+    std::optional<Rate> minimum; // c-min-rate; none: unknown
     bool guestsWrite = false;
 };
 
@@ -29,28 +29,27 @@ struct Forecast {
     ForecastState state = ForecastState::Unknown;
     std::chrono::milliseconds at{0}; // of the last sample
     Bytes left;
-    Rate rate; // now, over some ten seconds
-    // Time from `at` to the end; none while it is not known. earliest <= remaining <= latest.
+    Rate rate; // current, over about ten seconds
+    // Time from `at` to the end; none while it is unknown. earliest <= remaining <= latest.
     std::optional<std::chrono::milliseconds> remaining, earliest, latest;
     std::optional<std::chrono::milliseconds> stalledSince; // on the clock of the samples
-    Message cause; // of a stall, or of slowness; empty: it is as fast as DRBD wants
-    Message notice; // why the end moved or the amount grew; empty: nothing surprising
+    Message cause; // of a stall or slowness; empty: running at DRBD's target rate
+    Message notice; // why the estimate changed or the amount grew; empty: nothing unusual
     friend bool operator==(const Forecast &, const Forecast &) = default;
 };
 
-// Nothing counts as a stall before it lasted as long.
+// The minimum time without progress that counts as a stall.
 constexpr std::chrono::seconds stallAfter{10};
-// Samples older than this add nothing.
+// Older samples are not used.
 constexpr std::chrono::minutes forecastMemory{20};
 
-// Adds the newest sample. Of a time in which nothing is copied its begin and its end are kept,
-// however long it lasts.
+// Appends a sample. The first and last samples of a stall are kept, however long it lasts.
 void remember(QList<SyncSample> &samples, const SyncSample &next);
 
-// From the samples of this run alone: the end at the mean rate of the last minutes, and a range
-// from the fastest and the slowest that was seen.
+// Uses only this run's samples. The estimate comes from the mean rate of the last minutes, and the
+// range from the fastest and slowest rates seen.
 Forecast forecast(const QList<SyncSample> &samples, const SyncConditions &conditions);
 
-// None: nothing is copied, or it would take longer than anybody waits.
+// Returns nullopt if the rate is zero or the time is unreasonably long.
 std::optional<std::chrono::milliseconds> timeToCopy(Bytes amount, Rate rate);
 } // namespace Core

@@ -9,11 +9,11 @@
 
 namespace Core
 {
-// How long ago a fact was told; none: nobody knows. Ages are no part of a snapshot.
+// Returns the age of a fact, or nullopt if unknown. Ages are not part of a snapshot.
 using AgeOf = std::function<std::optional<std::chrono::milliseconds>(const EvidenceRef &)>;
 
-// A fact that may be leaned on: told by a machine that answers now, without an error since. What an
-// unanswering machine said last is shown, but proves nothing.
+// A fact is fresh if its machine is reachable and no error has occurred since. The last facts of an
+// unreachable machine are displayed but prove nothing.
 inline bool answers(const Machine &machine)
 {
     return machine.contact.state == ContactState::Connected;
@@ -24,7 +24,7 @@ template <typename T> const T *freshFact(const Machine &machine, const Observed<
     return answers(machine) && fact.known() ? &*fact.value : nullptr;
 }
 
-// An empty one where none has that name; never a copy.
+// Returns an empty machine if the name is unknown; never a copy.
 const Machine &machineOf(const ClusterSnapshot &snapshot, const NodeName &name);
 
 template <typename T>
@@ -34,7 +34,7 @@ const T *freshFact(const ClusterSnapshot &snapshot, const NodeName &of, Observed
     return freshFact(machine, machine.*fact);
 }
 
-// Who tells a fact that may be leaned on, in the order of their names.
+// A machine that reports a fresh fact. tellersOf() returns them in name order.
 template <typename T> struct Teller {
     const Machine &machine;
     const T &told;
@@ -51,10 +51,10 @@ std::vector<Teller<T>> tellersOf(const ClusterSnapshot &snapshot, Observed<T> Ma
     return all;
 }
 
-// The view to believe for facts of the whole cluster: of a machine that answers and has quorum and
-// an HA manager, else quorum, else of any that answers; null when none does.
+// The most reliable cluster-wide status. Prefers a reachable machine with quorum and an HA manager,
+// then one with quorum, then any reachable one. Null if there is none.
 const HaStatus *haView(const ClusterSnapshot &snapshot, EvidenceRef *evidence = nullptr);
-// The guest's in that view; null: none.
+// The guest's service in haView(), or null.
 const HaService *serviceOf(int guest, const ClusterSnapshot &snapshot,
                            EvidenceRef *evidence = nullptr);
 } // namespace Core

@@ -6,14 +6,15 @@
 
 #include <utility>
 
-// Where each guest lives (rule 18 of the trade): away from there it writes to the other side of its
-// DRBD resource. Nothing in the cluster tells it: /etc/pve has the guest's file where it runs now.
+// Tracks each guest's home node (operator rule 18). On another node, the guest writes to the other
+// side of its DRBD resource. The cluster does not record this: /etc/pve only shows the current
+// node.
 namespace Core
 {
 struct GuestHome {
-    NodeName node; // the first it was seen on
+    NodeName node; // where it was first seen
     NodeName now; // where it was seen last
-    QDateTime since; // there; UTC
+    QDateTime since; // on `now` since; UTC
     bool isAway() const { return now != node; }
     friend bool operator==(const GuestHome &, const GuestHome &) = default;
 };
@@ -21,10 +22,10 @@ struct GuestHome {
 class GuestHomes
 {
 public:
-    static constexpr std::chrono::hours settled{7 * 24}; // whoever stays that long lives there
+    static constexpr std::chrono::hours settled{7 * 24}; // then the node becomes the home
 
     void record(const QList<GuestView> &guests, const QDateTime &at);
-    // What an earlier console saw goes before what this one saw first.
+    // Homes saved by an earlier session take precedence over first sightings in this one.
     void bringBack(const QMap<int, GuestHome> &known);
     const QMap<int, GuestHome> &all() const { return m_homes; } // by guest
     QMap<int, GuestHome> takeChanges() { return std::exchange(m_changes, {}); } // since last call

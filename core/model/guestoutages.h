@@ -10,24 +10,24 @@ namespace Core
 {
 struct GuestOutage {
     int guest = 0;
-    QDateTime from; // UTC; the last sign of life of its node, where that was lost
-    QDateTime until; // invalid: it lasts
-    VmName name = {}; // where the number is none that a person knows: see shortGuestName()
+    QDateTime from; // UTC; if its node was lost, the node's last sign of life
+    QDateTime until; // invalid: ongoing
+    VmName name = {}; // set if the id means nothing to users; see shortGuestName()
     friend bool operator==(const GuestOutage &, const GuestOutage &) = default;
 };
 
-// When each guest was down, fed with snapshots in the order of their time. What only went out of
-// our sight does not count.
+// Tracks when each guest was down. Pass snapshots in chronological order. A guest that was merely
+// not observable does not count.
 class GuestOutages
 {
 public:
     void record(const ClusterSnapshot &snapshot, const QDateTime &at);
-    QList<GuestOutage> all() const; // by guest, with those that last
+    QList<GuestOutage> all() const; // by guest, including ongoing ones
     const QList<GuestOutage> &ended() const { return m_ended; }
     void forgetEnded() { m_ended.clear(); }
     void bringBack(const GuestOutage &ended) { m_ended << ended; }
-    // When the first of the guests that are missing now went, of those that went after `since`;
-    // `at`: none did.
+    // The earliest time after `since` at which a currently missing guest disappeared, or `at` if
+    // none did.
     QDateTime firstGone(const QDateTime &since, const QDateTime &at) const;
 
 private:
@@ -35,7 +35,7 @@ private:
         QDateTime from;
         NodeName lastHost;
         VmName name;
-        bool certain = false; // it was really down, not only out of our sight
+        bool certain = false; // confirmed down, not merely unobservable
     };
     void follow(const GuestView &guest, const ClusterSnapshot &snapshot, const QDateTime &at);
     void end(const GuestView &guest, const QDateTime &at);

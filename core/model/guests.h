@@ -6,30 +6,30 @@
 
 namespace Core
 {
-// Where a guest runs as far as anybody can prove; `runs` empty = not known, `hosts` more than one =
-// bad.
+// Where a guest is proven to run. More than one entry in `hosts` is an error, except during a
+// migration.
 struct GuestView {
     int id = 0;
     VmName name;
     GuestState state = GuestState::Unknown;
-    QList<NodeName> hosts; // where a process was seen by a machine that still answers
+    QList<NodeName> hosts; // reachable machines that report its process
     NodeName movingTo; // a live migration is under way; may have a process on both nodes then
-    std::optional<double> moved; // 0 to 1, where this console moves it
-    NodeName home; // by .vmlist, or the owner told by HA
+    std::optional<double> moved; // 0 to 1, if this console is migrating it
+    NodeName home; // from .vmlist, or the owner reported by HA
     bool highlyAvailable = false;
-    bool startsAtBoot = false; // with its node, by its configuration; HA does not ask for it
+    bool startsAtBoot = false; // configured to start with its node; HA ignores this
     std::optional<HaService> service;
-    bool ownerLost = false; // HA says started on a node that does not answer
-    NodeName fellWith; // it ran there last, and that node is off
-    bool byOrder = false; // of a person here, who switched that node off
+    bool ownerLost = false; // HA reports it started on an unreachable node
+    NodeName fellWith; // the node it last ran on, if that is powered off
+    bool byOrder = false; // that node was powered off from this console
     QList<EvidenceRef> evidence;
     friend bool operator==(const GuestView &, const GuestView &) = default;
 };
 QList<GuestView> guestsOf(const ClusterSnapshot &snapshot); // by id
 bool isContainer(int vmid, const ClusterSnapshot &snapshot); // of OpenVZ or LXC, by .vmlist
-// On two nodes at once, and not because it is being moved: it outranks everything.
+// Whether the guest runs on two nodes outside a migration. This is the most severe condition.
 bool runsTwice(const GuestView &guest);
-// Rule 19 of the trade: an HA guest that no person disabled, or one that starts with its node; one
-// that ran until its node went off, too.
+// Operator rule 19: true for an HA guest that is not disabled, a guest that starts with its node,
+// and a guest that ran until its node was powered off.
 bool shouldRun(const GuestView &guest);
 } // namespace Core

@@ -8,27 +8,26 @@
 
 namespace Core
 {
-// What an HA manager is told of a guest that it runs.
+// A command to an HA manager about one of its guests.
 enum class ServiceOrder : quint8 { Enable, Disable, Relocate, Migrate, Restart, Freeze, Thaw };
 
-// What its tool says of an order that it was given.
+// The tool's response to a command.
 struct OrderAnswer {
     bool done = false;
-    Message words; // why not; else what is left to know of it, or empty
+    Message words; // the reason for a failure; otherwise a remark, or empty
 };
 
-// The tool by which an HA manager takes orders and waits for their end, so that what is planned
-// alike on every kind of cluster can give them: a live migration, the repair of a split brain.
-// Pure.
+// The tool that sends commands to an HA manager and waits for them. Used by plans shared by all
+// cluster types, such as live migration and split-brain repair. Pure.
 class HaTool
 {
 public:
     virtual ~HaTool() = default;
-    // `to`: empty where the manager chooses, or nothing moves.
+    // `to` is empty if the manager chooses the node, or if nothing moves.
     virtual Command command(ServiceOrder order, int vmid, const NodeName &to,
                             std::chrono::seconds time) const = 0;
     virtual OrderAnswer answer(const CommandOutput &output) const = 0;
-    // What the words of a command told it; none: it is no order.
+    // Identifies the request in a command line; nullopt if there is none.
     virtual std::optional<ServiceOrder> orderIn(const QStringList &words) const = 0;
 };
 } // namespace Core

@@ -12,18 +12,18 @@
 
 namespace Core
 {
-// The three questions (rules 13, 16, 19 and 21 of the trade). Only here are the observers' views
-// merged.
+// The three verdicts (operator rules 13, 16, 19 and 21). This is the only place that merges the
+// observers' views.
 struct Health {
     Verdict service;
     Verdict data;
     Verdict nextFailure;
-    QList<Prediction> failures; // what `nextFailure` is made of: each that may come next
+    QList<Prediction> failures; // the possible failures behind `nextFailure`
     QList<Finding> findings; // worst first
     QList<Prediction> designRisks = {}; // open and accepted; they do not change a verdict's state
     friend bool operator==(const Health &, const Health &) = default;
 };
-// Without ages no proof is fresh, so that `nextFailure` is never good.
+// Without `age` no evidence counts as fresh, so `nextFailure` is never Ok.
 Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age = {});
 // The part of the Service verdict that depends on the guests, which may be predicted ones.
 Verdict guestsVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snapshot);

@@ -7,33 +7,33 @@
 
 #include <utility>
 
-// What stays to be read of an incident: when it began and ended, and for how long each guest was
-// down. Plain data, fed with snapshots in the order of their time, live or from a recording.
+// The incident history: start, end and each guest's downtime. Plain data, built from live or
+// recorded snapshots in chronological order.
 namespace Core
 {
 struct PastIncident {
     QDateTime from; // UTC
-    QDateTime until; // invalid: it lasts
-    Incident gravest; // of all that was told meanwhile
+    QDateTime until; // invalid: ongoing
+    Incident gravest; // the most severe state during the incident
     QList<GuestOutage> outages; // by guest
-    bool read = false; // by a person, once it was over
-    bool again = false; // it had been over before: what it was is known
+    bool read = false; // by the user, after it ended
+    bool again = false; // reopened after it had ended; `gravest` no longer changes
     friend bool operator==(const PastIncident &, const PastIncident &) = default;
 };
 
 class IncidentBook
 {
 public:
-    static constexpr int kept = 100; // the oldest fall off
+    static constexpr int kept = 100; // the oldest are dropped
     static constexpr std::chrono::minutes aftermath{10};
 
-    // True: an incident ended with this, the last of incidents().
+    // Returns true if this snapshot ended an incident, which is then the last of incidents().
     bool record(const ClusterSnapshot &snapshot, const QDateTime &at);
     const QList<PastIncident> &incidents() const { return m_incidents; } // oldest first
-    void bringBack(const QList<PastIncident> &older); // of consoles before this one, all over
-    const PastIncident *toRead() const; // the last one, once it is over; null: none, or it was read
+    void bringBack(const QList<PastIncident> &older); // ended incidents from earlier sessions
+    const PastIncident *toRead() const; // the last one if ended and unread; otherwise null
     void markRead();
-    // What ended or was read since the last call.
+    // Returns the incidents that ended or were read since the last call.
     QList<PastIncident> takeChanges() { return std::exchange(m_changes, {}); }
 
 private:
@@ -45,6 +45,6 @@ private:
     QList<PastIncident> m_changes;
 };
 
-// "from 00:11:54 to 00:14:50: node2 could not fence ...; down meanwhile: 100 for 3 min, ..."
+// Describes the period, the cause and each guest's downtime.
 Message summaryOf(const PastIncident &incident);
 } // namespace Core

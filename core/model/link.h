@@ -8,7 +8,7 @@
 
 namespace Core
 {
-// ThirdVote: from a node to the quorum server of corosync; Iscsi: to the one with the quorum disk.
+// ThirdVote links a node to corosync's quorum server, Iscsi to the server of the quorum disk.
 enum class LinkKind : quint8 { ClusterNetwork, Replication, Ipmi, Iscsi, ThirdVote };
 constexpr bool leadsToQuorumServer(LinkKind kind)
 {

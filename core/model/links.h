@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// The links between the machines, as the facts tell them.
+// Derives the links between the machines from the facts.
 QList<Link> linksOf(const ClusterSnapshot &snapshot);
 } // namespace Core

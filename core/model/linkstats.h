@@ -8,34 +8,33 @@
 #include <chrono>
 #include <optional>
 
-// What corosync counts of its own links, by which one that comes and goes is known although each
-// look at it finds it up.
+// corosync's link counters. They reveal a flapping link that is up at every poll.
 namespace Core
 {
-// Losses that followed each other, none of them an hour after the one before.
+// A series of link losses, each less than an hour after the previous one.
 struct LinkLosses {
     quint32 count = 0;
-    QDateTime since; // the last answer without them
-    QDateTime last; // the answer that told the last of them
+    QDateTime since; // the last poll before the series
+    QDateTime last; // the poll that reported the latest loss
     friend bool operator==(const LinkLosses &, const LinkLosses &) = default;
 };
 
 struct LinkStats {
-    quint32 peer = 0; // the number of the node at its other end
+    quint32 peer = 0; // node id of the other end
     int number = 0;
     bool connected = false;
-    quint32 lost = 0; // how often since corosync started; a restart of the other node counts, too
-    std::optional<std::chrono::microseconds> latency; // of its answers, on average; none: no answer
+    quint32 lost = 0; // losses since corosync started, including restarts of the peer
+    std::optional<std::chrono::microseconds> latency; // average; none: no reply
     LinkLosses lately;
     friend bool operator==(const LinkStats &, const LinkStats &) = default;
 };
 
 struct CorosyncLinkStats {
-    QDateTime at; // of the answer, workstation's clock, UTC
+    QDateTime at; // time of the poll, workstation's clock, UTC
     QList<LinkStats> links;
     friend bool operator==(const CorosyncLinkStats &, const CorosyncLinkStats &) = default;
 };
 
-// The answer, with what was lost since the one before it.
+// Returns `now` with the losses since `before` added.
 CorosyncLinkStats followed(CorosyncLinkStats now, const CorosyncLinkStats &before);
 } // namespace Core

@@ -28,15 +28,15 @@ namespace Core
 enum class MachineKind : quint8 { Node, QuorumServer };
 enum class PowerState : quint8 { Unknown, Off, On, Cycling };
 
-// Our own connection to a machine. Silent and Lost say nothing about the machine itself.
+// The state of our connection to a machine. Silent and Lost say nothing about the machine itself.
 enum class ContactState : quint8 {
     NeverTried,
     Connecting,
     Connected,
-    Silent, // connected, but no byte for longer than expected: "no answer since ..."
+    Silent, // connected, but no data for longer than expected
     Lost, // the connection ended; reconnecting with back-off
-    NeedsAnswer, // waits for a person: host key or password
-    Refused, // login refused or host key changed: not tried again by itself
+    NeedsAnswer, // waiting for the user: host key or password
+    Refused, // login refused or host key changed; no automatic retry
 };
 struct Contact {
     ContactState state = ContactState::NeverTried;
@@ -58,18 +58,18 @@ template <>
 inline constexpr auto enumWords<MemberState> = std::array{
     "Unknown", "Joining", "Cluster-Member", "Leaving", "Not-in-Cluster", "Dead", "Disallowed"};
 static_assert(enumWords<MemberState>.size() == size_t(MemberState::Disallowed) + 1);
-// A node in the list of one that was asked.
+// An entry in the queried node's member list.
 struct Member {
     NodeName name;
     int id = 0; // 0 is the quorum disk
     MemberState state = MemberState::Unknown;
-    int incarnation = 0; // -1: the tool of this release does not tell it
+    int incarnation = 0; // -1: not reported by this release
     QString joined; // the tool's text; empty when not joined
     friend bool operator==(const Member &, const Member &) = default;
 };
 
-// As the machine that was asked counts. Quorum is kept per observer: two nodes that
-// disagree are the news.
+// Quorum as the queried machine counts it. It is kept per observer, because a disagreement between
+// nodes is significant.
 struct QuorumState {
     QString clusterName;
     MemberState membership = MemberState::Unknown;
@@ -80,8 +80,8 @@ struct QuorumState {
     int expectedVotes = 0;
     int totalVotes = 0;
     int quorum = 0; // votes needed
-    std::optional<int> nodeVotes; // absent where an old tool does not tell them
-    std::optional<int> quorumDeviceVotes; // absent while the quorum disk is no member
+    std::optional<int> nodeVotes; // not reported by old tools
+    std::optional<int> quorumDeviceVotes; // absent while the quorum disk is not a member
     int configVersion = 0; // the running one
     QStringList flags;
     QStringList nodeAddresses; // own addresses on the cluster network
@@ -115,13 +115,13 @@ struct ConfigFile {
 
 struct NetInterface {
     QString name;
-    std::optional<bool> carrier; // none: administratively down, the kernel refuses to tell
+    std::optional<bool> carrier; // none: administratively down, so the kernel does not report it
     QStringList addresses; // without prefix length
     std::optional<int> speedMbit;
     quint64 rxBytes = 0;
     quint64 txBytes = 0;
-    QString bondMode; // "active-backup", as the kernel calls it; empty: it is no bond
-    QStringList bridges; // of a bond: those it is a port of, itself or by a VLAN
+    QString bondMode; // the kernel's name, "active-backup"; empty: not a bond
+    QStringList bridges; // for a bond: the bridges it belongs to, directly or by VLAN
     friend bool operator==(const NetInterface &, const NetInterface &) = default;
 };
 using NetInterfaces = QList<NetInterface>;
@@ -179,12 +179,12 @@ struct BmcState {
 
 using Members = QList<Member>;
 
-// The power supplies and switches that a machine hangs on, by the names that a person gave them;
-// empty: not told. It outlives the loss of one of two.
+// The user-defined names of the power supplies and switches that a machine is connected to; empty:
+// not specified. A machine with two survives the loss of one.
 struct HangsOn {
     QStringList supplies;
     QStringList switches;
-    QStringList bmcSupplies; // of its BMC; empty: it hangs where the machine does
+    QStringList bmcSupplies; // empty: same as the machine
     QStringList bmcSwitches;
     friend bool operator==(const HangsOn &, const HangsOn &) = default;
 };
@@ -195,27 +195,28 @@ struct BmcEndpoint {
     friend bool operator==(const BmcEndpoint &, const BmcEndpoint &) = default;
 };
 
-// Everything one machine says of itself and of the cluster, and who reached its BMC.
+// Everything that one machine reports about itself and the cluster, and its BMC's state by
+// observer.
 struct Machine {
     NodeName name;
     MachineKind kind = MachineKind::Node;
     QString address;
     HangsOn on;
-    BmcEndpoint bmcEndpoint; // as the profile gives it
+    BmcEndpoint bmcEndpoint; // from the profile
     Contact contact;
-    QStringList providers; // ids of what was found on it; empty until looked
+    QStringList providers; // ids of the detected providers; empty until detection
     Observed<QuorumState> quorum;
     Observed<Members> members;
     Observed<HaStatus> ha;
-    Observed<CorosyncQuorum> corosync; // `quorum` is made of it
+    Observed<CorosyncQuorum> corosync; // source of `quorum`
     Observed<CorosyncLinks> corosyncLinks;
     Observed<CorosyncLinkStats> corosyncLinkStats;
-    Observed<CorosyncVersions> corosyncVersions; // `quorum` has its own from it
+    Observed<CorosyncVersions> corosyncVersions; // source of the version in `quorum`
     Observed<QnetdClusters> qnetd; // of the quorum server
-    Observed<PveHaStatus> pveHa; // `ha` is made of it
+    Observed<PveHaStatus> pveHa; // source of `ha`
     Observed<PveModeTurns> pveModes;
     Observed<PveCopies> pveCopies;
-    Observed<PacemakerStatus> pacemaker; // and `ha` of it
+    Observed<PacemakerStatus> pacemaker; // source of `ha`
     Observed<PacemakerPins> pacemakerPins;
     Observed<PacemakerPredictions> pacemakerPredictions;
     bool pacemakerPredictionsCurrent = false; // their basis is `pacemaker`; derived by applied()
@@ -247,16 +248,16 @@ struct Machine {
     Observed<LogicalVolumes> logicalVolumes;
     Observed<IscsiSessions> iscsiSessions;
     Observed<IscsiTargets> iscsiTargets;
-    Views<BmcState> bmc; // of this machine's own BMC, by who asked it
-    std::optional<PowerOrder> order; // until it answers anew
-    QMap<int, double> moves; // of guests that are moved away from here by this console: 0 to 1
+    Views<BmcState> bmc; // this machine's BMC, by observer
+    std::optional<PowerOrder> order; // kept until the machine responds again
+    QMap<int, double> moves; // outgoing migrations started by this console, by guest: 0 to 1
     friend bool operator==(const Machine &, const Machine &) = default;
 };
 
-// The lines in which the machine tells its side of the resource.
+// The output lines in which the machine reports its side of the resource.
 EvidenceRef evidenceOf(const Machine &machine, const DrbdResource &side);
 
-// What a provider needs to know of a machine to word its probes.
+// What a provider needs to know about a machine to build its probes.
 struct MachineContext {
     NodeName name;
     MachineKind kind = MachineKind::Node;

@@ -4,30 +4,31 @@
 
 #include "core/model/clustersnapshot.h"
 
-// What a node is to its cluster, by its own word and by that of the others.
+// A node's membership, as reported by itself and by the other nodes.
 namespace Core
 {
-// Whether the quorum disk's vote counts for the node. Under master_wins the master alone is told to
-// have it, and that is right (main.c of the disk's daemon). None: not told, or the master is being
-// elected.
+// Whether the quorum disk's vote counts for the node. With master_wins only the master reports the
+// vote, which is correct (qdiskd's main.c). None: not reported, or a master election is in
+// progress.
 std::optional<bool> countsQuorumDisk(const Machine &node, const ClusterSnapshot &snapshot);
 
 // Without rights, the cluster's tools fail in the same way as on a node outside the cluster.
 bool loginLacksRights(const Machine &node);
-// It answers, and says that it is no member or that nothing counts there.
+// Whether the node is reachable and reports that it is not a member, or its quorum tool returns a
+// failure.
 bool isOutsideCluster(const Machine &node);
-// A member that is in no fence domain: it fences nobody, and nobody fences it. Such a node has no
-// list at all (fence_tool ends with 1), unless Proxmox's FENCE_JOIN is "yes".
+// Whether a member is outside the fence domain, so that it neither fences nor is fenced. Such a
+// node has no list at all (fence_tool exits with 1), unless Proxmox's FENCE_JOIN is "yes".
 bool isOutsideFenceDomain(const Machine &node);
 // No HA manager runs on a node of a cluster that has guests under HA.
 bool isWithoutHaManager(const Machine &node, const ClusterSnapshot &snapshot);
-// Another member, with quorum, counts the node as gone, whatever the node itself says.
+// Whether another member with quorum considers the node gone, whatever the node itself reports.
 bool isDeniedByPeer(const Machine &node, const ClusterSnapshot &snapshot);
-// corosync reaches the others over more than one link: the loss of one parts nobody.
+// Whether corosync has redundant links, so that losing one does not split the cluster.
 bool hasSpareLink(const Machine &node);
-// It is out of the cluster already: nothing more can be lost with it.
+// Whether the node has already left the cluster, so that its failure changes nothing.
 bool isLost(const Machine &node, const ClusterSnapshot &snapshot);
 
-// Whether a node says now that it has quorum.
+// Whether any node currently reports quorum.
 bool isAnyQuorate(const ClusterSnapshot &snapshot);
 } // namespace Core

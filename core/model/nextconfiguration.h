@@ -5,10 +5,10 @@
 #include "core/model/clustersnapshot.h"
 #include "core/model/finding.h"
 
-// A configuration that nobody runs yet, held against the one that runs. Pure.
+// Compares a proposed configuration with the running one. Pure.
 namespace Core
 {
-// Which single failures would end otherwise than today: a warning for what gets worse or cannot be
-// told any more, a note for what gets better.
+// Lists the single failures whose outcome would change: a warning if it gets worse or becomes
+// unknown, a note if it improves.
 QList<Finding> nextFailureUnder(const ClusterConfig &next, const ClusterSnapshot &snapshot);
 } // namespace Core

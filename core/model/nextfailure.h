@@ -6,21 +6,20 @@
 
 namespace Core
 {
-// What would keep the cluster from surviving the next failure, a verdict each; worth a finding
-// each.
+// Returns one verdict for each weakness that would prevent a failover. Each merits a check result.
 QList<Verdict> weaknessesOf(const ClusterSnapshot &snapshot);
-// What each single failure would do, and the worst of it.
+// Predicts the outcome of each single failure.
 QList<Prediction> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies);
-// The same with the guests where a plan will have put them.
+// The same, with the guest placement that a plan will produce.
 QList<Prediction> failuresOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies,
                              const QList<GuestView> &guests);
-// Two failures, one after the other, that hurt while the cluster survives each of them alone; the
-// worst first. Not both nodes: nothing outlives that. `single`: what each does alone. Twice the
-// work of all of those, so for whoever looks at them, and not for each change of the picture.
+// Returns the sequences of two failures that cause harm although each alone is survived, worst
+// first. The loss of both nodes is omitted. `single` is the result of failuresOf(). Costs twice as
+// much as that, so call it on demand rather than for every snapshot.
 QList<Prediction> hurtingPairs(const QList<Prediction> &single, const ClusterSnapshot &snapshot,
                                const QList<ReplicationView> &copies);
 
-// "Yes" when the cluster would survive each of the failures, all proofs of it are fresh, and with
-// the age of the oldest one. It changes by the mere passing of time.
+// The Failover verdict. Ok if the cluster would survive each failure and all evidence is fresh;
+// includes the age of the oldest evidence. The result changes as time passes.
 Verdict nextFailureVerdict(QList<Prediction> failures, const AgeOf &age, int openRisks = 0);
 } // namespace Core

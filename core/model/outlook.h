@@ -6,15 +6,15 @@
 
 namespace Core
 {
-// Tells when the cluster stops surviving its next failure, and when it does again: nothing else
-// changes then, so nobody would look. Fed with snapshots in the order of their time. What is not
-// known for a while is no news, and neither is how the cluster was found.
+// Reports when the cluster loses or regains its ability to fail over, which no other event reveals.
+// Pass snapshots in chronological order. The initial state and temporarily unknown states produce
+// no event.
 class Outlook
 {
 public:
     std::optional<Event> record(const ClusterSnapshot &snapshot);
 
 private:
-    VerdictState m_judged = VerdictState::Unknown; // what was known last
+    VerdictState m_judged = VerdictState::Unknown; // the last known state
 };
 } // namespace Core

@@ -9,12 +9,12 @@
 
 #include <optional>
 
-// What Pacemaker 2 and 3 tell on one node.
+// The state that Pacemaker 2 and 3 report on one node.
 namespace Core
 {
-// Whether a tool reached Pacemaker. Else its lists are empty because nothing is known.
+// Whether a tool reached Pacemaker. If not, empty lists mean unknown.
 struct PacemakerAnswer {
-    int code = 0; // crm_exit_t: 0 is an answer, 102 that Pacemaker does not run here
+    int code = 0; // crm_exit_t: 0 is success, 102 means Pacemaker is not running here
     QString message;
     friend bool operator==(const PacemakerAnswer &, const PacemakerAnswer &) = default;
 };
@@ -24,7 +24,7 @@ template <> inline constexpr auto enumWords<FenceAction> = std::array{"", "off",
 enum class FenceOutcome : quint8 { Unknown, Pending, Succeeded, Failed };
 template <>
 inline constexpr auto enumWords<FenceOutcome> = std::array{"", "pending", "success", "failed"};
-// What says that the node was cut: a device, or the word of a person (stonith_admin --confirm).
+// What confirmed the fencing: a device, or an administrator (stonith_admin --confirm).
 enum class FenceProof : quint8 { None, Device, Person };
 
 struct FenceEvent {
@@ -32,10 +32,10 @@ struct FenceEvent {
     FenceAction action = FenceAction::Unknown;
     FenceOutcome outcome = FenceOutcome::Unknown;
     FenceProof proof = FenceProof::None;
-    NodeName origin; // who asked for it
-    NodeName delegate; // who carried it out; empty: nobody yet, or a person
+    NodeName origin; // the requesting node
+    NodeName delegate; // the executing node; empty: none yet, or confirmed manually
     std::optional<QDateTime> completed;
-    QString reason; // of a failure, in Pacemaker's words; empty: not told
+    QString reason; // of a failure, in Pacemaker's words; empty: not reported
     friend bool operator==(const FenceEvent &, const FenceEvent &) = default;
 };
 
@@ -47,13 +47,13 @@ struct FenceHistory {
 
 struct PacemakerNode {
     NodeName name;
-    std::optional<int> id = {}; // corosync's number; none: a remote node, or not told
+    std::optional<int> id = {}; // corosync node id; none: a remote node, or not reported
     bool online = false;
     bool standby = false; // runs nothing
-    bool maintenance = false; // what runs there is not watched
-    bool pending = false; // on its way into the cluster
-    bool unclean = false; // must be fenced before what it ran starts elsewhere
-    bool remote = false; // no member: reached by pacemaker_remote, on a machine or in a guest
+    bool maintenance = false; // its resources are not monitored
+    bool pending = false; // joining the cluster
+    bool unclean = false; // must be fenced before its resources start elsewhere
+    bool remote = false; // not a member: a machine or guest running pacemaker_remote
     friend bool operator==(const PacemakerNode &, const PacemakerNode &) = default;
 };
 
@@ -84,14 +84,14 @@ struct PacemakerResource {
     QString id;
     QString agent; // "ocf:heartbeat:VirtualDomain", "stonith:fence_ipmilan"
     QString within; // the group, clone or bundle that holds it; empty: none
-    bool copied = false; // one of several: of a clone, or part of a bundle
-    bool onRemote = false; // runs on a node that is no member
+    bool copied = false; // an instance of a clone, or part of a bundle
+    bool onRemote = false; // runs on a remote node
     PacemakerRole role = PacemakerRole::Unknown;
-    PacemakerRole target = PacemakerRole::Unknown; // that somebody set; Unknown: nobody did
-    QString pending; // what is under way: "Migrating"; empty: nothing
+    PacemakerRole target = PacemakerRole::Unknown; // target-role; Unknown: not set
+    QString pending; // operation in progress, such as "Migrating"; empty: none
     bool active = false; // runs somewhere, in whatever role
     bool managed = true; // false: neither restarted nor moved
-    bool blocked = false; // until somebody looks
+    bool blocked = false; // until an administrator intervenes
     bool failed = false;
     QList<NodeName> nodes; // where it runs
     QString top = {}; // the outermost group, clone or bundle around it; empty: none
@@ -105,15 +105,15 @@ struct PacemakerBan {
     QString resource;
     NodeName node;
     int weight = 0;
-    bool promotedOnly = false; // it may run there, but not lead
+    bool promotedOnly = false; // it may run there, but not be promoted
     friend bool operator==(const PacemakerBan &, const PacemakerBan &) = default;
 };
 
-// What a move by command left behind: the resource goes back to that node whenever it can. crm_mon
-// tells nothing of it.
+// A constraint left by a manual move: the resource returns to that node whenever it can. crm_mon
+// does not show it.
 struct PacemakerPin {
     QString resource;
-    NodeName node; // empty: the rule says it otherwise
+    NodeName node; // empty: the constraint uses another form
     friend bool operator==(const PacemakerPin &, const PacemakerPin &) = default;
 };
 using PacemakerPins = QList<PacemakerPin>;
@@ -122,7 +122,7 @@ struct PacemakerFailure {
     QString resource;
     QString task; // "monitor", "start", "stop"
     NodeName node;
-    QString reason; // empty: not told
+    QString reason; // empty: not reported
     friend bool operator==(const PacemakerFailure &, const PacemakerFailure &) = default;
 };
 
@@ -137,16 +137,16 @@ struct PacemakerFailCount {
 };
 
 struct PacemakerOptions {
-    std::optional<bool> fencing; // stonith-enabled; none: not told
+    std::optional<bool> fencing; // stonith-enabled; none: not reported
     std::optional<bool> maintenance; // of the whole cluster
     bool stopsAll = false; // stop-all-resources
-    QString withoutQuorum; // no-quorum-policy: "stop", "freeze", "ignore"; empty: not told
+    QString withoutQuorum; // no-quorum-policy: "stop", "freeze", "ignore"; empty: not reported
     friend bool operator==(const PacemakerOptions &, const PacemakerOptions &) = default;
 };
 
 struct PacemakerStatus {
     PacemakerAnswer answer;
-    QString version; // of the node that decides; empty: not told
+    QString version; // of the DC; empty: not reported
     NodeName decides; // the designated controller (DC); empty: there is none now
     std::optional<bool> quorate;
     PacemakerOptions options;
@@ -161,8 +161,8 @@ struct PacemakerStatus {
 };
 
 bool isFenceDevice(const PacemakerResource &resource);
-// What people use and what runs on one node of the cluster: no fence device, and no copy of a
-// clone, which runs everywhere.
+// Whether the resource serves users and runs on one cluster node. Excludes fence devices and clone
+// instances, which run everywhere.
 bool isGuest(const PacemakerResource &resource);
 // The resources for which isGuest() holds, and the promoted role of each promotable clone as one
 // more resource, named after the clone. A clone that is promoted on several nodes is not a guest.
@@ -174,10 +174,10 @@ bool isOrIsIn(const PacemakerResource &resource, const QString &name);
 QList<PacemakerResource> resourcesNamed(const QString &name, const PacemakerStatus &status);
 // The constraint keeps the resource, or its promoted role, off that node.
 bool isBanned(const PacemakerResource &resource, const NodeName &node, const PacemakerBan &ban);
-// The same in the words that all kinds of cluster share.
+// Converts to the status type shared by all stacks.
 HaStatus haStatusOf(const PacemakerStatus &told);
 
 constexpr auto fenceAction = stateCalled<FenceAction>;
 constexpr auto fenceOutcome = stateCalled<FenceOutcome>;
-PacemakerRole pacemakerRole(QStringView word); // also those of Pacemaker before 2.1
+PacemakerRole pacemakerRole(QStringView word); // also accepts the names used before 2.1
 } // namespace Core

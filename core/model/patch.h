@@ -9,7 +9,8 @@
 
 namespace Core
 {
-// A BMC reached (or not) by `observer` of the patch; the patch's machine is the one it powers.
+// A BMC's state as seen by the patch's `observer`. The patch's machine is the one that the BMC
+// controls.
 struct BmcFact {
     Observed<BmcState> state;
     friend bool operator==(const BmcFact &, const BmcFact &) = default;
@@ -22,7 +23,7 @@ struct OrderFact {
     std::optional<PowerOrder> order;
     friend bool operator==(const OrderFact &, const OrderFact &) = default;
 };
-// How far the live migration of a guest away from the machine is; none: it ended.
+// The progress of a live migration away from the machine; no share: it has ended.
 struct MoveFact {
     int guest = 0;
     std::optional<double> share; // 0 to 1
@@ -39,7 +40,7 @@ struct AcceptedRisksFact {
     friend bool operator==(const AcceptedRisksFact &, const AcceptedRisksFact &) = default;
 };
 
-// Where a fact stands in its machine, by its type.
+// The Machine member that stores each type of fact.
 constexpr std::tuple factPlaces{&Machine::quorum,
                                 &Machine::members,
                                 &Machine::ha,
@@ -91,15 +92,15 @@ using Fact = decltype(factAt(factPlaces));
 
 struct Patch {
     NodeName machine;
-    Observer observer; // who observed; the machine itself for everything its own tools say
+    Observer observer; // the machine itself for the output of its own tools
     QList<Fact> facts;
-    ProbeId unchanged = {}; // it was answered as before; told where somebody waits for that
+    ProbeId unchanged = {}; // a probe whose output did not change; set if that result is awaited
     friend bool operator==(const Patch &, const Patch &) = default;
 };
 
-// The snapshot with the facts in place, and what follows from them brought up to date: resource and
-// peer names of DRBD, the newest configuration, the links. An error keeps the last known value
-// beside it. A patch for a machine that the snapshot does not have changes nothing.
+// Returns the snapshot with the facts applied and the derived data updated: DRBD resource and peer
+// names, the newest configuration and the links. An error keeps the last known value. A patch for
+// an unknown machine is ignored.
 ClusterSnapshot applied(ClusterSnapshot before, const Patch &patch);
 ClusterSnapshot applied(ClusterSnapshot before, const QList<Patch> &patches);
 } // namespace Core

@@ -4,14 +4,14 @@
 
 #include <QDateTime>
 
-// What a person last did to the power of a machine from this console, as the journal keeps it: what
-// was switched off on purpose is no accident.
+// The last power command sent to a machine from this console, as recorded in the audit log. It
+// distinguishes a deliberate power-off from a failure.
 namespace Core
 {
 struct PowerOrder {
-    bool off = false; // else it was started or restarted
+    bool off = false; // false: powered on or restarted
     QDateTime at; // UTC, workstation's clock
-    bool seen = false; // verified; false: under way, or it ended otherwise
+    bool seen = false; // verified; false: in progress, or it ended otherwise
     friend bool operator==(const PowerOrder &, const PowerOrder &) = default;
 };
 } // namespace Core

@@ -4,22 +4,22 @@
 
 #include "core/model/machine.h"
 
-// Under which name the answers of BMCs are kept and recorded.
+// The probe ids under which BMC results are stored and recorded.
 namespace Core
 {
-// Of the machine itself, asked from this workstation.
+// The machine's own BMC, queried from this workstation.
 inline ProbeId powerProbe()
 {
     return ProbeId(QStringLiteral("bmc.power"));
 }
 
-// Of another node, asked by the machine.
+// Another node's BMC, queried by the machine.
 inline ProbeId powerProbe(const NodeName &of)
 {
     return ProbeId(QStringLiteral("bmc.power.") + of.text());
 }
 
-// Whose BMC a powerProbe(of) asks; none: it is another probe.
+// The node whose BMC a powerProbe(of) queries; nullopt for any other probe.
 inline std::optional<NodeName> powerProbeOf(const ProbeId &probe)
 {
     const QString prefix = QStringLiteral("bmc.power.");

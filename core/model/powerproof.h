@@ -6,24 +6,26 @@
 
 namespace Core
 {
-// By the BMCs' answers to whoever answers now; On as soon as one of them says so.
+// Based on the BMC results of the reachable observers; On if any of them reports On.
 enum class PowerProof : quint8 { NotTold, Off, On };
 PowerProof powerProof(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// A word of a node that is silent since proves nothing any more (rule 21).
+// A report from a node that has since become unreachable proves nothing (operator rule 21).
 bool stillSpeaks(const Observer &observer, const ClusterSnapshot &snapshot);
 
-// A machine without power runs nothing; any other that is silent may run everything.
+// A powered-off machine runs nothing; any other unreachable machine may be running anything.
 bool isProvenOff(const Machine &machine, const ClusterSnapshot &snapshot);
 
-// What follows from an order for a machine that does not answer. Its BMC outranks the journal.
+// The state of an unreachable machine implied by a power command. Its BMC takes precedence over the
+// audit log.
 enum class OrderedState : quint8 {
-    None, // nobody here has to do with it
+    None, // no command from this console applies
     GoingDown,
     Off,
     Booting,
 };
 OrderedState orderedState(const Machine &machine, const ClusterSnapshot &snapshot);
-// By proof, or by an order from here that was seen done: what hangs on it is not broken.
+// Whether the machine is off by proof or by a verified command from this console. What depends on
+// it is then not considered faulty.
 bool isKnownOff(const Machine &machine, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -12,21 +12,21 @@
 #include <chrono>
 #include <optional>
 
-// What the files of /etc/pve tell of a cluster of Proxmox VE 4 to 9. Each node has its own copy,
-// which stands still while that node is without quorum.
+// The state of a Proxmox VE 4 to 9 cluster, from the files in /etc/pve. Each node has its own copy,
+// which is not updated while the node lacks quorum.
 namespace Core
 {
 struct PveMember {
     NodeName name;
     int id = 0;
     bool online = false;
-    QString address; // empty: not told yet
+    QString address; // empty: not reported yet
     friend bool operator==(const PveMember &, const PveMember &) = default;
 };
 
 // /etc/pve/.members
 struct PveMembers {
-    NodeName self; // the node that was asked
+    NodeName self; // the queried node
     QString cluster; // empty: a node without a cluster
     std::optional<int> configVersion; // of corosync.conf
     std::optional<bool> quorate;
@@ -35,12 +35,12 @@ struct PveMembers {
 };
 
 enum class PveNodeState : quint8 {
-    Unknown, // not told
+    Unknown, // not reported
     Online,
     Maintenance,
-    Absent, // their "unknown": in no part with quorum, but it may still run its guests
-    Fence, // waits until its watchdog has surely reset it
-    Gone, // no member any more
+    Absent, // Proxmox's "unknown": outside the quorate partition, but may still run guests
+    Fence, // waiting until its watchdog is certain to have reset it
+    Gone, // no longer a member
 };
 // PVE/HA/NodeStatus.pm
 template <>
@@ -51,7 +51,7 @@ static_assert(enumWords<PveNodeState>.size() == size_t(PveNodeState::Gone) + 1);
 struct PveHaNode {
     NodeName name;
     PveNodeState state = PveNodeState::Unknown;
-    bool maintenanceAsked = false; // stays so over a reboot
+    bool maintenanceAsked = false; // persists across reboots
     friend bool operator==(const PveHaNode &, const PveHaNode &) = default;
 };
 
@@ -81,8 +81,8 @@ struct PveHaService {
     NodeName node;
     NodeName target; // of a move; empty: none
     NodeName home; // where it returns to after a maintenance; empty: none
-    bool running = false; // as its node last told
-    QList<NodeName> failedNodes; // where it did not start
+    bool running = false; // as last reported by its node
+    QList<NodeName> failedNodes; // where it failed to start
     QString moveId; // differs for each attempt to move it; empty: it is not moving
     friend bool operator==(const PveHaService &, const PveHaService &) = default;
 };
@@ -120,14 +120,14 @@ struct PveLrm {
 // What happens to the HA guests of a node that shuts down or reboots (datacenter.cfg).
 enum class PveShutdownPolicy : quint8 { Conditional, Freeze, Failover, Migrate };
 
-// /etc/pve/ha/manager_status, written every ten seconds by the node that decides, and the other
-// files that the HA stack acts on.
+// /etc/pve/ha/manager_status, written every ten seconds by the HA master, and the other files that
+// the HA stack acts on.
 struct PveHaStatus {
     NodeName decides; // "master"; empty: none yet
     QDateTime at;
-    bool disarmed = false; // nobody is fenced and nothing recovered, by order
+    bool disarmed = false; // fencing and recovery are disabled on request
     bool disarming = false; // requested, and not every node has followed yet
-    bool old = false; // nobody has written it for half a minute: it tells how it was
+    bool old = false; // not written for 30 seconds, so the contents are stale
     bool idle = false; // no guest is under HA, so the manager writes nothing; never `old`
     QList<PveHaNode> nodes; // by name
     QList<PveHaService> services; // by name
@@ -135,26 +135,26 @@ struct PveHaStatus {
     QList<PveHaResource> resources;
     QList<PveLrm> lrms;
     PveShutdownPolicy shutdownPolicy = PveShutdownPolicy::Conditional;
-    QStringList stoppedUnits; // HA daemons that systemd does not run on the node that was asked
+    QStringList stoppedUnits; // HA daemons that are not running on the queried node
     friend bool operator==(const PveHaStatus &, const PveHaStatus &) = default;
 };
 
-// A job of the storage replication, as the node that copies tells of it
+// A storage replication job, as reported by its source node
 // (/var/lib/pve-manager/pve-replication-state.json).
 struct PveCopy {
     int guest = 0;
     NodeName target;
-    std::optional<QDateTime> last; // that ended well; none: never yet
+    std::optional<QDateTime> last; // last successful run; none: never
     int failures = 0; // since then
-    QString error; // of the last try; empty: it went well
+    QString error; // of the last attempt; empty: it succeeded
     bool running = false;
     std::chrono::seconds duration{0}; // of the last try
-    QDateTime readAt; // by the node's clock and with its UTC offset; invalid: not known
+    QDateTime readAt; // by the node's clock and with its UTC offset; invalid: unknown
     friend bool operator==(const PveCopy &, const PveCopy &) = default;
 };
 using PveCopies = QList<PveCopy>;
 
-// The same in the words that all kinds of cluster share. What is old tells of no service.
+// Converts to the status type shared by all stacks. A stale status yields no services.
 HaStatus haStatusOf(const PveHaStatus &told);
 
 constexpr auto pveNodeState = stateCalled<PveNodeState>;

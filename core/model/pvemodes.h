@@ -5,13 +5,13 @@
 #include "core/base/names.h"
 #include "core/model/finding.h"
 
-// Since when a node of Proxmox VE is in maintenance, or HA disarmed. No file tells: the node that
-// decides then writes it into its own journal.
+// Dates a Proxmox VE node's maintenance mode and the disarming of HA. No file records these times;
+// the HA master of the moment logs them in its systemd journal.
 namespace Core
 {
 struct PveModeTurn {
     qint64 at = 0; // s since the epoch
-    NodeName node; // whose maintenance; empty: HA was disarmed or armed
+    NodeName node; // the node in maintenance; empty: HA was disarmed or armed
     bool on = false;
     friend bool operator==(const PveModeTurn &, const PveModeTurn &) = default;
 };
@@ -21,6 +21,7 @@ struct PveModeTurns {
     friend bool operator==(const PveModeTurns &, const PveModeTurns &) = default;
 };
 
-// Of the turns that all nodes wrote down, in any order. None: nobody wrote down that it began.
+// `turns` are the changes logged by all nodes, in any order. Returns nullopt if the start was not
+// logged.
 std::optional<Since> modeSince(const NodeName &node, PveModeTurns turns);
 } // namespace Core

@@ -9,12 +9,12 @@ namespace Core
 {
 // Both sides of a DRBD resource at once.
 struct ReplicationView {
-    ResourceName name; // of a further volume "r1/1"; "drbd3" while its name is not known
+    ResourceName name; // "r1/1" for an additional volume; "drbd3" while the name is unknown
     int minor = -1; // on the last of the sides
     QMap<NodeName, DrbdResource> sides; // as each machine sees its own side
     VerdictState state = VerdictState::Unknown;
-    Message summary; // "node2 is 12.4 GiB behind", "diverged: ..."
-    std::optional<NodeName> source; // of the resync that runs
+    Message summary;
+    std::optional<NodeName> source; // of the running resync
     std::optional<NodeName> target;
     std::optional<SyncProgress> sync;
     QList<EvidenceRef> evidence;

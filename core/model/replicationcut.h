@@ -6,11 +6,11 @@
 
 namespace Core
 {
-// The sides talk to each other, by the word of one of them.
+// Whether either side reports that they are connected.
 bool replicates(const ReplicationView &copy);
 
-// What becomes of the copies when the replication link is cut while both nodes go on; `guests`:
-// those that run.
+// Predicts the state of the replicas if the replication link fails while both nodes stay up.
+// `guests` are the running guests.
 QList<Consequence> afterCut(const QList<GuestView> &guests, const QList<ReplicationView> &copies,
                             const Takeover &takeover);
 } // namespace Core

@@ -15,7 +15,7 @@ struct ReplicationJob {
     int guest = 0;
     ReplicaState state = ReplicaState::Unknown;
     bool hasReplica = false; // a run has completed
-    std::optional<std::chrono::milliseconds> age = {}; // of the replica; none: not known
+    std::optional<std::chrono::milliseconds> age = {}; // of the replica; none: unknown
     Message detail = {}; // why it is not current; for Unknown, the fact that is missing
     QList<EvidenceRef> evidence = {};
 };

@@ -6,11 +6,11 @@
 
 namespace Core
 {
-// Who lives on a DRBD resource: volume groups by the physical volumes, guests by their disks.
+// The users of a DRBD resource: volume groups by their physical volumes, and guests by their disks.
 struct ResourceUse {
-    bool groupsKnown = false; // a node that can read the device told its physical volumes
+    bool groupsKnown = false; // a node that can read the device reported its physical volumes
     QStringList groups;
-    bool guestsKnown = false; // also the guests' files and every storage they name
+    bool guestsKnown = false; // the guests' configurations and their storages are known too
     QList<GuestDisk> disks;
     QList<int> guests; // ascending
     QList<EvidenceRef> evidence;
@@ -18,15 +18,15 @@ struct ResourceUse {
 };
 ResourceUse useOf(const ClusterSnapshot &snapshot, const ResourceName &resource, int minor);
 
-// The guests of `use` that run on the machine; none when that is not known.
+// The guests of `use` that run on the machine; none when that is unknown.
 std::optional<QList<int>> runningOn(const Machine &machine, const ResourceUse &use);
-// The logical volumes of `use` as that machine last read them; none when it did not tell.
+// The logical volumes of `use` as that machine last read them; nullopt if not reported.
 std::optional<LogicalVolumes> volumesOn(const Machine &machine, const ResourceUse &use);
-// The volume group's number of changes there.
+// The volume group's metadata sequence number on that machine.
 std::optional<quint64> seqnoOn(const Machine &machine, const QString &group);
 
-// A Secondary there is made Primary for what starts on it: by the cluster's manager, or by DRBD 9
-// itself (auto-promote).
+// Whether a Secondary on the node is promoted when a guest starts on it, by the cluster manager or
+// by DRBD 9 auto-promote.
 bool becomesPrimary(const ClusterSnapshot &snapshot, const NodeName &node,
                     const ResourceName &resource);
 } // namespace Core

@@ -53,7 +53,7 @@ Message labelOf(const CopyOwner &owner);
 // Dates the data that is on the owner's disks now.
 Message currentVersionOf(const SavedVersion &version, const ClusterSnapshot &snapshot);
 
-// On any node that answers.
+// On any reachable node.
 bool isRunningAnywhere(int guest, const ClusterSnapshot &snapshot);
 // See SavedCopy::lastStarts and SavedCopy::lastTransition.
 QMap<NodeName, qint64> lastStartsOf(int guest, const ClusterSnapshot &snapshot);

@@ -12,7 +12,7 @@
 
 namespace Core
 {
-// Of a guest under HA; a manager with other states is read as the nearest of these.
+// The state of an HA guest. Other managers' states map to the nearest of these.
 enum class ServiceState : quint8 {
     Unknown,
     Stopped,
@@ -34,15 +34,15 @@ inline constexpr auto enumWords<ServiceState> = std::array{
 static_assert(enumWords<ServiceState>.size() == size_t(ServiceState::Migrating) + 1);
 
 struct HaService {
-    ServiceName name; // as its manager has it: "vm:100"
+    ServiceName name; // the manager's name for it: "vm:100"
     ServiceState state = ServiceState::Unknown;
-    std::optional<NodeName> owner; // none: nobody runs it
+    std::optional<NodeName> owner; // none: not running anywhere
     std::optional<NodeName> lastOwner;
     bool frozen = false; // not recovered if its node dies
     bool partial = false;
     std::optional<QDateTime> since; // last transition, node's clock; clustat text does not say
-    int guest = 0; // the one that it runs; 0: it is another kind of service
-    QString told = {}; // the word of its manager, where that is not the one of `state`
+    int guest = 0; // 0: not a guest service
+    QString told = {}; // the manager's own state name, if it differs from that of `state`
     friend bool operator==(const HaService &, const HaService &) = default;
 };
 
@@ -62,12 +62,12 @@ struct HaStatus {
     QString cluster;
     bool quorate = false;
     bool managerAnswers = false; // false: no service table, so services are unknown, not absent
-    bool disarmed = false; // by order: nothing is watched, fenced or started
+    bool disarmed = false; // on request, nothing is monitored, fenced or started
     QList<ClustatNode> nodes;
     QList<HaService> services;
     friend bool operator==(const HaStatus &, const HaStatus &) = default;
 };
 
-QString word(const HaService &service); // the word of its manager
-ServiceState serviceState(QByteArrayView word); // Unknown for one of no known release
+QString word(const HaService &service); // the manager's own state name
+ServiceState serviceState(QByteArrayView word); // Unknown if unrecognized
 } // namespace Core

@@ -7,14 +7,14 @@
 namespace Core
 {
 enum class PartKind : quint8 { Supply, Switch };
-// A power supply or a switch, by the name that a person gave it.
+// A power supply or switch, with its user-defined name.
 struct Part {
     PartKind kind = PartKind::Supply;
     QString name;
     friend bool operator==(const Part &, const Part &) = default;
 };
 
-// Where the names of that kind stand: those of the machine, or of its BMC.
+// The HangsOn member that lists parts of this kind, for the machine or its BMC.
 constexpr QStringList HangsOn::*namesOf(PartKind kind, bool bmc)
 {
     if (kind == PartKind::Supply)
@@ -22,13 +22,13 @@ constexpr QStringList HangsOn::*namesOf(PartKind kind, bool bmc)
     return bmc ? &HangsOn::bmcSwitches : &HangsOn::switches;
 }
 
-// And all that fails with it.
+// A part and the failures that its loss causes.
 struct SharedPart {
     Part part;
     QList<Failure> failures;
     friend bool operator==(const SharedPart &, const SharedPart &) = default;
 };
-// A machine that hangs on a second one as well goes on. The BMC of a node counts where the kind of
-// cluster needs it.
+// A machine that is also connected to a second part survives. A node's BMC counts only if the
+// cluster type needs it.
 QList<SharedPart> sharedParts(const ClusterSnapshot &snapshot, const ClusterKind &kind);
 } // namespace Core

@@ -20,16 +20,16 @@ enum class EventKind : quint8 {
     Configuration
 };
 
-// What changed between two snapshots, in words an operator would use in the log of the night.
+// A change between two snapshots, worded for an operator's log.
 struct Event {
     EventKind kind = EventKind::Contact;
-    VerdictState severity = VerdictState::Unknown; // Ok: a recovery; Unknown: sight was lost
+    VerdictState severity = VerdictState::Unknown; // Ok: a recovery; Unknown: no longer observable
     NodeName machine; // empty: the cluster
     QString subject; // resource, guest id, link; empty: the machine itself
     Message text;
     EvidenceRef evidence;
     friend bool operator==(const Event &, const Event &) = default;
 };
-// Counters and ages make no events. Order: by machine, then by kind.
+// Counters and ages produce no events. Sorted by machine, then by kind.
 QList<Event> diff(const ClusterSnapshot &before, const ClusterSnapshot &after);
 } // namespace Core

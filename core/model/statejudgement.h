@@ -7,7 +7,7 @@
 
 namespace Core
 {
-// How one thing stands, for its lamp on the picture. Same rules, told per thing.
+// The state of one item, for its indicator in the topology. Uses the same rules as the verdicts.
 VerdictState stateOf(const Machine &machine, const ClusterSnapshot &snapshot);
 VerdictState stateOf(const Link &link, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -9,18 +9,18 @@
 
 namespace Core
 {
-// What a tool calls the states of an enum, in the order of the enum; "" for one without a word.
-// Specialised beside each enum.
+// A tool's names for the values of an enum, in enum order; "" for a value without one. Specialised
+// beside each enum.
 template <typename State> inline constexpr auto enumWords = std::array<const char *, 0>();
 
-// The tool's own word, never translated.
+// The tool's own name for the state, never translated.
 template <typename State, size_t size = enumWords<State>.size()> QString word(State state)
 {
     static_assert(size > 0, "this enum has no words");
     return size_t(state) < size ? QString::fromLatin1(enumWords<State>[size_t(state)]) : QString();
 }
 
-// The first state, which is Unknown, for a word of no known release.
+// Returns the first value, Unknown, for an unrecognized name.
 template <typename State> State stateCalled(QAnyStringView word)
 {
     const auto found = std::ranges::find_if(
@@ -28,14 +28,14 @@ template <typename State> State stateCalled(QAnyStringView word)
     return found == enumWords<State>.end() ? State() : State(found - enumWords<State>.begin());
 }
 
-// A word of a table that names some of the states, or has one word for several.
+// An entry in a table that names only some states, or uses one name for several.
 template <typename State> struct StateWord {
     State state;
     const char *word;
 };
 template <typename State> StateWord(State, const char *) -> StateWord<State>;
 
-// Empty: the table has none.
+// Returns an empty string if the table has no entry.
 template <typename State, size_t size>
 QString wordIn(const std::array<StateWord<State>, size> &table, State state)
 {

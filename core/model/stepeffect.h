@@ -35,7 +35,7 @@ inline constexpr auto enumWords<EffectKind> = std::array{
     "activate", "deactivate", "saveCopy", "resizeVolume", "writeVolume", "record"};
 static_assert(enumWords<EffectKind>.size() == size_t(EffectKind::Record) + 1);
 
-// What a step does, for programs. Its title and command are for people only.
+// What a step does, for programs. Its title and command are for display only.
 struct StepEffect {
     EffectKind kind = EffectKind::Change;
     NodeName node = {}; // empty: several, or none

@@ -10,30 +10,32 @@
 
 #include <optional>
 
-// Where the disks of the guests lie: storage, volume group, logical volume.
+// Where guest disks are stored: storage, volume group and logical volume.
 namespace Core
 {
-// One storage of /etc/pve/storage.cfg. On DRBD lie LVM's, and "drbd", which is LINSTOR's.
+// One storage in /etc/pve/storage.cfg. LVM storages and type "drbd" (LINSTOR) can be backed by
+// DRBD.
 struct Storage {
     QString id;
     QString type; // "lvm", "dir", "nfs", ...
     QString volumeGroup; // LVM only
-    bool shared = false; // a person says that every node sees the same there
+    bool shared = false; // declared by the administrator to be the same on every node
     QList<NodeName> nodes = {}; // that may use it; empty: all
     bool disabled = false;
     friend bool operator==(const Storage &, const Storage &) = default;
 };
-// As qm takes it: marked so, or of a kind that always is (pve-storage, Plugin.pm).
+// Follows qm: marked as shared, or of a type that always is (pve-storage, Plugin.pm).
 bool isShared(const Storage &storage);
-// storage.cfg gives it to that node: without, no guest with a disk on it is started there.
+// Whether storage.cfg enables the storage on the node. If not, guests with a disk on it cannot
+// start there.
 bool isOn(const Storage &storage, const NodeName &node);
-// One disk of a guest, as its file in /etc/pve says it ("virtio0: drbd1:vm-100-disk-1,size=8G").
+// One disk in a guest's configuration in /etc/pve ("virtio0: drbd1:vm-100-disk-1,size=8G").
 struct GuestDisk {
     int guest = 0;
     QString slot; // "virtio0", "ide2"
     QString storage; // empty: a path on the node
     QString volume; // "vm-100-disk-1"; the path without a storage
-    int line = 0; // of the answer that told it, from 1; 0: not known
+    int line = 0; // in the probe output, from 1; 0: unknown
     bool markedShared = false; // "shared=1": the administrator provides it on every node
     bool skipsReplication = false; // "replicate=0", or a CD image
     friend bool operator==(const GuestDisk &, const GuestDisk &) = default;
@@ -44,19 +46,19 @@ bool isCloudInit(const GuestDisk &disk);
 bool isLocal(const GuestDisk &disk, const Storage &storage);
 // Whether a replication job of the guest includes this disk.
 bool isReplicable(const GuestDisk &disk, const Storage &storage);
-// LINSTOR makes a resource of each disk; empty: this one is on another storage.
+// LINSTOR creates one resource per disk. Empty if the disk is on another type of storage.
 ResourceName linstorResourceOf(const GuestDisk &disk, const Storage &storage);
-// What a guest's file says about moving it (qm.conf(5)).
+// The settings of a guest that affect migration (qm.conf(5)).
 struct GuestSettings {
     std::optional<Bytes> memory; // configured; none: not in the file
-    QString cpu; // "host", "qemu64,flags=..."; empty: kvm64, which every processor can be
+    QString cpu; // "host", "qemu64,flags=..."; empty: kvm64, which every processor supports
     QString lock; // "backup", "migrate", "snapshot"; empty: not locked
-    QStringList devices; // of its node: "hostpci0", "usb1", "serial0", "parallel0"; "ide2" (CD)
-    int memoryLine = 0; // of the answer that told it, from 1; 0: not told
+    QStringList devices; // host devices: "hostpci0", "usb1", "serial0", "parallel0"; "ide2" (CD)
+    int memoryLine = 0; // in the probe output, from 1; 0: not reported
     int cpuLine = 0;
     int lockLine = 0;
-    int deviceLine = 0; // of the first
-    QStringList bridges = {}; // that its network cards hang on: "vmbr0"
+    int deviceLine = 0; // of the first device
+    QStringList bridges = {}; // used by its network cards: "vmbr0"
     friend bool operator==(const GuestSettings &, const GuestSettings &) = default;
 };
 // A job of Proxmox VE's storage replication: the guest's volumes are copied to `target` on a
@@ -71,8 +73,9 @@ struct GuestCopy {
 struct GuestStorage {
     QList<Storage> storages;
     QList<GuestDisk> disks; // of all guests of the cluster; CD drives only when they hold an image
-    QMap<int, GuestSettings> settings = {}; // by guest; without an entry: not told
-    // Volumes that only snapshots name, or nothing any more ("unused0"): a migration counts them.
+    QMap<int, GuestSettings> settings = {}; // by guest; without an entry: not reported
+    // Volumes that are unused ("unused0") or referenced only by snapshots. A migration includes
+    // them.
     QList<GuestDisk> kept = {};
     QList<GuestCopy> copies = {};
     friend bool operator==(const GuestStorage &, const GuestStorage &) = default;
@@ -86,7 +89,7 @@ struct LogicalVolume {
     friend bool operator==(const LogicalVolume &, const LogicalVolume &) = default;
 };
 using LogicalVolumes = QList<LogicalVolume>;
-// The device is there, which holds the physical volume open (lvs(8): the fifth letter).
+// Whether the device exists, which holds the physical volume open (lvs(8): the fifth letter).
 bool isActive(const LogicalVolume &volume);
 // A guest or a mounted file system is using it (the sixth letter).
 bool isOpen(const LogicalVolume &volume);

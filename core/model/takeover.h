@@ -8,8 +8,8 @@
 
 namespace Core
 {
-// What the guests of a node need on another one to run there: their data, storages, bridges and
-// memory (rules 13 and 20). Made once for a snapshot, which has to outlive it.
+// Checks what guests need to run on another node: data, storages, bridges and memory (operator
+// rules 13 and 20). The snapshot must outlive this object.
 class Takeover
 {
 public:
@@ -23,13 +23,13 @@ public:
     GuestFate networksOn(const NodeName &to, const GuestView &guest) const;
     // Whether there is room for all of them at once.
     Consequence memoryFor(const QList<GuestView> &guests, const NodeName &to) const;
-    // The first resource of which `lost` has what `to` lacks, whether a guest runs on it or not.
+    // The first resource for which `lost` has data that `to` lacks, whether or not a guest uses it.
     std::optional<Consequence> dataLeftOn(const NodeName &lost, const NodeName &to) const;
-    // The resources that hold disks of the guest; none: not known.
+    // The resources that hold disks of the guest; none: unknown.
     std::optional<QList<ResourceName>> resourcesOf(int guest) const;
 
 private:
-    const ReplicationView *below(const GuestDisk &disk) const; // null: on no resource that is known
+    const ReplicationView *below(const GuestDisk &disk) const; // null: not on a known resource
     void takeGroups(const Teller<PhysicalVolumes> &by);
     void seeReplicated(GuestFate &fate, const NodeName &to) const;
     bool isCopied(int guest, const NodeName &to) const; // by storage replication
@@ -43,8 +43,8 @@ private:
     const GuestStorage *m_files = nullptr;
     EvidenceRef m_filesSeen;
     QHash<ResourceName, QDateTime> m_apartSince; // by volume
-    QHash<QString, qsizetype> m_devices; // a path to its place in m_copies
-    QHash<QString, qsizetype> m_groups; // a volume group to the same; -1: on another device
+    QHash<QString, qsizetype> m_devices; // device path to index in m_copies
+    QHash<QString, qsizetype> m_groups; // volume group to index; -1: on another device
     QHash<QString, EvidenceRef> m_groupsSeen;
     QHash<QString, Storage> m_storages;
     QHash<int, QList<GuestDisk>> m_disks;

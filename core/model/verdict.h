@@ -12,7 +12,7 @@ enum class VerdictState : quint8 { Unknown, Ok, Warning, Bad };
 
 struct Verdict {
     VerdictState state = VerdictState::Unknown;
-    Message headline; // "4 of 4 guests run"
+    Message headline; // "4 of 4 guests running"
     Message reason; // one sentence
     QList<EvidenceRef> evidence;
     bool applies = true; // false: Ok because this cluster has nothing of the kind to check

@@ -4,29 +4,28 @@
 
 #include "core/model/health.h"
 
-// What healthOf() is put together from.
+// The building blocks of healthOf().
 namespace Core
 {
-// What is wrong outranks what cannot be seen, and both outrank what is right.
+// Problems rank above Unknown, which ranks above Ok.
 int rank(VerdictState state);
 Verdict worse(Verdict a, Verdict b);
 
 Verdict notKnown(Message reason, const QList<EvidenceRef> &evidence = {});
 
-// Each once.
+// Skips duplicates.
 void addEvidence(QList<EvidenceRef> &all, const QList<EvidenceRef> &more);
-// Nothing for a verdict that is good.
+// Adds nothing for an Ok verdict.
 void addFinding(QList<Finding> &findings, const QString &id, const Verdict &verdict);
 
 Verdict dataVerdict(const QList<ReplicationView> &views);
-// Where no DRBD is: by the copies that the storage replication of Proxmox VE makes now and then.
+// The Data verdict without DRBD, based on Proxmox VE's periodic storage replication.
 Verdict copiesVerdict(const ClusterSnapshot &snapshot);
-// One for each resource that is not well; none without any.
+// Adds one check result for each unhealthy resource.
 void addDataFindings(QList<Finding> &findings, const QList<ReplicationView> &views);
 
-// The BMCs that the node which would have to cut them could not ask, and those whose login was
-// refused: the incident before the night it is needed (rule 9). Nothing of a node that does not
-// answer now: what it said is old, and no proof either way.
+// Reports the BMCs that the fencing node could not reach or that refused the login, before fencing
+// is needed (operator rule 9). Unreachable nodes are ignored, because their last results are stale.
 QList<Finding> fencePathFindings(const ClusterSnapshot &snapshot);
 
 } // namespace Core

@@ -4,10 +4,10 @@
 
 #include "core/model/clustersnapshot.h"
 
-// What the online verifications of a resource found, read off the kernel log of one side.
+// The results of a resource's online verifications, from one side's kernel log.
 namespace Core
 {
-// A stretch that differs between the copies, in sectors of 512 bytes.
+// A range that differs between the replicas, in 512-byte sectors.
 struct BlockRange {
     quint64 start = 0;
     quint64 length = 0;
@@ -18,25 +18,25 @@ Bytes sizeOf(const BlockRanges &ranges);
 
 struct VerifyRun {
     QDateTime began, ended; // UTC, by the node's clock; invalid: not in the log
-    bool complete = false; // false: it runs, was aborted, or its beginning has rotated away
+    bool complete = false; // false: running, aborted, or its start was rotated out of the log
     BlockRanges ranges; // ascending, without overlap
-    int lastLine = 0; // of its last line, in the output of the probe
+    int lastLine = 0; // in the probe output
     friend bool operator==(const VerifyRun &, const VerifyRun &) = default;
 };
-// Of the runs that the log still knows, oldest first. None: the log does not tell any.
+// Returns the runs still in the log, oldest first; empty if there are none.
 QList<VerifyRun> verifyRuns(const DrbdLog &log, const ResourceName &resource, int minor);
 
-// What differed in both of two runs (pain point P27): the same blocks each time are bad storage,
-// others each time are buffers that a guest changed while they were sent.
+// The blocks that differed in both runs (pain point P27). The same blocks each time indicate bad
+// storage; different ones indicate buffers that a guest changed while they were being sent.
 BlockRanges common(const BlockRanges &a, const BlockRanges &b);
 
-// The last complete run that a node which answers tells, and the complete one before it.
+// The last two complete runs reported by a reachable node.
 struct VerifyHistory {
     std::optional<VerifyRun> last, before;
     EvidenceRef evidence;
 };
 VerifyHistory verifyHistory(const ClusterSnapshot &snapshot, const ResourceName &resource,
                             int minor);
-// "no block differs", "128 KiB differ in 1 place, the same as in the run before"
+// Describes how much differs, and whether the previous run found the same blocks.
 Message verifyWords(const VerifyHistory &history);
 } // namespace Core

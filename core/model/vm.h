@@ -11,14 +11,15 @@
 
 namespace Core
 {
-// A guest of Pacemaker has a name alone: its number is made of that, beyond those of Proxmox VE.
+// A Pacemaker guest has only a name. Its id is derived from the name, above the range of Proxmox VE
+// ids.
 int numberOfName(const QString &name);
 bool isNumberOfName(int id);
-QString shortGuestName(int id, const VmName &name); // "100", or "web" where there is no more
+QString shortGuestName(int id, const VmName &name); // "100", or "web" if it has only a name
 QString longGuestName(int id, const VmName &name); // "100 web", "100", "web"
 
 enum class GuestState : quint8 { Unknown, Stopped, Running, Paused, IoError };
-// It has a process, but stands still in it.
+// Whether the guest has a process but is not executing.
 constexpr bool isHalted(GuestState state)
 {
     return state == GuestState::Paused || state == GuestState::IoError;
@@ -36,11 +37,11 @@ struct Vm {
     friend bool operator==(const Vm &, const Vm &) = default;
 };
 
-// What a node has for guests.
+// A node's resources for guests.
 struct Capacity {
-    Bytes freeMemory; // what the kernel can give away: free, and its caches
-    QString processor; // "model name" of the first one; empty: not told
-    std::optional<Bytes> usedMemory; // by all that runs there; none: not told
+    Bytes freeMemory; // free memory plus kernel caches
+    QString processor; // "model name" of the first one; empty: not reported
+    std::optional<Bytes> usedMemory; // by all processes; none: not reported
     friend bool operator==(const Capacity &, const Capacity &) = default;
 };
 
@@ -60,18 +61,19 @@ struct BootGuests {
     friend bool operator==(const BootGuests &, const BootGuests &) = default;
 };
 
-// Guests that live on this machine, by the QEMU process (pid files checked against /proc) or as a
-// container of its kernel: the quick proof.
+// The guests running on this machine, by QEMU process (pid files checked against /proc) or as
+// containers. This is the fast check.
 struct RunningGuests {
     QList<int> ids; // ascending
     friend bool operator==(const RunningGuests &, const RunningGuests &) = default;
 };
 
-// What QEMU says of a guest that has a process on this machine: a guest may stand still in it.
+// QEMU's status for a guest with a process on this machine; the guest may be halted.
 struct QemuState {
     int id = 0;
-    GuestState state = GuestState::Unknown; // also while it is moved or saved: that ends by itself
-    int line = 0; // of the answer, from 1
+    // Unknown during a migration or save, which ends by itself.
+    GuestState state = GuestState::Unknown;
+    int line = 0; // in the probe output, from 1
     friend bool operator==(const QemuState &, const QemuState &) = default;
 };
 using QemuStates = QList<QemuState>; // by ascending id

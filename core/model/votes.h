@@ -4,17 +4,17 @@
 
 #include "core/model/clustersnapshot.h"
 
-// What is left of the votes when something goes. Pure.
+// Computes the votes that remain after a failure. Pure.
 namespace Core
 {
-// By its last word, without an error since.
+// Based on the machine's last report, with no error since.
 bool tellsQuorum(const Machine &machine);
 
 // As the node reports them, else from the observer's configuration, else 1.
 int votesOf(const NodeName &node, const Machine &observer, const ClusterSnapshot &snapshot);
 
-// One that does not answer; empty: none. The nodes count the vote of a quorum server that died for
-// a while yet.
+// Returns an unreachable quorum server, or an empty name. The nodes keep counting a dead server's
+// vote for a while.
 NodeName silentServer(const ClusterSnapshot &snapshot);
 
 struct VotesLeft {
@@ -27,13 +27,13 @@ struct VotesGone {
     NodeName node; // empty: no node
     bool quorumDisk = false;
 };
-// Total votes less those that are gone, as the observer counts them. None: not told.
+// Total votes less those that are gone, as the observer counts them. None: not reported.
 std::optional<VotesLeft> votesLeft(const NodeName &observer, const VotesGone &gone,
                                    const ClusterSnapshot &snapshot);
 
-// What the node tells from the moment on at which it runs that file: votes, expected_votes and
-// two_node are read with every new version, and the quorum rises or sinks with them (reload_config
-// in the daemon's commands.c; corosync likewise). None: it does not tell of itself.
+// The quorum state that the node will report once it runs `next`. votes, expected_votes and
+// two_node are reread with every new version, and the quorum follows them (reload_config in cman's
+// commands.c; corosync likewise). None: the node does not report its own state.
 std::optional<QuorumState> quorumUnder(const ClusterConfig &next, const Machine &node);
 
 // Whether both nodes keep the quorum disk's votes when only the link between them fails.
