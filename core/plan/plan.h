@@ -14,14 +14,14 @@
 #include <functional>
 #include <vector>
 
-// A disruptive action as data: shown whole before anything runs. Steps are plain sequential code
-// that runs on the action's own thread against Shell.
+// A disruptive action as data, shown in full before anything runs. Steps are sequential code that
+// runs on the action's own thread and uses Shell.
 namespace Core
 {
-// How far a step is, by what the machines say.
+// A step's progress, as reported by the machines.
 struct StepProgress {
     Message text; // "12.0 MiB of 64.0 MiB, 3.1 MiB/s"
-    std::optional<double> fraction; // 0 to 1; none: not known
+    std::optional<double> fraction; // 0 to 1; none: unknown
 };
 
 class Shell // blocking; action threads only
@@ -29,7 +29,7 @@ class Shell // blocking; action threads only
 public:
     virtual ~Shell() = default;
     virtual Expected<CommandOutput> run(const NodeName &on, const Command &command) = 0;
-    // What the command prints on both streams as it comes, on the thread of the caller.
+    // Receives stdout and stderr as they arrive, on the caller's thread.
     using Heard = std::function<void(const QByteArray &bytes)>;
     virtual Expected<CommandOutput> follow(const NodeName &on, const Command &command,
                                            const Heard &heard)
@@ -39,52 +39,52 @@ public:
             heard(output->out + output->err);
         return output;
     }
-    // Something of this step left for a machine, whatever became of it there.
+    // Whether this step has sent anything to a machine, whatever the result.
     virtual bool sent() const { return true; }
     virtual Expected<PowerState> power(const BmcWay &of) = 0;
     virtual Expected<void> setPower(const BmcWay &of, PowerState wanted) = 0;
-    virtual Expected<void> order(const BmcWay &of, BmcOrder order) = 0; // it was accepted
-    virtual SnapshotPtr freshSnapshot() = 0; // asked and answered after this call began
-    // As the console's own beat brought it: the machines are asked nothing more. For what goes on
-    // for long, after one fresh look.
+    virtual Expected<void> order(const BmcWay &of, BmcOrder order) = 0; // success means accepted
+    virtual SnapshotPtr freshSnapshot() = 0; // from probes sent after this call began
+    // The result of regular polling; sends no extra probes. Meant for long waits, after one
+    // freshSnapshot().
     virtual SnapshotPtr latestSnapshot() { return freshSnapshot(); }
     virtual bool sleepFor(std::chrono::milliseconds time) = 0; // false: stop requested
-    // The person wants the running step called back, which has StepInfo::recall. What it follows is
-    // then told so by an empty `heard`.
+    // Whether the user asked to abort the running step, which has StepInfo::recall. follow() then
+    // signals this by calling `heard` with no data.
     virtual bool recallAsked() const { return false; }
-    // What is left of this step needs nothing that the next one needs: that one may begin, when
-    // StepInfo::mayBeginEarly allows it. The action goes on to end and verify this one.
+    // Declares that the rest of this step does not conflict with the next, which may start if
+    // StepInfo::mayBeginEarly allows it. This step is still completed and verified.
     virtual void letNextBegin() { }
-    virtual void tell(const StepProgress &progress) = 0; // shown and kept in the journal, at 1 Hz
+    virtual void tell(const StepProgress &progress) = 0; // shown and logged, at 1 Hz
 };
 
 struct StepInfo {
     Message title;
     QString preview; // the exact command, never translated
     std::chrono::seconds timeout{30};
-    bool pointOfNoReturn = false; // from here on a cancel comes too late
-    // Beyond that point a cancel may still end the action before this step: what ran until then is
-    // whole by itself, as one guest that moved is.
+    bool pointOfNoReturn = false; // a cancel is too late from this step on
+    // After the point of no return, a cancel may still end the action before this step, because the
+    // earlier steps are complete in themselves (for example, one migrated guest).
     bool mayBeLeftOut = false;
-    // While it runs a person may have this sent, which calls it back; empty: nothing can. Never
+    // The command that the user can send to abort the running step; empty if there is none. Never
     // translated.
     QString recall = {};
-    Message noRecall = {}; // why nothing can, where one would look for it
-    // It need not wait for the end of the step before, once that says so (Shell::letNextBegin).
+    Message noRecall = {}; // why it cannot be aborted, if users would expect that
+    // May start before the previous step ends, once that step calls Shell::letNextBegin().
     bool mayBeginEarly = false;
-    // Its verify() waits long for what comes about by itself: beyond the point of no return, too, a
-    // person may stop that, so that the cluster is free for other actions.
+    // verify() waits a long time for something that happens by itself. The user may stop the wait,
+    // even after the point of no return, to free the cluster for other actions.
     bool mayStopWatching = false;
-    // Its node carries it out by itself, however long that takes: then execute() only follows it,
-    // and may be stopped just so.
+    // The node completes the step by itself, however long it takes. execute() only follows it and
+    // can be stopped in the same way.
     bool goesOnAlone = false;
-    // It mends what a step before it broke on purpose: once anything was sent it runs whatever
-    // became of the steps between.
+    // A recovery step that undoes what an earlier step broke on purpose. Once anything was sent, it
+    // runs even if the steps in between fail.
     bool wayBack = false;
     StepEffect effect = {};
     friend bool operator==(const StepInfo &, const StepInfo &) = default;
 };
-// A step that cannot say how it is verified is no step: both functions are set.
+// Every step must be verifiable: both functions are required.
 struct Step {
     StepInfo info;
     std::function<Expected<void>(Shell &)> execute;
@@ -95,7 +95,7 @@ enum class ConfirmationKind : quint8 { OneClick, TypeName };
 struct Confirmation {
     ConfirmationKind kind = ConfirmationKind::TypeName;
     QString expected; // what must be typed
-    bool reason = false; // why is asked too, for the journal: something can be lost
+    bool reason = false; // also asks for a reason for the audit log, as something can be lost
     friend bool operator==(const Confirmation &, const Confirmation &) = default;
 };
 
@@ -116,23 +116,23 @@ struct ActionPlan {
     Confirmation confirmation;
     UserRole needs = UserRole::Operator; // Administrator: it overrides an interlock
     quint64 madeFromRevision = 0;
-    std::optional<Verb> verb; // the wish, by which what became of it is looked up later
+    std::optional<Verb> verb; // the request, used to look up its result later
     std::vector<Step> steps;
     // Set while the plan is provisional. It is good enough for a menu, but is completed before it
     // is confirmed and again before it runs.
     std::optional<PlanQuery> query;
     bool blocked() const;
     Impact impact() const { return impactOf(changes); }
-    // The step from which on something ends that no cancel brings back; -1: nothing does, as where
-    // one click is enough. A cancel may be too late before, see StepInfo::pointOfNoReturn.
+    // The first step that ends something a cancel cannot restore, or -1 if there is none, as with
+    // one-click actions. A cancel may be too late earlier; see StepInfo::pointOfNoReturn.
     int noReturn() const;
-    // That step follows what was sent: who stops it stops the watching, and takes nothing back.
+    // Whether the step only follows what was already sent. Stopping it undoes nothing.
     bool watches(int step) const;
-    // Same changes, findings, confirmation and steps: what a person approved still stands.
-    // Evidence, the revision and the figures of a note may differ.
+    // Whether changes, check results, confirmation and steps are equal, so that an approval remains
+    // valid. Evidence, the revision and the figures in a note may differ.
     bool sameAs(const ActionPlan &other) const;
 };
 
-// The plan of a wish on this picture. Pure; any thread calls it.
+// Builds a request's plan from a snapshot. Pure; may be called from any thread.
 using Planner = std::function<ActionPlan(const ClusterSnapshot &)>;
 } // namespace Core

@@ -6,10 +6,10 @@
 
 namespace Core
 {
-// What the person at this console may do to a cluster; each may what the one before may.
+// What the user may do to a cluster. Each role includes the previous one.
 enum class UserRole : quint8 {
-    Viewer, // an observer: nothing can be changed
-    Operator, // run plans
-    Administrator, // run the ones that override an interlock
+    Viewer, // read-only
+    Operator, // runs plans
+    Administrator, // also runs plans that override an interlock
 };
 } // namespace Core

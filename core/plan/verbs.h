@@ -9,8 +9,7 @@
 
 #include <span>
 
-// What can be wanted of a cluster, in words that no kind of cluster owns. How it is done there, its
-// Stack says.
+// The actions that can be requested, independent of the cluster type. Each Stack implements them.
 namespace Core
 {
 enum class VerbKind : quint8 {
@@ -19,27 +18,27 @@ enum class VerbKind : quint8 {
     PowerOff,
     PowerCycle, // off for a moment, then on
     PowerReset, // hard, without cutting the power
-    PowerSoft, // its system shuts itself down, asked by the BMC
-    Identify, // the lamp on its case
-    Migrate, // a guest that runs, to `target`, without stopping it
-    EmptyNode, // every guest that runs on `node`, one after another
-    // of a node's cluster services, and of the node from within
-    Maintenance, // emptied, and out of the cluster
-    EndMaintenance, // and all the way back
+    PowerSoft, // the BMC asks the operating system to shut down
+    Identify, // lights the chassis LED
+    Migrate, // live-migrates a running guest to `target`
+    EmptyNode, // migrates every guest running on `node`, one at a time
+    // A node's cluster services and operating system
+    Maintenance, // empties the node and takes it out of the cluster
+    EndMaintenance, // reverses Maintenance
     StopHa, // its HA manager
     StartHa,
-    LeaveCluster, // its HA manager first
-    JoinCluster, // without its HA manager, where that is started by itself
+    LeaveCluster, // stops the HA manager first
+    JoinCluster, // without the HA manager, where that is started separately
     RebootNode,
     ShutDownNode,
     StopBoth, // `node` first, then the other
-    ColdStart, // `node` first: the one that was stopped last
-    // of a guest
+    ColdStart, // `node`, which was stopped last, starts first
+    // Guests
     StartGuest,
-    ShutdownGuest, // its own system stops it
-    StopGuest, // its power is cut
+    ShutdownGuest, // clean shutdown by the guest's operating system
+    StopGuest, // immediate power-off
     ResetGuest,
-    // of a guest under HA
+    // HA guests
     EnableService,
     DisableService,
     Relocate, // stopped here, started on `target`
@@ -48,33 +47,33 @@ enum class VerbKind : quint8 {
     ThawService,
     RecoverService, // out of `failed`
     ActivateConfig,
-    // in the cluster's place
+    // Manual overrides of the cluster
     AckFence, // `node` is dead: its fencing is acknowledged by hand
-    LowerVotes, // `node` has quorum alone
-    // of one DRBD resource, on `node`
+    LowerVotes, // gives `node` quorum on its own
+    // One DRBD resource on `node`
     Connect,
     Disconnect,
     PauseSync,
     ResumeSync,
     Verify,
     Repair, // after a verify: disconnect and connect, which copies the differing blocks
-    Invalidate, // `node`'s copy is thrown away and copied again
+    Invalidate, // discards the replica on `node` and resyncs it
     Primary,
     Secondary,
     Attach,
     Detach,
-    Adjust, // back to what the files say
+    Adjust, // reapplies the configuration files
     SetRate, // of the resync, until the next adjust
-    // on the clusters of today
+    // Proxmox VE 4 to 9 and Pacemaker
     ManageGuest, // put under HA
-    ReleaseGuest, // and out of it; it goes on running
-    DisarmHa, // nobody is fenced and nothing recovered, on the whole cluster
+    ReleaseGuest, // removed from HA; it keeps running
+    DisarmHa, // disables fencing and recovery on the whole cluster
     ArmHa,
-    ClearBans, // on Pacemaker: the rules by which commands keep a guest off a node
-    // of a healthy cluster, to see that it survives it
-    DrillPowerLoss, // the power of `node` is cut, and comes back
-    DrillNetworkLoss, // its network is, likewise
-    // after a split brain
+    ClearBans, // Pacemaker: removes the constraints that commands left on a guest
+    // Failover drills on a healthy cluster
+    DrillPowerLoss, // powers `node` off, then on again
+    DrillNetworkLoss, // disconnects its network, then restores it
+    // After a split brain
     RestoreCopy,
     DropCopy,
     AcknowledgeLoss,
@@ -102,12 +101,12 @@ enum class VerbPlace : quint8 {
     WholeCluster,
     Power,
     AnyGuest,
-    PlainGuest, // that is not under HA
+    PlainGuest, // not under HA
     HaGuest,
     DrbdSide,
 };
 
-// What is looked up on the cluster to tell what became of it: see aftermath().
+// What to check on the cluster to determine an action's result; see aftermath().
 enum class Afterwards : quint8 {
     Member,
     MemberAndPower,
@@ -115,7 +114,7 @@ enum class Afterwards : quint8 {
     MemberAndManager,
     Power,
     BothPowers,
-    Guests, // that are left on the node
+    Guests, // those left on the node
     Manager,
     Guest,
     GuestAndFrozen,
@@ -127,20 +126,19 @@ enum class Afterwards : quint8 {
     Armed,
 };
 
-// All that menus, palette, binomectl, the journal and the recovery after a crash know of a verb.
+// The description of a verb for menus, the palette, binomectl, the audit log and crash recovery.
 struct VerbEntry {
     VerbKind kind;
-    const char *word; // in journals: it never changes
-    const char
-        *command; // of binomectl, with its ACTION: "power off"; empty: it has a command of its own
+    const char *word; // stored in audit logs; never changes
+    const char *command; // binomectl command and ACTION: "power off"; empty: has its own command
     VerbPlace place;
     Afterwards afterwards;
-    bool beginsGroup = false; // a line stands above it in a menu
+    bool beginsGroup = false; // preceded by a separator in menus
 };
 std::span<const VerbEntry> allVerbs(); // in the order of the menus
 const VerbEntry &entryOf(VerbKind kind);
 
-// What was wanted, as the journal keeps it.
+// The request as stored in the audit log.
 QJsonObject wishJson(const Verb &verb);
-std::optional<Verb> wishFrom(const QJsonObject &json); // none: of a later release
+std::optional<Verb> wishFrom(const QJsonObject &json); // none: from a later release
 } // namespace Core
