@@ -9,40 +9,40 @@
 
 namespace Core
 {
-// What one node tells of the rest of its cluster.
+// What one node reports about the rest of its cluster.
 struct Peers {
     ClusterConfig configuration;
-    QHash<NodeName, QString> addresses; // where the configuration has none, or worse ones
-    QString quorumServer; // its address; empty: there is none, or nobody tells
-    QList<Message> notes; // what a person should know before saying yes
+    QHash<NodeName, QString> addresses; // where the configuration has none, or less suitable ones
+    QString quorumServer; // its address; empty: none, or not reported
+    QList<Message> notes; // shown to the user before confirming
 };
 
-// A kind of cluster, whole: what it does by itself and what its parts are called (ClusterKind), how
-// it is recognised, what is read of it, and how it is acted on. Whatever is above knows no tool of
-// it. Pure; any thread.
+// A complete cluster type: its behaviour and terms (ClusterKind), detection, probes and actions.
+// Higher layers know none of its tools. Pure; any thread.
 class Stack : public ClusterKind
 {
 public:
     using ClusterKind::ClusterKind;
 
-    // Beside those that any machine may have. Kinds may share one.
+    // In addition to the providers for any machine. Stacks may share a provider.
     virtual QList<Provider> providers() const = 0;
-    // By the ids of the providers that were found on one of its nodes.
+    // Detects the stack from the ids of the providers found on one node.
     virtual bool runsWith(const QStringList &providers) const = 0;
 
-    // Commands of a POSIX shell that only read; "$R" stands before absolute paths. The first one
-    // prints the configuration: nothing on a machine of another kind, and it fails where the file
-    // is there and cannot be read.
+    // Read-only POSIX shell commands; "$R" prefixes absolute paths. The first prints the
+    // configuration. It prints nothing on another cluster type, and fails if the file exists but is
+    // unreadable.
     virtual QByteArrayList peerQueries() const = 0;
     virtual Expected<Peers> peersIn(const QByteArrayList &answers) const = 0;
 
-    // Each step of a plan has its command and what has to be seen afterwards. Null: this kind has
-    // no such action.
+    // Returns the verb's planner, or null if the stack has no such action. Each step of a plan has
+    // a command and a verification.
     virtual PlanOfVerb planOf(VerbKind verb) const = 0;
-    // A new file of the configuration, made the running one.
+    // Plans the activation of a new configuration file.
     virtual ActionPlan planActivation(const ActivationRequest &wish,
                                       const ClusterSnapshot &snapshot) const = 0;
-    // The same where that way is closed for want of quorum; null: it is not, or there is no other.
+    // The planner to use when a lack of quorum prevents activation; null if it does not, or if
+    // there is no alternative.
     virtual Planner rescue(const ActivationRequest &, const ClusterSnapshot &) const { return {}; }
 };
 } // namespace Core

@@ -4,28 +4,29 @@
 
 #include "core/stack/stack.h"
 
-// The kinds of cluster, and what is asked of whichever a picture shows. Pure; any thread.
+// The registry of stacks, and functions that dispatch to a snapshot's stack. Pure; any thread.
 namespace Core
 {
 const QList<const Stack *> &allStacks();
-// By what was found on its nodes, never by a version number; the first one until something was.
+// Chosen by the providers found on the nodes, never by a version number. Returns the first stack
+// until one is detected.
 const Stack &stackOf(const ClusterSnapshot &snapshot);
-// With that as its kind: what lies below the stacks asks the picture, see kindOf().
+// Stores the detected stack in the snapshot, where lower layers read it with kindOf().
 ClusterSnapshot recognised(ClusterSnapshot snapshot);
 
-Providers allProviders(); // of every kind, and of any machine
-// The question of a node that has this id; null: none has.
+Providers allProviders(); // of all stacks, plus the generic ones
+// The node probe with this id, or null.
 const Probe *probeOf(const ProbeId &id);
 
-// The plan of a wish as the cluster's kind carries it out.
+// Plans the request with the snapshot's stack.
 ActionPlan planVerb(const Verb &verb, const ClusterSnapshot &snapshot);
-// Whether that kind of cluster has such an action at all; where not, none is offered.
+// Whether the snapshot's stack supports the action. Unsupported actions are not offered.
 bool hasVerb(VerbKind kind, const ClusterSnapshot &snapshot);
 
 ActionPlan planActivation(const ActivationRequest &wish, const ClusterSnapshot &snapshot);
 Planner activationOf(const ActivationRequest &wish);
-// None: a node has quorum, nobody answers, or this kind gives quorum to one node instead.
+// None: a node has quorum, no node is reachable, or this stack gives quorum to one node instead.
 std::optional<Planner> rescueOf(const ActivationRequest &wish, const ClusterSnapshot &snapshot);
-// The file that one of these planners writes; null: it is another action.
+// The file that one of these planners writes; null for any other action.
 const QByteArray *configurationIn(const Planner &planner);
 } // namespace Core

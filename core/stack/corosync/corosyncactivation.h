@@ -6,9 +6,9 @@
 
 namespace Core
 {
-// A new corosync.conf made the running one. Proxmox VE takes it in /etc/pve, copies it to each node
-// and lets corosync read it again; with Pacemaker each node has a file of its own, and all are
-// written before one of them lets all read theirs. Tested by corosync itself first: a file that it
-// refuses is found at the next start otherwise. Pure; any thread.
+// Plans the activation of a new corosync.conf. Proxmox VE takes the file in /etc/pve, copies it to
+// each node and reloads corosync. With Pacemaker each node has its own file; all are written before
+// one node triggers the reload. corosync validates the file first, since an invalid one would
+// otherwise go unnoticed until the next start. Pure; any thread.
 ActionPlan planCorosyncActivation(const ActivationRequest &wish, const ClusterSnapshot &snapshot);
 } // namespace Core

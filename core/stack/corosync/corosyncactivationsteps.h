@@ -19,7 +19,7 @@ struct CorosyncDraft : PlanDraft {
     const QList<CorosyncChange> changes
         = corosyncChanges(running, conf, facts.corosyncRelease.value_or(CorosyncRelease::V31));
     const ConfigurationFiles files = kindOf(snapshot).files();
-    const bool shared = files.committed != files.local; // by pmxcfs, one for all nodes
+    const bool shared = files.committed != files.local; // pmxcfs shares one file among all nodes
     QList<NodeName> writers{}; // where the file is written
     QList<NodeName> members{}; // reachable nodes on which corosync runs
     QList<CorosyncNode> partition{}; // the current membership, reachable or not

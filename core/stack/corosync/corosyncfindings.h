@@ -6,13 +6,13 @@
 #include "core/model/finding.h"
 #include "core/model/linkstats.h"
 
-// What corosync's tools call well and is not. Pure.
+// Problems that corosync's tools do not flag. Pure.
 namespace Core
 {
-// Who does not get the third vote, and why.
+// Reports which nodes do not get the QDevice vote, and why.
 QList<Finding> quorumFindings(const CorosyncQuorum &quorum, const EvidenceRef &evidence);
-// A link that is cut, while the cluster goes on over the others.
+// Reports a link that is down while the cluster continues on the others.
 QList<Finding> linkFindings(const CorosyncLinks &links, const EvidenceRef &evidence);
-// A link that is up, and was lost again and again.
+// Reports a link that is up but flapping.
 QList<Finding> lostLinkFindings(const CorosyncLinkStats &stats, const EvidenceRef &evidence);
 } // namespace Core

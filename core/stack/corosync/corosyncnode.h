@@ -4,12 +4,12 @@
 
 #include "core/plan/plan.h"
 
-// A whole node of a cluster on corosync 3, whoever manages its guests: its power by its BMC, and
-// its restart or end from within. What such a cluster does by itself then, its kind says.
+// Node actions on corosync 3, for any HA manager: power through the BMC, reboot and shutdown. The
+// ClusterKind describes how the cluster reacts.
 namespace Core
 {
 bool hasForCorosyncNode(VerbKind kind);
-// Fence: off and on again by the BMC, for a cluster that fences nobody itself.
+// Fence is a power cycle through the BMC, for clusters that do not fence nodes themselves.
 ActionPlan planCorosyncNode(const Verb &verb, const ClusterSnapshot &snapshot);
 
 // Describes in the plan what the HA manager does with the guests of a node that reboots or shuts

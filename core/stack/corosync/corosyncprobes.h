@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// corosync 2 and 3 and its quorum server, and the HA manager whose votes they count.
+// The providers for corosync 2 and 3 and the quorum server, plus the given HA manager.
 QList<Provider> withCorosync(Provider manager);
 } // namespace Core

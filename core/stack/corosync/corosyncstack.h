@@ -6,14 +6,14 @@
 
 namespace Core
 {
-// What the kinds have in common whose votes corosync 2 or 3 counts, whoever manages their guests.
+// The base class of stacks that use corosync 2 or 3 for quorum, with any HA manager.
 class CorosyncStack : public Stack
 {
 public:
     using Stack::Stack;
 
-    // A third vote that a node does not get, a link that is cut while another one carries the
-    // cluster, a file that is not what runs.
+    // Reports a missing QDevice vote, a failed redundant link, and a configuration file that
+    // differs from the running one.
     QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
     ActionPlan planActivation(const ActivationRequest &wish,
                               const ClusterSnapshot &snapshot) const override;

@@ -5,24 +5,23 @@
 #include "core/action/steps/steps.h"
 #include "core/model/health.h"
 
-// What the HA managers of today have in common, Proxmox VE's and Pacemaker.
+// Planning code shared by the Proxmox VE HA manager and Pacemaker.
 namespace Core
 {
-// An order that they take at once and carry out by themselves: the condition is awaited for
-// `takes`.
+// A step for a command that the manager accepts at once and executes asynchronously. Waits up to
+// `takes` for the condition.
 Step managerStep(const NodeName &on, Message title, const Command &order, Condition condition,
                  std::chrono::seconds takes);
 
-// The manager starts these on that node: whether they find their data there. Where they may not, an
-// administrator types `name` and says why.
+// Checks that guests which the manager starts on the node will find their data there. If they may
+// not, an administrator must type `name` and give a reason.
 void checkArrival(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &on,
                   const QString &name, const ClusterSnapshot &snapshot);
 
-// HA of the whole cluster at rest, for work on its network, and at work again: what is checked
-// alike for each manager. The step is its own. `missing`: what nobody does meanwhile.
+// The checks common to all managers for disarming cluster-wide HA (for network maintenance) and
+// rearming it. The caller adds the step. `missing` describes what is not done while disarmed.
 ActionPlan planArmed(const Verb &verb, const ClusterSnapshot &snapshot, const char *missing);
 Condition seesArmed(bool wanted);
-std::optional<bool> isArmed(const ClusterSnapshot &snapshot); // none: no manager tells
-void blockWhileDisarmed(
-    ActionPlan &plan); // a blocker: the manager would take the order and do nothing
+std::optional<bool> isArmed(const ClusterSnapshot &snapshot); // none: no manager reports it
+void blockWhileDisarmed(ActionPlan &plan); // the manager would accept the command and do nothing
 } // namespace Core

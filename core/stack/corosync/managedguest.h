@@ -8,9 +8,9 @@
 
 namespace Core
 {
-// A plan about a guest that an HA manager of today runs: what is checked alike for all of them.
+// A plan for a guest managed by Proxmox VE HA or Pacemaker, with the checks common to both.
 struct ManagedGuest : GuestDraft {
-    NodeName by; // takes the order; empty: no node tells that the manager works
+    NodeName by; // runs the command; empty: no node reports a working manager
 
     NodeName targetOr(const NodeName &wished) const
     {

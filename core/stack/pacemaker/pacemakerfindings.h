@@ -7,9 +7,8 @@
 
 namespace Core
 {
-// What `crm_mon` calls well and is not: fencing that is off or cannot work, a mode that
-// somebody forgot, what a move left behind, and a proof that is a person's word. `versions` tell
-// since when. Pure.
+// Problems that `crm_mon` does not flag: fencing that is disabled or cannot work, a forgotten mode,
+// constraints left by a move, and manually confirmed fencing. `versions` dates them. Pure.
 QList<Finding> pacemakerFindings(const PacemakerStatus &status, const EvidenceRef &evidence,
                                  const CibVersions &versions = {});
 QList<Finding> pinFindings(const PacemakerPins &pins, const EvidenceRef &evidence,

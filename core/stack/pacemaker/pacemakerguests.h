@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// A resource, which people see as a guest.
+// Plans an action on a resource, which is shown as a guest.
 ActionPlan planResource(const Verb &verb, const ClusterSnapshot &snapshot);
 QList<VerbKind> verbsOfResource();
 } // namespace Core

@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// Maintenance: a node that is emptied, or used and watched again; and the whole cluster.
+// Maintenance plans: emptying a node, returning it to service, and cluster-wide maintenance mode.
 void planEmptied(NodeDraft &draft);
 void planUsedAgain(NodeDraft &draft);
 ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot);

@@ -4,8 +4,8 @@
 
 #include "core/action/steps/verbtable.h"
 
-// corosync 3 with Pacemaker: everything by its own tools, which every distribution has; neither
-// `pcs` nor `crm` has to be there.
+// Plans for corosync 3 with Pacemaker. They use only Pacemaker's own tools, which every
+// distribution has; neither `pcs` nor `crm` is required.
 namespace Core
 {
 PlanOfVerb planOnPacemaker(VerbKind kind); // null: it has no such action

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// Pacemaker 2 and 3: nodes, resources, fencing and what somebody forgot, in one answer.
+// Probes for Pacemaker 2 and 3. One output covers nodes, resources, fencing and forgotten settings.
 QList<Probe> pacemakerProbes(const MachineContext &context);
 } // namespace Core

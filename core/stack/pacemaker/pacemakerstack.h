@@ -6,13 +6,12 @@
 
 namespace Core
 {
-// What it tells on that node; null: nothing, or it does not run there.
+// Pacemaker's status on the node; null if it is unknown or Pacemaker is not running there.
 const PacemakerStatus *pacemakerOn(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// What moves by command left behind, by the first node that tells.
+// The constraints left by manual moves, from the first node that reports them.
 PacemakerPins pinsIn(const ClusterSnapshot &snapshot, EvidenceRef *evidence = nullptr);
 
-// corosync 3 with Pacemaker 2 and 3: fence devices cut a lost node before anything starts
-// elsewhere.
+// corosync 3 with Pacemaker 2 or 3. A lost node is fenced before its resources start elsewhere.
 const Stack &pacemakerStack();
 } // namespace Core

@@ -4,17 +4,18 @@
 
 #include "core/action/steps/steps.h"
 
-// What the planners of Pacemaker's nodes and of its resources share.
+// Helpers shared by Pacemaker's node and resource planners.
 namespace Core
 {
-// Pacemaker takes orders on any of its nodes; not on the one that the order is about. Empty: none.
+// A node to run Pacemaker commands on, other than `but`, the command's subject. Empty if there is
+// none.
 NodeName pacemakerNode(const ClusterSnapshot &snapshot, const NodeName &but = {});
-// What Pacemaker says of it; none: nobody tells, or it is unknown there.
+// Pacemaker's entry for the node; nullopt if no status is available or the node is not listed.
 std::optional<PacemakerNode> nodeTold(const NodeName &node, const ClusterSnapshot &snapshot);
-void blockWithoutPacemaker(ActionPlan &plan); // a blocker
+void blockWithoutPacemaker(ActionPlan &plan);
 Step pacemakerStep(const NodeName &on, Message title, const QString &program,
                    const QStringList &words, Condition condition, std::chrono::seconds takes);
-inline constexpr std::chrono::seconds pacemakerTakes{600}; // to stop and start what a node runs
+inline constexpr std::chrono::seconds pacemakerTakes{600}; // to move a node's resources
 
 Command standbyCommand(const NodeName &node);
 // By displayName(), without fence devices.

@@ -6,8 +6,8 @@
 
 namespace Core
 {
-// A container that runs, outside of HA, to `target` (empty: the other node of two). LXC moves none
-// while it runs: it is shut down here, its disks are copied where they lie on this node alone, and
-// it starts there.
+// Moves a running non-HA container to `target` (empty: the other of two nodes). LXC has no live
+// migration, so the container is shut down, its local disks are copied, and it starts on the
+// target.
 ActionPlan planContainerMove(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -15,6 +15,6 @@ struct MigrationTask {
 // The newest one on the node of the service; none: the node did not answer.
 std::optional<MigrationTask> lastMigrationTask(Shell &shell, const PveHaService &service);
 
-// The last warnings and errors of pve-ha-crm and pve-ha-lrm on each node that answers.
+// The last warnings and errors of pve-ha-crm and pve-ha-lrm on each reachable node.
 QString haWarningsOfLast(Shell &shell, std::chrono::seconds time);
 } // namespace Core

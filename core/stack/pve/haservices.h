@@ -24,7 +24,7 @@ bool isWatchdogArmed(const NodeName &node, const PveHaStatus &status);
 
 // The manager's current state, from the first node that has one; null: none has.
 const PveHaStatus *currentHaStatus(const ClusterSnapshot &snapshot);
-// As the HA manager has it now; none: it does not tell.
+// The HA manager's current entry for the node; nullopt if not reported.
 std::optional<PveHaNode> haNodeOf(const NodeName &node, const ClusterSnapshot &snapshot);
 bool isInHaMaintenance(const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

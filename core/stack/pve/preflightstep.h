@@ -6,8 +6,8 @@
 
 namespace Core
 {
-// Asks Proxmox VE itself whether the guest may go there now; nothing is changed by it. Refused with
-// its reasons. What is copied or goes along is told, and so is a release that has no answer, before
-// 6.0 or of a container before 9.0: the move then goes on, and shows it.
+// A read-only step that asks Proxmox VE whether the guest can migrate now, and fails with Refused
+// and its reasons if not. Reports what will be copied or moved along. Releases without this check
+// (before 6.0, or before 9.0 for containers) are reported too, and the migration proceeds.
 Step preflightStep(const Move &move, bool container);
 } // namespace Core

@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// A guest under HA: its service, and its moves.
+// Plans the service commands and moves of an HA guest.
 ActionPlan planManaged(const Verb &verb, const ClusterSnapshot &snapshot);
 QList<VerbKind> verbsOfManaged();
 } // namespace Core

@@ -4,7 +4,8 @@
 
 #include "core/action/steps/verbtable.h"
 
-// Proxmox VE 4 to 9: guests under HA and nodes obey the HA manager, other guests `qm` and `pct`.
+// Plans for Proxmox VE 4 to 9. HA guests and nodes use the HA manager; other guests use `qm` and
+// `pct`.
 namespace Core
 {
 PlanOfVerb planOnPve(VerbKind kind); // null: it has no such action

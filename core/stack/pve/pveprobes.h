@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// The members and the HA manager of Proxmox VE 4 to 9, from the files of /etc/pve: its commands
-// start half a second of Perl each, and hang where there is no quorum.
+// Probes for the members and HA manager of Proxmox VE 4 to 9. They read the files in /etc/pve,
+// because each Proxmox command takes half a second to start Perl and hangs without quorum.
 QList<Probe> pveProbes(const MachineContext &context);
 } // namespace Core

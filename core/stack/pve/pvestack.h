@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// Proxmox VE 4 to 9: corosync counts, and a node without quorum resets itself. So the time that its
-// watchdog needs is the proof that it is off, and no BMC is asked.
+// Proxmox VE 4 to 9. corosync provides quorum, and a node without it resets itself. The watchdog
+// timeout therefore proves that the node is down, and no BMC is queried.
 const Stack &pveStack();
 } // namespace Core

@@ -6,13 +6,13 @@
 #include "core/model/guests.h"
 #include "core/stack/pve/hawatch.h"
 
-// What the planners of Proxmox VE's nodes and of its guests share.
+// Helpers shared by the Proxmox VE node and guest planners.
 namespace Core
 {
-// Where the HA manager is told: it reads an order wherever it was written, on any node with quorum.
-// Empty: no node tells that it works.
+// A node to run HA commands on; any node with quorum will do. Empty if no node reports a working
+// manager.
 NodeName haManagerNode(const ClusterSnapshot &snapshot);
-void blockWithoutHaManager(ActionPlan &plan); // a blocker
+void blockWithoutHaManager(ActionPlan &plan);
 // Blockers: the manager would drop the command, or no daemon would carry it out. True: blocked.
 bool checkArmed(ActionPlan &plan, const ClusterSnapshot &snapshot);
 bool checkLrm(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);

@@ -6,9 +6,10 @@
 
 namespace Core
 {
-// `fence_ack_manual` on the node that tries to fence `verb.node`, and only while it does. Of the
-// verb its node alone counts; who may, and what is checked, as in overrideplan.h. Pure; any thread.
+// Runs `fence_ack_manual` on the node that is trying to fence `verb.node`, and only while it is
+// trying. Only the verb's node is used. See overrideplan.h for permissions and checks. Pure; any
+// thread.
 ActionPlan planAckFence(const Verb &verb, const ClusterSnapshot &snapshot);
-// Its fenced tries to fence the victim now, by its own word.
+// Whether the machine reports that its fenced is currently trying to fence the victim.
 bool isFencing(const Machine &machine, const NodeName &victim, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -4,15 +4,15 @@
 
 #include "core/action/configuration/activationrequest.h"
 
-// A new cluster.conf made the running one, the way Proxmox VE 3 does it: written beside as
-// cluster.conf.new, validated by the node, activated by its API, and then looked for on every
-// member: the API says OK even when cman keeps the old version.
+// Activates a new cluster.conf the Proxmox VE 3 way: write cluster.conf.new, validate it on the
+// node, and activate it through the API. Every member is then checked, because the API reports OK
+// even if cman keeps the old version.
 namespace Core
 {
-// Refuses before anything is written: no quorum, a version that is not the highest, a file that
-// cannot be read, a committed file that is not the opened one. Pure; any thread.
+// Refuses before writing anything if there is no quorum, the version is not the highest, the file
+// is unreadable, or the committed file is not the one that was opened. Pure; any thread.
 ActionPlan planClusterConf(const ActivationRequest &wish, const ClusterSnapshot &snapshot);
-// What forbids the text, or speaks against it, whatever way it takes: its version, 0 when it has
-// none that can be read.
+// Adds the blockers and warnings for the text that apply to every activation method. Returns its
+// version, or 0 if that is unreadable.
 quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot);
 } // namespace Core

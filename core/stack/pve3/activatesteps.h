@@ -4,15 +4,15 @@
 
 #include "core/action/configuration/activationrequest.h"
 
-// For the planner of activations alone.
+// Internal to the activation planner.
 namespace Core
 {
 struct ActivationTarget {
     const ActivationRequest &wish;
     NodeName node; // where it is written
-    QList<NodeName> members; // that answer now
+    QList<NodeName> members; // currently reachable
     quint32 version = 0;
 };
-// Compare, write beside, validate, activate, and a look at each member. They keep what they need.
+// Steps to compare, write, validate, activate and check each member. They copy the data they need.
 std::vector<Step> activationSteps(const ActivationTarget &target);
 } // namespace Core

@@ -4,10 +4,11 @@
 
 #include "core/plan/plan.h"
 
-// The whole cluster down and up again (rule 4). Pure; any thread.
+// Stops and starts the whole cluster (operator rule 4). Pure; any thread.
 namespace Core
 {
-// StopBoth: HA guests disabled, the others shut down, every resource Secondary, `node` down, then
-// the other. ColdStart: both switched on within a breath, `node`, which stopped last, first.
+// StopBoth disables the HA guests, shuts down the others, demotes every resource, and shuts down
+// `node`, then its peer. ColdStart powers both on in quick succession, beginning with `node`, which
+// stopped last.
 ActionPlan planBothNodes(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

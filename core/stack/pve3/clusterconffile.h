@@ -7,18 +7,19 @@
 // The cluster.conf of a node. Blocking, on the action's thread.
 namespace Core
 {
-// Where its files lie.
+// The paths of its files.
 struct ConfPaths {
     explicit ConfPaths(const QString &rootPrefix);
     QString committed; // /etc/pve/cluster.conf
     QString pending; // /etc/pve/cluster.conf.new
-    QString written; // beside it, until it is whole
+    QString written; // temporary file until the write completes
     QString local; // /etc/cluster/cluster.conf, which cman reads
 };
 
-// The file, by the schema alone. Without -v, whose words come before the reason.
+// Validates against the schema only. Omits -v, whose output would precede the reason.
 Command validation(const QString &path);
-Expected<void> validates(Shell &on, const NodeName &node, const QString &path); // else the reason
-// Its cman runs that version; Stale: another one.
+// Fails with the reason.
+Expected<void> validates(Shell &on, const NodeName &node, const QString &path);
+// Checks that the node's cman runs that version; fails with Stale if it runs another.
 Expected<void> runsIt(Shell &on, const NodeName &node, int version);
 } // namespace Core

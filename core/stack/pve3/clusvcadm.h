@@ -6,7 +6,7 @@
 
 namespace Core
 {
-constexpr QLatin1StringView pvevm("pvevm:"); // before a guest's number, in the name of its service
+constexpr QLatin1StringView pvevm("pvevm:"); // precedes the guest id in a service name
 
 const HaTool &clusvcadm(); // rgmanager's
 } // namespace Core

@@ -7,8 +7,8 @@
 
 namespace Core
 {
-// A node of a healthy cluster loses on purpose its power, by its BMC, or its network, by its own
-// hand; the other one takes over as it always does, and the node comes back. Blocked unless the
-// failure model says that just this is survived, and everything that it rests on is known. Pure.
+// Deliberately fails a node of a healthy cluster: its BMC powers it off, or it disconnects its own
+// network. The peer takes over as usual, and the node returns. Blocked unless the failure model
+// predicts that this failure is survived and all the facts it needs are known. Pure.
 ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -9,14 +9,14 @@ namespace Core
 {
 struct DrillRequest {
     Verb verb;
-    BmcWay way; // by which its power is cut, and comes back
+    BmcWay way; // used to power it off and on
     NodeName survivor;
-    Member victim; // as the survivor lists it before
-    NetworkCut network; // where that is what is lost
+    Member victim; // as the survivor lists it beforehand
+    NetworkCut network; // for a network drill
 };
 Prediction predictionOf(const Verb &drill, const ClusterSnapshot &snapshot);
 
-// The cut, the failover, the way back, the node's return; what came beside what was foretold is the
-// last word.
+// Steps for the failure, the failover, the recovery and the node's return. The final message
+// compares the result with the prediction.
 std::vector<Step> drillSteps(const DrillRequest &wish);
 } // namespace Core

@@ -4,14 +4,14 @@
 
 #include "core/plan/plan.h"
 
-// A node taken out by the cluster itself.
+// Fencing of a node by the cluster itself.
 namespace Core
 {
 // What the victim does after a fence, by the action of the last device of its first method.
 enum class AfterFence : quint8 { NotKnown, Reboots, StaysOff };
 AfterFence afterFence(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// `fence_node` on the node that stays; then the victim is seen to leave, and to come back or to
-// stay off. Pure; any thread.
+// Runs `fence_node` on the surviving node, then verifies that the victim leaves and either returns
+// or stays off. Pure; any thread.
 ActionPlan planFence(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -4,22 +4,25 @@
 
 #include "core/action/steps/guestplan.h"
 
-// What of a node's guests stops, and what starts elsewhere, when its rgmanager does (rule 11).
+// Which guests stop, or start elsewhere, when a node's rgmanager stops or starts (operator rule
+// 11).
 namespace Core
 {
-// cluster.conf has nothing for it to run: clustat does not tell of it then (clustat.c).
+// Whether cluster.conf defines no services. clustat then does not report rgmanager (clustat.c).
 bool isWithoutServices(const ClusterSnapshot &snapshot);
-// cluster.conf has something for it to start with, and it is not seen to run.
+// Whether cluster.conf defines services but rgmanager is not seen running on the node.
 bool lacksRgmanager(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// HA guests that stop with rgmanager and start on `stays`, or nowhere: a warning, and then true.
+// Warns of HA guests that stop with rgmanager and restart on `stays`, or nowhere. Returns true if
+// it warned.
 bool reportStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
                  const ClusterSnapshot &snapshot);
-// Shut down in order, and started again.
+// Adds the outage of a clean shutdown and restart to the plan.
 void reportRestart(ActionPlan &plan, const ClusterSnapshot &snapshot);
-// HA guests that nobody runs and that a starting rgmanager starts: a note; and those whose process
-// it ends because another node has the service: a warning.
+// Adds a note for stopped HA guests that a starting rgmanager will start, and a warning for guests
+// whose process it will end because another node owns the service.
 void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
-// The last rgmanager ends, and with it what it knows of who was disabled: the next one starts them.
+// When the last rgmanager stops, it forgets which services were disabled, and the next one starts
+// them.
 void reportForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot);
 } // namespace Core

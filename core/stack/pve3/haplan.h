@@ -7,10 +7,10 @@
 // The services of rgmanager that run guests. Pure; any thread.
 namespace Core
 {
-// EnableService (on `target`, or where its configuration is), DisableService, Relocate (to
-// `target`, or the other node), RestartService, FreezeService, ThawService, RecoverService of the
-// service of guest `vmid`. Out of `failed` only after every node told that no process of the guest
-// is left: two of them would destroy its disk (pain point P22).
+// Plans EnableService (on `target`, or the node with its configuration), DisableService, Relocate
+// (to `target`, or the other node), RestartService, FreezeService, ThawService and RecoverService
+// for guest `vmid`. A service leaves `failed` only after every node has reported that the guest has
+// no process, since two would destroy its disk (pain point P22).
 ActionPlan planService(const Verb &verb, const ClusterSnapshot &snapshot);
 QList<VerbKind> verbsOfService();
 } // namespace Core

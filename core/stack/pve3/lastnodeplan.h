@@ -4,14 +4,13 @@
 
 #include "core/action/node/nodedraft.h"
 
-// The only node that is left: nobody tells of it, takes its guests or keeps a quorum for it.
+// Plans for the last running node, which has no peer to observe it, take its guests or keep quorum.
 namespace Core
 {
-// It answers and the others are off, or seen by nobody; and the wish is one that makes sense there:
-// ShutDownNode, RebootNode, EndMaintenance, JoinCluster.
+// Whether the node is reachable, the others are off or seen by no machine, and the verb is
+// ShutDownNode, RebootNode, EndMaintenance or JoinCluster.
 bool isForLastNode(const Verb &verb, const ClusterSnapshot &snapshot);
-// An administrator's: it overrides the interlock of the
-// votes. Where no BMC says that another node is off, the person vouches for it by typing
-// "absolutely NODE". Pure; any thread.
+// Requires an administrator, because it overrides the quorum interlock. If no BMC confirms that
+// another node is off, the user must vouch for it by typing "absolutely NODE". Pure; any thread.
 void planLastNode(NodeDraft &draft);
 } // namespace Core

@@ -4,16 +4,16 @@
 
 #include "core/plan/plan.h"
 
-// A node's cluster services, and the node itself, in the order that keeps anybody from being taken
-// for dead (rules 2, 6 and 11). Pure; any thread.
+// Stops and starts a node and its cluster services in an order that keeps any node from being
+// declared dead (operator rules 2, 6 and 11). Pure; any thread.
 namespace Core
 {
-// Maintenance: the node is emptied without an outage, then rgmanager stops, and the fence domain
-// and cman are left. EndMaintenance: whatever of it is missing, back in the reverse order.
-// StopHa, StartHa, LeaveCluster (with rgmanager and the fence domain), JoinCluster (with
-// the fence domain): what stops and starts elsewhere is listed.
-// ShutDownNode, RebootNode: out of the cluster first, then from within; a node with the only good
-// copy never, unless no other node runs (lastnodeplan.h).
+// Maintenance empties the node without an outage, stops rgmanager, and leaves the fence domain and
+// cman. EndMaintenance restores whatever is missing, in reverse order. StopHa, StartHa,
+// LeaveCluster (includes rgmanager and the fence domain) and JoinCluster (includes the fence
+// domain) list the guests that stop or start elsewhere. ShutDownNode and RebootNode leave the
+// cluster first. They are blocked for the node with the only good replica, unless no other node is
+// running (lastnodeplan.h).
 ActionPlan planNode(const Verb &verb, const ClusterSnapshot &snapshot);
 QList<VerbKind> verbsOfNode();
 } // namespace Core

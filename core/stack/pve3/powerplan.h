@@ -4,15 +4,16 @@
 
 #include "core/plan/plan.h"
 
-// A machine's power, by its BMC.
+// Power control through a machine's BMC.
 namespace Core
 {
-// PowerOn, PowerOff, PowerCycle, PowerReset, PowerSoft, Identify: by this workstation's own session
-// with the BMC, or by ipmitool on the other node. Off and cycle are only for a machine that is no
-// member of the cluster (rule 6: a member powered off by hand is fenced, and turned on again);
-// reset is for one that hangs. While no node has quorum all of them are for one that hangs, by an
-// administrator, as long as every other node answers or is off. States are read twice; a reset is
-// verified by the boot that follows, and a lamp by nobody: its outcome is "not confirmed".
+// Plans PowerOn, PowerOff, PowerCycle, PowerReset, PowerSoft and Identify, sent directly from this
+// workstation or by ipmitool on the other node. Off and cycle require a machine that is not a
+// cluster member (operator rule 6: a member that is powered off manually is fenced and powered on
+// again). Reset is for a hung machine. While no node has quorum, an administrator may use all of
+// them on a hung machine, provided that every other node is reachable or off. Power states are read
+// twice. A reset is verified by the following boot. Identify cannot be verified and ends as
+// NotConfirmed.
 ActionPlan planPower(const Verb &verb, const ClusterSnapshot &snapshot);
 QList<VerbKind> verbsOfPower();
 } // namespace Core

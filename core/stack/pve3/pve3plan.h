@@ -4,7 +4,8 @@
 
 #include "core/action/steps/verbtable.h"
 
-// Proxmox VE 2 and 3: cman counts, fenced cuts, rgmanager has the guests under HA, qm the others.
+// Plans for Proxmox VE 2 and 3: cman provides quorum, fenced fences, rgmanager runs the HA guests
+// and qm the others.
 namespace Core
 {
 PlanOfVerb planOnPve3(VerbKind kind); // null: it has no such action

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// Proxmox VE 3: cman counts, fenced cuts, rgmanager starts.
+// Proxmox VE 3: cman provides quorum, fenced fences, and rgmanager starts guests.
 const Stack &pve3Stack();
 } // namespace Core

@@ -4,32 +4,33 @@
 
 #include "core/plan/plan.h"
 
-// A cluster.conf restored where the normal way is closed: a file that stops cman costs the quorum,
-// and without quorum /etc/pve is read-only, so that no better file can be activated (rule 25 of
-// the trade).
+// Restores cluster.conf when normal activation is impossible. A file that stops cman costs quorum,
+// and without quorum /etc/pve is read-only, so no corrected file can be activated (operator rule
+// 25).
 namespace Core
 {
 enum class RescueWay : quint8 {
-    // cman still runs here and the other nodes are proven off: the votes are lowered to this one,
-    // which has quorum again, and the file is activated as usual.
+    // cman still runs here and the other nodes are proven off. The expected votes are lowered to
+    // give this node quorum, and the file is activated as usual.
     PeersOff,
-    // cman runs nowhere: pmxcfs is started without the cluster, the file restored in it and in the
-    // copy of every node, and cman started with it everywhere.
+    // cman runs nowhere. pmxcfs is started in local mode, the file is restored there and in every
+    // node's copy, and cman is started on all nodes.
     LocalMode,
 };
 
 struct RescueRequest {
-    NodeName node; // where it is done
-    QByteArray text; // the whole file, its version above every one that is known
+    NodeName node; // where the rescue runs
+    QByteArray text; // the whole file, with a version above all known ones
     QHash<NodeName, QString> rootPrefixes; // of the profile's nodes; absent: none
 };
 
-// Refused while any node has quorum: then the normal way works, and is safer. Refused too while
-// what a way needs is not proven; who is not proven off is not off. Pure; any thread.
+// Refused while any node has quorum, because normal activation then works and is safer. Also
+// refused until the method's preconditions are proven; a node counts as off only with proof. Pure;
+// any thread.
 ActionPlan planRescue(RescueWay way, const RescueRequest &wish, const ClusterSnapshot &snapshot);
-// The way that this picture calls for, to be offered when an activation is refused for want of
-// quorum; none: some node has quorum, or nobody answers.
+// The method to offer when an activation is refused for lack of quorum. None: a node has quorum, or
+// no node is reachable.
 std::optional<RescueWay> rescueFor(const ClusterSnapshot &snapshot);
-// Where it would be done: a node that answers, one whose cman runs before others.
+// The node to run the rescue on: a reachable one, preferably with cman running.
 NodeName rescueNode(const ClusterSnapshot &snapshot);
 } // namespace Core

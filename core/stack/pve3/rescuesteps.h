@@ -4,16 +4,16 @@
 
 #include "core/stack/pve3/rescueplan.h"
 
-// For the planner of rescues alone. The steps keep what they need.
+// Internal to the rescue planner. The steps copy the data they need.
 namespace Core
 {
 struct RescueTarget {
     RescueRequest wish;
-    QList<NodeName> reached; // nodes that answer, the wish's own first
+    QList<NodeName> reached; // reachable nodes, the requested one first
     QList<NodeName> off; // the others
-    QByteArray openedSha256; // of /etc/pve/cluster.conf on the wish's node
+    QByteArray openedSha256; // of /etc/pve/cluster.conf on the requested node
     quint32 version = 0;
-    bool votesRise = false; // cman counts by the new file at once, and would stand still again
+    bool votesRise = false; // cman applies the new votes at once and would lose quorum again
 };
 std::vector<Step> peersOffSteps(const RescueTarget &target);
 std::vector<Step> localModeSteps(const RescueTarget &target);

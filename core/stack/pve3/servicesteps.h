@@ -5,28 +5,29 @@
 #include "core/action/drbd/drbdsteps.h"
 #include "core/action/node/nodedraft.h"
 
-// A node's cluster services stopped and started by their init scripts, in the order in which the
-// cluster lets go of it: rgmanager, fence domain, cman. Each is verified by the script's own status
-// and by the word of the node that stays.
+// Stops and starts a node's cluster services through their init scripts. The stop order is
+// rgmanager, fence domain, cman. Each step is verified by the script's status and by the remaining
+// node.
 namespace Core
 {
-// Unless rgmanager is known not to run there: it keeps a node from leaving the fence domain. Not
-// sent while it owns something there, when `emptied` or when it tells nothing.
+// Adds the step unless rgmanager is known to be stopped, since it prevents leaving the fence
+// domain. If `emptied` is set or rgmanager reports nothing, the command is not sent while it owns a
+// service on the node.
 void addStopOfRgmanager(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
                         bool emptied);
 Step startRgmanagerStep(const NodeName &node);
 
-// Sent only while the cluster keeps its quorum without the node and nobody is being fenced, by a
-// picture asked for at that moment (rule 2).
+// Sent only if a fresh snapshot shows that the cluster keeps quorum without the node and no fencing
+// is in progress (operator rule 2).
 Step leaveDomainStep(const NodeName &node, const NodeName &stays);
 Step stopCmanStep(const NodeName &node, const NodeName &stays);
-// The last one: nobody is left to keep a quorum for, or to tell of it.
+// For the last node: no peer remains to need quorum or to confirm the stop.
 Step stopLastCmanStep(const NodeName &node);
 
-// cman, then the fence domain: the init script joins it only when FENCE_JOIN says so.
+// Start cman, then join the fence domain; the init script joins only if FENCE_JOIN is set to do so.
 Step startCmanStep(const NodeName &node, const NodeName &stays);
 Step joinDomainStep(const NodeName &node, const NodeName &stays);
-// The node is back when the one that stayed sees it so and its copies are on their way. %1 of the
+// The node is back once the remaining node sees it and its replicas are catching up. %1 in the
 // title is the node.
 void addReturn(NodeDraft &draft, const char *title, Condition isBack);
 } // namespace Core
