@@ -10,19 +10,18 @@
 
 namespace Core
 {
-// One action's story in the journal. On the action's thread, which waits for the disk where it
-// must: before the first step, before each step, at the end. What a step does is told by the
-// thread of that step.
+// Writes one action to the audit log. Used on the action's thread, which waits for the disk before
+// the first step, before each step and at the end. Each step's thread reports that step's activity.
 class ActionRecord
 {
 public:
     explicit ActionRecord(const ActionSetup &setup) : m_setup(setup) { }
 
-    // Storage: nothing may be sent.
+    // After a Storage error, no command may be sent.
     Expected<void> intend(const ActionPlan &plan, const QString &reason);
     Expected<void> stepBegan(int step);
     void ran(int step, const CommandTrace &trace);
-    void progressed(int step, const StepProgress &progress); // one a second is kept, and a last one
+    void progressed(int step, const StepProgress &progress); // keeps one per second, and the last
     void noted(const Finding &finding);
     void stepEnded(int step);
     Expected<void> conclude(const Outcome &outcome);
@@ -33,7 +32,7 @@ private:
 
     const ActionSetup m_setup;
     std::optional<qint64> m_id;
-    std::mutex m_mutex; // of the next
+    std::mutex m_mutex; // guards m_toldAt
     std::chrono::milliseconds m_toldAt{-10'000};
 };
 } // namespace Core

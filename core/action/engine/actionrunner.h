@@ -18,14 +18,14 @@ namespace Core
 class Cancellation;
 class Journal;
 
-// What the person typed.
+// The text that the user typed to confirm an action.
 struct Approval {
     QString typed;
     QString reason;
 };
 
-// One run of an action. Main thread; kept by the runner until finished() was delivered, and by
-// whoever holds the pointer.
+// One run of an action. Main thread only. The runner holds a reference until finished() has been
+// delivered.
 class ActionRun : public QObject
 {
     Q_OBJECT
@@ -34,31 +34,31 @@ public:
     ~ActionRun() override;
 
     const ActionPlan &plan() const { return m_plan; }
-    const Planner &planner() const { return m_planner; } // that it is planned again with
-    const QString &reason() const { return m_reason; } // what the person typed
-    int step() const { return m_step; } // running now, from 0; -1 before the first
-    // False once no step is left that it may end before or stop watching.
+    const Planner &planner() const { return m_planner; } // used to plan again
+    const QString &reason() const { return m_reason; } // typed by the user
+    int step() const { return m_step; } // current step, from 0; -1 before the first
+    // False once no remaining step can be skipped or left unwatched.
     virtual bool cancellable() const;
     std::optional<Outcome> outcome() const { return m_outcome; }
-    // No effect when not cancellable. finished() follows: Cancelled, unless it ended otherwise in
-    // the same moment; NotConfirmed when all that is left is watched (ActionPlan::watches).
+    // Does nothing unless cancellable(). finished() follows with Cancelled, unless the action ended
+    // at the same moment, or with NotConfirmed if only watching remained (ActionPlan::watches).
     virtual void cancel();
-    // The step that runs can be called back, and nobody has asked for it yet: another deed than a
-    // cancel, for something was sent. Whether it came in time is seen on the cluster: finished() is
-    // Cancelled then, else the step goes on to its end.
+    // Whether the running step can be aborted and no abort was requested yet. Unlike cancel(), this
+    // acts on a command that was already sent. If the cluster shows that the abort came in time,
+    // finished() reports Cancelled; otherwise the step runs to its end.
     virtual bool recallable() const;
-    virtual void recall(); // no effect when not recallable
+    virtual void recall(); // does nothing unless recallable()
 
 signals:
     void stepBegan(int step);
-    void output(int step, const QString &line); // what a command printed, redacted
+    void output(int step, const QString &line); // command output, redacted
     void progressed(int step, const Core::StepProgress &progress);
     void stepEnded(int step); // executed and verified
-    void noted(const Core::Finding &note); // found on the way, for instance a node without lock
-    // The fresh plan differs: nothing was sent. finished(Refused, Stale) follows; ask again with
-    // `now`.
+    void noted(const Core::Finding &note); // for example, a node that could not be locked
+    // The new plan differs from the approved one, so nothing was sent. finished(Refused, Stale)
+    // follows; ask the user to confirm `now`.
     void changed(const Core::ActionPlan &now);
-    void finished(const Core::Outcome &outcome); // exactly once, the last of all
+    void finished(const Core::Outcome &outcome); // emitted once, as the last signal
 
 private:
     friend class ActionRunner;
@@ -73,58 +73,61 @@ private:
 };
 using ActionRunPtr = std::shared_ptr<ActionRun>;
 
-// What runs the actions of one cluster, as those who ask for them see it. Main thread.
+// The interface for running actions on one cluster. Main thread only.
 class ActionSource : public QObject
 {
     Q_OBJECT
 public:
     using QObject::QObject;
-    // Never null. Everything comes by its signals and later than the return, a refusal too.
+    // Never returns null. All results, including a refusal, arrive as signals after the call
+    // returns.
     virtual ActionRunPtr run(Planner planner, ActionPlan shown, Approval approval) = 0;
     // Runs the query of a provisional plan. It takes no lock and is not in the audit log.
     virtual QFuture<Expected<CommandOutput>> answer(const PlanQuery &query);
-    virtual UserRole role() const { return UserRole::Administrator; } // of the person, enforced
+    // The user's role, which is enforced.
+    virtual UserRole role() const { return UserRole::Administrator; }
 };
 
-// Whose actions a runner runs, and where it tells of them.
+// The cluster and user that a runner acts for, and where it logs.
 struct ActionSetup {
-    QString cluster; // for the journal and the lock file
-    QString user; // of this workstation
+    QString cluster; // for the audit log and the lock file
+    QString user; // on this workstation
     QString host; // this workstation
-    QString lockFolder; // of this workstation; empty: other programs on it are not looked for
-    Journal *journal = nullptr; // outlives the runner; null: none is kept
-    bool leases = false; // other workstations are kept out by a file on every node
+    QString lockFolder; // on this workstation; empty: other local programs are not detected
+    Journal *journal = nullptr; // must outlive the runner; null: no audit log
+    bool leases = false; // lock out other workstations with a file on every node
     UserRole role = UserRole::Administrator;
     std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>();
 };
 
-// Runs plans, one at a time: each on a thread of its own, planned again on a fresh picture just
-// before the first step, every step verified. Nothing is ever tried a second time. Main thread.
+// Runs plans one at a time, each on its own thread. The plan is rebuilt from a fresh snapshot just
+// before the first step, and every step is verified. Nothing is retried. Main thread only.
 class ActionRunner : public ActionSource
 {
     Q_OBJECT
 public:
     explicit ActionRunner(ActionReach &reach, ActionSetup setup = {}, QObject *parent = nullptr);
-    // Ends what runs without waiting for machines: a command that left is not called back.
+    // Ends the running action without waiting for the machines. Sent commands are not aborted.
     ~ActionRunner() override;
 
     ActionRunPtr run(Planner planner, ActionPlan shown, Approval approval) override;
     QFuture<Expected<CommandOutput>> answer(const PlanQuery &query) override;
-    void setRole(UserRole role) { m_setup.role = role; } // of what begins from now on
+    void setRole(UserRole role) { m_setup.role = role; } // applies to later actions
     UserRole role() const override { return m_setup.role; }
-    // Finished once the nodes have the lease of the last action back, or as good as. A program that
-    // ends before takes the words with it, and other workstations are kept out until it is over.
+    // Finishes once the last action's lease has been released, as far as possible. If the program
+    // exits earlier, the release is lost and other workstations are locked out until the lease
+    // expires.
     QFuture<bool> released() const { return m_released; }
-    // What the journal says was begun here and never ended, because the program died, is concluded
-    // as Unknown. Nothing while another program acts on this cluster: it may be its own. Only for a
-    // program whose person is told of it: it is found once.
+    // Concludes as Unknown the actions that the audit log shows as started here but never ended
+    // because the program died. Does nothing while another program acts on this cluster, since they
+    // may belong to it. Each is found only once, so call this only if the user will see the result.
     void concludeUnfinished();
-    // What the picture shows of them goes into their story, and out by lookedUp().
+    // Logs what the snapshot shows about the unfinished actions, and emits lookedUp().
     void lookUp(const ClusterSnapshot &snapshot);
 
 signals:
     void began(const Core::ActionRunPtr &run);
-    // Their outcome is Unknown now, and what they did is to be looked up on the cluster.
+    // Their outcome is now Unknown; their effect must be checked on the cluster.
     void unfinishedFound(const QList<Core::JournalEntry> &entries);
     void lookedUp(const QList<Core::JournalEntry> &entries); // the last line of each is a note
 
@@ -136,8 +139,8 @@ private:
 
     ActionReach &m_reach;
     ActionSetup m_setup;
-    QList<JournalEntry> m_unfinished; // found at start, not looked up yet
+    QList<JournalEntry> m_unfinished; // found at startup, not looked up yet
     QFuture<bool> m_released = QtFuture::makeReadyFuture(true);
-    std::unique_ptr<Running> m_running; // one
+    std::unique_ptr<Running> m_running;
 };
 } // namespace Core

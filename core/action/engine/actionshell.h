@@ -12,50 +12,52 @@ namespace Core
 {
 class Dispatch;
 
-// What a command did, for the journal and the screen; secrets taken out.
+// A command and its result, for the audit log and the window. Secrets are redacted.
 struct CommandTrace {
     NodeName on;
-    QString command; // as it went to the shell of the node, without what is put around every one
+    QString command; // as sent to the node's shell, without the common wrapper
     Expected<CommandOutput> result;
 };
 
-// The machines as a step sees them. Lives on the action's thread; what it asks is done in the main
-// thread, and the wait for it ends with the answer, the step's deadline or the stop.
+// A step's access to the machines. Lives on the action's thread and executes requests in the main
+// thread. A wait ends with the result, the step's deadline or a stop request.
 class ActionShell final : public Shell
 {
 public:
     struct Told {
         std::function<void(const CommandTrace &)> ran; // on the action's thread
         std::function<void(const StepProgress &)> progressed; // on the action's thread
-        // Each line as it arrives, redacted; in the main thread, perhaps after the shell is gone.
+        // Receives each line, redacted. Called in the main thread, possibly after the shell is
+        // destroyed.
         std::function<void(const QString &)> printed;
-        std::function<bool()> recallAsked = {}; // on the action's thread, now and then
-        std::function<void()> letNextBegin = {}; // on the action's thread, perhaps more than once
-        std::stop_token closed = {}; // the cluster is closed, which waits for nothing
-        // On the action's thread, before each command and BMC order. An error replaces it.
+        std::function<bool()> recallAsked = {}; // polled on the action's thread
+        std::function<void()> letNextBegin = {}; // on the action's thread, possibly more than once
+        std::stop_token closed = {}; // the cluster is being closed; do not wait
+        // Called on the action's thread before each command or BMC request. On error, nothing is
+        // sent.
         std::function<Expected<void>()> maySend = {};
     };
-    // main: an object of the main thread that outlives the shell.
+    // `main` is an object in the main thread that outlives the shell.
     ActionShell(QObject &main, ActionReach &reach, std::stop_token stop, Told told);
 
-    // Of execute() or verify(): bounds everything asked until the next call.
+    // Starts execute() or verify(). `allowed` limits all requests until the next call.
     void begin(std::chrono::milliseconds allowed);
-    // Something left for a machine since begin(), a command or a wish to a BMC, and what it did may
-    // be open: its answer was not seen, or the last thing asked is not one that never left.
+    // Whether a command or BMC request sent since begin() may have taken effect: a reply is
+    // missing, or the last request may have reached its machine.
     bool sent() const override { return m_open || (m_sent && m_lastLeft); }
-    bool expired() const { return m_expired; } // the time of begin() was over in the middle
-    bool blind() const { return m_blind; } // a fresh picture was wanted and could not be had
+    bool expired() const { return m_expired; } // the deadline of begin() passed
+    bool blind() const { return m_blind; } // a fresh snapshot could not be obtained
 
-    // On a machine as its probes do: by `sh` with LC_ALL=C, the sbin folders in PATH, sudo -n for a
-    // login that is not root; an absolute program stands below the root prefix, which a
-    // script finds in BINOME_ROOT.
+    // Runs the command like a probe: through `sh` with LC_ALL=C, the sbin directories in PATH, and
+    // sudo -n for a non-root login. An absolute program path gets the root prefix, which scripts
+    // find in BINOME_ROOT.
     Expected<CommandOutput> run(const NodeName &on, const Command &command) override;
     Expected<CommandOutput> follow(const NodeName &on, const Command &command,
                                    const Heard &heard) override;
     Expected<PowerState> power(const BmcWay &of) override;
     Expected<void> setPower(const BmcWay &of, PowerState wanted) override;
     Expected<void> order(const BmcWay &of, BmcOrder order) override;
-    // An empty picture, in which everything is unknown, when stopped or out of time.
+    // Returns an empty snapshot, in which everything is unknown, after a stop or a timeout.
     SnapshotPtr freshSnapshot() override;
     SnapshotPtr latestSnapshot() override;
     bool sleepFor(std::chrono::milliseconds time) override; // false also at the deadline
@@ -64,7 +66,7 @@ public:
     void tell(const StepProgress &progress) override;
 
 private:
-    // meanwhile: called now and then while the answer is waited for; may be empty.
+    // `meanwhile` is called periodically during the wait; it may be empty.
     template <typename T, typename Ask>
     Expected<T> asked(Ask ask, const std::function<void()> &meanwhile = {});
     template <typename Tell> Expected<void> told(const BmcWay &of, Tell tell);
@@ -86,6 +88,6 @@ private:
     bool m_blind = false;
 };
 
-// The command as it is handed to the transport.
+// Returns the command as it is passed to the transport.
 Command elevated(const Command &command, const MachineContext &context, bool sudo);
 } // namespace Core

@@ -15,15 +15,15 @@
 
 namespace Core
 {
-// What an action's thread does, from the fresh plan to the outcome. Speaks to the run by calls
-// posted to the main thread, in their order. Each step runs on a thread of its own, and the next
-// one begins at its end, or before when both allow it; never more than two are on their way.
+// The work of an action's thread, from replanning to the outcome. Reports to the ActionRun through
+// ordered calls posted to the main thread. Each step has its own thread. The next step starts when
+// it ends, or earlier if both allow it; at most two run at once.
 class ActionWork
 {
 public:
     ActionWork(ActionRun &run, QObject &main, ActionReach &reach, const ActionSetup &setup);
 
-    Outcome outcome(); // runs it all
+    Outcome outcome(); // runs the whole action
     QFuture<bool> released() const { return m_released; } // after outcome()
     void refreshLock(ActionReach &reach) { m_lock.refresh(reach); } // main thread
 
@@ -32,44 +32,44 @@ private:
     Outcome lockedOutcome();
     Outcome approvedOutcome(const ActionPlan &plan);
     void note(const Finding &finding);
-    bool recalled(int step); // noted the first time
+    bool recalled(int step); // logs the abort the first time
     void reportRun(int step, const CommandTrace &trace);
     void reportProgress(int step, const StepProgress &progress);
-    Message result(const ActionPlan &plan); // of one that is done
+    Message result(const ActionPlan &plan); // of a completed action
     std::optional<Error> refusal(const ActionPlan &now);
     Outcome runSteps(const ActionPlan &plan);
     Outcome withEndStateChecked(const ActionPlan &plan, Outcome done);
-    void goBack(const ActionPlan &plan, int after); // what is left of the way back
+    void goBack(const ActionPlan &plan, int after); // runs the remaining recovery steps
     std::optional<Outcome> stoppedByLease(int index); // none: the lease allows the step
-    // Why the step does not begin; none: it was told that it does.
+    // Returns why the step does not start, or nullopt after reporting its start.
     std::optional<Outcome> unbegun(int index, const ActionPlan &plan);
     StepThread begun(int index, const ActionPlan &plan);
-    // On the step's own thread, to the end. None: verified.
+    // Runs the whole step on its own thread. Returns nullopt if it was verified.
     std::optional<Outcome> runStep(int index, const Step &step,
                                    const std::function<void()> &letNext);
     ActionShell shellOf(int index, std::stop_token stop, const std::function<void()> &letNext);
-    // watching: for what can only be looked at any more.
+    // `watching` is used once the step can only be observed.
     std::optional<Outcome> executed(ActionShell &shell, ActionShell &watching, int index,
                                     const Step &step);
     std::optional<Outcome> verified(ActionShell &shell, int index, const Step &step);
     template <typename Call> void post(Call call);
 
     ActionRun &m_run;
-    QObject &m_main; // of the main thread
+    QObject &m_main; // lives in the main thread
     ActionReach &m_reach;
     const std::shared_ptr<Cancellation> m_gate;
-    const QPointer<ActionRun> m_link; // for what a command prints after its step was left
+    const QPointer<ActionRun> m_link; // for output that arrives after its step ended
     std::atomic<int> m_recallTold = -1;
     std::mutex m_summaryMutex;
-    Message m_summary; // what the last step that was complete told of itself
+    Message m_summary; // reported by the last completed step
     SnapshotPtr m_plannedOn;
     ClusterLock m_lock;
     QFuture<bool> m_released;
     ActionRecord m_record;
-    ActionShell m_shell; // of the plan
+    ActionShell m_shell; // used for planning
     ActionShell m_lockShell; // not stopped by a cancel
 };
 
-// A step that may be left out follows the one that runs.
+// Whether a step that may be skipped follows the running one.
 bool hasGapAfter(const ActionPlan &plan, int step);
 } // namespace Core

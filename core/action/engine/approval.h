@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// Why this approval is not enough for that plan; none: it is.
+// Returns why the approval is insufficient, or nullopt if it is sufficient.
 std::optional<Error> approvalTrouble(const Confirmation &wanted, const Approval &given);
 } // namespace Core

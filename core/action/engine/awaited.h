@@ -10,12 +10,12 @@
 
 namespace Core
 {
-// One question to the main thread and its answer, shared by both threads. A question that was given
-// up before the main thread came to it is not put any more.
+// A request to the main thread and its result, shared by both threads. A request that is abandoned
+// before the main thread reaches it is not executed.
 template <typename T> class Awaited
 {
 public:
-    bool begin() // main thread: false when nobody waits any more
+    bool begin() // main thread; false if the request was abandoned
     {
         const std::lock_guard lock(m_mutex);
         return !m_givenUp;
@@ -26,7 +26,7 @@ public:
         m_value = std::move(value);
         m_given.notify_all();
     }
-    // None: stopped, or not there by the deadline.
+    // Returns nullopt on a stop request or at the deadline.
     std::optional<T> take(const std::stop_token &stop,
                           std::chrono::steady_clock::time_point deadline)
     {
@@ -36,7 +36,7 @@ public:
         return std::move(m_value);
     }
 
-    // The same, and who looks may look again: the question is not given up.
+    // Like take(), but does not abandon the request, so it can be called again.
     std::optional<T> glance(const std::stop_token &stop,
                             std::chrono::steady_clock::time_point until)
     {

@@ -8,14 +8,14 @@
 
 namespace Core
 {
-// Decides between a cancel and the point of no return, whichever comes first. Any thread.
+// Resolves the race between a cancel and the point of no return. Thread-safe.
 class Cancellation
 {
 public:
-    std::stop_token token() const { return m_stop.get_token(); } // cancelled, or the program ends
-    // Of what only looks: that ends beyond the point of no return, too.
+    std::stop_token token() const { return m_stop.get_token(); } // on cancel or exit
+    // For work that only observes, which can also be stopped after the point of no return.
     std::stop_token watchToken() const { return m_watch.get_token(); }
-    std::stop_token endToken() const { return m_end.get_token(); } // the program ends
+    std::stop_token endToken() const { return m_end.get_token(); } // on exit
     bool open() const { return !m_committed && !m_watch.stop_requested(); }
     // No effect once committed.
     void cancel()
@@ -27,7 +27,7 @@ public:
         m_stop.request_stop();
         m_watch.request_stop();
     }
-    bool commit() // false: stopped before
+    bool commit() // false: already stopped
     {
         const std::lock_guard lock(m_mutex);
         m_committed = m_committed || !m_stop.stop_requested();
@@ -41,14 +41,14 @@ public:
         m_watch.request_stop();
         m_end.request_stop();
     }
-    // Beyond that an action may still end between two steps that are whole by themselves.
+    // After the point of no return, an action may still stop between two independent steps.
     bool mayStopBetween() const
     {
         return m_committed && !m_stopBetween && !m_watch.stop_requested();
     }
     void stopBetween() { m_stopBetween = true; }
     bool stopsBetween() const { return m_stopBetween; }
-    // What was sent is no longer followed, and no further step begins.
+    // Stops following the commands already sent. No further step starts.
     void stopWatching()
     {
         const std::lock_guard lock(m_mutex);
@@ -56,15 +56,15 @@ public:
         m_watch.request_stop();
     }
     bool unwatched() const { return m_unwatched; }
-    // The step that runs is to be called back, beyond that point too; any other is none of it.
+    // Requests an abort of this step only, even after the point of no return.
     void recall(int step) { m_recalled = step; }
     bool recalled(int step) const { return m_recalled == step; }
     bool abandoned() const { return m_end.stop_requested(); }
 
 private:
-    std::mutex m_mutex; // of what decides: each flag is set before its stop is told
+    std::mutex m_mutex; // guards decisions; each flag is set before its stop is requested
     std::stop_source m_stop;
-    std::stop_source m_watch; // whenever m_stop is
+    std::stop_source m_watch; // also stopped whenever m_stop is
     std::stop_source m_end;
     std::atomic_bool m_committed = false;
     std::atomic_bool m_cancelled = false;

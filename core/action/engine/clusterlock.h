@@ -17,29 +17,29 @@
 
 namespace Core
 {
-// One disruptive action a cluster. Between the programs of a workstation by a lock file, which the
-// system gives back when its holder dies; between workstations by a lease on every node that can be
-// reached: a file below /var/lock/binome, written under flock(1), with its owner and the time at
-// which it ends by the node's own clock (the one that never jumps, /proc/uptime). Refreshed while
-// the action runs, gone at its end, taken over by anybody once it is over; by the workstation that
-// took it at once, since its lock file says that its own last action has ended.
+// Allows one disruptive action per cluster at a time. Programs on one workstation use a lock file,
+// which the system releases when its holder dies. Workstations use a lease on every reachable node:
+// a file under /var/lock/binome, written under flock(1), with the owner and the expiry by the
+// node's monotonic clock (/proc/uptime). The lease is renewed during the action and removed at its
+// end. Anyone may take over an expired lease. The workstation that took it may do so at once,
+// because its lock file proves that its last action has ended.
 class ClusterLock
 {
 public:
     struct Setup {
-        QString file; // of this workstation; empty: none
+        QString file; // local lock file; empty: none
         QMap<NodeName, QString> leases; // path on each node
         QString owner; // "user@host", shown to others
         std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>();
     };
     explicit ClusterLock(Setup setup);
 
-    // On the action's thread. Refused with the owner when another one acts; what was taken is still
-    // to be released. A node that cannot be asked is passed over and noted.
+    // Call on the action's thread. Fails with Refused, naming the owner, if another action is
+    // running; release() is still required. An unreachable node is skipped and noted.
     Expected<void> acquire(ActionShell &shell);
-    // On the action's thread, from every node at once. Who waits for the outcome is not kept
-    // waiting by a node that was just switched off: after releasePatience the words are still on
-    // their way, and the future is finished once none of them is.
+    // Call on the action's thread. Releases all nodes in parallel and blocks for at most
+    // releasePatience, so that a node that was just powered off does not delay the outcome. The
+    // future finishes when no release command is pending.
     QFuture<bool> release(QObject &main, ActionReach &reach, const std::stop_token &stop);
     static constexpr std::chrono::milliseconds releasePatience{500};
     const QList<Finding> &notes() const { return m_notes; }
@@ -55,7 +55,7 @@ public:
                                         const std::stop_token &stop);
     std::optional<Error> loss() const { return m_state->loss(); }
 
-    // In the main thread, every refreshEvery.
+    // Call in the main thread, at intervals of refreshEvery.
     void refresh(ActionReach &reach);
     static constexpr std::chrono::seconds refreshEvery{15};
 
@@ -74,6 +74,6 @@ private:
 };
 
 QString leasePath(const MachineContext &context);
-// The lock file of a cluster below a folder.
+// Returns the path of the cluster's lock file in `folder`.
 QString lockFileOf(const QString &folder, const QString &cluster);
 } // namespace Core

@@ -13,16 +13,16 @@
 
 namespace Core
 {
-// One step on its way, on a thread of its own, which the end of this object waits for. Used by the
-// action's thread.
+// Runs one step on its own thread, which the destructor joins. Used by the action's thread.
 class StepThread
 {
 public:
-    // Runs the step; none: verified. May call letNext, from its own thread, any number of times.
+    // Runs the step and returns nullopt if it was verified. May call letNext from its own thread
+    // any number of times.
     using Fly = std::function<std::optional<Outcome>(const std::function<void()> &letNext)>;
     explicit StepThread(Fly fly) : m_thread(flown, m_state, std::move(fly)) { }
 
-    void awaitTurn() // until it is over or lets the next one begin
+    void awaitTurn() // blocks until the step ends or lets the next one start
     {
         std::unique_lock lock(m_state->mutex);
         m_state->changed.wait(lock, [this] { return m_state->free || m_state->over; });
@@ -32,7 +32,7 @@ public:
         const std::lock_guard lock(m_state->mutex);
         return m_state->over;
     }
-    std::optional<Outcome> end() // waits for it
+    std::optional<Outcome> end() // blocks
     {
         std::unique_lock lock(m_state->mutex);
         m_state->changed.wait(lock, [this] { return m_state->over; });
