@@ -93,7 +93,7 @@ void TstLabActivate::planAloneChangesNothing()
     const CtlRun run = activate(lab, changed(lab, {}, {}), {u"--plan"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
     QVERIFY(run.out.contains("pvesh create /cluster/ha/changes"));
-    QVERIFY(!run.out.contains("no way back from here")); // the file before may be activated again
+    QVERIFY(!run.out.contains("point of no return")); // the file before may be activated again
     QCOMPARE(fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf"_s), before);
     QVERIFY(fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf.new"_s).isEmpty());
 }
@@ -133,7 +133,7 @@ void TstLabActivate::someoneElsesPendingFileStops()
     const CtlRun run
         = activate(lab, changed(lab, "expected_votes=\"3\"", "expected_votes='3'"), confirmed);
     QVERIFY2(run.exit == 1, run.told().constData());
-    QVERIFY2(run.err.contains("somebody else's change"), run.err.constData());
+    QVERIFY2(run.err.contains("someone else's pending change"), run.err.constData());
     QCOMPARE(fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf.new"_s), pending);
 }
 
@@ -151,7 +151,7 @@ void TstLabActivate::withoutQuorumNothingIsWritten()
     }));
     const CtlRun run = activate(lab, file, confirmed);
     QCOMPARE(run.exit, 77);
-    QVERIFY2(run.out.contains("read-only without quorum"), run.out.constData());
+    QVERIFY2(run.out.contains("have quorum, so /etc/pve is read-only"), run.out.constData());
     QVERIFY(fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf.new"_s).isEmpty());
 }
 

@@ -204,7 +204,7 @@ void TstLabConsole::anUnknownGuestIsSaid()
     Viewer viewer;
     QVERIFY(viewer.logIn(console->port(), console->password()) < 0);
     QVERIFY(OpenLab::within([&] { return !m_ends.isEmpty(); }));
-    QVERIFY(m_ends.first() && logText(m_ends.first()->what).contains(u"not on node1"_s));
+    QVERIFY(m_ends.first() && logText(m_ends.first()->what).contains(u"no longer on node1"_s));
 }
 
 void TstLabConsole::theGuestsEndIsSaid()
@@ -214,12 +214,12 @@ void TstLabConsole::theGuestsEndIsSaid()
     QCOMPARE(viewer.logIn(console->port(), console->password()), 0);
     QVERIFY2(m_lab->lab({u"do"_s, u"service-disable"_s, u"100"_s}), m_lab->said().constData());
     QVERIFY(OpenLab::within([&] { return !m_ends.isEmpty(); }));
-    QVERIFY(m_ends.first() && logText(m_ends.first()->what).contains(u"was closed on node1"_s));
+    QVERIFY(m_ends.first() && logText(m_ends.first()->what).contains(u"on node1 was closed"_s));
     auto again = open(100, u"node1"_s);
     Viewer second;
     QVERIFY(second.logIn(again->port(), again->password()) < 0);
     QVERIFY(OpenLab::within([&] { return !m_ends.isEmpty(); }));
-    QVERIFY(m_ends.first() && logText(m_ends.first()->what).contains(u"does not run on node1"_s));
+    QVERIFY(m_ends.first() && logText(m_ends.first()->what).contains(u"is not running on node1"_s));
     QCOMPARE(m_ends.first()->detail, u"VM 100 not running"_s);
 }
 

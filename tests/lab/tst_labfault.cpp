@@ -64,7 +64,7 @@ void TstLabFault::calledBackInTime()
     const Outcome outcome = outcomeOf(run);
     QVERIFY2(outcome.kind == OutcomeKind::Cancelled,
              outcome.error ? qPrintable(logText(outcome.error->what)) : "it went through");
-    QVERIFY(logText(outcome.error->what).contains(u"only there, and is not locked"_s));
+    QVERIFY(logText(outcome.error->what).contains(u"node2 only and is not locked"_s));
     const auto one = lab.machine(u"node1"_s).running;
     const auto two = lab.machine(u"node2"_s).running;
     QVERIFY(one.known() && !one.value->ids.contains(103));
@@ -94,7 +94,7 @@ void TstLabFault::calledBackTooLate()
     run->recall();
     const Outcome outcome = outcomeOf(run);
     QCOMPARE(outcome.kind, OutcomeKind::Done);
-    QVERIFY2(last.contains(u"too late"_s), qPrintable(last));
+    QVERIFY2(last.contains(u"Too late to cancel"_s), qPrintable(last));
 }
 
 void TstLabFault::twoConsolesAtOnce()
@@ -103,17 +103,19 @@ void TstLabFault::twoConsolesAtOnce()
     QVERIFY2(lab.up(1200), lab.said().constData()); // it boots for two minutes
     QVERIFY(lab.settled());
     MidwayConsole first(lab, {u"fence"_s, u"node2"_s});
-    QVERIFY2(first.says("\n1. Let node1 fence node2\n"), first.said().constData());
+    QVERIFY2(first.says("\n1. Fence node2 from node1\n"), first.said().constData());
     const QStringList lamp{u"power"_s, lab.folder() + u"/profile.json"_s,
                            u"node1"_s, u"identify"_s,
                            u"--yes"_s, u"--lang"_s,
                            u"en"_s};
     const CtlRun beside = ctl(lamp);
     QVERIFY2(beside.exit == 77, beside.told().constData());
-    QVERIFY2(beside.err.contains("Another Binôme acts on this cluster"), beside.err.constData());
+    QVERIFY2(beside.err.contains("Another Binôme instance is running an action on this cluster"),
+             beside.err.constData());
     const CtlRun elsewhere = ctl(lamp, lab.folder() + u"/elsewhere"_s);
     QVERIFY2(elsewhere.exit == 77, elsewhere.told().constData());
-    QVERIFY2(elsewhere.err.contains("acts on this cluster since"), elsewhere.err.constData());
+    QVERIFY2(elsewhere.err.contains("has been running an action on this cluster since"),
+             elsewhere.err.constData());
 }
 
 void TstLabFault::theGuestStoppedSinceThePlan()

@@ -52,7 +52,7 @@ void TstLabFence::fencedNodeLeavesAndComesBack()
     QVERIFY2(lab.up(), lab.said().constData());
     const CtlRun run = act(lab, {u"fence"_s, u"node2"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
-    QVERIFY(run.out.contains("See node2 come back and join"));
+    QVERIFY(run.out.contains("Wait for node2 to rejoin"));
 }
 
 void TstLabFence::fencedNodeStaysOffAndIsSwitchedOn()
@@ -63,7 +63,7 @@ void TstLabFence::fencedNodeStaysOffAndIsSwitchedOn()
     QVERIFY2(lab.lab({u"do"_s, u"service-disable"_s, u"102"_s}), lab.said().constData());
     const CtlRun fenced = act(lab, {u"fence"_s, u"node1"_s});
     QVERIFY2(fenced.exit == 0, fenced.told().constData());
-    QVERIFY(fenced.out.contains("is off"));
+    QVERIFY(fenced.out.contains("Check via its BMC that node1 is powered off"));
     // The guests of the other node are at hand meanwhile: a plain one, and one under HA.
     QVERIFY(OpenLab::within([&] { return !nodesOff(*lab.snapshot()).isEmpty(); }));
     QCOMPARE(acted(lab, VerbKind::ShutdownGuest, 103), QString());
@@ -95,7 +95,7 @@ void TstLabFence::lastQuorumIsKept()
     }));
     const CtlRun run = act(lab, {u"fence"_s, u"node2"_s});
     QVERIFY2(run.exit == 77, run.told().constData());
-    QVERIFY2(run.out.contains("would lose its quorum"), run.out.constData());
+    QVERIFY2(run.out.contains("would lose quorum"), run.out.constData());
 }
 
 void TstLabFence::memberIsNotSwitchedOff()
@@ -104,7 +104,7 @@ void TstLabFence::memberIsNotSwitchedOff()
     QVERIFY2(lab.up(), lab.said().constData());
     const CtlRun run = act(lab, {u"power"_s, u"node2"_s, u"off"_s});
     QVERIFY2(run.exit == 77, run.told().constData());
-    QVERIFY2(run.out.contains("is a member of the cluster"), run.out.constData());
+    QVERIFY2(run.out.contains("node2 is a cluster member"), run.out.constData());
 }
 
 void TstLabFence::powerIsToldByBothWays()

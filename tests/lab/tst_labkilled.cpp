@@ -27,11 +27,11 @@ void TstLabKilled::interruptedWhileItWatchesTheReturn()
     OpenLab lab;
     QVERIFY2(lab.started(3000), lab.said().constData()); // it does not come back
     MidwayConsole console(lab, {u"fence"_s, u"node2"_s});
-    QVERIFY2(console.says("\n2. See node2 come back and join\n"), console.said().constData());
+    QVERIFY2(console.says("\n2. Wait for node2 to rejoin\n"), console.said().constData());
     const QString lock = lab.folder() + u"/nodes/node1/var/lock/binome/action"_s;
     QVERIFY(QFile::exists(lock));
     QVERIFY2(console.interrupted() == 130, console.said().constData());
-    QVERIFY2(console.said().contains("No longer watched"), console.said().constData());
+    QVERIFY2(console.said().contains("Monitoring stopped on request"), console.said().constData());
     QVERIFY(!QFile::exists(lock));
 }
 
@@ -41,7 +41,7 @@ void TstLabKilled::killedInTheMiddleOfAFence()
     QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY2(lab.lab({u"set"_s, u"fence-action"_s, u"off"_s}), lab.said().constData());
     MidwayConsole console(lab, {u"fence"_s, u"node2"_s});
-    QVERIFY2(console.says("\n1. Let node1 fence node2\n"), console.said().constData());
+    QVERIFY2(console.says("\n1. Fence node2 from node1\n"), console.said().constData());
     QVERIFY(OpenLab::labSays(
         [&] { return lab.lab({u"status"_s}) && lab.said().contains("node2   off"); }));
     QVERIFY2(console.died(), console.said().constData());
@@ -59,8 +59,8 @@ void TstLabKilled::killedInTheMiddleOfAFence()
     QCOMPARE(entry->outcome->step, 0);
     const QString truth = logText(entry->lines.constLast().message);
     QVERIFY(then);
-    QVERIFY2(truth.contains(*then == MemberState::Member ? u"node2 is a member since"_s
-                                                         : u"node2 is no member"_s),
+    QVERIFY2(truth.contains(*then == MemberState::Member ? u"node2 has been a member since"_s
+                                                         : u"node2 is not a cluster member"_s),
              qPrintable(truth));
 }
 
@@ -77,7 +77,7 @@ void TstLabKilled::killedInTheMiddleOfAMigration()
     QCOMPARE(entry->outcome->kind, OutcomeKind::Unknown);
     QCOMPARE(entry->outcome->step, 1);
     const QString truth = logText(entry->lines.constLast().message);
-    QVERIFY2(truth.startsWith(u"guest 103 runs on node"_s), qPrintable(truth));
+    QVERIFY2(truth.startsWith(u"guest 103 is running on node"_s), qPrintable(truth));
     // Wherever it is now, it runs once.
     QVERIFY(OpenLab::within([&] {
         const auto one = lab.machine(u"node1"_s).running;
@@ -101,7 +101,7 @@ void TstLabKilled::killedInTheMiddleOfAnAcknowledgement()
     lab.close();
     MidwayConsole console(
         lab, {u"fence"_s, u"node2"_s, u"--acknowledge"_s, u"--confirm"_s, u"absolutely node2"_s});
-    QVERIFY2(console.says("\n1. Tell fenced on node1"), console.said().constData());
+    QVERIFY2(console.says("\n1. Confirm to fenced on node1"), console.said().constData());
     QVERIFY2(console.died(), console.said().constData());
     QVERIFY(lab.open());
     const std::optional<JournalEntry> entry = lookedUp(lab);
@@ -109,7 +109,7 @@ void TstLabKilled::killedInTheMiddleOfAnAcknowledgement()
     QCOMPARE(entry->outcome->kind, OutcomeKind::Unknown);
     const QString truth = logText(entry->lines.constLast().message);
     QVERIFY2(truth.contains(u"nothing was acknowledged"_s)
-                 || truth.contains(u"waits for no node"_s),
+                 || truth.contains(u"no fencing is pending"_s),
              qPrintable(truth));
 }
 
@@ -127,14 +127,15 @@ void TstLabKilled::killedInTheMiddleOfLoweringVotes()
     lab.close();
     MidwayConsole console(lab,
                           {u"node"_s, u"quorum-alone"_s, u"node1"_s, u"--confirm"_s, u"node1"_s});
-    QVERIFY2(console.says("\n1. See twice"), console.said().constData());
+    QVERIFY2(console.says("\n1. Check twice"), console.said().constData());
     QVERIFY2(console.died(), console.said().constData());
     QVERIFY(lab.open());
     const std::optional<JournalEntry> entry = lookedUp(lab);
     QVERIFY(entry);
     QCOMPARE(entry->outcome->kind, OutcomeKind::Unknown);
     const QString truth = logText(entry->lines.constLast().message);
-    QVERIFY2(truth.startsWith(u"node1 has"_s) && truth.contains(u"votes, and needs"_s),
+    QVERIFY2(truth.startsWith(u"node1 has"_s) && truth.contains(u"quorum (votes: "_s)
+                 && truth.contains(u", required: "_s),
              qPrintable(truth));
 }
 
@@ -147,32 +148,35 @@ void TstLabKilled::killedInTheMiddle_data()
     QTest::addColumn<QStringList>("truth"); // all of it is told
     const QStringList nothing;
     QTest::newRow("relocate") << nothing << QStringList{u"ha"_s, u"relocate"_s, u"100"_s}
-                              << QByteArray("\n1. Let rgmanager stop pvevm:100") << 0
-                              << QStringList{u"guest 100 runs "_s, u"(HA service: "_s};
+                              << QByteArray("\n1. Relocate pvevm:100") << 0
+                              << QStringList{u"guest 100 is "_s, u"running on "_s,
+                                             u"(HA service: "_s};
     QTest::newRow("disable") << nothing << QStringList{u"ha"_s, u"disable"_s, u"100"_s}
-                             << QByteArray("\n1. Let rgmanager stop pvevm:100") << 0
-                             << QStringList{u"guest 100 runs "_s, u"(HA service: "_s};
+                             << QByteArray("\n1. Stop and disable pvevm:100") << 0
+                             << QStringList{u"guest 100 is "_s, u"running on "_s,
+                                            u"(HA service: "_s};
     QTest::newRow("guest") << nothing << QStringList{u"ha"_s, u"shutdown"_s, u"103"_s}
-                           << QByteArray("\n1. Let 103") << 0 << QStringList{u"guest 103 runs "_s};
+                           << QByteArray("\n1. Shut down 103") << 0
+                           << QStringList{u"guest 103 is "_s, u"running on "_s};
     QTest::newRow("maintenance") << nothing << QStringList{u"node"_s, u"maintenance"_s, u"node2"_s}
                                  << QByteArray("\n2. Migrate 102") << 1
-                                 << QStringList{u"node2 is a member since"_s,
-                                                u"on node2 there still run: "_s};
+                                 << QStringList{u"node2 has been a member since"_s,
+                                                u"guests still running on node2: "_s};
     QTest::newRow("shutdown") << nothing << QStringList{u"node"_s, u"shutdown"_s, u"node2"_s}
                               << QByteArray("\n2. Leave the fence domain on node2") << 1
-                              << QStringList{u"the BMC of node2 says that it is on"_s};
+                              << QStringList{u"the BMC reports that node2 is powered on"_s};
     QTest::newRow("both") << nothing << QStringList{u"node"_s, u"stop-both"_s, u"node1"_s}
-                          << QByteArray("\n1. Let ") << 0
-                          << QStringList{u"the BMC of node1 says that it is on"_s,
-                                         u"the BMC of node2 says that it is on"_s};
+                          << QByteArray("\n1. Stop and disable pvevm:100") << 0
+                          << QStringList{u"the BMC reports that node1 is powered on"_s,
+                                         u"the BMC reports that node2 is powered on"_s};
     QTest::newRow("power on") << QStringList{u"power-off"_s, u"node2"_s}
                               << QStringList{u"power"_s, u"node2"_s, u"on"_s}
-                              << QByteArray("\n2. See node2 boot and join") << 1
-                              << QStringList{u"the BMC of node2 says that it is on"_s};
+                              << QByteArray("\n2. Wait for node2 to boot and join") << 1
+                              << QStringList{u"the BMC reports that node2 is powered on"_s};
     QTest::newRow("reset") << QStringList{u"hang-sshd"_s, u"node2"_s}
                            << QStringList{u"power"_s, u"node2"_s, u"reset"_s}
-                           << QByteArray("\n2. See node2 boot and join") << 1
-                           << QStringList{u"node1 says: node2 is "_s};
+                           << QByteArray("\n2. Wait for node2 to boot and join") << 1
+                           << QStringList{u"node1 reports that node2 "_s};
 }
 
 void TstLabKilled::killedInTheMiddle()

@@ -30,7 +30,7 @@ void TstLabMigrate::haGuestGoesAndComesBackAlive()
     const CtlRun there = act(lab, {u"migrate"_s, u"100"_s});
     ENDED(there, 0);
     QVERIFY2(there.out.contains("clusvcadm -M pvevm:100 -m node2"), there.out.constData());
-    QVERIFY2(there.out.contains("frozen for"), there.out.constData());
+    QVERIFY2(there.out.contains(", downtime "), there.out.constData());
     const CtlRun back = act(lab, {u"migrate"_s, u"100"_s, u"node1"_s});
     ENDED(back, 0);
     // The lab hands over within 0.1 s and 130 ms more, in a tenth of that time.
@@ -46,7 +46,7 @@ void TstLabMigrate::plainGuestGoesByQmAndALockedOneStays()
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s, u"backup"_s}));
     const CtlRun locked = act(lab, {u"migrate"_s, u"103"_s});
     QVERIFY2(locked.exit == 77, locked.told().constData()); // told by the plan, before anybody asks
-    QVERIFY2(locked.out.contains("is locked: backup"), locked.out.constData());
+    QVERIFY2(locked.out.contains("is locked (backup)"), locked.out.constData());
     QVERIFY2(locked.out.contains("qm unlock 103"), locked.out.constData());
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s}));
     const CtlRun run = act(lab, {u"migrate"_s, u"103"_s, u"node1"_s});

@@ -81,7 +81,8 @@ void TstLabNode::theWholeClusterDownAndUp()
     // not.
     const CtlRun blind = act(lab, {u"node"_s, u"cold-start"_s, u"node2"_s});
     QVERIFY2(blind.exit == 77, blind.told().constData());
-    QVERIFY2(blind.err.contains("the password of its BMC"), blind.told().constData());
+    QVERIFY2(blind.err.contains("the BMC password is not in the keychain"),
+             blind.told().constData());
     lab.close();
     QVERIFY(lab.open());
     const auto tellPasswords = [&] {
@@ -107,7 +108,7 @@ void TstLabNode::theWholeClusterDownAndUp()
     QCOMPARE(entry->outcome->step, 2);
     const QString truth = logText(entry->lines.constLast().message);
     for (const QString &node : {u"node1"_s, u"node2"_s})
-        QVERIFY2(truth.contains(u"the BMC of %1 says that it is on"_s.arg(node)),
+        QVERIFY2(truth.contains(u"the BMC reports that %1 is powered on"_s.arg(node)),
                  qPrintable(truth));
     QVERIFY(OpenLab::within([&] {
         const auto quorum = [&](const QString &node) { return lab.machine(node).quorum; };
@@ -123,11 +124,11 @@ void TstLabNode::refusals()
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s, u"backup"_s}));
     const CtlRun locked = act(lab, {u"node"_s, u"maintenance"_s, u"node2"_s}); // 103 is there
     QVERIFY2(locked.exit == 77, locked.told().constData());
-    QVERIFY2(locked.out.contains("is locked: backup"), locked.out.constData());
+    QVERIFY2(locked.out.contains("is locked (backup)"), locked.out.constData());
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s}));
     const CtlRun reset = act(lab, {u"power"_s, u"node2"_s, u"reset"_s});
     QVERIFY2(reset.exit == 77, reset.told().constData());
-    QVERIFY2(reset.out.contains("reboot it from within"), reset.out.constData());
+    QVERIFY2(reset.out.contains("Restart it cleanly instead"), reset.out.constData());
     QVERIFY(lab.settled()); // before: what has gone silent is waited for
     QVERIFY2(lab.lab({u"do"_s, u"power-cut"_s, u"quorum"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] {
@@ -142,7 +143,7 @@ void TstLabNode::refusals()
         verb.node = NodeName(u"node2"_s);
         const Planner planner = [verb](const ClusterSnapshot &now) { return planNode(verb, now); };
         const QByteArray plan = told(planner(*lab.snapshot()));
-        QVERIFY2(plan.contains("would lose its quorum"), plan.constData());
+        QVERIFY2(plan.contains("would lose quorum"), plan.constData());
         const Outcome outcome = outcomeOf(lab.begun(planner));
         QVERIFY2(outcome.kind == OutcomeKind::Refused, why(outcome).constData());
     }
@@ -163,7 +164,7 @@ void TstLabNode::theBmcIsReachedThroughTheOtherNode()
     file.close();
     const CtlRun lamp = act(lab, {u"power"_s, u"node2"_s, u"identify"_s});
     QVERIFY2(lamp.exit == 1, lamp.told().constData()); // accepted, and seen by nobody
-    QVERIFY2(lamp.err.contains("The BMC accepted it"), lamp.err.constData());
+    QVERIFY2(lamp.err.contains("The BMC accepted the command"), lamp.err.constData());
     const CtlRun down = act(lab, {u"node"_s, u"shutdown"_s, u"node2"_s});
     ENDED(down, 0);
     const CtlRun on = act(lab, {u"power"_s, u"node2"_s, u"on"_s});

@@ -35,7 +35,8 @@ void TstLabOverride::aFenceThatFailsIsAcknowledged()
     const CtlRun run = act(
         lab, {u"fence"_s, u"node2"_s, u"--acknowledge"_s, u"--confirm"_s, u"absolutely node2"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
-    QVERIFY2(run.out.contains("you vouch for having seen it off"), run.out.constData());
+    QVERIFY2(run.out.contains("You confirm that you have seen it powered off"),
+             run.out.constData());
     QVERIFY(OpenLab::within([&] { // rgmanager goes on
         const auto running = lab.machine(u"node1"_s).running;
         return running.known() && running.value->ids.contains(102);
@@ -53,7 +54,7 @@ void TstLabOverride::whatHangsWithoutQuorumIsCutAndTheOtherGoesOn()
     QVERIFY(lab.settled());
     const CtlRun early = act(lab, {u"node"_s, u"quorum-alone"_s, u"node1"_s});
     QVERIFY2(early.exit == 77, early.told().constData());
-    QVERIFY2(early.out.contains("node1 has quorum"), early.out.constData());
+    QVERIFY2(early.out.contains("node1 already has quorum"), early.out.constData());
     QVERIFY2(lab.lab({u"power-cut"_s, u"quorum"_s}), lab.said().constData());
     QVERIFY2(lab.lab({u"do"_s, u"hang"_s, u"node2"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] {
@@ -68,7 +69,7 @@ void TstLabOverride::whatHangsWithoutQuorumIsCutAndTheOtherGoesOn()
     const CtlRun run
         = act(lab, {u"node"_s, u"quorum-alone"_s, u"node1"_s, u"--confirm"_s, u"node1"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
-    QVERIFY2(run.out.contains("See twice that node2 is off"), run.out.constData());
+    QVERIFY2(run.out.contains("Check twice that node2 is powered off"), run.out.constData());
     QVERIFY2(run.out.contains("pvecm expected 1"), run.out.constData());
     QVERIFY(OpenLab::within([&] {
         const auto quorum = lab.machine(u"node1"_s).quorum;

@@ -84,7 +84,8 @@ void TstLabPower::aBmcThatKnowsAnotherPasswordIsSaid()
     QVERIFY2(lab.lab({u"do"_s, u"bmc-password"_s, u"node2"_s, u"other"_s}), lab.said().constData());
     const CtlRun run = act(lab, {u"power"_s, u"node2"_s, u"on"_s});
     QVERIFY2(run.exit == 1, run.told().constData());
-    QVERIFY2(run.out.contains("By ipmitool on node1"), run.out.constData()); // not from here either
+    QVERIFY2(run.out.contains("Using ipmitool on node1"),
+             run.out.constData()); // not from here either
     QVERIFY2(run.err.contains("refused the password"), run.err.constData());
     QVERIFY(lab.lab({u"status"_s}) && lab.said().contains("node2   off"));
 }
@@ -119,7 +120,7 @@ void TstLabPower::aNodeThatHangsIsFenced()
     QVERIFY2(lab.lab({u"do"_s, u"hang-sshd"_s, u"node2"_s}), lab.said().constData());
     const CtlRun run = act(lab, {u"fence"_s, u"node2"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
-    QVERIFY2(run.out.contains("See node2 come back and join"), run.out.constData());
+    QVERIFY2(run.out.contains("Wait for node2 to rejoin"), run.out.constData());
 }
 
 void TstLabPower::aNodeThatHangsIsReset()
@@ -129,7 +130,7 @@ void TstLabPower::aNodeThatHangsIsReset()
     QVERIFY2(lab.lab({u"do"_s, u"hang-sshd"_s, u"node2"_s}), lab.said().constData());
     const CtlRun run = act(lab, {u"power"_s, u"node2"_s, u"reset"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
-    QVERIFY2(run.out.contains("will take it for dead"), run.out.constData());
+    QVERIFY2(run.out.contains("will treat it as failed"), run.out.constData());
 }
 
 void TstLabPower::outOfTheClusterItIsSwitchedOffAndOn()
@@ -167,7 +168,7 @@ void TstLabPower::whatTheClusterCannotFenceIsSwitchedOffAndAcknowledged()
     const QStringList confirmed{u"--confirm"_s, u"node2"_s};
     const CtlRun off = act(lab, QStringList{u"power"_s, u"node2"_s, u"off"_s} + confirmed);
     QVERIFY2(off.exit == 0, off.told().constData());
-    QVERIFY2(off.out.contains("acknowledge the fencing by hand"), off.out.constData());
+    QVERIFY2(off.out.contains("acknowledge the fencing manually"), off.out.constData());
     QVERIFY(lab.lab({u"status"_s}) && lab.said().contains("node2   off"));
     const CtlRun told
         = act(lab, QStringList{u"fence"_s, u"node2"_s, u"--acknowledge"_s} + confirmed);

@@ -133,10 +133,10 @@ def predict(binomectl, version):
     if re.search(r"corosync \d does not start|next start fails", reasons):
         return {"corosync fails"}
     # These are errors whether or not corosync notices them.
-    possible = {"corosync fails"} if re.search(r"must be unique|give up an agreement", reasons) else set()
+    possible = {"corosync fails"} if re.search(r"must be unique|time out before reaching consensus", reasons) else set()
     if "qdevice does not start" in reasons:
         return possible | {"qdevice fails"}
-    if "nobody counts" in reasons:
+    if "votes are not counted" in reasons:
         return possible | {"quorate alone", "starts", "qdevice fails"}
     if re.search(r"quorum at the same time|boots alone", reasons):
         possible.add("quorate alone")

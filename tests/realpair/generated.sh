@@ -4,7 +4,7 @@
 #
 # Seeded Pacemaker configurations on the real pair. For each seed, binomectl predicts the loss of a node or
 # plans an action; the test then makes it happen and compares with crm_resource.
-# Source this after desk.sh and foretold.sh.
+# Source this after desk.sh and predicted.sh.
 # shellcheck disable=SC2154
 guests=(web a b g1 g2 p-clone)
 
@@ -179,7 +179,7 @@ compare_action()
         return
     fi
     [ "$status" = 0 ]
-    named=$(sed -n 's/.*Stopped, and started nowhere: \(.*\)  (impact.stopped)/\1/p' "$world/said" | tr -d ,)
+    named=$(sed -n 's/.*Stopped without failover: \(.*\)  (impact.stopped)/\1/p' "$world/said" | tr -d ,)
     lasting=$(lasting_guests n1)
     for guest in $before; do
         if [[ " $named " == *" $guest "* ]]; then

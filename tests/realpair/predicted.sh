@@ -64,7 +64,7 @@ hold()
         fate+=" (after $took s)"
         [ "$took" -ge "$from" ]
         [ "$took" -le "$to" ]
-    elif [[ $told == *'"web: down until there is quorum again"'* ]]; then
+    elif [[ $told == *'"web: down until quorum is restored"'* ]]; then
         fate="stays down"
         wait_for "$patience" runs_only_on ""
         stays 15 runs_only_on "" # longer than a failover takes here

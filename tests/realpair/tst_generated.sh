@@ -13,7 +13,7 @@ if [ "${2:-}" != inside ]; then
 fi
 # shellcheck source=desk.sh
 source "${0%/*}/desk.sh"
-# shellcheck source=foretold.sh
+# shellcheck source=predicted.sh
 source "${0%/*}/predicted.sh"
 # shellcheck source=generated.sh
 source "${0%/*}/generated.sh"

@@ -120,20 +120,20 @@ binomectl_says "$healthy"
 
 behaviour "a node is emptied, and used again"
 act node maintenance n2
-binomectl_says 'Service +good +2 of 2 .*Failover +warning +Not n1'
+binomectl_says 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails'
 act node end-maintenance n2
 binomectl_says "$healthy"
 
 behaviour "pve-ha-lrm of a node is dead, so that nothing would start there"
 touch "$played/stopped-lrm-n2"
-binomectl_says 'Failover +warning +Not n1.*pve-ha-lrm on n2 has not reported'
+binomectl_says 'Failover +warning +No failover if n1 fails.*pve-ha-lrm on n2 has not reported'
 rm "$played/stopped-lrm-n2"
 binomectl_says "$healthy"
 
 behaviour "the witness dies, and the verdict turns"
 power_off qs
 touch "$played/without-vote"
-binomectl_says 'Service +good +2 of 2 .*Failover +warning +Not n1.*n1 loses quorum|n2 loses quorum'
+binomectl_says 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails.*n1 loses quorum|n2 loses quorum'
 power_on qs
 rm "$played/without-vote"
 binomectl_says "$healthy"
@@ -141,12 +141,12 @@ binomectl_says "$healthy"
 behaviour "a node is lost, and its guest waits until its watchdog has surely reset it"
 power_off n2
 say fence >"$played/node/n2"
-binomectl_says 'n2 is lost: 1 guest is down .101. until its watchdog has surely reset it'
+binomectl_says 'n2 unreachable; 1 guest down .101. until its watchdog expires'
 
 behaviour "then its guest runs on the other one"
 say unknown >"$played/node/n2"
 say n1 >"$played/guest/101"
-binomectl_says 'Service +good +2 of 2 .*Failover +warning +Not n1'
+binomectl_says 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails'
 
 behaviour "the node comes back"
 power_on n2

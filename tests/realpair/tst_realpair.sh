@@ -13,7 +13,7 @@ if [ "${2:-}" != inside ]; then
 fi
 # shellcheck source=desk.sh
 source "${0%/*}/desk.sh"
-# shellcheck source=foretold.sh
+# shellcheck source=predicted.sh
 source "${0%/*}/predicted.sh"
 corosync_says() { wait_for "$patience" like "$1" on n2 corosync-quorumtool -s; }
 
@@ -46,7 +46,7 @@ binomectl_says "$whole"
 behaviour "without the quorum server it would not survive that"
 power_off qs
 corosync_says 'Total votes: *2'
-binomectl_says 'Failover +warning +Not n1: web would stay down.*qs +unknown'
+binomectl_says 'Failover +warning +No failover if n1 fails: web would stay down.*qs +unknown'
 if [ "${BINOME_REALPAIR:-}" = all ]; then
     hold node-power n1 power_off n1
     power_on qs # the vote comes back, and with it the fence
@@ -68,7 +68,7 @@ binomectl_says "$whole"
 behaviour "a node is fenced, seen to be off, and comes back"
 act fence n1
 pacemaker_says 'OFFLINE: \[ n1 \].*web[^*]*Started n2'
-binomectl_says 'Service +good +1 of 1 .*Failover +warning +Not n2.*n1 +unknown .*cannot be reached'
+binomectl_says 'Service +good +1 of 1 .*Failover +warning +No failover if n2 fails.*n1 +unknown .*cannot be reached'
 boots n1
 pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
 binomectl_says "$whole"
@@ -91,7 +91,7 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
     behaviour "without the cable between the nodes, the other one parts them"
     for cable in n1 n2; do
         unplug "$cable-cross"
-        binomectl_says "$whole.*Link 1 of the cluster network is cut"
+        binomectl_says "$whole.*Cluster link 1 is down"
         hold node-network "$cable" unplug "$cable"
         boots "$cable"
         pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
