@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actionoptions.h"
 
+#include "core/action/engine/approval.h"
 #include "core/base/terminal.h"
 #include "core/ctl/commandtable.h"
 
@@ -79,6 +80,10 @@ Expected<Approval> approvalOf(const ActionPlan &plan, const ActionOptions &optio
         typed = options.yes ? typedByYes(plan) : typedByPerson(plan);
     if (typed) {
         approval.typed = *typed;
+        // The engine checks the name, but accepts most plans without a reason.
+        const std::optional<Error> trouble = approvalTrouble(plan.confirmation, approval);
+        if (trouble && plan.confirmation.reason && approval.reason.trimmed().isEmpty())
+            return tl::unexpected(*trouble);
         return approval;
     }
     if (!options.yes)

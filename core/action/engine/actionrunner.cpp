@@ -101,7 +101,7 @@ std::optional<Error> ActionRunner::refusal(const ActionPlan &shown, const Approv
         return refused(Message::tr("Not allowed in read-only mode"));
     if (m_setup.role < shown.needs)
         return refused(Message::tr("This action requires the administrator role"));
-    return approvalTrouble(shown.confirmation, approval);
+    return approvalTrouble(requiredConfirmation(shown), approval);
 }
 
 ActionRunPtr ActionRunner::run(Planner planner, ActionPlan shown, Approval approval)

@@ -4,6 +4,15 @@
 
 namespace Core
 {
+Confirmation requiredConfirmation(const ActionPlan &plan)
+{
+    // A drill needs an administrator too, but overrides nothing.
+    const bool drill = plan.verb && isDrill(plan.verb->kind);
+    Confirmation required = plan.confirmation;
+    required.reason = required.reason && plan.needs == UserRole::Administrator && !drill;
+    return required;
+}
+
 std::optional<Error> approvalTrouble(const Confirmation &wanted, const Approval &given)
 {
     if (wanted.kind == ConfirmationKind::TypeName && given.typed != wanted.expected)

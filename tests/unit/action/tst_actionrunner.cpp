@@ -27,7 +27,8 @@ private slots:
     void blockedPlanWithoutStepsIsSaidToBeBlocked();
     void planWithoutVerificationIsRefused();
     void wrongNameIsRefused();
-    void missingReasonIsRefused();
+    void anOverrideWithoutAReasonIsRefused();
+    void theReasonIsOptionalOtherwise();
     void secondRunIsRefusedWithTheTitleOfTheFirst();
     void nextRunMayFollow();
     void failedCommandEndsIt();
@@ -188,9 +189,20 @@ void TstActionRunner::wrongNameIsRefused()
     QCOMPARE(rig.finished, 1);
 }
 
-void TstActionRunner::missingReasonIsRefused()
+void TstActionRunner::theReasonIsOptionalOtherwise()
 {
     Rig rig;
+    rig.plan.confirmation.reason = true;
+    rig.plan.steps = {commanded(u"true"_s)};
+    const ActionRunPtr run = rig.start({u"node1"_s, {}});
+    QVERIFY(rig.over(run));
+    QCOMPARE(run->outcome()->kind, OutcomeKind::Done);
+}
+
+void TstActionRunner::anOverrideWithoutAReasonIsRefused()
+{
+    Rig rig;
+    rig.plan.needs = UserRole::Administrator;
     rig.plan.confirmation.reason = true;
     rig.plan.steps = {commanded(u"true"_s)};
     const ActionRunPtr without = rig.start({u"node1"_s, u"  "_s});

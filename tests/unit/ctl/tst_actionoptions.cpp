@@ -21,6 +21,7 @@ class TstActionOptions : public QObject
     Q_OBJECT
 private slots:
     void yesStandsForANameThatIsTyped();
+    void aBlankReasonIsRefused();
     void yesOverridesNoInterlock();
     void anOverrideIsConfirmedByItsText();
     void optionsAreTakenOut();
@@ -68,6 +69,18 @@ void TstActionOptions::yesStandsForANameThatIsTyped()
     QVERIFY(approval);
     QCOMPARE(approval->typed, u"absolutely node2"_s);
     QCOMPARE(approval->reason, u"seen unplugged"_s);
+}
+
+// The engine would accept it.
+void TstActionOptions::aBlankReasonIsRefused()
+{
+    ActionPlan plan = acknowledging();
+    plan.needs = UserRole::Operator;
+    ActionOptions options = confirmed();
+    options.reason = u" "_s;
+    const Expected<Approval> approval = approvalOf(plan, options);
+    QVERIFY(!approval);
+    QCOMPARE(approval.error().kind, ErrorKind::Refused);
 }
 
 void TstActionOptions::yesOverridesNoInterlock()
