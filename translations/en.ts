@@ -288,16 +288,6 @@
     </message>
 </context>
 <context>
-    <name>Gui::ActionText</name>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n step</numerusform>
-            <numerusform>%n steps</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>Gui::CardFacts</name>
     <message numerus="yes">
         <source>Quorate, %1 of %n vote(s)</source>
@@ -474,6 +464,23 @@
     </message>
 </context>
 <context>
+    <name>Gui::GuestOutages</name>
+    <message numerus="yes">
+        <source>%n guest(s) restarted. Longest outage: about %1.</source>
+        <translation>
+            <numerusform>%n guest restarted. Longest outage: about %1.</numerusform>
+            <numerusform>%n guests restarted. Longest outage: about %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) not seen running again.</source>
+        <translation>
+            <numerusform>%n guest not seen running again.</numerusform>
+            <numerusform>%n guests not seen running again.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::Inspector</name>
     <message numerus="yes">
         <source>%n vote(s)</source>
@@ -491,22 +498,12 @@
     </message>
 </context>
 <context>
-    <name>Gui::JournalNotice</name>
-    <message numerus="yes">
-        <source>The program ended in the middle of %n action(s)</source>
-        <translation>
-            <numerusform>The program ended in the middle of %n action</numerusform>
-            <numerusform>The program ended in the middle of %n actions</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>Gui::JournalText</name>
     <message numerus="yes">
-        <source>%n line(s), all as they were written</source>
+        <source>%n line(s) verified</source>
         <translation>
-            <numerusform>%n line, as it was written</numerusform>
-            <numerusform>%n lines, all as they were written</numerusform>
+            <numerusform>%n line verified</numerusform>
+            <numerusform>%n lines verified</numerusform>
         </translation>
     </message>
 </context>
@@ -548,23 +545,6 @@
     </message>
 </context>
 <context>
-    <name>Gui::MainWindow</name>
-    <message numerus="yes">
-        <source>%n action(s) running</source>
-        <translation>
-            <numerusform>%n action running</numerusform>
-            <numerusform>%n actions running</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n action(s)</source>
-        <translation>
-            <numerusform>%n action</numerusform>
-            <numerusform>%n actions</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>Gui::MatrixModel</name>
     <message numerus="yes">
         <source>%n resource(s): %1</source>
@@ -582,6 +562,40 @@
     </message>
 </context>
 <context>
+    <name>Gui::PlanText</name>
+    <message numerus="yes">
+        <source>%n guest(s) will be interrupted.</source>
+        <translation>
+            <numerusform>%n guest will be interrupted.</numerusform>
+            <numerusform>%n guests will be interrupted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s)</source>
+        <translation>
+            <numerusform>%n guest</numerusform>
+            <numerusform>%n guests</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other(s)</source>
+        <translation>
+            <numerusform>%n other</numerusform>
+            <numerusform>%n others</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::PlanView</name>
+    <message numerus="yes">
+        <source>%n step(s) with commands</source>
+        <translation>
+            <numerusform>%n step and its commands</numerusform>
+            <numerusform>%n steps and their commands</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::ProgramLogView</name>
     <message numerus="yes">
         <source>%1 of %n line(s) noted since the program started; at most 2,000 are kept. What looks like a password is left out.</source>
@@ -594,10 +608,17 @@
 <context>
     <name>Gui::RunButtons</name>
     <message numerus="yes">
-        <source>If you stop waiting, the remaining %n step(s) will not run.</source>
+        <source>If you stop waiting, %n step(s) will not run: %1</source>
         <translation>
-            <numerusform>If you stop waiting, %n remaining step will not run.</numerusform>
-            <numerusform>If you stop waiting, the remaining %n steps will not run.</numerusform>
+            <numerusform>If you stop waiting, %n step will not run: %1</numerusform>
+            <numerusform>If you stop waiting, %n steps will not run: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>If you cancel now, %n step(s) will not run: %1</source>
+        <translation>
+            <numerusform>If you cancel now, %n step will not run: %1</numerusform>
+            <numerusform>If you cancel now, %n steps will not run: %1</numerusform>
         </translation>
     </message>
 </context>
@@ -639,6 +660,16 @@
         <translation>
             <numerusform>%1 of %n row</numerusform>
             <numerusform>%1 of %n rows</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::TaskStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
         </translation>
     </message>
 </context>

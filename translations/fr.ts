@@ -11107,6 +11107,10 @@
         <source>Unsafe failover if %2 fails: %1</source>
         <translation>Bascule dangereuse si %2 tombe : %1</translation>
     </message>
+    <message>
+        <source>Dismissed from the task strip</source>
+        <translation>Retirée de la barre des tâches</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -11198,14 +11202,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Aucun cluster n’est ouvert.</translation>
     </message>
     <message>
-        <source>What is shown here is not live: nothing can be changed from it.</source>
-        <translation>Ce qui est montré ici n’est pas en direct&#xa0;: rien ne peut en être modifié.</translation>
-    </message>
-    <message>
-        <source>You are an observer of this cluster: choose another role in the menu Actions.</source>
-        <translation>Vous êtes observateur de ce cluster&#xa0;: choisir un autre rôle dans le menu Actions.</translation>
-    </message>
-    <message>
         <source>An action is running</source>
         <translation>Une action est en cours</translation>
     </message>
@@ -11218,83 +11214,24 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Rester</translation>
     </message>
     <message>
-        <source>Leave it</source>
-        <translation>L’abandonner</translation>
+        <source>This cluster is not live and cannot be changed.</source>
+        <translation>Ce cluster n’est pas suivi en direct et ne peut pas être modifié.</translation>
     </message>
     <message>
-        <source>What was already sent goes on there; the steps that are left are not sent. What became of it is said when the cluster is opened again.</source>
-        <translation>Ce qui est déjà parti continue sur le cluster&#xa0;; les étapes restantes ne partiront pas. À la prochaine ouverture du cluster, le programme dira ce qu’il en est advenu.</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::ActionDialog</name>
-    <message>
-        <source>It was confirmed already.</source>
-        <translation>Elle a déjà été confirmée.</translation>
+        <source>Your role is read-only. Choose another role in the Actions menu.</source>
+        <translation>Votre rôle est en lecture seule. Choisissez un autre rôle dans le menu Actions.</translation>
     </message>
     <message>
-        <source>OUTPUT</source>
-        <translation>SORTIES</translation>
+        <source>Commands already sent keep running, and the remaining steps will not run. The task strip shows the result when you open the cluster again.</source>
+        <translation>Les commandes déjà envoyées se poursuivent, mais les étapes restantes ne seront pas exécutées. La barre des tâches affichera le résultat à la prochaine ouverture du cluster.</translation>
     </message>
     <message>
-        <source>What the commands print</source>
-        <translation>Ce qu’affichent les commandes</translation>
-    </message>
-    <message>
-        <source>Copy as text</source>
-        <translation>Copier en texte</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Fermer</translation>
-    </message>
-    <message>
-        <source>Show the new plan</source>
-        <translation>Montrer le nouveau plan</translation>
-    </message>
-    <message>
-        <source>The cluster has changed since this plan was made</source>
-        <translation>Le cluster a changé depuis que ce plan a été établi</translation>
-    </message>
-    <message>
-        <source>The plan changed in between: nothing was sent</source>
-        <translation>Le plan a changé entre-temps&#xa0;: rien n’a été envoyé</translation>
-    </message>
-    <message>
-        <source>Look at what is marked as new or gone, then confirm again.</source>
-        <translation>Regarder ce qui est marqué comme nouveau ou disparu, puis confirmer de nouveau.</translation>
-    </message>
-    <message>
-        <source>This window may be closed: the action goes on, the status bar brings it back.</source>
-        <translation>Cette fenêtre peut être fermée&#xa0;: l’action continue, la barre d’état la ramène.</translation>
-    </message>
-    <message>
-        <source>Plan again</source>
-        <translation>Refaire le plan</translation>
-    </message>
-    <message>
-        <source>Stopped since this action: %1.</source>
-        <translation>À l’arrêt depuis cette action&#xa0;: %1.</translation>
-    </message>
-    <message>
-        <source>The plan has changed: read it before you confirm.</source>
-        <translation>Le plan a changé&#xa0;: le relire avant de confirmer.</translation>
-    </message>
-    <message>
-        <source>The same action would take other steps now.</source>
-        <translation>La même action suivrait maintenant d’autres étapes.</translation>
-    </message>
-    <message>
-        <source>Simulating the change…</source>
-        <translation>Simulation de la modification…</translation>
+        <source>Leave anyway</source>
+        <translation>Quitter quand même</translation>
     </message>
 </context>
 <context>
     <name>Gui::ActionFindings</name>
-    <message>
-        <source>No longer: %1</source>
-        <translation>Disparu&#xa0;:&#xa0;%1</translation>
-    </message>
     <message>
         <source>%1: %2</source>
         <translation>%1&#xa0;: %2</translation>
@@ -11304,31 +11241,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>nouveau ou modifié</translation>
     </message>
     <message>
-        <source>No objections.</source>
-        <translation>Aucune objection.</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::ActionList</name>
-    <message>
-        <source>running, step %1 of %2</source>
-        <translation>en cours, étape&#xa0;%1 sur&#xa0;%2</translation>
+        <source>Pre-checks passed</source>
+        <translation>Contrôles préalables réussis</translation>
     </message>
     <message>
-        <source>Actions</source>
-        <translation>Actions</translation>
-    </message>
-    <message>
-        <source>checking once more before the first step</source>
-        <translation>dernier contrôle avant la première étape</translation>
-    </message>
-    <message>
-        <source>No action yet since the program started.</source>
-        <translation>Aucune action depuis le démarrage du programme.</translation>
-    </message>
-    <message>
-        <source>Since the program started; the journal has the earlier ones.</source>
-        <translation>Depuis le démarrage du programme&#xa0;; le journal garde les précédentes.</translation>
+        <source>Removed: %1</source>
+        <translation>Retiré&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -11371,6 +11289,84 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
 </context>
 <context>
+    <name>Gui::ActionOutput</name>
+    <message>
+        <source>Command output</source>
+        <translation>Sortie des commandes</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ActionSheet</name>
+    <message>
+        <source>Copy</source>
+        <translation>Copier</translation>
+    </message>
+    <message>
+        <source>This plan can no longer be confirmed.</source>
+        <translation>Ce plan ne peut plus être confirmé.</translation>
+    </message>
+    <message>
+        <source>Simulating the change…</source>
+        <translation>Simulation de la modification…</translation>
+    </message>
+    <message>
+        <source>Review the new plan before you confirm.</source>
+        <translation>Relisez le nouveau plan avant de confirmer.</translation>
+    </message>
+    <message>
+        <source>Cluster %1</source>
+        <translation>Cluster %1</translation>
+    </message>
+    <message>
+        <source>Confirm</source>
+        <translation>Confirmer</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>The action continues if you close this sheet.</source>
+        <translation>L’action se poursuit si vous fermez ce volet.</translation>
+    </message>
+    <message>
+        <source>Show the new plan</source>
+        <translation>Afficher le nouveau plan</translation>
+    </message>
+    <message>
+        <source>This plan is out of date</source>
+        <translation>Ce plan n’est plus à jour</translation>
+    </message>
+    <message>
+        <source>The cluster has changed since the plan was made.</source>
+        <translation>Le cluster a changé depuis le calcul du plan.</translation>
+    </message>
+    <message>
+        <source>The plan changed: nothing was sent</source>
+        <translation>Le plan a changé&#xa0;: rien n’a été envoyé</translation>
+    </message>
+    <message>
+        <source>Review the marked changes, then confirm again.</source>
+        <translation>Relisez les changements signalés, puis confirmez à nouveau.</translation>
+    </message>
+    <message>
+        <source>Stopped since this action: %1.</source>
+        <translation>À l’arrêt depuis cette action&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Plan again</source>
+        <translation>Refaire le plan</translation>
+    </message>
+    <message>
+        <source>This action is blocked.</source>
+        <translation>Cette action est bloquée.</translation>
+    </message>
+</context>
+<context>
     <name>Gui::ActionSteps</name>
     <message>
         <source>Command</source>
@@ -11381,34 +11377,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>nouveau ou modifié</translation>
     </message>
     <message>
-        <source>No longer: %1</source>
-        <translation>Disparu&#xa0;:&#xa0;%1</translation>
+        <source>Removed: %1</source>
+        <translation>Retiré&#xa0;: %1</translation>
     </message>
 </context>
 <context>
     <name>Gui::ActionText</name>
     <message>
-        <source>What was typed is not %1.</source>
-        <translation>Ce qui est saisi n’est pas&#xa0;%1.</translation>
-    </message>
-    <message>
         <source>step %1, %2</source>
         <translation>étape&#xa0;%1,&#xa0;%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n étape</numerusform>
-            <numerusform>%n étapes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Touches %1, in %2</source>
-        <translation>Concerne %1 · %2</translation>
-    </message>
-    <message>
-        <source>Point of no return: what is sent from here on is not taken back</source>
-        <translation>Point de non-retour&#xa0;: à partir d’ici, plus de retour en arrière</translation>
     </message>
     <message>
         <source>Blocked: %1</source>
@@ -11443,10 +11420,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>interrompu</translation>
     </message>
     <message>
-        <source>%1 of at most %2</source>
-        <translation>%1 sur&#xa0;%2 au plus</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1&#xa0;s</translation>
     </message>
@@ -11457,10 +11430,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>refused</source>
         <translation>refusée</translation>
-    </message>
-    <message>
-        <source>end unknown</source>
-        <translation>fin inconnue</translation>
     </message>
     <message>
         <source>Not confirmed</source>
@@ -11479,52 +11448,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Échec&#xa0;:&#xa0;%1</translation>
     </message>
     <message>
-        <source>Cancelled before the point of no return</source>
-        <translation>Annulée avant le point de non-retour</translation>
-    </message>
-    <message>
         <source>Refused: nothing was sent</source>
         <translation>Refusée&#xa0;: rien n’a été envoyé</translation>
     </message>
     <message>
-        <source>How it ended is not known</source>
-        <translation>On ne sait pas comment elle s’est terminée</translation>
-    </message>
-    <message>
-        <source>It was sent, and nothing repeats it by itself</source>
-        <translation>Elle a été envoyée, et rien ne la renvoie automatiquement</translation>
-    </message>
-    <message>
-        <source>Look at the output below and at %1 before doing it again</source>
-        <translation>Regarder les sorties ci-dessous et&#xa0;%1 avant de recommencer</translation>
-    </message>
-    <message>
-        <source>The steps before it stay done, those after it were not sent</source>
-        <translation>Les étapes précédentes restent faites, les suivantes n’ont pas été envoyées</translation>
-    </message>
-    <message>
-        <source>The steps that are marked done stay done.</source>
-        <translation>Les étapes marquées «&#xa0;terminé&#xa0;» le restent.</translation>
-    </message>
-    <message>
-        <source>Look at %1: what was sent may or may not have worked</source>
-        <translation>Regarder&#xa0;%1&#xa0;: ce qui a été envoyé a pu aboutir ou non</translation>
-    </message>
-    <message>
-        <source>Stopped before: %1</source>
-        <translation>Arrêtée avant&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Enter a reason (kept in the journal).</source>
-        <translation>Indiquer un motif (gardé dans le journal).</translation>
-    </message>
-    <message>
         <source>Done and verified</source>
         <translation>Terminé et vérifié</translation>
-    </message>
-    <message>
-        <source>The cluster was asked again after the last step.</source>
-        <translation>Le cluster a été interrogé de nouveau après la dernière étape.</translation>
     </message>
     <message>
         <source>%1 to %2</source>
@@ -11541,6 +11470,70 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>Done — %1</source>
         <translation>Fait — %1</translation>
+    </message>
+    <message>
+        <source>The text does not match “%1”.</source>
+        <translation>Le texte saisi n’est pas «&#xa0;%1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>This action overrides a blocker. Enter a reason.</source>
+        <translation>Cette action passe outre un blocage. Indiquez un motif.</translation>
+    </message>
+    <message>
+        <source>Completed and not undone: %1</source>
+        <translation>Déjà effectué et non annulé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Machines: %1</source>
+        <translation>Machines&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>&#xa0;; </translation>
+    </message>
+    <message>
+        <source>Point of no return</source>
+        <translation>Point de non-retour</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>non exécutée</translation>
+    </message>
+    <message>
+        <source>%1 (timeout %2)</source>
+        <translation>%1 (délai maximal&#xa0;: %2)</translation>
+    </message>
+    <message>
+        <source>result unknown</source>
+        <translation>résultat inconnu</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Annulé</translation>
+    </message>
+    <message>
+        <source>Cancelled at %1</source>
+        <translation>Annulé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Result unknown</source>
+        <translation>Résultat inconnu</translation>
+    </message>
+    <message>
+        <source>The cluster was checked after the last step.</source>
+        <translation>L’état du cluster a été vérifié après la dernière étape.</translation>
+    </message>
+    <message>
+        <source>The commands were sent and will not be retried</source>
+        <translation>Les commandes ont été envoyées et ne seront pas relancées</translation>
+    </message>
+    <message>
+        <source>Check the output and %1 before you try again</source>
+        <translation>Vérifiez la sortie et %1 avant de réessayer</translation>
+    </message>
+    <message>
+        <source>The last command may have run. Check %1</source>
+        <translation>La dernière commande a peut-être été exécutée. Vérifiez %1</translation>
     </message>
 </context>
 <context>
@@ -11561,12 +11554,16 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ApprovalFields</name>
     <message>
-        <source>Why? The journal keeps the reason</source>
-        <translation>Pourquoi&#xa0;? Le journal garde la raison</translation>
+        <source>This cannot be undone. Type “%1” to confirm.</source>
+        <translation>Action irréversible. Saisissez «&#xa0;%1&#xa0;» pour confirmer.</translation>
     </message>
     <message>
-        <source>To confirm, type “%1”</source>
-        <translation>Pour confirmer, saisir «&#xa0;%1&#xa0;»</translation>
+        <source>Reason for the audit log (required)</source>
+        <translation>Motif pour le journal d’audit (obligatoire)</translation>
+    </message>
+    <message>
+        <source>Reason for the audit log (optional)</source>
+        <translation>Motif pour le journal d’audit (facultatif)</translation>
     </message>
 </context>
 <context>
@@ -13210,16 +13207,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::EndStateView</name>
     <message>
-        <source>END STATE</source>
-        <translation>ÉTAT FINAL</translation>
+        <source>Now</source>
+        <translation>Maintenant</translation>
     </message>
     <message>
-        <source>NOW</source>
-        <translation>MAINTENANT</translation>
-    </message>
-    <message>
-        <source>AFTERWARDS</source>
-        <translation>APRÈS</translation>
+        <source>After</source>
+        <translation>Après</translation>
     </message>
 </context>
 <context>
@@ -13566,6 +13559,21 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     <message>
         <source>Group %1</source>
         <translation>Groupe %1</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::FailoverChange</name>
+    <message>
+        <source>Not predicted</source>
+        <translation>Pas de prévision</translation>
+    </message>
+    <message>
+        <source>Failover now: %1. After: %2</source>
+        <translation>Bascule actuelle&#xa0;: %1. Après&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>Bascule</translation>
     </message>
 </context>
 <context>
@@ -13991,6 +13999,31 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
 </context>
 <context>
+    <name>Gui::GuestOutages</name>
+    <message>
+        <source>%1 was down for about %2.</source>
+        <translation>%1&#xa0;: coupure d’environ %2.</translation>
+    </message>
+    <message>
+        <source>%1 has not been seen running again.</source>
+        <translation>%1&#xa0;: aucun redémarrage constaté.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) restarted. Longest outage: about %1.</source>
+        <translation>
+            <numerusform>%n VM a redémarré. Coupure la plus longue&#xa0;: environ %1.</numerusform>
+            <numerusform>%n VM ont redémarré. Coupure la plus longue&#xa0;: environ %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) not seen running again.</source>
+        <translation>
+            <numerusform>Aucun redémarrage constaté pour %n VM.</numerusform>
+            <numerusform>Aucun redémarrage constaté pour %n VM.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::HealthBanner</name>
     <message>
         <source>Repair…</source>
@@ -14101,6 +14134,17 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Compare it with what the machine&apos;s own console prints: ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub. Current systems print the first line, Proxmox VE 3 the second. If it differs, somebody may stand in between: do not connect.</source>
         <translation>À comparer avec ce qu’affiche la console de la machine&#xa0;: ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub. Les systèmes actuels affichent la première ligne, Proxmox VE 3 la seconde. Si elle diffère, quelqu’un s’interpose peut-être&#xa0;: ne pas se connecter.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ImpactView</name>
+    <message>
+        <source>Guest</source>
+        <translation>VM</translation>
+    </message>
+    <message>
+        <source>Impact</source>
+        <translation>Impact</translation>
     </message>
 </context>
 <context>
@@ -14469,10 +14513,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::JournalModel</name>
     <message>
-        <source>When</source>
-        <translation>Quand</translation>
-    </message>
-    <message>
         <source>Action</source>
         <translation>Action</translation>
     </message>
@@ -14481,69 +14521,47 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Résultat</translation>
     </message>
     <message>
-        <source>Who</source>
-        <translation>Qui</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>Depuis</translation>
-    </message>
-    <message>
         <source>Cluster</source>
         <translation>Cluster</translation>
     </message>
-</context>
-<context>
-    <name>Gui::JournalNotice</name>
     <message>
-        <source>Read the journal</source>
-        <translation>Lire le journal</translation>
+        <source>Time</source>
+        <translation>Heure</translation>
     </message>
     <message>
-        <source>Understood</source>
-        <translation>Compris</translation>
-    </message>
-    <message numerus="yes">
-        <source>The program ended in the middle of %n action(s)</source>
-        <translation>
-            <numerusform>Le programme s’est arrêté au milieu de&#xa0;%n action</numerusform>
-            <numerusform>Le programme s’est arrêté au milieu de&#xa0;%n actions</numerusform>
-        </translation>
+        <source>User</source>
+        <translation>Utilisateur</translation>
     </message>
     <message>
-        <source>Plan it again…</source>
-        <translation>Planifier de nouveau…</translation>
-    </message>
-    <message>
-        <source>Shows what is left to do; nothing is sent before it was confirmed</source>
-        <translation>Montre ce qui reste à faire&#xa0;; rien n’est envoyé avant confirmation</translation>
+        <source>Workstation</source>
+        <translation>Poste</translation>
     </message>
 </context>
 <context>
     <name>Gui::JournalPanel</name>
     <message>
-        <source>The journal was damaged. It was put aside as %1, and a new one was begun.</source>
-        <translation>Le journal était endommagé. Il a été mis de côté sous&#xa0;%1, et un nouveau a été commencé.</translation>
+        <source>The audit log was damaged. It was moved to %1 and a new log was started.</source>
+        <translation>Le journal d’audit était endommagé. Il a été déplacé vers %1 et un nouveau journal a été créé.</translation>
     </message>
     <message>
-        <source>No action was written down yet.</source>
-        <translation>Aucune action n’a encore été notée.</translation>
+        <source>No actions yet. Every action that you run is recorded here.</source>
+        <translation>Aucune action pour l’instant. Chaque action exécutée est consignée ici.</translation>
     </message>
     <message>
-        <source>Journal</source>
-        <translation>Journal</translation>
+        <source>Audit log</source>
+        <translation>Journal d’audit</translation>
     </message>
     <message>
-        <source>The story of the selected action</source>
-        <translation>Le récit de l’action choisie</translation>
+        <source>Action details</source>
+        <translation>Détail de l’action</translation>
     </message>
     <message>
-        <source>Reads every line and says whether one was changed or is missing</source>
-        <translation>Relit chaque ligne et dit si l’une a été changée ou manque</translation>
+        <source>Checks that no line was altered or removed</source>
+        <translation>Vérifie qu’aucune ligne n’a été modifiée ni supprimée</translation>
     </message>
     <message>
-        <source>Check the journal</source>
-        <translation>Vérifier le journal</translation>
+        <source>Verify the audit log</source>
+        <translation>Vérifier le journal d’audit</translation>
     </message>
 </context>
 <context>
@@ -14555,10 +14573,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>verified</source>
         <translation>vérifié</translation>
-    </message>
-    <message>
-        <source>Not concluded: it runs, or the program ended in the middle.</source>
-        <translation>Non conclue&#xa0;: elle tourne, ou le programme s’est arrêté au milieu.</translation>
     </message>
     <message>
         <source>Outcome: %1</source>
@@ -14573,47 +14587,39 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>%1 depuis&#xa0;%2,&#xa0;%3, cluster&#xa0;%4</translation>
     </message>
     <message>
-        <source>Touches %1</source>
-        <translation>Concerne %1</translation>
-    </message>
-    <message>
         <source>Reason: %1</source>
         <translation>Raison&#xa0;:&#xa0;%1</translation>
     </message>
     <message>
-        <source>WHAT HAPPENED</source>
-        <translation>CE QUI S’EST PASSÉ</translation>
+        <source>No outcome yet. The action is running or was interrupted.</source>
+        <translation>Pas encore de résultat. L’action est en cours ou a été interrompue.</translation>
     </message>
     <message>
-        <source>“%1”, begun %2, had not sent its first step. Look at %3.</source>
-        <translation>«&#xa0;%1&#xa0;», commencée le&#xa0;%2, n’avait pas envoyé sa première étape. Regarder&#xa0;%3.</translation>
+        <source>no outcome</source>
+        <translation>sans résultat</translation>
     </message>
     <message>
-        <source>“%1”, begun %2, ended in “%3”. What was sent may or may not have worked: look at %4.</source>
-        <translation>«&#xa0;%1&#xa0;», commencée le&#xa0;%2, s’est arrêtée à «&#xa0;%3&#xa0;». Ce qui a été envoyé a pu aboutir ou non&#xa0;: regarder&#xa0;%4.</translation>
+        <source>Machines: %1</source>
+        <translation>Machines&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Binôme exited during this action. The outcome was recorded at the next start.</source>
+        <translation>Binôme s’est arrêté pendant cette action. Le résultat a été consigné au démarrage suivant.</translation>
+    </message>
+    <message>
+        <source>EXECUTION</source>
+        <translation>EXÉCUTION</translation>
     </message>
     <message numerus="yes">
-        <source>%n line(s), all as they were written</source>
+        <source>%n line(s) verified</source>
         <translation>
-            <numerusform>%n ligne, telle qu’elle a été écrite</numerusform>
-            <numerusform>%n lignes, toutes telles qu’elles ont été écrites</numerusform>
+            <numerusform>%n ligne vérifiée</numerusform>
+            <numerusform>%n lignes vérifiées</numerusform>
         </translation>
     </message>
     <message>
-        <source>Line %1 is not as it was written: %2</source>
-        <translation>La ligne&#xa0;%1 n’est pas telle qu’elle a été écrite&#xa0;:&#xa0;%2</translation>
-    </message>
-    <message>
-        <source>The program had ended in the middle; its next start wrote this.</source>
-        <translation>Le programme s’était arrêté au milieu&#xa0;; ceci a été écrit à son démarrage suivant.</translation>
-    </message>
-    <message>
-        <source>“%1”, begun %2, was interrupted. Checked now — %3.</source>
-        <translation>«&#xa0;%1&#xa0;», commencé le %2, a été interrompu. Vérifié à l’instant — %3.</translation>
-    </message>
-    <message>
-        <source>not concluded</source>
-        <translation>non conclue</translation>
+        <source>Line %1 was altered: %2</source>
+        <translation>La ligne %1 a été altérée&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -15232,27 +15238,9 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>%1 — Binôme</source>
         <translation>%1 — Binôme</translation>
     </message>
-    <message numerus="yes">
-        <source>%n action(s) running</source>
-        <translation>
-            <numerusform>%n action en cours</numerusform>
-            <numerusform>%n actions en cours</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n action(s)</source>
-        <translation>
-            <numerusform>%n action</numerusform>
-            <numerusform>%n actions</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Selected item</source>
         <translation>Élément &amp;sélectionné</translation>
-    </message>
-    <message>
-        <source>Actions that run, and those since the program started</source>
-        <translation>Actions en cours, et celles depuis le démarrage du programme</translation>
     </message>
 </context>
 <context>
@@ -15959,18 +15947,137 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
 </context>
 <context>
+    <name>Gui::PlanText</name>
+    <message>
+        <source>%1 goes down.</source>
+        <translation>%1 s’arrête.</translation>
+    </message>
+    <message>
+        <source>%1 leaves the cluster.</source>
+        <translation>%1 quitte le cluster.</translation>
+    </message>
+    <message>
+        <source>%1 stays out of the cluster.</source>
+        <translation>%1 reste hors du cluster.</translation>
+    </message>
+    <message>
+        <source>%1 leaves the cluster, then rejoins it.</source>
+        <translation>%1 quitte le cluster, puis le réintègre.</translation>
+    </message>
+    <message>
+        <source>%1 joins the cluster.</source>
+        <translation>%1 rejoint le cluster.</translation>
+    </message>
+    <message>
+        <source>HA stops using %1.</source>
+        <translation>La HA n’utilise plus %1.</translation>
+    </message>
+    <message>
+        <source>HA can use %1 again.</source>
+        <translation>La HA peut de nouveau utiliser %1.</translation>
+    </message>
+    <message>
+        <source>The migration is live and causes no outage.</source>
+        <translation>Migration à chaud, sans coupure.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) will be interrupted.</source>
+        <translation>
+            <numerusform>%n VM sera interrompue.</numerusform>
+            <numerusform>%n VM seront interrompues.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Down until its node is back</source>
+        <translation>À l’arrêt jusqu’au retour du nœud</translation>
+    </message>
+    <message>
+        <source>Down until the cluster starts</source>
+        <translation>À l’arrêt jusqu’au démarrage du cluster</translation>
+    </message>
+    <message>
+        <source>Down until its saved copy is restored or dropped</source>
+        <translation>À l’arrêt jusqu’à la restauration ou l’abandon de sa copie</translation>
+    </message>
+    <message>
+        <source>Stops and stays down</source>
+        <translation>S’arrête et reste à l’arrêt</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>Redémarre</translation>
+    </message>
+    <message>
+        <source>Restarts on %1</source>
+        <translation>Redémarre sur %1</translation>
+    </message>
+    <message>
+        <source>%1 in %2 to %3</source>
+        <translation>%1 en %2 à %3</translation>
+    </message>
+    <message>
+        <source>Migrates live to %1</source>
+        <translation>Migre à chaud vers %1</translation>
+    </message>
+    <message>
+        <source>Starts</source>
+        <translation>Démarre</translation>
+    </message>
+    <message>
+        <source>Starts on %1</source>
+        <translation>Démarre sur %1</translation>
+    </message>
+    <message>
+        <source>HA may start or move it</source>
+        <translation>Démarrage ou déplacement possible par la HA</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s)</source>
+        <translation>
+            <numerusform>%n VM</numerusform>
+            <numerusform>%n VM</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (worst case)</source>
+        <translation>%1 (au pire)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other(s)</source>
+        <translation>
+            <numerusform>%n autre</numerusform>
+            <numerusform>%n autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not predicted</source>
+        <translation>Pas de prévision</translation>
+    </message>
+</context>
+<context>
     <name>Gui::PlanView</name>
     <message>
-        <source>FINDINGS</source>
-        <translation>CONSTATATIONS</translation>
+        <source>Plan</source>
+        <translation>Plan</translation>
     </message>
     <message>
-        <source>STEPS</source>
-        <translation>ÉTAPES</translation>
+        <source>Notes and evidence</source>
+        <translation>Remarques et constats</translation>
     </message>
     <message>
-        <source>The plan</source>
-        <translation>Le plan</translation>
+        <source>Expected end state</source>
+        <translation>État final attendu</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s) with commands</source>
+        <translation>
+            <numerusform>%n étape et ses commandes</numerusform>
+            <numerusform>%n étapes et leurs commandes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Commandes</translation>
     </message>
 </context>
 <context>
@@ -16405,55 +16512,62 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
 <context>
     <name>Gui::RunButtons</name>
     <message>
-        <source>Call it back</source>
-        <translation>Annuler la migration</translation>
-    </message>
-    <message>
         <source>Stop waiting</source>
         <translation>Ne plus attendre</translation>
     </message>
     <message>
-        <source>Cancel the action</source>
+        <source>Cancel migration</source>
+        <translation>Annuler la migration</translation>
+    </message>
+    <message>
+        <source>Cancel action</source>
         <translation>Annuler l’action</translation>
     </message>
     <message>
-        <source>It stops as soon as the step that runs has ended.</source>
-        <translation>Elle s’arrête dès que l’étape en cours est terminée.</translation>
+        <source>The action stops after the current step.</source>
+        <translation>L’action s’arrêtera après l’étape en cours.</translation>
     </message>
     <message>
-        <source>It is being cancelled.</source>
-        <translation>Annulation en cours.</translation>
+        <source>Cancelling…</source>
+        <translation>Annulation…</translation>
     </message>
     <message>
-        <source>Past the point of no return: it can no longer be cancelled.</source>
-        <translation>Le point de non-retour est passé&#xa0;: l’annulation n’est plus possible.</translation>
+        <source>The action is past the point of no return and cannot be cancelled.</source>
+        <translation>Le point de non-retour est passé&#xa0;: l’action ne peut plus être annulée.</translation>
     </message>
     <message>
-        <source>Nothing more is sent: Binôme only waits for the result. You may stop waiting, so that the cluster is free for other actions.</source>
-        <translation>Plus rien n’est envoyé&#xa0;: Binôme attend seulement le résultat. On peut cesser d’attendre, pour libérer le cluster pour d’autres actions.</translation>
+        <source>Repeating the pre-checks. Nothing has been changed yet.</source>
+        <translation>Derniers contrôles en cours. Rien n’a encore été modifié.</translation>
     </message>
     <message>
-        <source>A cancel now lets the step that runs end, and begins no other.</source>
-        <translation>Annuler maintenant laisse finir l’étape en cours et n’en commence pas d’autre.</translation>
-    </message>
-    <message>
-        <source>It is being called back as soon as QEMU copies; then it is checked where the guest runs.</source>
-        <translation>Rappel en cours, dès que QEMU copie&#xa0;; l’endroit où tourne la VM est vérifié ensuite.</translation>
-    </message>
-    <message>
-        <source>A guest that moves can still be called back.</source>
-        <translation>La migration peut encore être annulée.</translation>
-    </message>
-    <message>
-        <source>It cannot be called back: %1.</source>
-        <translation>Elle ne peut pas être annulée&#xa0;: %1.</translation>
+        <source>All commands were sent. Stop waiting to free the cluster for other actions.</source>
+        <translation>Toutes les commandes ont été envoyées. Cessez d’attendre pour pouvoir lancer d’autres actions.</translation>
     </message>
     <message numerus="yes">
-        <source>If you stop waiting, the remaining %n step(s) will not run.</source>
+        <source>If you stop waiting, %n step(s) will not run: %1</source>
         <translation>
-            <numerusform>Si vous cessez d’attendre, %n étape restante ne sera pas exécutée.</numerusform>
-            <numerusform>Si vous cessez d’attendre, les %n étapes restantes ne seront pas exécutées.</numerusform>
+            <numerusform>Si vous cessez d’attendre, %n étape ne sera pas exécutée&#xa0;: %1</numerusform>
+            <numerusform>Si vous cessez d’attendre, %n étapes ne seront pas exécutées&#xa0;: %1</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>If you cancel now, %n step(s) will not run: %1</source>
+        <translation>
+            <numerusform>Si vous annulez maintenant, %n étape ne sera pas exécutée&#xa0;: %1</numerusform>
+            <numerusform>Si vous annulez maintenant, %n étapes ne seront pas exécutées&#xa0;: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Cancelling the migration, then checking where the guest runs…</source>
+        <translation>Annulation de la migration, puis vérification de l’emplacement de la VM…</translation>
+    </message>
+    <message>
+        <source>If you cancel the migration in time, the guest stays on its current node.</source>
+        <translation>Si la migration est annulée à temps, la VM reste sur son nœud actuel.</translation>
+    </message>
+    <message>
+        <source>This migration cannot be cancelled: %1.</source>
+        <translation>Cette migration ne peut pas être annulée&#xa0;: %1.</translation>
     </message>
 </context>
 <context>
@@ -17148,6 +17262,80 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
 </context>
 <context>
+    <name>Gui::TaskStrip</name>
+    <message>
+        <source>Tasks</source>
+        <translation>Tâches</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Détails</translation>
+    </message>
+    <message>
+        <source>Plan again</source>
+        <translation>Refaire le plan</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ignorer</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n autre</numerusform>
+            <numerusform>%n autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Vérification…</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>Étape %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Cancel…</source>
+        <translation>Annuler…</translation>
+    </message>
+    <message>
+        <source>No task running</source>
+        <translation>Aucune tâche en cours</translation>
+    </message>
+    <message>
+        <source>Dismiss all</source>
+        <translation>Tout ignorer</translation>
+    </message>
+    <message>
+        <source>Last: %1 (%2)</source>
+        <translation>Dernière&#xa0;: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>%1: not confirmed (%2)</source>
+        <translation>%1&#xa0;: résultat non confirmé (%2)</translation>
+    </message>
+    <message>
+        <source>%1: failed (%2)</source>
+        <translation>%1&#xa0;: échec (%2)</translation>
+    </message>
+    <message>
+        <source>%1: unfinished (%2)</source>
+        <translation>%1&#xa0;: action inachevée (%2)</translation>
+    </message>
+    <message>
+        <source>%1: refused (%2)</source>
+        <translation>%1&#xa0;: action refusée (%2)</translation>
+    </message>
+    <message>
+        <source>%1: interrupted (%2)</source>
+        <translation>%1&#xa0;: action interrompue (%2)</translation>
+    </message>
+</context>
+<context>
     <name>Gui::Timeline</name>
     <message>
         <source>%1: %2 since %3</source>
@@ -17621,10 +17809,6 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>&amp;À propos de Binôme</translation>
     </message>
     <message>
-        <source>Actions of this &amp;session…</source>
-        <translation>Actions de cette &amp;session…</translation>
-    </message>
-    <message>
         <source>Open a rec&amp;ording…</source>
         <translation>Ouvrir un en&amp;registrement…</translation>
     </message>
@@ -17731,6 +17915,10 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>Check for &amp;updates…</source>
         <translation>Rechercher des mises à j&amp;our…</translation>
+    </message>
+    <message>
+        <source>Show the current &amp;task</source>
+        <translation>Afficher la &amp;tâche en cours</translation>
     </message>
 </context>
 <context>

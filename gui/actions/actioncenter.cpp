@@ -3,7 +3,10 @@
 #include "gui/actions/actioncenter.h"
 
 #include "core/base/whendone.h"
+#include "core/stack/stacks.h"
 #include "gui/actions/repairoffer.h"
+#include "gui/actions/sheethost.h"
+#include "gui/actions/tasklist.h"
 #include "gui/base/openbox.h"
 
 #include <algorithm>
@@ -11,18 +14,25 @@
 namespace Gui
 {
 ActionCenter::ActionCenter(const Theme &theme, const Core::Clock &clock, QWidget &window)
-    : QObject(&window), m_theme(theme), m_clock(clock), m_window(window)
+    : QObject(&window), m_theme(theme), m_clock(clock), m_window(window),
+      m_host(new SheetHost(&window)), m_tasks(new TaskList(this))
 {
 }
 
 ActionCenter::~ActionCenter() = default;
+
+ActionSheet *ActionCenter::sheet() const
+{
+    return m_host->sheet();
+}
 
 void ActionCenter::add(const QString &cluster, ClusterSource &facts, Core::ActionSource *actions)
 {
     if (m_clusters.contains(cluster))
         return;
     m_clusters.insert(cluster, {&facts, actions});
-    connect(&facts, &ClusterSource::changed, this, [this, cluster] { compare(cluster); });
+    connect(&facts, &ClusterSource::changed, this, [this, cluster] { takeSnapshot(cluster); });
+    emit clustersChanged();
 }
 
 void ActionCenter::remove(const QString &cluster)
@@ -32,13 +42,19 @@ void ActionCenter::remove(const QString &cluster)
         return;
     disconnect(it->facts, nullptr, this, nullptr);
     m_clusters.erase(it);
-    for (const Asking &asking : std::as_const(m_asking)) {
-        if (asking.cluster == cluster && asking.dialog)
-            asking.dialog->close();
-    }
+    if (sheet() && sheet()->cluster() == cluster)
+        sheet()->close();
+    m_tasks->removeCluster(cluster);
     std::erase_if(m_entries,
                   [&](const Entry &entry) { return entry.record->cluster() == cluster; });
+    emit clustersChanged();
     emit changed();
+}
+
+void ActionCenter::setCurrentCluster(const QString &cluster)
+{
+    if (sheet() && sheet()->cluster() != cluster)
+        sheet()->close();
 }
 
 QString ActionCenter::whyNever(const QString &cluster) const
@@ -47,9 +63,9 @@ QString ActionCenter::whyNever(const QString &cluster) const
     if (it == m_clusters.cend())
         return tr("No cluster is open.");
     if (!it->actions)
-        return tr("What is shown here is not live: nothing can be changed from it.");
+        return tr("This cluster is not live and cannot be changed.");
     return it->actions->role() == Core::UserRole::Viewer
-        ? tr("You are an observer of this cluster: choose another role in the menu Actions.")
+        ? tr("Your role is read-only. Choose another role in the Actions menu.")
         : QString();
 }
 
@@ -59,148 +75,179 @@ std::optional<Core::UserRole> ActionCenter::role(const QString &cluster) const
     return actions ? std::optional(actions->role()) : std::nullopt;
 }
 
-ActionDialog *ActionCenter::ask(const QString &cluster, const Core::Planner &planner)
+ActionSheet *ActionCenter::ask(const QString &cluster, const Core::Planner &planner)
 {
     const auto it = m_clusters.constFind(cluster);
     if (it == m_clusters.cend())
         return nullptr;
-    return dialog({cluster, planner, {}}, planner(*it->facts->snapshot()));
+    ActionSheet *opened = openSheet(cluster, planner, planner(*it->facts->snapshot()));
+    if (opened->plan().query)
+        offer(*opened, opened->plan());
+    return opened;
 }
 
-ActionDialog *ActionCenter::dialog(const Asking &asking, const Core::ActionPlan &plan)
+ActionSheet *ActionCenter::openSheet(const QString &cluster, const Core::Planner &planner,
+                                     const Core::ActionPlan &plan)
 {
-    auto *made = new ActionDialog(m_theme, plan, m_clusters.value(asking.cluster).facts, &m_window);
-    made->setAttribute(Qt::WA_DeleteOnClose);
-    made->setWhyNever(whyNever(asking.cluster));
-    const Asking kept{asking.cluster, asking.planner, made};
-    m_asking << kept;
-    connect(made, &ActionDialog::confirmed, this,
-            [this, kept](const Core::ActionPlan &shown, const Core::Approval &approval) {
-                start(kept, shown, approval);
+    auto *made = new ActionSheet(m_theme, cluster, plan, m_clusters.value(cluster).facts, m_host);
+    made->setWhyNever(whyNever(cluster));
+    connect(made, &ActionSheet::confirmed, this,
+            [this, made](const Core::ActionPlan &shown, const Core::Approval &approval) {
+                start(*made, shown, approval);
             });
-    connect(made, &ActionDialog::planWanted, this, [this, kept] { planAgain(kept); });
-    connect(made, &ActionDialog::startWanted, this,
-            [this, kept](const Core::Planner &planner) { ask(kept.cluster, planner); });
-    connect(made, &QObject::destroyed, this,
-            [this] { m_asking.removeIf([](const Asking &one) { return !one.dialog; }); });
-    made->show();
-    made->raise();
-    if (plan.query)
-        offer(kept, plan);
+    connect(made, &ActionSheet::planWanted, this,
+            [this, cluster, planner] { ask(cluster, planner); });
+    connect(made, &ActionSheet::nextWanted, this,
+            [this, cluster](const Core::Planner &next) { ask(cluster, next); });
+    emit clusterWanted(made->cluster());
+    m_planner = planner;
+    m_queried.reset();
+    m_host->open(made);
     return made;
 }
 
-void ActionCenter::start(const Asking &asking, const Core::ActionPlan &shown,
+void ActionCenter::start(ActionSheet &sheet, const Core::ActionPlan &shown,
                          const Core::Approval &approval)
 {
-    Core::ActionSource *actions = m_clusters.value(asking.cluster).actions;
-    if (!actions)
+    const Cluster cluster = m_clusters.value(sheet.cluster());
+    if (!cluster.actions || &sheet != m_host->sheet())
         return;
-    Entry entry{std::make_unique<ActionRecord>(asking.cluster, shown, m_clock),
-                asking.planner,
-                asking.dialog,
-                {}};
-    const Core::SnapshotPtr before = m_clusters.value(asking.cluster).facts->snapshot();
+    const Core::SnapshotPtr before = cluster.facts->snapshot();
+    Entry entry{.record = std::make_unique<ActionRecord>(sheet.cluster(), shown, m_clock),
+                .planner = m_planner,
+                .outages = GuestOutages(shown, *before)};
     for (const Core::GuestView &guest : Core::guestsOf(*before)) {
         if (!guest.hosts.isEmpty())
-            entry.ran << guest.id;
+            entry.runningBefore << guest.id;
     }
     ActionRecord &record = *entry.record;
     m_entries.push_back(std::move(entry));
-    connect(&record, &ActionRecord::changed, this, &ActionCenter::progressed);
-    connect(&record, &ActionRecord::ended, this, &ActionCenter::changed);
-    connect(&record, &ActionRecord::ended, this,
-            [this, cluster = asking.cluster] { compare(cluster); });
-    record.follow(actions->run(asking.planner, shown, approval));
-    asking.dialog->follow(record);
+    record.follow(cluster.actions->run(m_planner, shown, approval));
+    m_tasks->add(record);
+    connect(&record, &ActionRecord::ended, this, [this, name = sheet.cluster()] {
+        takeSnapshot(name);
+        emit changed();
+    });
+    sheet.follow(record);
     emit changed();
-}
-
-// A new dialog: the old one keeps telling how it ended.
-void ActionCenter::planAgain(const Asking &asking)
-{
-    if (ask(asking.cluster, asking.planner) && asking.dialog)
-        asking.dialog->close();
 }
 
 // A query runs on a node, so it is not repeated for every snapshot: only when the provisional plan
 // changes. The engine repeats it before it sends anything.
-void ActionCenter::offer(const Asking &asking, const Core::ActionPlan &plan)
+void ActionCenter::offer(ActionSheet &sheet, const Core::ActionPlan &plan)
 {
-    Core::ActionSource *actions = m_clusters.value(asking.cluster).actions;
+    Core::ActionSource *actions = m_clusters.value(sheet.cluster()).actions;
     if (!plan.query || !actions) {
-        asking.provisional->reset();
-        return asking.dialog->offer(plan);
+        m_queried.reset();
+        return sheet.offer(plan);
     }
-    if (*asking.provisional && (*asking.provisional)->sameAs(plan))
+    if (m_queried && m_queried->sameAs(plan))
         return;
-    *asking.provisional = plan;
-    Core::whenDone(actions->answer(*plan.query), asking.dialog,
-                   [dialog = asking.dialog,
-                    query = *plan.query](const Core::Expected<Core::CommandOutput> &output) {
-                       if (dialog->asking() && dialog->plan().query)
-                           dialog->complete(query.complete(output));
-                       else
-                           dialog->offer(query.complete(output));
-                   });
+    m_queried = plan;
+    Core::whenDone(
+        actions->answer(*plan.query), &sheet,
+        [&sheet, query = *plan.query](const Core::Expected<Core::CommandOutput> &output) {
+            if (sheet.plan().query)
+                sheet.complete(query.complete(output));
+            else
+                sheet.offer(query.complete(output));
+        });
 }
 
-void ActionCenter::compare(const QString &cluster)
+void ActionCenter::takeSnapshot(const QString &cluster)
 {
     const Core::SnapshotPtr snapshot = m_clusters.value(cluster).facts->snapshot();
-    for (const Asking &asking : std::as_const(m_asking)) {
-        if (asking.cluster == cluster && asking.dialog && asking.dialog->asking())
-            offer(asking, asking.planner(*snapshot));
+    if (sheet() && sheet()->cluster() == cluster && sheet()->asking()) {
+        sheet()->setWhyNever(whyNever(cluster)); // the role may have changed
+        offer(*sheet(), m_planner(*snapshot));
     }
-    for (const Entry &entry : m_entries) {
-        if (entry.record->cluster() == cluster)
-            showStopped(entry);
+    for (Entry &entry : m_entries) {
+        if (entry.record->cluster() != cluster)
+            continue;
+        entry.outages.observe(*snapshot, m_clock.elapsed());
+        if (!entry.record->running())
+            entry.outages.actionEnded();
+        showAftermath(entry);
     }
 }
 
-// A guest that was to be stopped for a moment stays so when a later step fails. A repair leaves
-// guests stopped on purpose, and leads on to their restores.
-void ActionCenter::showStopped(const Entry &entry) const
+// A guest that was stopped temporarily stays stopped when a later step fails. A repair leaves
+// guests stopped on purpose, and continues with their restores.
+void ActionCenter::showAftermath(const Entry &entry) const
 {
     const auto &outcome = entry.record->outcome();
-    if (!entry.dialog || entry.dialog->record() != entry.record.get() || !outcome)
+    if (!sheet() || sheet()->record() != entry.record.get() || !outcome)
         return;
+    ActionAftermath aftermath{.outages = entry.outages.lines()};
     const bool repairs = isPartOfRepair(entry.record->plan());
     if (outcome->kind == Core::OutcomeKind::Done && !repairs)
-        return;
+        return sheet()->setAftermath(aftermath);
     ClusterView view;
     view.snapshot = m_clusters.value(entry.record->cluster()).facts->snapshot();
     view.guests = Core::guestsOf(*view.snapshot);
-    QStringList stopped;
-    std::optional<ActionOffer> start = repairs ? nextRepairOffer(*view.snapshot) : std::nullopt;
+    if (repairs)
+        aftermath.next = nextRepairOffer(*view.snapshot);
     for (const Core::GuestView &guest : view.guests) {
-        if (guest.state != Core::GuestState::Stopped || !entry.ran.contains(guest.id))
+        if (guest.state != Core::GuestState::Stopped || !entry.runningBefore.contains(guest.id))
             continue;
-        stopped << Core::longGuestName(guest.id, guest.name);
-        if (!start && !repairs)
-            start = offerOf(guest.highlyAvailable ? Core::VerbKind::EnableService
-                                                  : Core::VerbKind::StartGuest,
-                            guestSubject(guest.id), view);
+        aftermath.stopped << Core::longGuestName(guest.id, guest.name);
+        if (!aftermath.next && !repairs)
+            aftermath.next = offerOf(guest.highlyAvailable ? Core::VerbKind::EnableService
+                                                           : Core::VerbKind::StartGuest,
+                                     guestSubject(guest.id), view);
     }
-    entry.dialog->showStopped(stopped, start);
+    sheet()->setAftermath(aftermath);
 }
 
-ActionDialog *ActionCenter::open(const ActionRecord &record)
+ActionSheet *ActionCenter::open(const ActionRecord &record)
 {
     const auto it = std::find_if(m_entries.begin(), m_entries.end(),
                                  [&](const Entry &entry) { return entry.record.get() == &record; });
     if (it == m_entries.end())
         return nullptr;
-    if (it->dialog && it->dialog->record() == &record) {
-        it->dialog->show();
-        it->dialog->raise();
-        it->dialog->activateWindow();
-        return it->dialog;
+    if (!sheet() || sheet()->record() != &record) {
+        openSheet(record.cluster(), it->planner, record.plan())->follow(*it->record);
+        showAftermath(*it);
     }
-    it->dialog = dialog({record.cluster(), it->planner, {}}, record.plan());
-    it->dialog->follow(*it->record);
-    showStopped(*it);
-    return it->dialog;
+    sheet()->takeFocus();
+    return sheet();
+}
+
+void ActionCenter::showTask(int id)
+{
+    const std::optional<Task> task = m_tasks->find(id);
+    if (!task)
+        return;
+    if (task->record) {
+        open(*task->record);
+        return;
+    }
+    emit clusterWanted(task->cluster);
+    emit auditLogWanted(task->auditId);
+}
+
+void ActionCenter::showCurrentTask()
+{
+    const QList<Task> current = m_tasks->running() + m_tasks->unresolved();
+    if (current.isEmpty())
+        emit auditLogWanted(0);
+    else
+        showTask(current.first().id);
+}
+
+// The audit log does not keep the configuration that was to be activated.
+bool ActionCenter::canPlanAgain(const Task &task)
+{
+    return task.verb && task.verb->kind != Core::VerbKind::ActivateConfig;
+}
+
+void ActionCenter::planTask(int id)
+{
+    const std::optional<Task> task = m_tasks->find(id);
+    if (task && task->verb && canPlanAgain(*task))
+        ask(task->cluster, [verb = *task->verb](const Core::ClusterSnapshot &now) {
+            return Core::planVerb(verb, now);
+        });
 }
 
 int ActionCenter::running() const
@@ -228,9 +275,9 @@ void ActionCenter::whenMayLeave(const QString &cluster, std::function<void()> th
     m_question
         = askFirst({tr("An action is running"),
                     tr("“%1” is not finished.").arg(Core::rendered(runs->plan().title)),
-                    tr("What was already sent goes on there; the steps that are left are not sent. "
-                       "What became of it is said when the cluster is opened again."),
-                    tr("Stay"), tr("Leave it")},
+                    tr("Commands already sent keep running, and the remaining steps will not run. "
+                       "The task strip shows the result when you open the cluster again."),
+                    tr("Stay"), tr("Leave anyway")},
                    m_window, std::move(then));
 }
 

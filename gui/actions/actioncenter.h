@@ -2,46 +2,65 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "gui/actions/actiondialog.h"
+#include "gui/actions/actionsheet.h"
+#include "gui/actions/guestoutages.h"
 
+#include <QDialog>
 #include <QMap>
 
 #include <vector>
 
 namespace Gui
 {
-// The actions of this session: asks about plans, starts what was confirmed, keeps what runs and ran
-// and brings its dialog back. Main thread.
+class SheetHost;
+class TaskList;
+struct Task;
+
+// The actions of this session. It opens the sheet for a plan, starts confirmed plans and keeps
+// their records. Main thread.
 class ActionCenter : public QObject
 {
     Q_OBJECT
 public:
-    // Dialogs belong to the window. All three outlive it.
+    // All three outlive it.
     ActionCenter(const Theme &theme, const Core::Clock &clock, QWidget &window);
     ~ActionCenter() override;
 
-    // Without an engine plans are shown, and nothing can be started. Facts and engine outlive the
-    // entry.
+    SheetHost &host() const { return *m_host; } // the window places it beside the page
+    ActionSheet *sheet() const; // null if none is open
+    TaskList &tasks() const { return *m_tasks; }
+
+    // Without `actions`, plans are shown but cannot be started. Both must live until remove().
     void add(const QString &cluster, ClusterSource &facts, Core::ActionSource *actions);
-    void remove(const QString &cluster); // what runs there is no longer followed
-    QString whyNever(const QString &cluster) const; // no action may be started; empty: they may
+    void remove(const QString &cluster);
+    int clusterCount() const { return int(m_clusters.size()); }
+    // Closes a sheet of another cluster, so that it is never confirmed beside the wrong page.
+    void setCurrentCluster(const QString &cluster);
+    QString
+    whyNever(const QString &cluster) const; // why no action can be started; empty if one can
+    std::optional<Core::UserRole> role(const QString &cluster) const; // none without an engine
 
-    std::optional<Core::UserRole> role(const QString &cluster) const; // none: no engine
-
-    // Plans on what is true now and shows it. Null: that cluster is not open.
-    ActionDialog *ask(const QString &cluster, const Core::Planner &planner);
-    // Brings back the dialog of a record, which stays the center's.
-    ActionDialog *open(const ActionRecord &record);
+    // Plans on the current snapshot and replaces the open sheet. Null if the cluster is not open.
+    ActionSheet *ask(const QString &cluster, const Core::Planner &planner);
+    ActionSheet *open(const ActionRecord &record);
+    // Opens the sheet of the task, or its audit log entry if it ran in an earlier session.
+    void showTask(int id);
+    void showCurrentTask(); // the running or unresolved one, or else the audit log
+    static bool canPlanAgain(const Task &task);
+    void planTask(int id);
 
     int running() const;
     bool runsOn(const QString &cluster) const { return runningOn(cluster) != nullptr; }
-    // At once, or when the person leaves what runs there to itself; of no cluster: of all.
+    // Calls `then` at once, or after the user has agreed to abandon a running action. An empty
+    // cluster name stands for all clusters.
     void whenMayLeave(const QString &cluster, std::function<void()> then);
-    QList<const ActionRecord *> records() const; // the newest first
+    QList<const ActionRecord *> records() const; // newest first
 
 signals:
-    void changed(); // an action began, or ended
-    void progressed(); // a step of one
+    void changed(); // an action began or ended
+    void clustersChanged();
+    void clusterWanted(const QString &cluster); // the window must show it
+    void auditLogWanted(qint64 entry); // 0: the newest
 
 private:
     struct Cluster {
@@ -51,31 +70,26 @@ private:
     struct Entry {
         std::unique_ptr<ActionRecord> record;
         Core::Planner planner;
-        QPointer<ActionDialog> dialog;
-        QList<int> ran; // guests that ran when it began
+        QList<int> runningBefore; // guests
+        GuestOutages outages;
     };
-    struct Asking {
-        QString cluster;
-        Core::Planner planner;
-        QPointer<ActionDialog> dialog;
-        // The last plan whose query was sent; shared by the copies of this entry.
-        std::shared_ptr<std::optional<Core::ActionPlan>> provisional
-            = std::make_shared<std::optional<Core::ActionPlan>>();
-    };
-    ActionDialog *dialog(const Asking &asking, const Core::ActionPlan &plan);
-    void start(const Asking &asking, const Core::ActionPlan &shown, const Core::Approval &approval);
-    void planAgain(const Asking &asking);
-    void compare(const QString &cluster);
-    void offer(const Asking &asking, const Core::ActionPlan &plan);
-    const ActionRecord *runningOn(const QString &cluster) const; // empty: anywhere; null: none
-    void showStopped(const Entry &entry) const;
+    ActionSheet *openSheet(const QString &cluster, const Core::Planner &planner,
+                           const Core::ActionPlan &plan);
+    void start(ActionSheet &sheet, const Core::ActionPlan &shown, const Core::Approval &approval);
+    void takeSnapshot(const QString &cluster);
+    void offer(ActionSheet &sheet, const Core::ActionPlan &plan);
+    void showAftermath(const Entry &entry) const;
+    const ActionRecord *runningOn(const QString &cluster) const;
 
     const Theme &m_theme;
     const Core::Clock &m_clock;
     QWidget &m_window;
+    SheetHost *m_host;
+    TaskList *m_tasks;
     QMap<QString, Cluster> m_clusters;
-    QList<Asking> m_asking; // every open dialog
     std::vector<Entry> m_entries;
-    QPointer<QDialog> m_question; // whether to leave one
+    Core::Planner m_planner; // of the open sheet
+    std::optional<Core::ActionPlan> m_queried; // its last provisional plan whose query was sent
+    QPointer<QDialog> m_question;
 };
 } // namespace Gui

@@ -19,15 +19,14 @@ namespace
 constexpr int signSize = 16;
 constexpr int quotedShown = 4; // lines of each piece of evidence; the inspector has the rest
 
-// The generations of a DRBD device are one word, wider than the dialog: it may end a line after
-// each of its colons.
+// DRBD generation identifiers are one word that is wider than the sheet. Allow breaks at colons.
 QString breakable(QString line)
 {
     static const QRegularExpression longPart(QStringLiteral("(?<=\\S{15}:)(?=\\S)"));
     return line.replace(longPart, QStringLiteral("\u200B"));
 }
 
-// The head of XML or JSON proves nothing: where it comes from is said, the inspector has it.
+// The first lines of XML or JSON are no evidence. The inspector shows the whole output.
 QString shortened(const QString &quoted)
 {
     if (quoted.startsWith(QStringLiteral("<?xml")) || quoted.startsWith(QStringLiteral("[\n")))
@@ -37,7 +36,7 @@ QString shortened(const QString &quoted)
     return lines.size() > quotedShown ? kept + QStringLiteral("\n…") : kept;
 }
 
-// Its evidence may move without what it says being other, as in ActionPlan::sameAs().
+// Ignores the evidence, like ActionPlan::sameAs().
 bool isIn(const Core::ActionPlan &plan, const Core::Finding &finding)
 {
     return std::any_of(plan.findings.cbegin(), plan.findings.cend(), [&](const auto &one) {
@@ -52,54 +51,95 @@ ActionFindings::ActionFindings(const Theme &theme, QWidget *parent)
     setLayout(inColumn({}));
 }
 
-void ActionFindings::show(const Core::ActionPlan &plan,
-                          const std::optional<Core::ActionPlan> &before,
-                          const ClusterSource *source)
+void ActionFindings::showProblems(const Core::ActionPlan &plan,
+                                  const std::optional<Core::ActionPlan> &before)
 {
-    qDeleteAll(findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
-    m_quoted.clear();
-    for (const int i : ActionText::worstFirst(plan.findings))
-        add(plan.findings[i], before && !isIn(*before, plan.findings[i]), source);
-    if (plan.findings.isEmpty())
-        layout()->addWidget(textLabel(tr("No objections.")));
+    removeRows();
+    const auto isNote
+        = [](const Core::Finding &one) { return one.severity == Core::Severity::Note; };
+    if (!plan.query && std::ranges::all_of(plan.findings, isNote))
+        addRow(Tone::Ok, tr("Pre-checks passed"));
+    for (const int i : ActionText::worstFirst(plan.findings)) {
+        const Core::Finding &finding = plan.findings[i];
+        if (before && !isIn(*before, finding)) {
+            QLabel *mark = textLabel(tr("new or changed"));
+            mark->setObjectName(QStringLiteral("changedMark"));
+            addRow(finding)->addWidget(mark);
+        } else if (!isNote(finding)) {
+            addRow(finding);
+        }
+    }
     for (const Core::Finding &gone : before ? before->findings : QList<Core::Finding>()) {
-        if (isIn(plan, gone))
-            continue;
-        QLabel *label = textLabel(tr("No longer: %1").arg(Core::rendered(gone.text)));
-        label->setObjectName(QStringLiteral("muted"));
-        layout()->addWidget(label);
+        if (!isIn(plan, gone))
+            layout()->addWidget(
+                textLabel(tr("Removed: %1").arg(Core::rendered(gone.text)), "muted"));
     }
 }
 
-void ActionFindings::add(const Core::Finding &finding, bool fresh, const ClusterSource *source)
+void ActionFindings::showDetails(const Core::ActionPlan &plan, const ClusterSource *source)
+{
+    removeRows();
+    for (const int i : ActionText::worstFirst(plan.findings)) {
+        const Core::Finding &finding = plan.findings[i];
+        if (source && !finding.evidence.isEmpty())
+            addEvidence(*addRow(finding), finding, *source);
+        else if (finding.severity == Core::Severity::Note)
+            addRow(finding);
+    }
+}
+
+bool ActionFindings::isEmpty() const
+{
+    return layout()->count() == 0;
+}
+
+void ActionFindings::removeRows()
+{
+    qDeleteAll(findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
+    m_quoted.clear();
+}
+
+QVBoxLayout *ActionFindings::addRow(Tone tone, const QString &sentence)
 {
     auto *sign = new QLabel;
-    const Tone tone = ActionText::tone(finding.severity);
-    sign->setPixmap(toneSign(m_theme.colors(), tone, signSize, devicePixelRatioF()));
-    const QString sentence
-        = tr("%1: %2").arg(ActionText::word(finding.severity), Core::rendered(finding.text));
+    // The neutral sign is a ring, which looks like a radio button.
+    sign->setPixmap(tone == Tone::Neutral
+                        ? tintedIcon(QStringLiteral(":/icons/info.svg"), m_theme.colors().muted)
+                              .pixmap(signSize)
+                        : toneSign(m_theme.colors(), tone, signSize, devicePixelRatioF()));
     QVBoxLayout *text = inColumn({textLabel(sentence)}, 4);
-    if (fresh) {
-        QLabel *mark = textLabel(tr("new or changed"));
-        mark->setObjectName(QStringLiteral("changedMark"));
-        text->addWidget(mark);
-    }
-    QStringList sources; // each said once
-    for (const Core::EvidenceRef &ref : source ? finding.evidence : QList<Core::EvidenceRef>()) {
-        const QString quoted = shortened(quotedLines(ref, *source));
-        if (!quoted.isEmpty() && !m_quoted.contains(ref)) { // once, below the worst that it proves
-            m_quoted << ref;
-            text->addWidget(quotedLabel(breakable(quoted), m_theme));
-        }
-        const QString place = sourceLine(ref, *source);
-        if (sources.contains(place))
-            continue;
-        sources << place;
-        text->addWidget(textLabel(place, "muted"));
-    }
     auto *row = new QWidget;
     row->setLayout(inRow({{sign, 0, Qt::AlignTop}, {text, 1}}));
     row->setAccessibleName(sentence);
     layout()->addWidget(row);
+    return text;
+}
+
+QVBoxLayout *ActionFindings::addRow(const Core::Finding &finding)
+{
+    const QString sentence = Core::rendered(finding.text);
+    QVBoxLayout *text = addRow(ActionText::tone(finding.severity), sentence);
+    text->parentWidget()->setAccessibleName(
+        tr("%1: %2").arg(ActionText::word(finding.severity), sentence));
+    return text;
+}
+
+// Each piece of evidence is quoted once, below the worst result that it supports.
+void ActionFindings::addEvidence(QVBoxLayout &row, const Core::Finding &finding,
+                                 const ClusterSource &source)
+{
+    QStringList places;
+    for (const Core::EvidenceRef &ref : finding.evidence) {
+        const QString quoted = shortened(quotedLines(ref, source));
+        if (!quoted.isEmpty() && !m_quoted.contains(ref)) {
+            m_quoted << ref;
+            row.addWidget(quotedLabel(breakable(quoted), m_theme));
+        }
+        const QString place = sourceLine(ref, source);
+        if (places.contains(place))
+            continue;
+        places << place;
+        row.addWidget(textLabel(place, "muted"));
+    }
 }
 } // namespace Gui

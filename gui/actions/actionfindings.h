@@ -8,21 +8,27 @@
 
 #include <QWidget>
 
+class QVBoxLayout;
+
 namespace Gui
 {
-// What was found about a plan, the worst first, each with the lines it was read from.
+// The check results of a plan, worst first.
 class ActionFindings : public QWidget
 {
     Q_OBJECT
 public:
     explicit ActionFindings(const Theme &theme, QWidget *parent = nullptr);
-    // With what differs from the plan before, if there was one. The source may be null: no evidence
-    // is quoted.
-    void show(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before,
-              const ClusterSource *source);
+    // Shows blockers, errors and warnings, and every result that differs from `before`.
+    void showProblems(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before);
+    // Shows the notes, and every result that has evidence in `source`, which may be null.
+    void showDetails(const Core::ActionPlan &plan, const ClusterSource *source);
+    bool isEmpty() const;
 
 private:
-    void add(const Core::Finding &finding, bool fresh, const ClusterSource *source);
+    void removeRows();
+    QVBoxLayout *addRow(Tone tone, const QString &sentence);
+    QVBoxLayout *addRow(const Core::Finding &finding);
+    void addEvidence(QVBoxLayout &row, const Core::Finding &finding, const ClusterSource &source);
 
     const Theme &m_theme;
     QList<Core::EvidenceRef> m_quoted;

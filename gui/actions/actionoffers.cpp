@@ -124,7 +124,7 @@ Core::Message haRequestOf(const Core::GuestView &guest)
 
 QString whyNot(const ActionOffer &offer)
 {
-    // What has to be typed is asked for in the dialog.
+    // What has to be typed is asked for in the sheet.
     const Core::Confirmation &wanted = offer.plan.confirmation;
     return ActionText::whyNot(offer.plan, {wanted.expected, QStringLiteral("-")});
 }

@@ -8,7 +8,7 @@ namespace Gui
 {
 namespace
 {
-constexpr qsizetype linesKept = 2000; // of output; the journal has the rest
+constexpr qsizetype linesKept = 2000; // of output; the audit log has the rest
 
 StepState endState(Core::OutcomeKind kind)
 {
@@ -27,6 +27,11 @@ StepState endState(Core::OutcomeKind kind)
     return StepState::Stopped;
 }
 } // namespace
+
+bool changesCluster(const Core::StepEffect &effect)
+{
+    return effect.kind != Core::EffectKind::Check && effect.kind != Core::EffectKind::Wait;
+}
 
 ActionRecord::ActionRecord(QString cluster, Core::ActionPlan plan, const Core::Clock &clock,
                            QObject *parent)
@@ -99,7 +104,9 @@ void ActionRecord::conclude(const Core::Outcome &outcome)
     m_outcome = outcome;
     m_endedAt = m_clock.now();
     for (int step = 0; step < m_steps.size(); ++step) {
-        if (m_steps[step].state == StepState::Running) // beside the one that ended it: called back
+        if (m_steps[step].state == StepState::Waiting)
+            end(step, StepState::Skipped);
+        else if (m_steps[step].state == StepState::Running) // a parallel later step was cancelled
             end(step,
                 endState(step > outcome.step && outcome.step >= 0 ? Core::OutcomeKind::Cancelled
                                                                   : outcome.kind));
@@ -112,6 +119,15 @@ std::chrono::milliseconds ActionRecord::elapsed(int step) const
 {
     const StepRecord record = m_steps.value(step);
     return record.state == StepState::Running ? m_clock.elapsed() - record.began : record.took;
+}
+
+bool ActionRecord::hasChangedCluster() const
+{
+    for (int step = 0; step <= m_step; ++step) {
+        if (changesCluster(m_plan.steps[size_t(step)].info.effect))
+            return true;
+    }
+    return false;
 }
 
 bool ActionRecord::cancellable() const

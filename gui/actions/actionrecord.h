@@ -10,11 +10,14 @@ namespace Gui
 enum class StepState : quint8 {
     Waiting,
     Running,
-    Done, // executed, and seen to have worked
+    Done, // executed and verified
     Failed,
-    NotConfirmed, // executed, and not seen to have worked
-    Stopped, // cancelled while it ran, or nobody knows
+    NotConfirmed, // executed, but the verification failed
+    Stopped, // cancelled while it ran, or its result is unknown
+    Skipped, // the action ended without running it
 };
+
+bool changesCluster(const Core::StepEffect &effect); // false for checks and waits
 
 struct StepRecord {
     StepState state = StepState::Waiting;
@@ -28,8 +31,8 @@ struct OutputLine {
     QString text;
 };
 
-// Everything one action told so far, kept as long as the program runs: its dialog may be closed and
-// opened again while it runs or later. Main thread.
+// Everything that one action has reported so far. It outlives the sheet, which can be closed and
+// opened again at any time. Main thread.
 class ActionRecord : public QObject
 {
     Q_OBJECT
@@ -52,6 +55,8 @@ public:
     // The plan that replaces the one that was approved; nothing was sent.
     const std::optional<Core::ActionPlan> &changedPlan() const { return m_changedPlan; }
     std::chrono::milliseconds elapsed(int step) const; // running: until now
+
+    bool hasChangedCluster() const; // a step that does more than check or wait has begun
 
     bool running() const { return m_run && !m_outcome; }
     bool cancellable() const;

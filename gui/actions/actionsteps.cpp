@@ -23,8 +23,7 @@ QLabel *commandLabel(const Theme &theme, const QString &command)
     QLabel *label = quotedLabel(command, theme);
     label->setAccessibleName(ActionSteps::tr("Command"));
     label->setAccessibleDescription(command);
-    if (command.isEmpty())
-        label->hide();
+    label->hide();
     return label;
 }
 
@@ -38,24 +37,24 @@ bool isIn(const Core::ActionPlan &plan, const Core::StepInfo &info)
 StepRow::StepRow(const Theme &theme, int step, const Core::StepInfo &info, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_info(info), m_sign(new QLabel),
       m_title(textLabel(ActionText::numbered(step, info.title))), m_state(textLabel({}, "muted")),
-      m_progressText(textLabel({}, "muted")), m_progress(new QProgressBar)
+      m_command(commandLabel(theme, info.preview)), m_progressText(textLabel({}, "muted")),
+      m_progress(new QProgressBar)
 {
-    m_state->setWordWrap(false);
+    m_state->hide();
     m_sign->setFixedSize(stepSignSize, stepSignSize);
     m_sign->hide();
     m_progress->setTextVisible(false);
     m_progress->setRange(0, 1000);
     m_progress->hide();
     m_progressText->hide();
-    setLayout(
-        inColumn({inRow({{m_sign, 0, Qt::AlignTop}, {m_title, 1}, {m_state, 0, Qt::AlignTop}}),
-                  commandLabel(theme, info.preview), m_progress, m_progressText},
-                 4));
+    setLayout(inRow({{m_sign, 0, Qt::AlignTop},
+                     {inColumn({m_title, m_state, m_command, m_progress, m_progressText}, 2), 1}}));
 }
 
 void StepRow::mark(const QString &word)
 {
     m_state->setText(word);
+    m_state->show();
     m_state->setObjectName(QStringLiteral("changedMark"));
 }
 
@@ -67,18 +66,24 @@ void StepRow::show(const StepRecord &record, std::chrono::milliseconds elapsed)
             ? tintedIcon(QStringLiteral(":/icons/play.svg"), m_theme.colors().link)
                   .pixmap(stepSignSize)
             : toneSign(m_theme.colors(), state.tone, stepSignSize, devicePixelRatioF()));
-    m_sign->setVisible(true);
+    m_sign->show();
+    m_state->show();
     m_state->setText(
         Words::joined({state.word, ActionText::duration(record.state, elapsed, m_info.timeout)}));
     setAccessibleName(QStringLiteral("%1, %2").arg(m_title->text(), m_state->text()));
-    const bool told = record.state == StepState::Running && record.progress.has_value();
-    m_progress->setVisible(told && record.progress->fraction.has_value());
-    m_progressText->setVisible(told);
-    if (!told)
+    const bool hasProgress = record.state == StepState::Running && record.progress.has_value();
+    m_progress->setVisible(hasProgress && record.progress->fraction.has_value());
+    m_progressText->setVisible(hasProgress);
+    if (!hasProgress)
         return;
     m_progress->setValue(qRound(1000 * std::clamp(record.progress->fraction.value_or(0), 0., 1.)));
     m_progressText->setText(Core::rendered(record.progress->text));
     m_progress->setAccessibleName(m_progressText->text());
+}
+
+void StepRow::setCommandVisible(bool visible)
+{
+    m_command->setVisible(visible && !m_info.preview.isEmpty());
 }
 
 QString StepRow::stateText() const
@@ -115,7 +120,7 @@ void NoReturnLine::paintEvent(QPaintEvent *)
 
 ActionSteps::ActionSteps(const Theme &theme, QWidget *parent) : QWidget(parent), m_theme(theme)
 {
-    setLayout(inColumn({}, 12));
+    setLayout(inColumn({}, 8));
 }
 
 void ActionSteps::show(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before)
@@ -136,10 +141,15 @@ void ActionSteps::show(const Core::ActionPlan &plan, const std::optional<Core::A
     for (const Core::Step &gone : before ? before->steps : std::vector<Core::Step>()) {
         if (isIn(plan, gone.info))
             continue;
-        QLabel *label = textLabel(tr("No longer: %1").arg(Core::rendered(gone.info.title)));
-        label->setObjectName(QStringLiteral("muted"));
-        layout()->addWidget(label);
+        layout()->addWidget(
+            textLabel(tr("Removed: %1").arg(Core::rendered(gone.info.title)), "muted"));
     }
+}
+
+void ActionSteps::setCommandsVisible(bool visible)
+{
+    for (StepRow *row : std::as_const(m_rows))
+        row->setCommandVisible(visible);
 }
 
 void ActionSteps::show(const ActionRecord &record)

@@ -20,6 +20,7 @@ public:
     StepRow(const Theme &theme, int step, const Core::StepInfo &info, QWidget *parent = nullptr);
     void mark(const QString &word); // "new": what a changed plan added
     void show(const StepRecord &record, std::chrono::milliseconds elapsed);
+    void setCommandVisible(bool visible);
     QString stateText() const;
 
 private:
@@ -28,12 +29,12 @@ private:
     QLabel *m_sign;
     QLabel *m_title;
     QLabel *m_state;
+    QLabel *m_command;
     QLabel *m_progressText;
     QProgressBar *m_progress;
 };
 
-// A line across, with its words: from here on nothing can be cancelled. Red where something can be
-// lost by it, or the colour would mean nothing in the end.
+// Marks the first step that cannot be undone. It is red only for a destructive action.
 class NoReturnLine : public QWidget
 {
     Q_OBJECT
@@ -49,7 +50,7 @@ private:
     const bool m_grave;
 };
 
-// The steps of a plan, one below the other, as they are going to be run and as they run.
+// The steps of a plan, with their progress once it runs.
 class ActionSteps : public QWidget
 {
     Q_OBJECT
@@ -58,6 +59,7 @@ public:
     // With what differs from the plan before, if there was one.
     void show(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before);
     void show(const ActionRecord &record); // of the plan shown
+    void setCommandsVisible(bool visible);
     const QList<StepRow *> &rows() const { return m_rows; }
 
 private:

@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actiontext.h"
 
+#include "core/action/engine/approval.h"
 #include "core/model/drill.h"
 #include "gui/base/words.h"
 #include "gui/inspector/evidence.h"
 #include "gui/inspector/inspectorfacts.h"
 
 #include <QCoreApplication>
+#include <QTextDocument>
 
 #include <algorithm>
 #include <numeric>
@@ -21,32 +23,55 @@ struct Text {
     Q_DECLARE_TR_FUNCTIONS(Gui::ActionText)
 };
 
-QString typedWrong(const Core::ActionPlan &plan, const Core::Approval &approval)
+constexpr qsizetype stepsListed = 3;
+
+QString missingInput(const Core::ActionPlan &plan, const Core::Approval &approval)
 {
-    const Core::Confirmation &wanted = plan.confirmation;
+    const Core::Confirmation wanted = Core::requiredConfirmation(plan);
     if (wanted.kind == Core::ConfirmationKind::TypeName && approval.typed != wanted.expected)
         return approval.typed.isEmpty()
             ? Text::tr("Type “%1” first.").arg(wanted.expected)
-            : Text::tr("What was typed is not %1.").arg(wanted.expected);
+            : Text::tr("The text does not match “%1”.").arg(wanted.expected);
     if (wanted.reason && approval.reason.trimmed().isEmpty())
-        return Text::tr("Enter a reason (kept in the journal).");
+        return Text::tr("This action overrides a blocker. Enter a reason.");
     return {};
+}
+
+bool hasStep(const Core::ActionPlan &plan, int step)
+{
+    return step >= 0 && step < int(plan.steps.size());
 }
 
 QString stepName(const Core::Outcome &outcome, const Core::ActionPlan &plan)
 {
-    if (outcome.step < 0 || outcome.step >= int(plan.steps.size()))
+    if (!hasStep(plan, outcome.step))
         return {};
     return Text::tr("step %1, %2")
         .arg(outcome.step + 1)
         .arg(Core::rendered(plan.steps[size_t(outcome.step)].info.title));
 }
 
-// It ended beyond the point of no return, between two steps.
-bool isBehind(const Core::Outcome &outcome, const Core::ActionPlan &plan)
+// Names the completed steps whose effect remains, such as an uploaded file.
+QString remainingChanges(const Core::Outcome &outcome, const Core::ActionPlan &plan)
 {
-    const int noReturn = pointOfNoReturn(plan);
-    return noReturn >= 0 && outcome.step > noReturn;
+    QList<int> completed;
+    for (int step = 0; step < outcome.step && hasStep(plan, step); ++step) {
+        if (changesCluster(plan.steps[size_t(step)].info.effect))
+            completed << step;
+    }
+    return completed.isEmpty()
+        ? QString()
+        : Text::tr("Completed and not undone: %1").arg(stepList(plan, completed));
+}
+
+QString summary(const Core::ActionPlan &plan)
+{
+    QStringList lines;
+    if (plan.verb && !plan.blocked())
+        lines << Core::rendered(plan.impact().text);
+    if (!plan.touches.isEmpty())
+        lines << Text::tr("Machines: %1").arg(Words::machines(plan.touches));
+    return lines.join(u'\n');
 }
 
 QString because(const Core::Outcome &outcome)
@@ -54,7 +79,7 @@ QString because(const Core::Outcome &outcome)
     return outcome.error ? Core::rendered(outcome.error->what) : QString();
 }
 
-// Sentences of others come with or without their full stop.
+// Error messages come with or without a full stop.
 QString sentence(QString text)
 {
     const bool open = !text.isEmpty() && !QStringLiteral(".!?…").contains(text.back());
@@ -132,20 +157,23 @@ int pointOfNoReturn(const Core::ActionPlan &plan)
     return it == plan.steps.cend() ? -1 : int(it - plan.steps.cbegin());
 }
 
-QString summary(const Core::ActionPlan &plan)
+QString stepList(const Core::ActionPlan &plan, const QList<int> &steps)
 {
-    const int steps = int(plan.steps.size());
-    const QString count = Text::tr("%n step(s)", nullptr, steps);
-    const QString extent = plan.touches.isEmpty()
-        ? count
-        : Text::tr("Touches %1, in %2").arg(Words::machines(plan.touches), count);
-    return plan.verb && !plan.blocked() ? Core::rendered(plan.impact().text) + u'\n' + extent
-                                        : extent;
+    QStringList titles;
+    for (const int step : steps.mid(0, stepsListed))
+        titles << numbered(step, plan.steps[size_t(step)].info.title);
+    const QString list = titles.join(Text::tr("; "));
+    return steps.size() > stepsListed ? list + u'…' : list;
+}
+
+QString plainToolTip(const QString &text)
+{
+    return Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal) : text;
 }
 
 QString pointOfNoReturnText()
 {
-    return Text::tr("Point of no return: what is sent from here on is not taken back");
+    return Text::tr("Point of no return");
 }
 
 QString asText(const Core::ActionPlan &plan, const ClusterSource *source)
@@ -193,7 +221,7 @@ QString whyNot(const Core::ActionPlan &plan, const Core::Approval &approval)
     }
     if (plan.steps.empty())
         return Text::tr("There is nothing to do.");
-    return typedWrong(plan, approval);
+    return missingInput(plan, approval);
 }
 
 QString word(Core::Severity severity)
@@ -216,17 +244,19 @@ Judged judged(StepState state)
         return {Text::tr("not confirmed"), Tone::Warning};
     case StepState::Stopped:
         return {Text::tr("stopped"), Tone::Unknown};
+    case StepState::Skipped:
+        return {Text::tr("skipped"), Tone::Neutral};
     }
     return {};
 }
 
 QString duration(StepState state, std::chrono::milliseconds elapsed, std::chrono::seconds limit)
 {
-    if (state == StepState::Waiting)
+    if (state == StepState::Waiting || state == StepState::Skipped)
         return {};
     if (state != StepState::Running)
         return Core::durationText(elapsed);
-    return Text::tr("%1 of at most %2") // whole seconds: tenths would be wrong before they are read
+    return Text::tr("%1 (timeout %2)") // whole seconds, because it is refreshed once a second
         .arg(Text::tr("%1 s").arg(elapsed.count() / 1000), Core::durationText(limit));
 }
 
@@ -245,7 +275,7 @@ Judged judged(const Core::Outcome &outcome)
     case Core::OutcomeKind::Refused:
         return {Text::tr("refused"), Tone::Warning};
     case Core::OutcomeKind::Unknown:
-        return {Text::tr("end unknown"), Tone::Unknown};
+        return {Text::tr("result unknown"), Tone::Unknown};
     }
     return {};
 }
@@ -262,12 +292,11 @@ QString headline(const Core::Outcome &outcome, const Core::ActionPlan &plan)
     case Core::OutcomeKind::Failed:
         return step.isEmpty() ? Text::tr("Failed") : Text::tr("Failed: %1").arg(step);
     case Core::OutcomeKind::Cancelled:
-        return isBehind(outcome, plan) ? Text::tr("Stopped before: %1").arg(step)
-                                       : Text::tr("Cancelled before the point of no return");
+        return step.isEmpty() ? Text::tr("Cancelled") : Text::tr("Cancelled at %1").arg(step);
     case Core::OutcomeKind::Refused:
         return Text::tr("Refused: nothing was sent");
     case Core::OutcomeKind::Unknown:
-        return Text::tr("How it ended is not known");
+        return Text::tr("Result unknown");
     }
     return {};
 }
@@ -276,30 +305,26 @@ QString explanation(const Core::Outcome &outcome, const Core::ActionPlan &plan,
                     const QList<Core::Finding> &notes)
 {
     const QString where = Words::machines(plan.touches);
-    QString leftBroken; // on purpose, and not mended again
+    QString notRestored; // a drill broke it on purpose and could not restore it
     for (const Core::Finding &note : notes) {
         if (note.id == u"action.wayback")
-            leftBroken = Core::rendered(note.text);
+            notRestored = Core::rendered(note.text);
     }
     switch (outcome.kind) {
     case Core::OutcomeKind::Done:
-        return Text::tr("The cluster was asked again after the last step.");
+        return Text::tr("The cluster was checked after the last step.");
     case Core::OutcomeKind::NotConfirmed:
-        return sentences(
-            {because(outcome), leftBroken,
-             Text::tr("It was sent, and nothing repeats it by itself"),
-             Text::tr("Look at the output below and at %1 before doing it again").arg(where)});
+        return sentences({because(outcome), notRestored,
+                          Text::tr("The commands were sent and will not be retried"),
+                          Text::tr("Check the output and %1 before you try again").arg(where)});
     case Core::OutcomeKind::Failed:
-        return sentences({because(outcome), leftBroken,
-                          Text::tr("The steps before it stay done, those after it were not sent")});
     case Core::OutcomeKind::Cancelled:
-        return Text::tr("The steps that are marked done stay done.");
+        return sentences({because(outcome), notRestored, remainingChanges(outcome, plan)});
     case Core::OutcomeKind::Refused:
         return sentences({because(outcome)});
     case Core::OutcomeKind::Unknown:
-        return sentences(
-            {because(outcome), leftBroken,
-             Text::tr("Look at %1: what was sent may or may not have worked").arg(where)});
+        return sentences({because(outcome), notRestored,
+                          Text::tr("The last command may have run. Check %1").arg(where)});
     }
     return {};
 }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/approvalfields.h"
 
-#include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
 
 #include <QLabel>
@@ -10,38 +9,27 @@
 
 namespace Gui
 {
-namespace
-{
-QLineEdit *field(const char *name, QLabel &label)
-{
-    auto *made = new QLineEdit;
-    made->setObjectName(QString::fromLatin1(name));
-    label.setBuddy(made);
-    return made;
-}
-} // namespace
-
 ApprovalFields::ApprovalFields()
-    : m_nameLabel(textLabel({}, "body")), m_name(field("typedName", *m_nameLabel)),
-      m_reasonLabel(
-          worded(textLabel({}, "body"), [] { return tr("Why? The journal keeps the reason"); })),
-      m_reason(field("reason", *m_reasonLabel))
+    : m_nameLabel(textLabel()), m_name(new QLineEdit), m_reason(new QLineEdit)
 {
+    m_name->setObjectName(QStringLiteral("typedName"));
+    m_reason->setObjectName(QStringLiteral("reason"));
     for (QLineEdit *edit : {m_name, m_reason})
         connect(edit, &QLineEdit::textChanged, this, &ApprovalFields::typed);
-    setLayout(inColumn({m_nameLabel, m_name, m_reasonLabel, m_reason}, 4));
+    setLayout(inColumn({m_nameLabel, m_name, m_reason}));
 }
 
-void ApprovalFields::ask(const Core::Confirmation &wanted)
+void ApprovalFields::ask(const Core::Confirmation &required)
 {
-    m_wanted = wanted;
-    const bool name = wanted.kind == Core::ConfirmationKind::TypeName;
-    m_nameLabel->setText(tr("To confirm, type “%1”").arg(wanted.expected));
+    m_required = required;
+    const bool name = required.kind == Core::ConfirmationKind::TypeName;
+    m_nameLabel->setText(tr("This cannot be undone. Type “%1” to confirm.").arg(required.expected));
     m_nameLabel->setVisible(name);
+    m_name->setAccessibleName(m_nameLabel->text());
     m_name->setVisible(name);
-    m_reasonLabel->setVisible(wanted.reason);
-    m_reason->setVisible(wanted.reason);
-    setVisible(name || wanted.reason);
+    m_reason->setPlaceholderText(required.reason ? tr("Reason for the audit log (required)")
+                                                 : tr("Reason for the audit log (optional)"));
+    m_reason->setAccessibleName(m_reason->placeholderText());
 }
 
 void ApprovalFields::forgetName()
@@ -56,9 +44,10 @@ Core::Approval ApprovalFields::approval() const
 
 QLineEdit *ApprovalFields::missing() const
 {
-    if (m_wanted.kind == Core::ConfirmationKind::TypeName && m_name->text() != m_wanted.expected)
+    if (m_required.kind == Core::ConfirmationKind::TypeName
+        && m_name->text() != m_required.expected)
         return m_name;
-    return m_wanted.reason && m_reason->text().trimmed().isEmpty() ? m_reason : nullptr;
+    return m_required.reason && m_reason->text().trimmed().isEmpty() ? m_reason : nullptr;
 }
 
 void ApprovalFields::pointOut(QLineEdit *field)

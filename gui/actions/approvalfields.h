@@ -11,7 +11,7 @@ class QLineEdit;
 
 namespace Gui
 {
-// What a person types to confirm a plan: its name, and why.
+// The fields that confirm a plan: the name to type, and the reason for the audit log.
 class ApprovalFields : public QWidget
 {
     Q_OBJECT
@@ -19,20 +19,19 @@ class ApprovalFields : public QWidget
 public:
     ApprovalFields();
 
-    void ask(const Core::Confirmation &wanted); // those fields; hidden where it wants none
-    void forgetName(); // it was meant for the plan before
+    void ask(const Core::Confirmation &required);
+    void forgetName();
     Core::Approval approval() const;
-    QLineEdit *missing() const; // the field that keeps it from being confirmed; null: none does
-    void pointOut(QLineEdit *field); // null: nothing any more
+    QLineEdit *missing() const; // the first required field that is not filled in correctly, or null
+    void pointOut(QLineEdit *field); // null removes the highlight
 
 signals:
     void typed();
 
 private:
-    Core::Confirmation m_wanted;
+    Core::Confirmation m_required;
     QLabel *m_nameLabel;
     QLineEdit *m_name;
-    QLabel *m_reasonLabel;
     QLineEdit *m_reason;
 };
 } // namespace Gui

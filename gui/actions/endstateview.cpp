@@ -13,15 +13,6 @@ namespace
 {
 constexpr int verdictSignSize = 14;
 
-QString signHtml(const QPixmap &sign)
-{
-    QBuffer png;
-    sign.save(&png, "PNG");
-    return QStringLiteral("<img width='%1' height='%1' src='data:image/png;base64,%2'>")
-        .arg(verdictSignSize)
-        .arg(QString::fromLatin1(png.data().toBase64()));
-}
-
 // Names come from the nodes, so every text is escaped.
 QString rowHtml(const QString &subject, const QString &now, const QString &sign,
                 const QString &afterwards)
@@ -31,6 +22,15 @@ QString rowHtml(const QString &subject, const QString &now, const QString &sign,
         .arg(subject.toHtmlEscaped(), now.toHtmlEscaped(), sign, afterwards.toHtmlEscaped());
 }
 } // namespace
+
+QString toneSignHtml(const Tokens &colors, Tone tone, qreal pixelRatio)
+{
+    QBuffer png;
+    toneSign(colors, tone, verdictSignSize, pixelRatio).save(&png, "PNG");
+    return QStringLiteral("<img width='%1' height='%1' src='data:image/png;base64,%2'>")
+        .arg(verdictSignSize)
+        .arg(QString::fromLatin1(png.data().toBase64()));
+}
 
 EndStateView::EndStateView(const Theme &theme, QWidget *parent) : QLabel(parent), m_theme(theme)
 {
@@ -42,14 +42,12 @@ EndStateView::EndStateView(const Theme &theme, QWidget *parent) : QLabel(parent)
 void EndStateView::show(const Core::EndState &end)
 {
     QString rows
-        = rowHtml(EndStateView::tr("END STATE"), EndStateView::tr("NOW"), {},
-                  EndStateView::tr("AFTERWARDS"))
+        = rowHtml({}, EndStateView::tr("Now"), {}, EndStateView::tr("After"))
               .replace(QStringLiteral("<tr>"), QStringLiteral("<tr style='font-weight: 600'>"));
     for (const Core::EndStateRow &row : Core::rowsOf(end)) {
         QString sign;
         if (row.state != Core::VerdictState::Unknown)
-            sign = signHtml(toneSign(m_theme.colors(), toneOf(row.state), verdictSignSize,
-                                     devicePixelRatioF()));
+            sign = toneSignHtml(m_theme.colors(), toneOf(row.state), devicePixelRatioF());
         rows += rowHtml(Core::rendered(row.subject), Core::rendered(row.before), sign,
                         Core::rendered(row.after));
     }

@@ -9,8 +9,10 @@
 
 namespace Gui
 {
+QString toneSignHtml(const Tokens &colors, Tone tone, qreal pixelRatio); // an <img> element
+
 // A plan's expected end state as a table: now and afterwards. It is a single label, because a theme
-// change restyles every widget of every open dialog and blocks the window meanwhile.
+// change restyles every widget and blocks the window meanwhile.
 class EndStateView : public QLabel
 {
     Q_OBJECT

@@ -24,7 +24,7 @@ Row journalRow(const Core::JournalEntry &entry)
 
 QStringList JournalModel::headings() const
 {
-    return {tr("When"), tr("Action"), tr("Outcome"), tr("Who"), tr("From"), tr("Cluster")};
+    return {tr("Time"), tr("Action"), tr("Outcome"), tr("User"), tr("Workstation"), tr("Cluster")};
 }
 
 void JournalModel::setEntries(const QList<Core::JournalEntry> &entries)

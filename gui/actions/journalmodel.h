@@ -7,7 +7,7 @@
 
 namespace Gui
 {
-// A row an action of the journal, the newest first.
+// One row for each action in the audit log, newest first.
 class JournalModel : public RowModel
 {
     Q_OBJECT

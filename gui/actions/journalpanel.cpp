@@ -23,8 +23,8 @@ constexpr int readingDelay = 250; // ms
 
 JournalPanel::JournalPanel(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_model(new JournalModel(this)),
-      m_page(new TablePage(theme, *m_model, m_none, this)), m_table(&m_page->table()), m_story(quotedText(theme, this)),
-      m_trouble(textLabel()), m_check(linkButton(this))
+      m_page(new TablePage(theme, *m_model, m_none, this)), m_table(&m_page->table()),
+      m_story(quotedText(theme, this)), m_trouble(textLabel()), m_check(linkButton(this))
 {
     m_table->setFillingColumn(JournalModel::Title);
     m_trouble->setObjectName(QStringLiteral("errorText"));
@@ -56,7 +56,7 @@ void JournalPanel::setJournal(Core::Journal *journal)
             m_reading.start();
     });
     connect(journal, &Core::Journal::putAside, this, [this](const QString &file) {
-        say(tr("The journal was damaged. It was put aside as %1, and a new one was begun.")
+        say(tr("The audit log was damaged. It was moved to %1 and a new log was started.")
                 .arg(file));
     });
     read();
@@ -75,8 +75,12 @@ void JournalPanel::take(const Core::Expected<QList<Core::JournalEntry>> &entries
 {
     if (!entries)
         return say(Core::rendered(entries.error().what));
+    const bool followsNewest = m_table->currentSource() <= 0;
     m_model->setEntries(*entries);
+    if (followsNewest && !entries->isEmpty())
+        m_table->selectSource(0);
     selectPending();
+    m_wanted = 0;
     nameCheck();
     showStory();
 }
@@ -105,16 +109,20 @@ void JournalPanel::showEntry(qint64 id)
     read();
 }
 
+void JournalPanel::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    if (m_wanted == 0 && m_model->rowCount() > 0)
+        m_table->selectSource(0);
+}
+
 void JournalPanel::selectPending()
 {
-    const QList<Row> &rows = m_model->rows();
-    for (int row = 0; row < rows.size(); ++row) {
-        const bool wanted
-            = m_wanted > 0 ? rows[row].key == QString::number(m_wanted) : row == 0 && !selected();
-        if (wanted)
+    const QList<Core::JournalEntry> &entries = m_model->entries();
+    for (int row = 0; row < entries.size(); ++row) {
+        if (entries[row].id == m_wanted)
             m_table->selectSource(row);
     }
-    m_wanted = 0;
 }
 
 const Core::JournalEntry *JournalPanel::selected() const
@@ -142,10 +150,10 @@ void JournalPanel::retranslate()
 {
     m_model->retranslate();
     m_model->refill();
-    m_table->setEmptyText(tr("No action was written down yet."));
-    m_table->setAccessibleName(tr("Journal"));
-    m_story->setAccessibleName(tr("The story of the selected action"));
-    m_check->setToolTip(tr("Reads every line and says whether one was changed or is missing"));
+    m_table->setEmptyText(tr("No actions yet. Every action that you run is recorded here."));
+    m_table->setAccessibleName(tr("Audit log"));
+    m_story->setAccessibleName(tr("Action details"));
+    m_check->setToolTip(tr("Checks that no line was altered or removed"));
     nameCheck();
     showStory();
 }
@@ -154,7 +162,7 @@ void JournalPanel::nameCheck()
 {
     const bool nothing
         = !m_result || (*m_result && (*m_result)->lines == 0 && !(*m_result)->firstBad);
-    m_checkText = nothing ? tr("Check the journal")
+    m_checkText = nothing ? tr("Verify the audit log")
         : *m_result       ? JournalText::checked(**m_result)
                           : Core::rendered(m_result->error().what);
     m_check->setText(m_checkText);

@@ -20,8 +20,8 @@ namespace Gui
 class TablePage;
 class TablePanel;
 
-// Who did what, when and how it ended; at the right the whole story of the one that is selected.
-// Follows the journal. Main thread; the journal does its work in its own.
+// The audit log: a table of actions, and the details of the selected one. It opens on the newest
+// entry. Main thread.
 class JournalPanel : public QWidget
 {
     Q_OBJECT
@@ -36,6 +36,9 @@ public:
 
 signals:
     void checked(const QString &sentence, bool whole); // the chain of lines was looked at
+
+protected:
+    void showEvent(QShowEvent *event) override;
 
 private:
     void read();

@@ -6,8 +6,6 @@
 
 #include <QCoreApplication>
 
-#include <algorithm>
-
 namespace Gui::JournalText
 {
 namespace
@@ -68,7 +66,7 @@ QStringList whatHappened(const Core::JournalEntry &entry)
 QString ending(const Core::JournalEntry &entry)
 {
     if (!entry.outcome)
-        return Text::tr("Not concluded: it runs, or the program ended in the middle.");
+        return Text::tr("No outcome yet. The action is running or was interrupted.");
     QString text = Text::tr("Outcome: %1").arg(outcome(entry).word);
     if (entry.endedAt.isValid())
         text = Text::tr("%1, %2").arg(text, when(entry.endedAt));
@@ -84,7 +82,7 @@ using ActionText::Judged; // lupdate takes a qualified one for the class that tr
 Judged outcome(const Core::JournalEntry &entry)
 {
     return entry.outcome ? ActionText::judged(*entry.outcome)
-                         : ActionText::Judged{Text::tr("not concluded"), Tone::Unknown};
+                         : ActionText::Judged{Text::tr("no outcome"), Tone::Unknown};
 }
 
 QString when(const QDateTime &utc)
@@ -99,44 +97,24 @@ QString story(const Core::JournalEntry &entry)
                       Text::tr("%1 from %2, %3, cluster %4")
                           .arg(entry.user, entry.host, when(entry.at), entry.cluster)};
     if (!entry.touches.isEmpty())
-        lines << Text::tr("Touches %1").arg(Words::machines(entry.touches));
+        lines << Text::tr("Machines: %1").arg(Words::machines(entry.touches));
     if (!entry.reason.isEmpty())
         lines << Text::tr("Reason: %1").arg(entry.reason);
     lines << ending(entry);
     if (entry.foundAtStart)
-        lines << Text::tr("The program had ended in the middle; its next start wrote this.");
+        lines << Text::tr(
+            "Binôme exited during this action. The outcome was recorded at the next start.");
     lines << QString() << planLines(entry);
     const QStringList events = whatHappened(entry);
     if (!events.isEmpty())
-        lines << QString() << Text::tr("WHAT HAPPENED") << events;
+        lines << QString() << Text::tr("EXECUTION") << events;
     return lines.join(u'\n');
-}
-
-QString leftBehind(const Core::JournalEntry &entry)
-{
-    const auto last = std::find_if(entry.lines.crbegin(), entry.lines.crend(), [](const auto &l) {
-        return l.event == Core::JournalEvent::StepBegan;
-    });
-    const QString where = Words::machines(entry.touches);
-    if (!entry.lines.isEmpty() && entry.lines.last().event == Core::JournalEvent::Note
-        && entry.lines.last().step < 0)
-        return Text::tr("“%1”, begun %2, was interrupted. Checked now — %3.")
-            .arg(Core::rendered(entry.title), when(entry.at),
-                 Core::rendered(entry.lines.last().message));
-    if (last == entry.lines.crend())
-        return Text::tr("“%1”, begun %2, had not sent its first step. Look at %3.")
-            .arg(Core::rendered(entry.title), when(entry.at), where);
-    return Text::tr("“%1”, begun %2, ended in “%3”. What was sent may or may not have worked: "
-                    "look at %4.")
-        .arg(Core::rendered(entry.title), when(entry.at), stepTitle(entry, last->step), where);
 }
 
 QString checked(const Core::JournalCheck &check)
 {
     if (!check.firstBad)
-        return Text::tr("%n line(s), all as they were written", nullptr, int(check.lines));
-    return Text::tr("Line %1 is not as it was written: %2")
-        .arg(*check.firstBad)
-        .arg(Core::rendered(check.what));
+        return Text::tr("%n line(s) verified", nullptr, int(check.lines));
+    return Text::tr("Line %1 was altered: %2").arg(*check.firstBad).arg(Core::rendered(check.what));
 }
 } // namespace Gui::JournalText

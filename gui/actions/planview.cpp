@@ -5,54 +5,107 @@
 #include "gui/actions/actionfindings.h"
 #include "gui/actions/actionsteps.h"
 #include "gui/actions/endstateview.h"
-#include "gui/base/languagechange.h"
+#include "gui/actions/failoverchange.h"
+#include "gui/actions/impactview.h"
 #include "gui/base/widgets.h"
 
-#include <QLabel>
 #include <QPointer>
 #include <QScrollBar>
 #include <QTimer>
+#include <QToolButton>
 
 namespace Gui
 {
 PlanView::PlanView(const Theme &theme, QWidget *parent)
-    : QScrollArea(parent),
-      m_findingsLabel(worded(textLabel({}, "section"), [] { return tr("FINDINGS"); })),
-      m_findings(new ActionFindings(theme)), m_endState(new EndStateView(theme)),
-      m_steps(new ActionSteps(theme))
+    : QScrollArea(parent), m_theme(theme), m_impact(new ImpactView(theme)),
+      m_failover(new FailoverChange(theme)), m_problems(new ActionFindings(theme)),
+      m_detailsFold(makeFold("detailsFold")), m_details(new ActionFindings(theme)),
+      m_endStateFold(makeFold("endStateFold")), m_endState(new EndStateView(theme)),
+      m_stepsFold(makeFold("stepsFold")), m_steps(new ActionSteps(theme))
 {
-    m_findings->setContentsMargins(0, 0, 0, 8); // goes with it when it is hidden
-    auto *steps = worded(textLabel({}, "section"), [] { return tr("STEPS"); });
     auto *content = new QWidget;
     content->setObjectName(QStringLiteral("panelText"));
-    content->setLayout(inColumn({m_findingsLabel, m_findings, m_endState, steps, m_steps, space}, 8,
-                                {12, 12, 12, 12}));
+    content->setLayout(inColumn(
+        {m_impact, m_failover, m_problems,
+         inColumn({m_detailsFold, m_details, m_endStateFold, m_endState, m_stepsFold, m_steps}, 4),
+         space},
+        10));
     setWidget(content);
     setWidgetResizable(true);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setObjectName(QStringLiteral("plan"));
-    setFrameShape(QFrame::StyledPanel);
+    setFrameShape(QFrame::NoFrame);
+}
+
+QToolButton *PlanView::makeFold(const char *name)
+{
+    QToolButton *fold = linkButton();
+    fold->setObjectName(QString::fromLatin1(name));
+    fold->setCheckable(true);
+    fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    connect(fold, &QToolButton::toggled, this, &PlanView::updateParts);
+    return fold;
 }
 
 void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before,
                     const ClusterSource *facts)
 {
-    setAccessibleName(tr("The plan"));
-    m_findings->show(plan, before, facts);
+    setAccessibleName(tr("Plan"));
+    m_problems->showProblems(plan, before);
+    m_details->showDetails(plan, facts);
     m_steps->show(plan, before);
+    m_stepSeen = -1;
     m_hasEndState = facts && plan.verb && !plan.blocked();
-    if (m_hasEndState)
-        m_endState->show(Core::predictEndState(plan, *facts->snapshot()));
+    m_hasImpact = false;
+    if (m_hasEndState) {
+        const Core::EndState end = Core::predictEndState(plan, *facts->snapshot());
+        const QList<PlanText::ImpactRow> rows = PlanText::impactRows(plan, end);
+        m_hasImpact = !rows.isEmpty();
+        m_impact->show(rows);
+        m_failover->show(end.failover);
+        m_endState->show(end);
+    }
+    updateParts();
 }
 
 void PlanView::setAsking(bool asking)
 {
-    m_findingsLabel->setVisible(asking);
-    m_findings->setVisible(asking);
-    m_endState->setVisible(asking && m_hasEndState);
+    if (asking == m_asking)
+        return;
+    m_asking = asking;
+    m_stepsFold->setChecked(false);
+    updateParts();
 }
 
-// The step that runs, or where it ended, comes into view once; the reader may scroll away again.
+void PlanView::unfoldSteps()
+{
+    m_stepsFold->setChecked(true);
+}
+
+void PlanView::updateParts()
+{
+    const int steps = int(m_steps->rows().size());
+    m_detailsFold->setText(tr("Notes and evidence"));
+    m_endStateFold->setText(tr("Expected end state"));
+    m_stepsFold->setText(m_asking ? tr("%n step(s) with commands", nullptr, steps)
+                                  : tr("Commands"));
+    for (QToolButton *fold : {m_detailsFold, m_endStateFold, m_stepsFold})
+        fold->setIcon(tintedIcon(fold->isChecked() ? QStringLiteral(":/icons/chevron-down.svg")
+                                                   : QStringLiteral(":/icons/chevron-right.svg"),
+                                 m_theme.colors().muted));
+    const bool hasDetails = m_asking && !m_details->isEmpty();
+    const bool hasEndState = m_asking && m_hasEndState;
+    m_impact->setVisible(m_asking && m_hasImpact);
+    m_failover->setVisible(hasEndState);
+    m_problems->setVisible(m_asking);
+    m_detailsFold->setVisible(hasDetails);
+    m_details->setVisible(hasDetails && m_detailsFold->isChecked());
+    m_endStateFold->setVisible(hasEndState);
+    m_endState->setVisible(hasEndState && m_endStateFold->isChecked());
+    m_stepsFold->setVisible(steps > 0);
+    m_steps->setVisible(!m_asking || m_stepsFold->isChecked());
+    m_steps->setCommandsVisible(m_stepsFold->isChecked());
+}
+
+// Each step is scrolled into view only once, so that the user can scroll away.
 void PlanView::showProgress(const ActionRecord &record)
 {
     m_steps->show(record);

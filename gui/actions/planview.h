@@ -8,36 +8,49 @@
 
 #include <QScrollArea>
 
-class QLabel;
+class QToolButton;
 
 namespace Gui
 {
 class ActionFindings;
 class ActionSteps;
 class EndStateView;
+class FailoverChange;
+class ImpactView;
 
-// The scrolling part of the action dialog: findings, expected end state and steps.
+// The scrolling part of the action sheet: the impact, the problems, and the folded details.
 class PlanView : public QScrollArea
 {
     Q_OBJECT
 public:
     explicit PlanView(const Theme &theme, QWidget *parent = nullptr);
 
-    // Marks what differs from `before`. Without `facts` there is no evidence and no end state.
+    // Marks what differs from `before`. Without `facts` there is no evidence and no impact.
     void show(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before,
               const ClusterSource *facts);
     // Once the plan is confirmed, only its steps stay visible.
     void setAsking(bool asking);
     void showProgress(const ActionRecord &record);
+    void unfoldSteps();
     void scrollToTop();
-    void forgetProgress() { m_stepSeen = -1; }
 
 private:
-    QLabel *m_findingsLabel;
-    ActionFindings *m_findings;
+    QToolButton *makeFold(const char *name);
+    void updateParts();
+
+    const Theme &m_theme;
+    ImpactView *m_impact;
+    FailoverChange *m_failover;
+    ActionFindings *m_problems;
+    QToolButton *m_detailsFold;
+    ActionFindings *m_details;
+    QToolButton *m_endStateFold;
     EndStateView *m_endState;
+    QToolButton *m_stepsFold;
     ActionSteps *m_steps;
+    bool m_asking = true;
     bool m_hasEndState = false;
-    int m_stepSeen = -1; // brought into view last
+    bool m_hasImpact = false;
+    int m_stepSeen = -1; // the last step that was scrolled into view
 };
 } // namespace Gui

@@ -10,21 +10,44 @@
 
 namespace Gui
 {
+namespace
+{
+bool isPastNoReturn(const Core::ActionPlan &plan, int step)
+{
+    const int noReturn = ActionText::pointOfNoReturn(plan);
+    return noReturn >= 0 && step >= noReturn;
+}
+
+// Past the point of no return the engine continues up to the next step that may be left out, and
+// still runs the steps that restore the cluster.
+QList<int> skippedByCancel(const Core::ActionPlan &plan, int current)
+{
+    const bool stopsAtOnce = plan.watches(current) || !isPastNoReturn(plan, current);
+    QList<int> skipped;
+    for (int step = current + 1; step < int(plan.steps.size()); ++step) {
+        const Core::StepInfo &info = plan.steps[size_t(step)].info;
+        if (stopsAtOnce || info.mayBeLeftOut || (!skipped.isEmpty() && !info.wayBack))
+            skipped << step;
+    }
+    return skipped;
+}
+} // namespace
+
 RunButtons::RunButtons()
 {
     const auto button = [this](const char *name, auto does) {
         auto *made = new QPushButton;
         made->setObjectName(QString::fromLatin1(name));
-        made->setAutoDefault(false); // EnterKey presses what has the focus
         connect(made, &QPushButton::clicked, this, [this, does] {
             if (m_record)
                 (m_record->*does)();
         });
         return made;
     };
-    m_recall = worded(button("recall", &ActionRecord::recall), [] { return tr("Call it back"); });
+    m_recall
+        = worded(button("recall", &ActionRecord::recall), [] { return tr("Cancel migration"); });
     m_stop = button("stop", &ActionRecord::cancel);
-    setLayout(inRow({m_recall, m_stop}));
+    setLayout(inRow({m_recall, m_stop, space}));
 }
 
 QString RunButtons::follow(ActionRecord *record)
@@ -35,51 +58,54 @@ QString RunButtons::follow(ActionRecord *record)
         m_recall->hide();
         return {};
     }
-    const QString stop = followStop();
-    m_stop->setToolTip(stop);
-    return (stop + u' ' + followRecall()).trimmed();
+    const int step = m_record->step();
+    const Core::ActionPlan &plan = m_record->plan();
+    const Core::StepInfo info = step >= 0 ? plan.steps[size_t(step)].info : Core::StepInfo();
+    const bool hasRecall = !info.recall.isEmpty();
+    m_recall->setVisible(hasRecall);
+    m_recall->setEnabled(m_record->recallable());
+    m_recall->setToolTip(ActionText::plainToolTip(info.recall));
+    // "It cannot be cancelled" would contradict the button that cancels the migration.
+    const bool hasStop = !hasRecall || m_record->cancellable() || m_record->cancelAsked();
+    const QString stop = hasStop ? stopText() : QString();
+    m_stop->setVisible(hasStop);
+    m_stop->setEnabled(m_record->cancellable());
+    m_stop->setText(plan.watches(step) ? tr("Stop waiting") : tr("Cancel action"));
+    m_stop->setToolTip(ActionText::plainToolTip(stop));
+    return (stop + u'\n' + recallText(info)).trimmed();
 }
 
-QString RunButtons::followStop()
+QString RunButtons::stopText() const
 {
     const int step = m_record->step();
     const Core::ActionPlan &plan = m_record->plan();
-    m_stop->setText(plan.watches(step) ? tr("Stop waiting") : tr("Cancel the action"));
-    m_stop->setEnabled(m_record->cancellable());
-    const int noReturn = ActionText::pointOfNoReturn(plan);
-    const bool between = noReturn >= 0 && step >= noReturn;
     if (m_record->cancelAsked())
-        return between ? tr("It stops as soon as the step that runs has ended.")
-                       : tr("It is being cancelled.");
+        return isPastNoReturn(plan, step) ? tr("The action stops after the current step.")
+                                          : tr("Cancelling…");
     if (!m_record->cancellable())
-        return tr("Past the point of no return: it can no longer be cancelled.");
-    if (const int left = int(plan.steps.size()) - step - 1; plan.watches(step) && left > 0)
-        return tr("If you stop waiting, the remaining %n step(s) will not run.", nullptr, left);
+        return tr("The action is past the point of no return and cannot be cancelled.");
+    if (step < 0)
+        return tr("Repeating the pre-checks. Nothing has been changed yet.");
+    const QList<int> skipped = skippedByCancel(plan, step);
+    const QString list = ActionText::stepList(plan, skipped);
+    const int count = int(skipped.size());
     if (plan.watches(step))
-        return tr(
-            "Nothing more is sent: Binôme only waits for the result. You may stop waiting, so "
-            "that the cluster is free for other actions.");
-    return between ? tr("A cancel now lets the step that runs end, and begins no other.")
-                   : QString();
+        return count == 0
+            ? tr("All commands were sent. Stop waiting to free the cluster for other actions.")
+            : tr("If you stop waiting, %n step(s) will not run: %1", nullptr, count).arg(list);
+    return count == 0
+        ? QString()
+        : tr("If you cancel now, %n step(s) will not run: %1", nullptr, count).arg(list);
 }
 
-// Shown while the step that runs can be called back, or was; where one would look for it and it
-// cannot, why not.
-QString RunButtons::followRecall()
+QString RunButtons::recallText(const Core::StepInfo &step) const
 {
-    const int step = m_record->step();
-    const bool runs = step >= 0 && step < int(m_record->plan().steps.size());
-    const Core::StepInfo info = runs ? m_record->plan().steps[size_t(step)].info : Core::StepInfo();
-    m_recall->setVisible(!info.recall.isEmpty());
-    m_recall->setEnabled(m_record->recallable());
-    m_recall->setToolTip(info.recall);
     if (m_record->recallAsked())
-        return tr("It is being called back as soon as QEMU copies; then it is checked where the "
-                  "guest runs.");
-    if (!info.recall.isEmpty())
-        return tr("A guest that moves can still be called back.");
-    return info.noRecall.isEmpty()
+        return tr("Cancelling the migration, then checking where the guest runs…");
+    if (!step.recall.isEmpty())
+        return tr("If you cancel the migration in time, the guest stays on its current node.");
+    return step.noRecall.isEmpty()
         ? QString()
-        : tr("It cannot be called back: %1.").arg(Core::rendered(info.noRecall));
+        : tr("This migration cannot be cancelled: %1.").arg(Core::rendered(step.noRecall));
 }
 } // namespace Gui

@@ -11,7 +11,7 @@ class QPushButton;
 
 namespace Gui
 {
-// How a person holds up an action that runs: cancel it, stop waiting for it, call a guest back.
+// The buttons that interrupt a running action: cancel it, stop waiting, or cancel a migration.
 class RunButtons : public QWidget
 {
     Q_OBJECT
@@ -19,13 +19,13 @@ class RunButtons : public QWidget
 public:
     RunButtons();
 
-    // To the step that runs; hidden where none does. Gives what the buttons do now, or why they are
-    // off; empty: what one expects.
+    // Updates the buttons for the current step, and hides them unless the record is running.
+    // Returns what they would leave undone, or why they are disabled.
     QString follow(ActionRecord *record);
 
 private:
-    QString followStop();
-    QString followRecall();
+    QString stopText() const;
+    QString recallText(const Core::StepInfo &step) const;
 
     QPointer<ActionRecord> m_record;
     QPushButton *m_recall;

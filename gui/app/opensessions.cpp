@@ -4,8 +4,8 @@
 
 #include "core/action/engine/actionrunner.h"
 #include "core/session/profileparts.h"
-#include "gui/actions/journalnotice.h"
 #include "gui/actions/journalpanel.h"
+#include "gui/actions/tasklist.h"
 #include "gui/app/answers.h"
 #include "gui/failover/failoverpage.h"
 #include "gui/topology/topologypanel.h"
@@ -68,9 +68,10 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
     const auto tell = [this](const Core::Error &error) { m_notices.say(error); };
     connect(open.session.get(), &Core::Session::notRecorded, this, tell);
     connect(open.session.get(), &Core::Session::historyFailed, this, tell);
-    for (const auto told : {&Core::ActionRunner::unfinishedFound, &Core::ActionRunner::lookedUp})
-        connect(&open.session->actions(), told, &m_window.page().leftBehind(),
-                &JournalNotice::tell);
+    TaskList &tasks = m_window.actionCenter().tasks();
+    tasks.setAuditLog(profile.name, open.session->journal());
+    for (const auto found : {&Core::ActionRunner::unfinishedFound, &Core::ActionRunner::lookedUp})
+        connect(&open.session->actions(), found, &tasks, &TaskList::addInterrupted);
     open.session->record();
     open.session->keepHistory();
     open.source->setForecasts(&open.session->forecasts());

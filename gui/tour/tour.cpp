@@ -119,7 +119,7 @@ void Tour::addWindow(const QString &name, const std::function<void()> &show,
                     name + m_ending, ready};
 }
 
-void Tour::addDialog(const char *name, const std::function<QDialog *()> &make,
+void Tour::addDialog(const char *name, const std::function<QWidget *()> &make,
                      const std::function<bool()> &ready)
 {
     m_steps << Step{[this, make]() -> QWidget * {
@@ -287,7 +287,7 @@ void Tour::planActions()
     run("run-running", Moment::Running);
     run("run-done", Moment::Done);
     run("run-notconfirmed", Moment::NotConfirmed);
-    addDialog("actions", [this] { return TourActions::list(m_window); });
+    addDialog("tasks", [this] { return TourActions::tasks(m_window); });
     const auto recipe = [this](const char *name, ConfRecipeId id) {
         addDialog(name, [this, id] {
             ConfPanel *panel = m_window.configuration();

@@ -5,7 +5,6 @@
 #include "core/config/settings.h"
 #include "gui/window/mainwindow.h"
 
-#include <QDialog>
 #include <QPointer>
 
 #include <functional>
@@ -43,7 +42,7 @@ private:
     // For the language, theme and size that are planned just now.
     void addWindow(const QString &name, const std::function<void()> &show,
                    const std::function<bool()> &ready = {});
-    void addDialog(const char *name, const std::function<QDialog *()> &make,
+    void addDialog(const char *name, const std::function<QWidget *()> &make,
                    const std::function<bool()> &ready = {});
     void next();
     void finish(const Step &step, QWidget *widget, int tries);
@@ -56,7 +55,7 @@ private:
     QString m_ending; // of the names that are planned
     QSize m_size;
     QList<Step> m_steps;
-    QPointer<QDialog> m_dialog;
+    QPointer<QWidget> m_dialog;
     int m_saved = 0;
 };
 } // namespace Gui

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/tour/touractions.h"
 
-#include "gui/actions/actionlist.h"
 #include "gui/actions/actionoffers.h"
+#include "gui/actions/sheethost.h"
+#include "gui/actions/taskstrip.h"
+#include "gui/base/widgets.h"
 
 #include <algorithm>
 
@@ -81,32 +83,40 @@ void drive(Core::ActionRun &run, const Core::ActionPlan &plan, Moment moment)
         emit run.finished({Core::OutcomeKind::NotConfirmed, last,
                            Core::Error{Core::ErrorKind::Timeout, waits, {}}});
 }
+
+// It is not connected to the engine, so it cannot start anything.
+ActionSheet *openSheet(MainWindow &window, const Core::ActionPlan &plan)
+{
+    auto *sheet = new ActionSheet(window.theme(), window.currentCluster(), plan, window.source());
+    window.actionCenter().host().open(sheet);
+    return sheet;
+}
 } // namespace
 
-QDialog *plan(MainWindow &window, Kind kind)
+QWidget *plan(MainWindow &window, Kind kind)
 {
     ClusterSource &source = *window.source();
     const auto found = find(source, kind);
-    return found ? new ActionDialog(window.theme(), *found, &source, &window) : nullptr;
+    return found ? openSheet(window, *found) : nullptr;
 }
 
-QDialog *run(MainWindow &window, Moment moment)
+QWidget *run(MainWindow &window, Moment moment)
 {
     ClusterSource &source = *window.source();
     static const Core::SystemClock clock;
     const auto found = runnable(source);
     if (!found)
         return nullptr;
-    auto *dialog = new ActionDialog(window.theme(), *found, &source, &window);
-    auto *record = new ActionRecord(window.currentCluster(), *found, clock, dialog);
+    auto *sheet = openSheet(window, *found);
+    auto *record = new ActionRecord(window.currentCluster(), *found, clock, sheet);
     const auto made = std::make_shared<MadeUp>(*found);
     record->follow(made);
-    dialog->follow(*record);
+    sheet->follow(*record);
     drive(*made, *found, moment);
-    return dialog;
+    return sheet;
 }
 
-QDialog *list(MainWindow &window)
+QWidget *tasks(MainWindow &window)
 {
     ClusterSource &source = *window.source();
     static const Core::SystemClock clock;
@@ -114,18 +124,19 @@ QDialog *list(MainWindow &window)
     if (!found)
         return nullptr;
     const QString &cluster = window.currentCluster();
-    auto *center = new ActionCenter(window.theme(), clock, window);
-    auto *dialog = new ActionList(window.theme(), *center, &window);
-    auto *runs = new MadeUpRuns(dialog);
-    center->setParent(dialog);
+    auto *bar = new QWidget(&window, Qt::Window);
+    auto *center = new ActionCenter(window.theme(), clock, *bar);
+    auto *runs = new MadeUpRuns(bar);
     center->add(cluster, source, runs);
-    for (const Moment moment : {Moment::Done, Moment::NotConfirmed, Moment::Running}) {
-        ActionDialog *asked
+    bar->setLayout(inRow({new TaskStrip(window.theme(), *center)}, 0, {16, 4, 16, 4}));
+    bar->setFixedWidth(1100);
+    for (const Moment moment : {Moment::NotConfirmed, Moment::Running}) {
+        ActionSheet *sheet
             = center->ask(cluster, [found](const Core::ClusterSnapshot &) { return *found; });
-        emit asked->confirmed(*found, {});
+        emit sheet->confirmed(*found, {});
         drive(*runs->last, *found, moment);
-        delete asked;
+        sheet->close();
     }
-    return dialog;
+    return bar;
 }
 } // namespace Gui::TourActions

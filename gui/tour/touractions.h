@@ -10,10 +10,10 @@ namespace Gui::TourActions
 {
 enum class Kind { Safe, Blocked, Typed };
 // The first plan of the kind that the cluster's resources have; null: there is none.
-QDialog *plan(MainWindow &window, Kind kind);
+QWidget *plan(MainWindow &window, Kind kind);
 
 enum class Moment { Running, Done, NotConfirmed };
-QDialog *run(MainWindow &window, Moment moment);
-// The list of what runs and ran: one of each moment.
-QDialog *list(MainWindow &window);
+QWidget *run(MainWindow &window, Moment moment);
+// The task strip with an unconfirmed action and a running one.
+QWidget *tasks(MainWindow &window);
 } // namespace Gui::TourActions

@@ -8,6 +8,7 @@
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/journalmodel.h"
 #include "gui/actions/mainoffers.h"
+#include "gui/actions/sheethost.h"
 #include "gui/replication/splitbraindialog.h"
 #include "gui/topology/topologyscene.h"
 #include "gui/training/trainingfaults.h"
@@ -353,8 +354,6 @@ void ActionMenus::moveGuest(int guest, const Core::NodeName &target)
         ask(moveOffer(guest, target, cluster->view).planner);
 }
 
-// ---- the split-brain assistant
-
 QString ActionMenus::whyNoSplitBrain()
 {
     const OpenCluster *cluster = m_clusters.current();
@@ -379,14 +378,16 @@ void ActionMenus::openSplitBrain()
     auto *dialog = new SplitBrainDialog(m_theme, *cluster->source, &m_window);
     dialog->setMemory(m_repairs, cluster->name);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    const auto plan = [this, dialog, name = cluster->name](const Core::Planner &planner) {
+        m_center.ask(name, planner);
+        m_center.host().suspend(*dialog);
+    };
+    connect(dialog, &SplitBrainDialog::planWanted, &m_center, plan);
     connect(dialog, &SplitBrainDialog::repairWanted, &m_center,
-            [this, name = cluster->name](const Core::RepairRequest &request) {
-                m_center.ask(name, m_repairs.planner(name, request));
+            [this, plan, name = cluster->name](const Core::RepairRequest &request) {
+                plan(m_repairs.planner(name, request));
             });
-    connect(dialog, &SplitBrainDialog::planWanted, &m_center,
-            [this, name = cluster->name](const Core::Planner &planner) {
-                m_center.ask(name, planner);
-            });
+    closeSplitBrain(); // it may be hidden behind a sheet
     m_splitBrain = dialog;
     dialog->show();
 }

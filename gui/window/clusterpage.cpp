@@ -5,7 +5,6 @@
 #include "core/monitor/incidentreport.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
-#include "gui/actions/journalnotice.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/base/tablepage.h"
 #include "gui/base/tablepanel.h"
@@ -52,8 +51,8 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
                          ActionCenter &center, QWidget &window)
     : QWidget(&window), m_theme(theme), m_selection(selection), m_clusters(clusters),
       m_center(center), m_replayBar(new ReplayBar(theme, this)),
-      m_banner(new HealthBanner(theme, this)), m_leftBehind(new JournalNotice(theme, this)),
-      m_pages(new PageStack(this)), m_picture(*new TopologyPanel(theme, selection, this)),
+      m_banner(new HealthBanner(theme, this)), m_pages(new PageStack(this)),
+      m_picture(*new TopologyPanel(theme, selection, this)),
       m_inspector(new Inspector(theme, this)),
       m_inspectorCard(new InspectorCard(*m_inspector, this)),
       m_pageRow(inRow({{m_pages, 1}, m_inspectorCard}, 10)), m_timeline(new Timeline(theme, this)),
@@ -64,10 +63,8 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_failoverControl(
           new FailoverControl(*m_failover, m_picture, center, m_journal->model(), this))
 {
-    setLayout(
-        inColumn({m_replayBar,
-                  {inColumn({m_banner, m_leftBehind, {m_pageRow, 1}}, 10, {12, 12, 12, 12}), 1}},
-                 0));
+    setLayout(inColumn(
+        {m_replayBar, {inColumn({m_banner, {m_pageRow, 1}}, 10, {12, 12, 12, 12}), 1}}, 0));
     m_inspectorCard->hide();
     m_second.setInterval(1000);
     m_awaitRelease.setInterval(30);
@@ -98,10 +95,7 @@ void ClusterPage::addPages()
     TablePanel &events = *m_tables[QStringLiteral("events")];
     events.setOpensAtTop();
     m_events = static_cast<EventModel *>(&events.rows());
-    m_pages->add(
-        QStringLiteral("journal"),
-        pageCard(inColumn({m_journal})),
-        m_journal);
+    m_pages->add(QStringLiteral("journal"), pageCard(inColumn({m_journal})), m_journal);
     m_pages->add(QStringLiteral("configuration"), pageCard(inColumn({m_configurations})),
                  m_configurations);
     m_pages->add(QStringLiteral("training"), pageCard(inColumn({m_exercises})), m_exercises);
@@ -166,15 +160,10 @@ void ClusterPage::connectParts()
             QGuiApplication::clipboard()->setText(
                 Core::incidentReport(cluster->name, *last, cluster->log.events()));
     });
-    connect(m_leftBehind, &JournalNotice::journalWanted, this, [this](qint64 id) {
+    connect(&m_center, &ActionCenter::auditLogWanted, this, [this](qint64 id) {
         m_pages->showPage(QStringLiteral("journal"));
         m_journal->showEntry(id);
     });
-    connect(m_leftBehind, &JournalNotice::planWanted, this,
-            [this](const QString &name, const Core::Verb &verb) {
-                if (const OpenCluster *cluster = m_clusters.find(name))
-                    m_center.ask(name, offerOf(verb, cluster->view).planner);
-            });
     connect(m_replication, &ReplicationPanel::planRequested, this, [this](const Core::Verb &verb) {
         if (const OpenCluster *cluster = m_clusters.current())
             m_center.ask(cluster->name, offerOf(verb, cluster->view).planner);
@@ -340,7 +329,6 @@ void ClusterPage::retranslate()
     m_range->setText(Core::durationText(m_timeline->range()));
     m_range->setToolTip(tr("Change the time range"));
     nameTables();
-    m_leftBehind->retranslate();
     m_picture.retranslate();
     m_inspector->retranslate();
     m_exercises->retranslate();

@@ -21,7 +21,6 @@ class FailoverPage;
 class HealthBanner;
 class Inspector;
 class InspectorCard;
-class JournalNotice;
 class JournalPanel;
 class OpenClusters;
 class ReplayBar;
@@ -52,7 +51,6 @@ public:
     PageStack &pages() const { return *m_pages; }
     TopologyPanel &topology() const { return m_picture; }
     HealthBanner &banner() const { return *m_banner; }
-    JournalNotice &leftBehind() const { return *m_leftBehind; }
     Inspector &inspector() const { return *m_inspector; }
     ReplicationPanel &replication() const { return *m_replication; }
     JournalPanel &journal() const { return *m_journal; }
@@ -89,7 +87,6 @@ private:
     ActionCenter &m_center;
     ReplayBar *m_replayBar;
     HealthBanner *m_banner;
-    JournalNotice *m_leftBehind;
     PageStack *m_pages;
     TopologyPanel &m_picture;
     Inspector *m_inspector;

@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/mainwindow.h"
 
-#include "gui/actions/journalnotice.h"
 #include "gui/actions/journalpanel.h"
+#include "gui/actions/sheethost.h"
+#include "gui/actions/taskstrip.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/tablepanel.h"
-#include "gui/replication/replicationpanel.h"
 #include "gui/base/widgets.h"
 #include "gui/inspector/inspector.h"
+#include "gui/replication/replicationpanel.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/trainingfaults.h"
 #include "gui/window/actionmenus.h"
@@ -27,7 +28,6 @@
 #include <QMenuBar>
 #include <QScreen>
 #include <QStackedWidget>
-#include <QToolButton>
 
 namespace Gui
 {
@@ -51,8 +51,7 @@ MainWindow::MainWindow(Theme &theme, QWidget *parent)
                               *m_actions, *this)),
       m_commands(new WindowCommands(*this, *m_menus, *m_machines)),
       m_pages(new QStackedWidget(this)), m_welcome(new WelcomePage(this)),
-      m_connections(new ConnectionBar(this)), m_actionButton(linkButton(m_connections)),
-      m_roles(new RoleMenu(*m_center, m_clusters, this)),
+      m_connections(new ConnectionBar(this)), m_roles(new RoleMenu(*m_center, m_clusters, this)),
       m_corner(new MenuCorner(*m_actions, *m_roles, *menuBar())), m_selected(new QMenu(this)),
       m_whyNotice(new WhyNotice(theme, *this))
 {
@@ -73,7 +72,8 @@ void MainWindow::buildFrame()
     auto *center = new QWidget(this);
     center->setObjectName(QStringLiteral("center"));
     center->setLayout(inColumn({{inRow({m_sidebar, {m_pages, 1}}, 0), 1}, m_connections}, 0));
-    m_connections->setTasks(m_actionButton);
+    m_page->setSheet(&m_center->host());
+    m_connections->setTasks(new TaskStrip(m_theme, *m_center));
     setCentralWidget(center);
     m_actions->fill(*menuBar());
     m_selected->setToolTipsVisible(true);
@@ -98,8 +98,10 @@ void MainWindow::connectParts()
     });
     connect(m_page, &ClusterPage::aged, this, &MainWindow::refreshConnections);
     connect(&m_page->banner(), &HealthBanner::repairWanted, m_menus, &ActionMenus::openSplitBrain);
-    connect(&replication(), &ReplicationPanel::repairRequested, m_menus, &ActionMenus::openSplitBrain);
+    connect(&replication(), &ReplicationPanel::repairRequested, m_menus,
+            &ActionMenus::openSplitBrain);
     connect(&m_page->banner(), &HealthBanner::remedyWanted, m_menus, &ActionMenus::askRemedy);
+    connect(this, &MainWindow::currentClusterChanged, m_center, &ActionCenter::setCurrentCluster);
     connect(this, &MainWindow::currentClusterChanged, m_menus, &ActionMenus::closeSplitBrain);
     connect(m_sidebar, &Sidebar::clusterChosen, this, &MainWindow::setCurrentCluster);
     connect(m_sidebar, &Sidebar::panelChosen, this, &MainWindow::showPanel);
@@ -108,9 +110,10 @@ void MainWindow::connectParts()
             &QAction::trigger);
     connect(m_welcome, &WelcomePage::trainingRequested, m_actions->action(ActionId::OpenTraining),
             &QAction::trigger);
-    connect(m_center, &ActionCenter::changed, this, &MainWindow::nameActions);
-    connect(m_actionButton, &QToolButton::clicked, m_actions->action(ActionId::ActionList),
-            &QAction::trigger);
+    connect(m_center, &ActionCenter::clusterWanted, this, [this](const QString &name) {
+        if (name != currentCluster())
+            setCurrentCluster(name);
+    });
     connect(m_roles, &RoleMenu::chosen, this, [this](Core::UserRole role) {
         emit roleChosen(currentCluster(), role);
         refreshSelected();
@@ -292,20 +295,8 @@ void MainWindow::retranslate()
 {
     m_actions->retranslate();
     m_page->retranslate();
-    nameActions();
     m_selected->setTitle(tr("&Selected item"));
     refresh();
-}
-
-void MainWindow::nameActions()
-{
-    const int running = m_center->running();
-    const int all = int(m_center->records().size());
-    m_actionButton->setText(running > 0 ? tr("%n action(s) running", nullptr, running)
-                                        : tr("%n action(s)", nullptr, all));
-    m_actionButton->setToolTip(tr("Actions that run, and those since the program started"));
-    m_actionButton->setVisible(all > 0);
-    m_connections->update();
 }
 
 void MainWindow::keyPressEvent(QKeyEvent *event)

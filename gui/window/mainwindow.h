@@ -13,7 +13,6 @@
 #include <QMainWindow>
 
 class QStackedWidget;
-class QToolButton;
 
 namespace Gui
 {
@@ -88,7 +87,6 @@ private:
     void connectParts();
     void connectSelected(); // what is offered on the selected thing
     void retranslate();
-    void nameActions(); // the button that counts them
     void refresh(); // to the newest view of the current cluster
     void refreshConnections();
     void refreshSidebar();
@@ -108,7 +106,6 @@ private:
     QStackedWidget *m_pages; // welcome, then a cluster
     WelcomePage *m_welcome;
     ConnectionBar *m_connections;
-    QToolButton *m_actionButton;
     RoleMenu *m_roles;
     MenuCorner *m_corner;
     QMenu *m_selected; // what can be done to it

@@ -65,7 +65,7 @@ public:
         {ActionId::PowerOn, 2, QT_TR_NOOP("Po&wer on the selected node…"), "Ctrl+Shift+U"},
         {ActionId::PowerOff, 2, QT_TR_NOOP("Power &off the selected node…"), "Ctrl+Shift+D"},
         {ActionId::SplitBrain, 2, QT_TR_NOOP("Repair a split &brain…"), "Ctrl+B", true},
-        {ActionId::ActionList, 2, QT_TR_NOOP("Actions of this &session…"), "Ctrl+J", true},
+        {ActionId::CurrentTask, 2, QT_TR_NOOP("Show the current &task"), "Ctrl+J", true},
         {ActionId::NextCluster, 3, QT_TR_NOOP("&Next cluster"), "Ctrl+Tab", true},
         {ActionId::Palette, 4, QT_TR_NOOP("&Find a command…"), "Ctrl+K"},
         {ActionId::Manual, 4, QT_TR_NOOP("&Manual"), "F1"},

@@ -47,7 +47,7 @@ enum class ActionId : quint8 {
     PowerOn,
     PowerOff,
     SplitBrain,
-    ActionList,
+    CurrentTask,
     NextCluster,
     Palette,
     Manual,

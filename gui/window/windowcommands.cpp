@@ -5,7 +5,6 @@
 #include "core/base/paths.h"
 #include "core/diagnostics/programlog.h"
 #include "core/model/freshfacts.h"
-#include "gui/actions/actionlist.h"
 #include "gui/base/openbox.h"
 #include "gui/base/svgdrawing.h"
 #include "gui/help/aboutdialog.h"
@@ -80,9 +79,7 @@ void WindowCommands::connectSelected()
         m_actions.on(id, m_menus,
                      [this, kind = kind] { m_menus.ask(kind, m_window.selection().subject()); });
     m_actions.on(ActionId::SplitBrain, m_menus, &ActionMenus::openSplitBrain);
-    m_actions.on(ActionId::ActionList, m_window, [this] {
-        showUntilClosed(new ActionList(m_window.theme(), m_window.actionCenter(), &m_window));
-    });
+    m_actions.on(ActionId::CurrentTask, m_window.actionCenter(), &ActionCenter::showCurrentTask);
     m_actions.on(ActionId::Palette, *this, [this] {
         auto *offers = new QObject; // the actions of this moment
         auto *palette = new CommandPalette(

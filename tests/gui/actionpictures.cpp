@@ -3,9 +3,9 @@
 #include "tests/gui/actionpictures.h"
 
 #include "core/store/journal.h"
-#include "gui/actions/actiondialog.h"
-#include "gui/actions/journalnotice.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/actions/journalpanel.h"
+#include "gui/actions/tasklist.h"
 #include "gui/replication/splitbraindialog.h"
 #include "gui/window/mainwindow.h"
 #include "tests/fakecluster/fakeclock.h"
@@ -76,18 +76,18 @@ void paint(const Theme &theme, const QString &file, const Core::ActionPlan &plan
 {
     SampleCluster::Source source(SampleCluster::splitBrain());
     Testing::FakeClock clock;
-    ActionDialog dialog(theme, plan, &source);
+    ActionSheet sheet(theme, u"pve-ha"_s, plan, &source);
     ActionRecord record(u"pve-ha"_s, plan, clock);
     auto feed = std::make_unique<FakeAction::Feed>();
     FakeAction::Feed &driven = *feed;
     if (drive) {
         record.follow(std::move(feed));
-        dialog.follow(record);
+        sheet.follow(record);
         drive(driven, clock);
     }
-    dialog.show();
+    sheet.show();
     QTest::qWait(50);
-    dialog.grab().save(file);
+    sheet.grab().save(file);
 }
 
 void paintAssistant(const Theme &theme, const QString &file, SplitBrainDialog::Page page)
@@ -147,7 +147,8 @@ void paintJournal(Theme &theme, const QString &file)
     window.showPanel(u"journal"_s);
     Core::JournalEntry left = entry(FakeAction::destructive());
     left.id = second.value_or(0);
-    window.page().leftBehind().tell({left});
+    left.outcome = Core::Outcome{Core::OutcomeKind::Unknown, 1, {}};
+    window.actionCenter().tasks().addInterrupted({left});
     QTest::qWait(400);
     window.grab().save(file);
 }

@@ -89,6 +89,14 @@ inline Core::ActionPlan destructive()
     return plan;
 }
 
+// It overrides a blocker, so the reason is required.
+inline Core::ActionPlan overriding()
+{
+    Core::ActionPlan plan = destructive();
+    plan.needs = Core::UserRole::Administrator;
+    return plan;
+}
+
 inline Core::ActionPlan blocked()
 {
     Core::ActionPlan plan = destructive();

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "gui/actions/actiondialog.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/actions/actiontext.h"
 #include "gui/app/enterkey.h"
 #include "gui/base/actionnotice.h"
@@ -14,8 +14,8 @@
 #include <QPushButton>
 #include <QSignalSpy>
 
-// A plan that is open in its dialog.
-namespace DialogTests
+// A plan that is open in its sheet.
+namespace SheetTests
 {
 using namespace Core;
 using namespace Gui;
@@ -23,43 +23,53 @@ using namespace Qt::StringLiterals;
 
 struct Open {
     explicit Open(const ActionPlan &plan, ClusterSource *facts = nullptr)
-        : dialog(theme, plan, facts), confirmed(&dialog, &ActionDialog::confirmed)
+        : sheet(theme, u"pve-ha"_s, plan, facts), confirmed(&sheet, &ActionSheet::confirmed)
     {
-        dialog.show();
+        sheet.show();
+        sheet.takeFocus();
     }
     template <typename T> T *child(const char *name)
     {
-        return dialog.findChild<T *>(QString::fromLatin1(name));
+        return sheet.findChild<T *>(QString::fromLatin1(name));
     }
     QPushButton *button(const char *name) { return child<QPushButton>(name); }
-    QWidget *focus() { return dialog.focusWidget(); }
+    QWidget *focus() { return sheet.focusWidget(); }
     QString why() { return child<QLabel>("whyNot")->text(); }
-    ActionNotice *notice() { return dialog.findChild<ActionNotice *>(); }
+    ActionNotice *notice() { return sheet.findChild<ActionNotice *>(); }
     // Confirms and follows; gives the feed to drive the run with.
     FakeAction::Feed *run()
     {
-        record = std::make_unique<ActionRecord>(u"pve-ha"_s, dialog.plan(), clock);
+        record = std::make_unique<ActionRecord>(u"pve-ha"_s, sheet.plan(), clock);
         auto made = std::make_unique<FakeAction::Feed>();
         FakeAction::Feed *feed = made.get();
         record->follow(std::move(made));
-        dialog.follow(*record);
+        sheet.follow(*record);
         return feed;
+    }
+    QString visibleText()
+    {
+        QStringList texts;
+        for (const QLabel *label : sheet.findChildren<QLabel *>()) {
+            if (label->isVisible())
+                texts << label->text();
+        }
+        return texts.join(u'\n');
     }
     QString allText()
     {
         QStringList texts;
-        for (const QLabel *label : dialog.findChildren<QLabel *>())
+        for (const QLabel *label : sheet.findChildren<QLabel *>())
             texts << label->text();
-        for (const QPushButton *one : dialog.findChildren<QPushButton *>())
+        for (const QPushButton *one : sheet.findChildren<QPushButton *>())
             texts << one->text() << one->toolTip();
-        texts << dialog.findChild<QPlainTextEdit *>()->toPlainText() << dialog.windowTitle();
+        texts << sheet.findChild<QPlainTextEdit *>()->toPlainText();
         return texts.join(u'\n');
     }
     const EnterKey keys;
     Gui::Theme theme;
     Testing::FakeClock clock;
     std::unique_ptr<ActionRecord> record;
-    ActionDialog dialog;
+    ActionSheet sheet;
     QSignalSpy confirmed;
 };
-} // namespace DialogTests
+} // namespace SheetTests

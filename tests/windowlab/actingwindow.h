@@ -43,48 +43,48 @@ public:
     OpenLab &lab() { return m_lab; }
     Gui::MainWindow &window() { return *m_window; }
 
-    // Chooses an action of the menus; its dialog, or null when the action is off.
-    Gui::ActionDialog *choose(Gui::ActionId id)
+    // Chooses an action of the menus; its sheet, or null when the action is off.
+    Gui::ActionSheet *choose(Gui::ActionId id)
     {
         QAction *action = m_window->actions().action(id);
         m_why = action->toolTip();
         if (!action->isEnabled())
             return nullptr;
         action->trigger();
-        return dialog();
+        return sheet();
     }
     const QString &why() const { return m_why; } // the last action was off
-    Gui::ActionDialog *dialog() { return m_window->findChild<Gui::ActionDialog *>(); }
+    Gui::ActionSheet *sheet() { return m_window->actionCenter().sheet(); }
 
     // Types what is asked for and follows it to its end. A plan that changed meanwhile is looked at
     // and confirmed again, as a person does.
-    bool confirm(Gui::ActionDialog &dialog, const QString &reason)
+    bool confirm(Gui::ActionSheet &sheet, const QString &reason)
     {
-        for (int times = 0; times < 5 && (times == 0 || dialog.asking()); ++times) {
-            if (dialog.plan().blocked()) // perhaps by what was so some seconds ago
+        for (int times = 0; times < 5 && (times == 0 || sheet.asking()); ++times) {
+            if (sheet.plan().blocked()) // perhaps by what was so some seconds ago
                 static_cast<void>(OpenLab::within([&] {
-                    auto *newPlan = dialog.findChild<QPushButton *>(QStringLiteral("again"));
+                    auto *newPlan = sheet.findChild<QPushButton *>(QStringLiteral("again"));
                     if (!newPlan->isHidden())
                         newPlan->click();
-                    return !dialog.plan().blocked();
+                    return !sheet.plan().blocked();
                 }));
-            dialog.findChild<QLineEdit *>(QStringLiteral("typedName"))
-                ->setText(dialog.plan().confirmation.expected);
-            dialog.findChild<QLineEdit *>(QStringLiteral("reason"))->setText(reason);
-            m_why = dialog.whyNot();
+            sheet.findChild<QLineEdit *>(QStringLiteral("typedName"))
+                ->setText(sheet.plan().confirmation.expected);
+            sheet.findChild<QLineEdit *>(QStringLiteral("reason"))->setText(reason);
+            m_why = sheet.whyNot();
             if (!m_why.isEmpty())
                 return false;
-            dialog.confirm();
-            OpenLab::within([&] { return dialog.asking() || dialog.record()->outcome(); });
+            sheet.confirm();
+            OpenLab::within([&] { return sheet.asking() || sheet.record()->outcome(); });
         }
-        m_why = told(dialog);
-        return done(dialog);
+        m_why = told(sheet);
+        return done(sheet);
     }
-    // The dialog goes; false: it stayed.
-    static bool closed(Gui::ActionDialog *dialog)
+    // The sheet goes; false: it stayed.
+    static bool closed(Gui::ActionSheet *sheet)
     {
-        const QPointer<Gui::ActionDialog> gone = dialog;
-        dialog->close();
+        const QPointer<Gui::ActionSheet> gone = sheet;
+        sheet->close();
         return OpenLab::within([&] { return !gone; });
     }
     // With the mouse, from the guest's chip on the card where it is to the middle of another card.
@@ -119,15 +119,15 @@ public:
         }
         return names;
     }
-    static bool done(const Gui::ActionDialog &dialog)
+    static bool done(const Gui::ActionSheet &sheet)
     {
-        const Gui::ActionRecord *record = dialog.record();
+        const Gui::ActionRecord *record = sheet.record();
         return record && record->outcome() && record->outcome()->kind == Core::OutcomeKind::Done;
     }
     // How it ended, with the last lines that commands printed.
-    static QString told(const Gui::ActionDialog &dialog)
+    static QString told(const Gui::ActionSheet &sheet)
     {
-        const Gui::ActionRecord *record = dialog.record();
+        const Gui::ActionRecord *record = sheet.record();
         if (!record || !record->outcome())
             return QStringLiteral("no outcome");
         const Core::Outcome &outcome = *record->outcome();

@@ -136,7 +136,7 @@ void TstConfOnLab::reviewed(ConfPanel &panel, const QString &inItsLines)
 // The plan is confirmed and followed to its end.
 void TstConfOnLab::carriedOut()
 {
-    auto *plan = m_window->findChild<ActionDialog *>();
+    auto *plan = m_window->findChild<ActionSheet *>();
     QVERIFY(plan);
     for (int times = 0; times < 5 && (times == 0 || plan->asking()); ++times) {
         plan->findChild<QLineEdit *>(u"typedName"_s)->setText(plan->plan().confirmation.expected);

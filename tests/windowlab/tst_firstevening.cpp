@@ -53,10 +53,10 @@ bool TstFirstEvening::isUnderHa(OpenLab &lab, int vmid)
 void TstFirstEvening::fence(ActingWindow &acting)
 {
     acting.window().selection().select(machineSubject(Core::NodeName(u"node2"_s)));
-    ActionDialog *dialog = acting.choose(ActionId::Fence);
-    QVERIFY2(dialog, qPrintable(acting.why()));
-    QVERIFY2(acting.confirm(*dialog, u"to see that it works"_s), qPrintable(acting.why()));
-    QVERIFY(ActingWindow::closed(dialog));
+    ActionSheet *sheet = acting.choose(ActionId::Fence);
+    QVERIFY2(sheet, qPrintable(acting.why()));
+    QVERIFY2(acting.confirm(*sheet, u"to see that it works"_s), qPrintable(acting.why()));
+    QVERIFY(ActingWindow::closed(sheet));
     QVERIFY(bothCopiesMeet(acting.lab()));
 }
 
@@ -66,11 +66,11 @@ void TstFirstEvening::sendThereAndBack(ActingWindow &acting)
     QVERIFY(ping.answers());
     for (const QString &node : {u"node2"_s, u"node1"_s}) {
         acting.drag(100, node);
-        ActionDialog *dialog = acting.dialog();
-        QVERIFY(dialog);
-        QVERIFY2(acting.confirm(*dialog, {}), qPrintable(acting.why()));
+        ActionSheet *sheet = acting.sheet();
+        QVERIFY(sheet);
+        QVERIFY2(acting.confirm(*sheet, {}), qPrintable(acting.why()));
         QCOMPARE(acting.hostsOf(100), QStringList{node});
-        QVERIFY(ActingWindow::closed(dialog));
+        QVERIFY(ActingWindow::closed(sheet));
     }
     QVERIFY(ping.answers());
     qInfo("longest silence of guest 100, both ways: %lld ms", ping.longestSilence());
@@ -90,10 +90,10 @@ void TstFirstEvening::putUnderHa(ActingWindow &acting, int vmid)
     QVERIFY(OpenLab::within([&] { return panel.isJudged(); }));
     panel.activate();
     QVERIFY2(panel.whyNotActivated().isEmpty(), qPrintable(panel.whyNotActivated()));
-    ActionDialog *dialog = acting.dialog();
-    QVERIFY(dialog);
-    QVERIFY2(acting.confirm(*dialog, u"it is to survive its node"_s), qPrintable(acting.why()));
-    QVERIFY(ActingWindow::closed(dialog));
+    ActionSheet *sheet = acting.sheet();
+    QVERIFY(sheet);
+    QVERIFY2(acting.confirm(*sheet, u"it is to survive its node"_s), qPrintable(acting.why()));
+    QVERIFY(ActingWindow::closed(sheet));
     QVERIFY(OpenLab::within([&] { return isUnderHa(acting.lab(), vmid); }));
 }
 

@@ -42,8 +42,8 @@ private:
     QJsonArray marks(const QString &resource, const QString &node); // of its volumes' bytes
     void choose(SplitBrainDialog &assistant, const QString &resource, const QString &victim);
     void repair(SplitBrainDialog &assistant, const QString &resource, const QString &victim);
-    void confirm(ActionDialog &plan, const QString &reason); // and wait until it is done
-    QString outcomeOf(const ActionDialog &dialog) const;
+    void confirm(ActionSheet &plan, const QString &reason); // and wait until it is done
+    QString outcomeOf(const ActionSheet &dialog) const;
 
     std::unique_ptr<Testing::OpenLab> m_lab;
     const Core::SystemClock m_clock{};
@@ -131,7 +131,7 @@ void TstRepair::choose(SplitBrainDialog &assistant, const QString &resource, con
     }));
 }
 
-QString TstRepair::outcomeOf(const ActionDialog &dialog) const
+QString TstRepair::outcomeOf(const ActionSheet &dialog) const
 {
     const ActionRecord *record = dialog.record();
     if (!record || !record->outcome())
@@ -147,7 +147,7 @@ QString TstRepair::outcomeOf(const ActionDialog &dialog) const
     return told;
 }
 
-void TstRepair::confirm(ActionDialog &plan, const QString &reason)
+void TstRepair::confirm(ActionSheet &plan, const QString &reason)
 {
     QVERIFY2(!plan.plan().blocked(), qPrintable(plan.whyNot()));
     // A plan that changed meanwhile is read and confirmed again.
@@ -168,7 +168,7 @@ void TstRepair::repair(SplitBrainDialog &assistant, const QString &resource, con
     QVERIFY(m_lab->within(
         [&] { return assistant.findChild<QPushButton *>(u"repair/"_s + resource) != nullptr; }));
     assistant.findChild<QPushButton *>(u"repair/"_s + resource)->click();
-    const QPointer<ActionDialog> plan = m_window->findChild<ActionDialog *>();
+    const QPointer<ActionSheet> plan = m_window->findChild<ActionSheet *>();
     QVERIFY(plan);
     confirm(*plan, u"the copy of %1 is older"_s.arg(victim));
     plan->close();
@@ -234,19 +234,19 @@ void TstRepair::aRepairLeadsToTheRecommendedRestore()
     assistant->findChild<QCheckBox *>(u"save/drbd2vg/vm-102-disk-1"_s)->setChecked(false);
     assistant->showPage(SplitBrainDialog::Repair);
     assistant->findChild<QPushButton *>(u"repair/r2"_s)->click();
-    auto *repairDialog = m_window->findChild<ActionDialog *>();
-    confirm(*repairDialog, u"node1 has the file server"_s);
+    auto *repairSheet = m_window->findChild<ActionSheet *>();
+    confirm(*repairSheet, u"node1 has the file server"_s);
     QVERIFY(Core::waitsForSavedCopy(103, *m_lab->snapshot()));
 
-    auto *next = repairDialog->findChild<QPushButton *>(u"start"_s);
+    auto *next = repairSheet->findChild<QPushButton *>(u"start"_s);
     QVERIFY(
         m_lab->within([&] { return next->text() == u"Restore guest 103 from its saved copy…"_s; }));
     QVERIFY(m_lab->within(
         [&] { return assistant->findChild<QPushButton *>(u"restore/103"_s) != nullptr; }));
     next->click();
-    ActionDialog *restoreDialog = m_window->findChildren<ActionDialog *>().constLast();
-    QCOMPARE(restoreDialog->plan().verb->kind, Core::VerbKind::RestoreCopy);
-    confirm(*restoreDialog, {});
+    ActionSheet *restoreSheet = m_window->actionCenter().sheet();
+    QCOMPARE(restoreSheet->plan().verb->kind, Core::VerbKind::RestoreCopy);
+    confirm(*restoreSheet, {});
     QVERIFY(runsOn(103, u"node2"_s));
     QVERIFY(Core::savedVersions(*m_lab->snapshot()).isEmpty());
 }

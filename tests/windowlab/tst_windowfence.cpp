@@ -42,13 +42,13 @@ void TstWindowFence::fencedNodeGoesAndComesBack()
     QCOMPARE(stateOfNode2(acting.lab(), &before), Core::MemberState::Member);
     QVERIFY(!acting.choose(ActionId::Fence)); // nothing is selected
     acting.window().selection().select(machineSubject(Core::NodeName(u"node2"_s)));
-    ActionDialog *dialog = acting.choose(ActionId::Fence);
-    QVERIFY2(dialog, qPrintable(acting.why()));
+    ActionSheet *sheet = acting.choose(ActionId::Fence);
+    QVERIFY2(sheet, qPrintable(acting.why()));
     bool gone = false; // by its own silence: it may boot faster than the token is lost
     const auto watch = QObject::connect(
-        &acting.lab().session().store(), &Core::SnapshotStore::published, dialog,
+        &acting.lab().session().store(), &Core::SnapshotStore::published, sheet,
         [&] { gone = gone || acting.lab().contact(u"node2"_s) != Core::ContactState::Connected; });
-    QVERIFY2(acting.confirm(*dialog, u"it hangs"_s), qPrintable(acting.why()));
+    QVERIFY2(acting.confirm(*sheet, u"it hangs"_s), qPrintable(acting.why()));
     QObject::disconnect(watch);
     QVERIFY(gone);
     int after = 0;
@@ -75,15 +75,15 @@ void TstWindowFence::nodeThatStaysOffIsSwitchedOn()
             && Core::afterFence(Core::NodeName(u"node2"_s), *acting.lab().snapshot())
             == Core::AfterFence::StaysOff;
     }));
-    ActionDialog *dialog = acting.choose(ActionId::Fence);
-    QVERIFY2(dialog, qPrintable(acting.why()));
-    QVERIFY2(acting.confirm(*dialog, u"a test"_s), qPrintable(acting.why()));
-    QVERIFY(ActingWindow::closed(dialog));
+    ActionSheet *sheet = acting.choose(ActionId::Fence);
+    QVERIFY2(sheet, qPrintable(acting.why()));
+    QVERIFY2(acting.confirm(*sheet, u"a test"_s), qPrintable(acting.why()));
+    QVERIFY(ActingWindow::closed(sheet));
     QVERIFY(OpenLab::within(
         [&] { return acting.window().actions().action(ActionId::PowerOn)->isEnabled(); }));
-    dialog = acting.choose(ActionId::PowerOn);
-    QVERIFY2(dialog, qPrintable(acting.why()));
-    QVERIFY2(acting.confirm(*dialog, {}), qPrintable(acting.why()));
+    sheet = acting.choose(ActionId::PowerOn);
+    QVERIFY2(sheet, qPrintable(acting.why()));
+    QVERIFY2(acting.confirm(*sheet, {}), qPrintable(acting.why()));
     QCOMPARE(stateOfNode2(acting.lab()), Core::MemberState::Member);
 }
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/windowlab/walkhands.h"
 
-#include "gui/actions/actiondialog.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/settings/clusterdialog.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/settings/updatedialog.h"
@@ -250,18 +250,15 @@ QString WalkHands::closeDialog()
 // What a plan asks for, and then the button.
 QString WalkHands::confirmAction()
 {
-    for (auto *dialog : m_window.findChildren<ActionDialog *>()) {
-        if (!dialog->isVisible() || !dialog->asking())
-            continue;
-        dialog->findChild<QLineEdit *>(u"typedName"_s)
-            ->setText(dialog->plan().confirmation.expected);
-        dialog->findChild<QLineEdit *>(u"reason"_s)->setText(u"a walk"_s);
-        const QString title = dialog->windowTitle();
-        const QString why = dialog->whyNot();
-        dialog->confirm();
-        return u"confirmed: "_s + title + (why.isEmpty() ? QString() : u", blocked: "_s + why);
-    }
-    return {};
+    ActionSheet *sheet = m_window.actionCenter().sheet();
+    if (!sheet || !sheet->asking())
+        return {};
+    sheet->findChild<QLineEdit *>(u"typedName"_s)->setText(sheet->plan().confirmation.expected);
+    sheet->findChild<QLineEdit *>(u"reason"_s)->setText(u"a walk"_s);
+    const QString title = sheet->accessibleName();
+    const QString why = sheet->whyNot();
+    sheet->confirm();
+    return u"confirmed: "_s + title + (why.isEmpty() ? QString() : u", blocked: "_s + why);
 }
 
 QString WalkHands::resizeWindow()

@@ -1,19 +1,18 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/actions/actionlist.h"
+#include "gui/actions/sheethost.h"
 #include "gui/base/actionnotice.h"
 #include "gui/window/mainwindow.h"
+#include "tests/fakecluster/fakeclock.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
 #include <QLineEdit>
-#include <QListWidget>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
-#include <QToolButton>
 
 using namespace Core;
 using namespace Gui;
@@ -35,15 +34,7 @@ struct Desk {
         window.show();
     }
     ActionCenter &center() { return window.actionCenter(); }
-    ActionDialog *ask(const ActionPlan &plan) { return center().ask(cluster, always(plan)); }
-    QToolButton *button()
-    {
-        for (auto *one : window.findChildren<QToolButton *>()) {
-            if (one->text().contains(u"action("_s))
-                return one;
-        }
-        return nullptr;
-    }
+    ActionSheet *ask(const ActionPlan &plan) { return center().ask(cluster, always(plan)); }
     Gui::Theme theme;
     SampleCluster::Source facts;
     FakeAction::Source actions;
@@ -58,13 +49,14 @@ private slots:
     void aPlanIsMadeOnWhatIsTrueNow();
     void whatIsConfirmedIsStartedWithWhatWasTyped();
     void withoutAnEngineTheReasonIsSaid();
-    void aClosedDialogComesBackFromTheList();
-    void theStatusBarCountsWhatRuns();
-    void theListTellsHowItEnded();
+    void aSecondPlanReplacesTheFirst();
+    void aSheetIsOnlyShownBesideItsCluster();
+    void aLatePlanDoesNotTakeTheFocus();
+    void theOutcomeShowsTheMeasuredOutage();
     void aPictureThatMovedIsOffered();
     void aPlanThatChangedCanBeConfirmedAgain();
     void aGuestThatAFailedActionLeftStoppedIsNamed();
-    void closingTheClusterClosesItsDialogs();
+    void closingTheClusterClosesItsSheet();
     void whatRunsIsNotLeftUnasked();
 };
 
@@ -84,144 +76,162 @@ void TstActionCenter::aPlanIsMadeOnWhatIsTrueNow()
 void TstActionCenter::whatIsConfirmedIsStartedWithWhatWasTyped()
 {
     Desk desk;
-    ActionDialog *dialog = desk.ask(FakeAction::destructive());
-    dialog->findChild<QLineEdit *>(u"typedName"_s)->setText(u"node2"_s);
-    dialog->findChild<QLineEdit *>(u"reason"_s)->setText(u" old copy "_s);
-    dialog->findChild<QPushButton *>(u"confirm"_s)->click();
+    ActionSheet *sheet = desk.ask(FakeAction::destructive());
+    sheet->findChild<QLineEdit *>(u"typedName"_s)->setText(u"node2"_s);
+    sheet->findChild<QLineEdit *>(u"reason"_s)->setText(u" old copy "_s);
+    sheet->findChild<QPushButton *>(u"confirm"_s)->click();
     QCOMPARE(desk.actions.plans.size(), 1);
     QVERIFY(desk.actions.plans.first().sameAs(FakeAction::destructive()));
     QCOMPARE(desk.actions.approvals.first().typed, u"node2"_s);
     QCOMPARE(desk.actions.approvals.first().reason, u"old copy"_s);
-    dialog->confirm(); // it runs already
+    sheet->confirm(); // it runs already
     QCOMPARE(desk.actions.plans.size(), 1);
 }
 
 void TstActionCenter::withoutAnEngineTheReasonIsSaid()
 {
     Desk desk(false);
-    ActionDialog *dialog = desk.ask(FakeAction::safe());
-    QVERIFY(!dialog->findChild<QPushButton *>(u"confirm"_s)->isEnabled());
-    dialog->confirm();
-    QVERIFY(dialog->whyNot().contains(u"not live"_s));
+    ActionSheet *sheet = desk.ask(FakeAction::safe());
+    QVERIFY(!sheet->findChild<QPushButton *>(u"confirm"_s)->isEnabled());
+    sheet->confirm();
+    QVERIFY(sheet->whyNot().contains(u"not live"_s));
     QCOMPARE(desk.center().records().size(), 0);
 }
 
-void TstActionCenter::aClosedDialogComesBackFromTheList()
+void TstActionCenter::aSecondPlanReplacesTheFirst()
 {
     Desk desk;
-    QPointer<ActionDialog> dialog = desk.ask(FakeAction::safe());
-    dialog->confirm();
-    dialog->close();
-    QTRY_VERIFY(!dialog);
-    QVERIFY(desk.actions.feed); // it goes on
-    emit desk.actions.feed->stepBegan(0);
-    ActionList list(desk.theme, desk.center());
-    auto *rows = list.findChild<QListWidget *>();
-    QCOMPARE(rows->count(), 1);
-    QVERIFY2(rows->item(0)->text().contains(u"running, step 1 of 2"_s),
-             qPrintable(rows->item(0)->text()));
-    emit desk.actions.feed->progressed(0, {Core::message("node2 still says off"), {}});
-    QVERIFY2(rows->item(0)->text().endsWith(u"step 1 of 2 · node2 still says off"_s),
-             qPrintable(rows->item(0)->text()));
-    list.show();
-    rows->setCurrentRow(0);
-    QTest::keyClick(rows, Qt::Key_Return);
-    const auto again = desk.window.findChild<ActionDialog *>();
-    QVERIFY(again);
-    QCOMPARE(again->record(), desk.center().records().first());
-    QCOMPARE(desk.center().open(*again->record()), again); // not a second one
+    QVERIFY(!desk.center().host().isVisible());
+    ActionSheet *first = desk.ask(FakeAction::destructive());
+    first->findChild<QLineEdit *>(u"typedName"_s)->setText(u"node2"_s);
+    ActionSheet *second = desk.ask(FakeAction::destructive());
+    QVERIFY(!first->isVisible());
+    QVERIFY(second->isVisible());
+    QCOMPARE(second->window(), &desk.window);
+    first->confirm();
+    second->confirm(); // the name was typed for the first
+    QCOMPARE(desk.actions.plans.size(), 0);
+    second->close();
+    QVERIFY(!desk.center().host().isVisible());
 }
 
-void TstActionCenter::theStatusBarCountsWhatRuns()
+void TstActionCenter::aSheetIsOnlyShownBesideItsCluster()
 {
+    SampleCluster::Source otherFacts(SampleCluster::healthy());
     Desk desk;
-    QVERIFY(!desk.button()->isVisible());
-    desk.ask(FakeAction::safe())->confirm();
-    QVERIFY(desk.button()->isVisible());
-    QCOMPARE(desk.button()->text(), u"1 action(s) running"_s);
-    desk.actions.feed->end(OutcomeKind::Done);
-    QCOMPARE(desk.button()->text(), u"1 action(s)"_s);
+    desk.window.addCluster(u"other"_s, otherFacts);
+    ActionSheet *sheet = desk.ask(FakeAction::safe());
+    QCOMPARE(desk.window.currentCluster(), cluster);
+    QVERIFY(sheet->isVisible());
+    desk.window.setCurrentCluster(u"other"_s);
+    QVERIFY(!desk.center().sheet());
+    sheet->confirm();
+    QCOMPARE(desk.actions.plans.size(), 0);
 }
 
-void TstActionCenter::theListTellsHowItEnded()
+void TstActionCenter::aLatePlanDoesNotTakeTheFocus()
 {
     Desk desk;
-    desk.ask(FakeAction::safe())->confirm();
-    desk.actions.feed->end(OutcomeKind::NotConfirmed, 1);
-    desk.ask(FakeAction::destructive());
-    const ActionList list(desk.theme, desk.center());
-    const auto *rows = list.findChild<QListWidget *>();
-    QCOMPARE(rows->count(), 1); // what was only asked is no action yet
-    QVERIFY(rows->item(0)->text().startsWith(u"Pause the resync of r1\npve-ha"_s));
-    QVERIFY(rows->item(0)->text().endsWith(u"not confirmed"_s));
+    ActionSheet *sheet = desk.ask(FakeAction::safe());
+    QCOMPARE(desk.window.focusWidget()->objectName(), u"confirm"_s);
+    auto *elsewhere = new QLineEdit(&desk.window);
+    elsewhere->show();
+    elsewhere->setFocus();
+    sheet->complete(FakeAction::safe());
+    QCOMPARE(desk.window.focusWidget(), elsewhere);
+}
+
+void TstActionCenter::theOutcomeShowsTheMeasuredOutage()
+{
+    const Gui::Theme theme;
+    Testing::FakeClock clock;
+    SampleCluster::Source facts(SampleCluster::splitBrain());
+    FakeAction::Source actions;
+    QWidget window;
+    ActionCenter center(theme, clock, window);
+    center.add(cluster, facts, &actions);
+    ActionPlan plan = FakeAction::safe();
+    plan.changes.guests.insert(103, {GuestChangeKind::Restarts, u"103"_s});
+    ActionSheet *sheet = center.ask(cluster, always(plan));
+    sheet->confirm();
+    clock.advance(std::chrono::seconds(5));
+    ClusterSnapshot down = SampleCluster::splitBrain();
+    down.machines[SampleCluster::node(2)].running.value->ids.clear();
+    down.machines[SampleCluster::node(2)].vms.value->first().state = GuestState::Stopped;
+    facts.publish(down);
+    actions.feed->end(OutcomeKind::Done);
+    const auto *notice = sheet->findChild<ActionNotice *>();
+    QVERIFY(notice->sentence().contains(u"103 build has not been seen running again"_s));
+    clock.advance(std::chrono::seconds(40));
+    facts.publish(SampleCluster::splitBrain());
+    QVERIFY2(notice->sentence().contains(u"103 build was down for about 40"_s),
+             qPrintable(notice->sentence()));
 }
 
 void TstActionCenter::aGuestThatAFailedActionLeftStoppedIsNamed()
 {
     Desk desk;
-    ActionDialog *dialog = desk.ask(FakeAction::safe());
-    dialog->confirm();
+    ActionSheet *sheet = desk.ask(FakeAction::safe());
+    sheet->confirm();
     ClusterSnapshot now = SampleCluster::splitBrain();
     now.machines[SampleCluster::node(2)].running.value->ids.clear();
     now.machines[SampleCluster::node(2)].vms.value->first().state = GuestState::Stopped;
     desk.facts.publish(now);
-    auto *start = dialog->findChild<QPushButton *>(u"start"_s);
+    auto *start = sheet->findChild<QPushButton *>(u"start"_s);
     QVERIFY(!start->isVisible()); // it may start it again itself
     desk.actions.feed->end(OutcomeKind::Failed, 1);
     QVERIFY(start->isVisible());
     QVERIFY2(start->text().contains(u"103"_s), qPrintable(start->text()));
-    QVERIFY(dialog->findChild<ActionNotice *>()->sentence().contains(u"103 build"_s));
-    start->click();
-    const auto dialogs = desk.window.findChildren<ActionDialog *>();
-    QCOMPARE(dialogs.size(), 2);
-    QCOMPARE(dialogs.last()->plan().verb->vmid, 103);
+    QVERIFY(sheet->findChild<ActionNotice *>()->sentence().contains(u"103 build"_s));
     desk.facts.publish(SampleCluster::splitBrain()); // it runs again
     QVERIFY(!start->isVisible());
+    desk.facts.publish(now);
+    start->click();
+    QCOMPARE(desk.center().sheet()->plan().verb->vmid, 103);
 }
 
 void TstActionCenter::aPictureThatMovedIsOffered()
 {
     Desk desk;
     bool moved = false;
-    ActionDialog *dialog = desk.center().ask(cluster, [&](const ClusterSnapshot &) {
+    ActionSheet *sheet = desk.center().ask(cluster, [&](const ClusterSnapshot &) {
         return moved ? FakeAction::blocked() : FakeAction::safe();
     });
-    QVERIFY(dialog->whyNot().isEmpty());
+    QVERIFY(sheet->whyNot().isEmpty());
     moved = true;
     desk.facts.publish(SampleCluster::healthy());
-    QVERIFY(!dialog->whyNot().isEmpty());
-    dialog->confirm();
+    QVERIFY(!sheet->whyNot().isEmpty());
+    sheet->confirm();
     QCOMPARE(desk.actions.plans.size(), 0);
     moved = false;
     desk.facts.publish(SampleCluster::splitBrain());
-    QVERIFY(dialog->whyNot().isEmpty());
+    QVERIFY(sheet->whyNot().isEmpty());
 }
 
 void TstActionCenter::aPlanThatChangedCanBeConfirmedAgain()
 {
     Desk desk;
-    ActionDialog *dialog = desk.ask(FakeAction::safe());
-    dialog->confirm();
+    ActionSheet *sheet = desk.ask(FakeAction::safe());
+    sheet->confirm();
     ActionPlan now = FakeAction::safe();
     now.steps.pop_back();
     emit desk.actions.feed->changed(now);
     desk.actions.feed->end(OutcomeKind::Refused);
-    QVERIFY(dialog->asking());
-    dialog->confirm();
+    QVERIFY(sheet->asking());
+    sheet->confirm();
     QCOMPARE(desk.actions.plans.size(), 2);
     QVERIFY(desk.actions.plans.last().sameAs(now));
     QCOMPARE(desk.center().records().size(), 2);
     QCOMPARE(desk.center().running(), 1);
 }
 
-void TstActionCenter::closingTheClusterClosesItsDialogs()
+void TstActionCenter::closingTheClusterClosesItsSheet()
 {
     Desk desk;
-    QPointer<ActionDialog> asking = desk.ask(FakeAction::destructive());
-    QPointer<ActionDialog> running = desk.ask(FakeAction::safe());
+    QPointer<ActionSheet> running = desk.ask(FakeAction::safe());
     running->confirm();
     desk.window.removeCluster(cluster);
-    QTRY_VERIFY(!asking && !running);
+    QTRY_VERIFY(!running);
     QCOMPARE(desk.center().records().size(), 0);
     QVERIFY(!desk.actions.feed);
 }

@@ -13,7 +13,7 @@
 #include <QTest>
 
 using namespace Core;
-using namespace DialogTests;
+using namespace SheetTests;
 using namespace Gui;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -27,7 +27,7 @@ StepProgress progress(double fraction)
 }
 } // namespace
 
-// What the dialog shows of an action that runs, and how it is stopped or left.
+// What the sheet shows of an action that runs, and how it is stopped or left.
 class TstFollowedAction : public QObject
 {
     Q_OBJECT
@@ -36,10 +36,14 @@ private slots:
     void progressIsShownWhileAStepRuns();
     void cancelIsOfferedUpToThePointOfNoReturn();
     void whatIsOnlyWatchedMayBeLeft();
+    void stoppingToWaitNamesTheStepsLeftUndone();
+    void stepsAfterAFailureAreSkipped();
+    void aCancelledActionNamesItsRemainingChanges();
+    void enterDoesNotConfirmAPlanThatJustChanged();
     void whatRunsIsCalledBackOnce();
     void whyNothingCallsItBackIsSaid();
     void closingLeavesTheActionRunning();
-    void aDialogOpenedLateShowsWhatWasTold();
+    void aSheetOpenedLateShowsWhatWasTold();
     void theEndIsTold_data();
     void theEndIsTold();
     void aPlanThatChangedIsAskedAgain();
@@ -50,7 +54,7 @@ void TstFollowedAction::stepsTellHowFarTheyAre()
 {
     Open open(FakeAction::destructive());
     FakeAction::Feed *feed = open.run();
-    const QList<StepRow *> rows = open.dialog.findChild<ActionSteps *>()->rows();
+    const QList<StepRow *> rows = open.sheet.findChild<ActionSteps *>()->rows();
     QCOMPARE(rows[0]->stateText(), u"waiting"_s);
     emit feed->stepBegan(0);
     open.clock.advance(3s);
@@ -60,9 +64,9 @@ void TstFollowedAction::stepsTellHowFarTheyAre()
     emit feed->output(1, u"connecting"_s);
     emit feed->progressed(1, {});
     QCOMPARE(rows[0]->stateText(), u"done · 3.0 s"_s);
-    QCOMPARE(rows[1]->stateText(), u"running · 12 s of at most 30 s"_s);
+    QCOMPARE(rows[1]->stateText(), u"running · 12 s (timeout 30 s)"_s);
     QCOMPARE(rows[2]->stateText(), u"waiting"_s);
-    const QString output = open.dialog.findChild<QPlainTextEdit *>()->toPlainText();
+    const QString output = open.sheet.findChild<QPlainTextEdit *>()->toPlainText();
     QCOMPARE(output, u"# 2. Discard\nconnecting"_s);
 }
 
@@ -72,7 +76,7 @@ void TstFollowedAction::progressIsShownWhileAStepRuns()
     FakeAction::Feed *feed = open.run();
     emit feed->stepBegan(2);
     emit feed->progressed(2, progress(0.25));
-    auto *bar = open.dialog.findChild<ActionSteps *>()->rows()[2]->findChild<QProgressBar *>();
+    auto *bar = open.sheet.findChild<ActionSteps *>()->rows()[2]->findChild<QProgressBar *>();
     QTRY_VERIFY(bar->isVisible());
     QCOMPARE(bar->value(), 250);
     QVERIFY(open.allText().contains(u"12.0 MiB of 64.0 MiB, 3.0 MiB/s"_s));
@@ -97,10 +101,12 @@ void TstFollowedAction::cancelIsOfferedUpToThePointOfNoReturn()
     Open early(FakeAction::destructive());
     FakeAction::Feed *running = early.run();
     emit running->stepBegan(0);
+    QVERIFY2(early.why().contains(u"will not run: 2. Discard; 3. Follow the resync"_s),
+             qPrintable(early.why()));
     early.button("stop")->click();
     QCOMPARE(running->cancelled, 1);
     QVERIFY(!early.button("stop")->isEnabled()); // once
-    QVERIFY(early.why().contains(u"being cancelled"_s));
+    QVERIFY(early.why().contains(u"Cancelling"_s));
 }
 
 void TstFollowedAction::whatIsOnlyWatchedMayBeLeft()
@@ -113,9 +119,54 @@ void TstFollowedAction::whatIsOnlyWatchedMayBeLeft()
     const QString cancels = open.button("stop")->text();
     emit feed->stepBegan(2);
     QVERIFY(open.button("stop")->text() != cancels);
-    QVERIFY(open.why().contains(u"only waits"_s));
+    QVERIFY(open.why().contains(u"All commands were sent"_s));
     open.button("stop")->click();
     QCOMPARE(feed->cancelled, 1);
+}
+
+void TstFollowedAction::stoppingToWaitNamesTheStepsLeftUndone()
+{
+    Core::ActionPlan plan = FakeAction::destructive();
+    plan.steps[1].info.mayStopWatching = true;
+    Open open(plan);
+    emit open.run()->stepBegan(1);
+    QVERIFY2(open.why().contains(u"will not run: 3. Follow the resync"_s), qPrintable(open.why()));
+}
+
+void TstFollowedAction::stepsAfterAFailureAreSkipped()
+{
+    Open open(FakeAction::destructive());
+    FakeAction::Feed *feed = open.run();
+    emit feed->stepBegan(0);
+    feed->end(OutcomeKind::Failed, 0);
+    QCOMPARE(open.sheet.state(), ActionSheet::State::Ended);
+    const QList<StepRow *> rows = open.sheet.findChild<ActionSteps *>()->rows();
+    QVERIFY(rows[0]->stateText().startsWith(u"failed"_s));
+    QCOMPARE(rows[1]->stateText(), u"skipped"_s);
+    QCOMPARE(rows[2]->stateText(), u"skipped"_s);
+    QVERIFY(!open.notice()->sentence().contains(u"Completed"_s));
+}
+
+void TstFollowedAction::aCancelledActionNamesItsRemainingChanges()
+{
+    Core::ActionPlan plan = FakeAction::destructive();
+    plan.steps[0].info.effect.kind = EffectKind::Check;
+    Open open(plan);
+    open.run()->end(OutcomeKind::Cancelled, 2);
+    QCOMPARE(open.notice()->sentence(), u"Completed and not undone: 2. Discard."_s);
+}
+
+void TstFollowedAction::enterDoesNotConfirmAPlanThatJustChanged()
+{
+    Open open(FakeAction::safe());
+    FakeAction::Feed *feed = open.run();
+    ActionPlan now = FakeAction::safe();
+    now.steps.pop_back();
+    emit feed->changed(now);
+    feed->end(OutcomeKind::Refused);
+    QVERIFY(open.sheet.asking());
+    QTest::keyClick(open.focus(), Qt::Key_Return);
+    QCOMPARE(open.confirmed.size(), 0);
 }
 
 void TstFollowedAction::whatRunsIsCalledBackOnce()
@@ -130,13 +181,15 @@ void TstFollowedAction::whatRunsIsCalledBackOnce()
     feed->mayCancel = false;
     emit feed->stepBegan(1);
     QVERIFY(!open.button("recall")->isHidden());
+    QVERIFY(open.button("stop")->isHidden());
+    QVERIFY2(!open.why().contains(u"cannot be cancelled"_s), qPrintable(open.why()));
     QCOMPARE(open.button("recall")->toolTip(), plan.steps[1].info.recall);
     open.button("recall")->click();
     QCOMPARE(feed->recalled, 1);
     QVERIFY(!open.button("recall")->isEnabled());
     open.record->recall();
     QCOMPARE(feed->recalled, 1);
-    QVERIFY(open.why().contains(u"called back"_s));
+    QVERIFY(open.why().contains(u"Cancelling the migration"_s));
     feed->end(Core::OutcomeKind::Cancelled, 1);
     QVERIFY(open.button("recall")->isHidden());
 }
@@ -149,7 +202,7 @@ void TstFollowedAction::whyNothingCallsItBackIsSaid()
     FakeAction::Feed *feed = open.run();
     emit feed->stepBegan(0);
     QVERIFY(open.button("recall")->isHidden());
-    QVERIFY2(open.why().contains(u"cannot be called back: rgmanager runs it"_s),
+    QVERIFY2(open.why().contains(u"cannot be cancelled: rgmanager runs it"_s),
              qPrintable(open.why()));
 }
 
@@ -157,14 +210,14 @@ void TstFollowedAction::closingLeavesTheActionRunning()
 {
     Open open(FakeAction::destructive());
     const FakeAction::Feed *feed = open.run();
-    QVERIFY(open.why().contains(u"the action goes on"_s));
-    QTest::keyClick(&open.dialog, Qt::Key_Escape);
-    QVERIFY(!open.dialog.isVisible());
+    QVERIFY(open.why().contains(u"The action continues"_s));
+    QTest::keyClick(&open.sheet, Qt::Key_Escape);
+    QVERIFY(!open.sheet.isVisible());
     QVERIFY(open.record->running());
     QCOMPARE(feed->cancelled, 0);
 }
 
-void TstFollowedAction::aDialogOpenedLateShowsWhatWasTold()
+void TstFollowedAction::aSheetOpenedLateShowsWhatWasTold()
 {
     Open open(FakeAction::destructive());
     FakeAction::Feed *feed = open.run();
@@ -172,8 +225,8 @@ void TstFollowedAction::aDialogOpenedLateShowsWhatWasTold()
     emit feed->output(0, u"first line"_s);
     emit feed->stepEnded(0);
     Open late(open.record->plan());
-    late.dialog.follow(*open.record);
-    QCOMPARE(late.dialog.findChild<ActionSteps *>()->rows()[0]->stateText().left(4), u"done"_s);
+    late.sheet.follow(*open.record);
+    QCOMPARE(late.sheet.findChild<ActionSteps *>()->rows()[0]->stateText().left(4), u"done"_s);
     QVERIFY(late.allText().contains(u"first line"_s));
     feed->end(OutcomeKind::Done);
     QCOMPARE(late.notice()->tone(), Tone::Ok);
@@ -191,11 +244,11 @@ void TstFollowedAction::theEndIsTold_data()
     QTest::newRow("failed") << OutcomeKind::Failed << Tone::Bad << u"Failed: step 2, Discard"_s
                             << true;
     QTest::newRow("cancelled") << OutcomeKind::Cancelled << Tone::Neutral
-                               << u"Cancelled before the point of no return"_s << true;
+                               << u"Cancelled at step 2, Discard"_s << true;
     QTest::newRow("refused") << OutcomeKind::Refused << Tone::Warning
                              << u"Refused: nothing was sent"_s << true;
-    QTest::newRow("unknown") << OutcomeKind::Unknown << Tone::Unknown
-                             << u"How it ended is not known"_s << true;
+    QTest::newRow("unknown") << OutcomeKind::Unknown << Tone::Unknown << u"Result unknown"_s
+                             << true;
 }
 
 void TstFollowedAction::theEndIsTold()
@@ -218,8 +271,7 @@ void TstFollowedAction::theEndIsTold()
     if (kind == OutcomeKind::Refused || kind == OutcomeKind::NotConfirmed)
         QVERIFY(open.notice()->sentence().startsWith(u"node9 holds the lock."_s));
     if (kind == OutcomeKind::NotConfirmed)
-        QVERIFY(
-            open.notice()->sentence().contains(u"Look at the output below and at node1, node2"_s));
+        QVERIFY(open.notice()->sentence().contains(u"Check the output and node1, node2"_s));
 }
 
 void TstFollowedAction::aPlanThatChangedIsAskedAgain()
@@ -232,17 +284,17 @@ void TstFollowedAction::aPlanThatChangedIsAskedAgain()
     now.steps.erase(now.steps.begin());
     emit feed->changed(now);
     feed->end(OutcomeKind::Refused, -1, Error{ErrorKind::Stale, message("it changed"), {}});
-    QVERIFY(open.dialog.asking());
-    QCOMPARE(open.notice()->headline(), u"The plan changed in between: nothing was sent"_s);
+    QVERIFY(open.sheet.asking());
+    QCOMPARE(open.notice()->headline(), u"The plan changed: nothing was sent"_s);
     const QString text = open.allText();
     QVERIFY(text.contains(u"new or changed"_s));
-    QVERIFY(text.contains(u"No longer: Writes of node2 are lost"_s));
-    QVERIFY(text.contains(u"No longer: Disconnect"_s));
+    QVERIFY(text.contains(u"Removed: Writes of node2 are lost"_s));
+    QVERIFY(text.contains(u"Removed: Disconnect"_s));
     QVERIFY(open.child<QLineEdit>("typedName")->text().isEmpty()); // meant for the other plan
     QVERIFY(!open.why().isEmpty());
     open.child<QLineEdit>("typedName")->setText(u"node2"_s);
     open.child<QLineEdit>("reason")->setText(u"still"_s);
-    open.dialog.confirm();
+    open.sheet.confirm();
     QCOMPARE(open.confirmed.size(), 1);
     QVERIFY(open.confirmed.first().first().value<ActionPlan>().sameAs(now));
 }

@@ -111,7 +111,7 @@ void TstGuestActions::anObserverIsToldWhy()
     open.window.selection().select(machineSubject(SampleCluster::node(2)));
     const QAction *fence = open.window.actions().action(ActionId::Fence);
     QVERIFY(!fence->isEnabled());
-    QVERIFY2(fence->toolTip().contains(u"observer"_s), qPrintable(fence->toolTip()));
+    QVERIFY2(fence->toolTip().contains(u"read-only"_s), qPrintable(fence->toolTip()));
 }
 
 void TstGuestActions::theRoleLeavesByASignalAndIsShown()
@@ -130,7 +130,7 @@ void TstGuestActions::theRoleLeavesByASignalAndIsShown()
     QVERIFY(menu->actions()[2]->isChecked());
     open.window.selection().select(machineSubject(SampleCluster::node(2)));
     const QAction *fence = open.window.actions().action(ActionId::Fence);
-    QVERIFY2(!fence->toolTip().contains(u"observer"_s), qPrintable(fence->toolTip()));
+    QVERIFY2(!fence->toolTip().contains(u"read-only"_s), qPrintable(fence->toolTip()));
 }
 
 void TstGuestActions::aChipDroppedOnTheOtherNodeOpensThePlan()
@@ -143,9 +143,9 @@ void TstGuestActions::aChipDroppedOnTheOtherNodeOpensThePlan()
     emit from->chipCarried(100, to->mapToScene(to->boundingRect().center()));
     emit from->chipDropped(100, to->mapToScene(to->boundingRect().center()));
     QCOMPARE(dropped.size(), 1);
-    const auto *dialog = open.window.findChild<ActionDialog *>();
-    QVERIFY(dialog);
-    QVERIFY(rendered(dialog->plan().title).contains(u"node2"_s));
+    const auto *sheet = open.window.findChild<ActionSheet *>();
+    QVERIFY(sheet);
+    QVERIFY(rendered(sheet->plan().title).contains(u"node2"_s));
 }
 
 void TstGuestActions::aChipDroppedOnItsOwnCardDoesNothing()
@@ -157,7 +157,7 @@ void TstGuestActions::aChipDroppedOnItsOwnCardDoesNothing()
     emit from->chipDropped(100, from->mapToScene(from->boundingRect().center()));
     emit from->chipDropped(100, QPointF(-10'000, -10'000));
     QCOMPARE(dropped.size(), 0);
-    QVERIFY(!open.window.findChild<ActionDialog *>());
+    QVERIFY(!open.window.findChild<ActionSheet *>());
 }
 
 BINOME_TEST(TstGuestActions)

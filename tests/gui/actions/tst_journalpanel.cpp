@@ -1,19 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/plan/verbs.h"
 #include "core/store/journal.h"
-#include "gui/actions/actiondialog.h"
-#include "gui/actions/journalnotice.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/actions/journaltext.h"
-#include "gui/base/actionnotice.h"
-#include "gui/window/mainwindow.h"
-#include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
 #include <QAbstractItemModelTester>
 #include <QFile>
-#include <QPushButton>
 #include <QSignalSpy>
 #include <QSqlDatabase>
 #include <QSqlQuery>
@@ -88,7 +81,7 @@ private slots:
     void theNewestIsShownFirst();
     void aChangedLineIsSaid();
     void anotherLanguageTellsTheSameStory();
-    void whatWasLeftBehindIsSaidUntilItWasRead();
+    void itOpensOnTheNewestEntry();
 };
 
 void TstJournalPanel::theModelKeepsTheContract()
@@ -120,7 +113,7 @@ void TstJournalPanel::anEntryIsARowWithItsOutcome()
     QCOMPARE(open.cell(0, JournalModel::Who), u"alice"_s);
     QCOMPARE(open.cell(0, JournalModel::From), u"desk7"_s);
     QCOMPARE(open.cell(0, JournalModel::Cluster), u"pve-ha"_s);
-    QCOMPARE(open.cell(0, JournalModel::Result), u"not concluded"_s);
+    QCOMPARE(open.cell(0, JournalModel::Result), u"no outcome"_s);
     open.end(id, OutcomeKind::NotConfirmed);
     QTRY_COMPARE(open.cell(0, JournalModel::Result), u"not confirmed"_s);
 }
@@ -180,8 +173,7 @@ void TstJournalPanel::aChangedLineIsSaid()
     panel.setJournal(&journal);
     QTRY_COMPARE(checked.size(), 1);
     QCOMPARE(checked.first().at(1).toBool(), false);
-    QVERIFY2(panel.checkText().startsWith(u"Line 1 is not as it was written"_s),
-             qPrintable(panel.checkText()));
+    QVERIFY2(panel.checkText().startsWith(u"Line 1 was altered"_s), qPrintable(panel.checkText()));
 }
 
 void TstJournalPanel::anotherLanguageTellsTheSameStory()
@@ -198,37 +190,19 @@ void TstJournalPanel::anotherLanguageTellsTheSameStory()
     qApp->removeTranslator(&french);
 }
 
-void TstJournalPanel::whatWasLeftBehindIsSaidUntilItWasRead()
+void TstJournalPanel::itOpensOnTheNewestEntry()
 {
-    Gui::Theme theme;
-    SampleCluster::Source facts(SampleCluster::healthy());
-    MainWindow window(theme);
-    window.addCluster(u"pve-ha"_s, facts);
-    window.show();
-    const auto *notice = window.findChild<JournalNotice *>();
-    QVERIFY(!notice->isVisible());
-    JournalEntry left = entry(u"r1"_s);
-    left.id = 4;
-    left.lines = {line(JournalEvent::StepBegan, 1)};
-    left.outcome = Outcome{OutcomeKind::Unknown, 1, {}};
-    window.page().leftBehind().tell({left});
-    QVERIFY(notice->isVisible());
-    QVERIFY(notice->notice().sentence().contains(u"ended in “2. Discard”"_s));
-    QVERIFY(notice->notice().sentence().contains(u"look at node2"_s));
-    const QList<QPushButton *> buttons = notice->findChildren<QPushButton *>();
-    QVERIFY(!buttons.last()->isVisible()); // its wish was not told
-    Verb wish;
-    wish.kind = VerbKind::ShutDownNode;
-    wish.node = SampleCluster::node(2);
-    left.wish = wishJson(wish);
-    window.page().leftBehind().tell({left});
-    buttons.last()->click();
-    const auto *dialog = window.findChild<ActionDialog *>();
-    QVERIFY(dialog);
-    QCOMPARE(dialog->plan().verb, wish);
-    buttons.first()->click();
-    QVERIFY(!notice->isVisible());
-    QCOMPARE(window.currentPanel(), u"journal"_s);
+    Open open;
+    const qint64 first = open.write(u"r1"_s);
+    QTRY_VERIFY(open.panel.story().startsWith(u"Discard r1"_s));
+    open.write(u"r2"_s);
+    QTRY_VERIFY(open.panel.story().startsWith(u"Discard r2"_s));
+    open.panel.showEntry(first);
+    open.write(u"r3"_s);
+    QTRY_COMPARE(open.panel.model().rowCount(), 3);
+    QVERIFY(open.panel.story().startsWith(u"Discard r1"_s)); // the user is reading it
+    open.panel.show();
+    QVERIFY(open.panel.story().startsWith(u"Discard r3"_s));
 }
 
 BINOME_TEST(TstJournalPanel)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/mainoffers.h"
 
-#include "gui/actions/actiondialog.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/inspector/inspector.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/whynotice.h"
@@ -86,10 +86,10 @@ void TstMainOffers::aButtonAsksForItsPlan()
     ButtonDesk desk;
     desk.buttonsOf(guestSubject(103)); // under no HA: by qm
     desk.button(u"Shut down…"_s)->click();
-    const auto *dialog = desk.window.findChild<ActionDialog *>();
-    QVERIFY2(dialog, qPrintable(desk.button(u"Shut down…"_s)->toolTip()));
-    QVERIFY(dialog->plan().verb);
-    QCOMPARE(dialog->plan().verb->kind, Core::VerbKind::ShutdownGuest);
+    const auto *sheet = desk.window.findChild<ActionSheet *>();
+    QVERIFY(sheet);
+    QVERIFY(sheet->plan().verb);
+    QCOMPARE(sheet->plan().verb->kind, Core::VerbKind::ShutdownGuest);
 }
 
 void TstMainOffers::aBlockedButtonSaysWhy()
@@ -99,7 +99,7 @@ void TstMainOffers::aBlockedButtonSaysWhy()
     QPushButton *fence = desk.button(u"Fence…"_s);
     QVERIFY(fence && fence->property("blocked").toBool());
     fence->click();
-    QVERIFY(!desk.window.findChild<ActionDialog *>());
+    QVERIFY(!desk.window.findChild<ActionSheet *>());
     const auto *notice = desk.window.findChild<WhyNotice *>();
     QVERIFY(notice->isVisible());
     QCOMPARE(notice->headline(), u"Fence node2…"_s);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
+#include "gui/actions/failoverchange.h"
+#include "gui/actions/impactview.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
@@ -39,9 +41,9 @@ private:
     QPromise<Expected<CommandOutput>> m_simulation;
 };
 
-QStringList endStateTexts(const ActionDialog &dialog)
+QStringList endStateTexts(const ActionSheet &sheet)
 {
-    const QString html = dialog.findChild<QLabel *>(u"endState"_s)->text();
+    const QString html = sheet.findChild<QLabel *>(u"endState"_s)->text();
     return QTextDocumentFragment::fromHtml(html).toPlainText().split(u'\n', Qt::SkipEmptyParts);
 }
 } // namespace
@@ -58,21 +60,67 @@ private slots:
         MainWindow window(theme);
         window.addCluster(u"pair"_s, facts, &actions);
         const Verb move{.kind = VerbKind::Migrate, .vmid = numberOfName(u"nfs"_s)};
-        ActionDialog *dialog = window.actionCenter().ask(
+        ActionSheet *sheet = window.actionCenter().ask(
             u"pair"_s, [move](const ClusterSnapshot &now) { return planVerb(move, now); });
-        dialog->confirm();
+        sheet->confirm();
         QVERIFY(actions.plans.isEmpty());
-        QVERIFY(endStateTexts(*dialog).contains(u"not predicted"_s));
+        QVERIFY(endStateTexts(*sheet).contains(u"not predicted"_s));
 
         actions.finishWith(u"move-nfs.trial"_s);
-        QTRY_COMPARE(dialog->whyNot(), QString());
-        const QStringList texts = endStateTexts(*dialog);
+        QTRY_COMPARE(sheet->whyNot(), QString());
+        const QStringList texts = endStateTexts(*sheet);
         QCOMPARE(texts.mid(texts.indexOf(u"nfs-ip"_s), 3),
                  (QStringList{u"nfs-ip"_s, u"on n1"_s, u"on n2"_s}));
         QVERIFY(!texts.contains(u"not predicted"_s));
-        dialog->confirm();
+        sheet->confirm();
         QCOMPARE(actions.plans.size(), 1);
-        QVERIFY(dialog->findChild<QWidget *>(u"endState"_s)->isHidden());
+        QVERIFY(sheet->findChild<QWidget *>(u"impact"_s)->isHidden());
+    }
+
+    void theImpactListsEachGuestWorstFirst()
+    {
+        ActionPlan plan;
+        plan.changes.guests = {{102, {GuestChangeKind::Restarts, u"102"_s, SampleCluster::node(1)}},
+                               {103, {GuestChangeKind::Stops, u"103"_s}}};
+        const QList<PlanText::ImpactRow> rows = PlanText::impactRows(plan, {});
+        QCOMPARE(rows.size(), 2);
+        QCOMPARE(rows[0].guests, u"103"_s);
+        QCOMPARE(rows[0].tone, Tone::Bad);
+        QCOMPARE(rows[1].impact, u"Restarts on node1"_s);
+        QCOMPARE(rows[1].tone, Tone::Warning);
+    }
+
+    void manyGuestsShareARow()
+    {
+        ActionPlan plan;
+        for (int id = 100; id < 200; ++id)
+            plan.changes.guests.insert(id, {GuestChangeKind::Restarts, QString::number(id)});
+        plan.changes.guests[150].kind = GuestChangeKind::Stops;
+        const QList<PlanText::ImpactRow> rows = PlanText::impactRows(plan, {});
+        QCOMPARE(rows.size(), 2);
+        QCOMPARE(rows[0].guests, u"150"_s);
+        QVERIFY(rows[1].guests.startsWith(u"99 guest"_s));
+    }
+
+    void aGuestNameIsNeverMarkup()
+    {
+        const Gui::Theme theme;
+        ImpactView view(theme);
+        view.show({{u"<b>db</b>"_s, u"Restarts"_s, Tone::Warning}});
+        QVERIFY(
+            QTextDocumentFragment::fromHtml(view.text()).toPlainText().contains(u"<b>db</b>"_s));
+    }
+
+    void failoverIsShownBeforeAndAfter()
+    {
+        const Gui::Theme theme;
+        FailoverChange change(theme);
+        const Verdict ready{VerdictState::Ok, message("Ready")};
+        change.show({ready, Verdict{VerdictState::Warning, message("No redundancy")}});
+        QCOMPARE(change.accessibleName(), u"Failover now: Ready. After: No redundancy"_s);
+        QVERIFY(change.heightForWidth(150) > change.heightForWidth(400));
+        change.show({ready, std::nullopt});
+        QVERIFY(change.accessibleName().endsWith(u"Not predicted"_s));
     }
 };
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/actions/actiondialog.h"
 #include "gui/actions/actionoffers.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/configuration/confchanges.h"
 #include "gui/configuration/confeditor.h"
 #include "gui/configuration/conffindings.h"
@@ -304,9 +304,9 @@ void TstConfPanel::activatingAsksWithThePlanOfThisText()
     QVERIFY(review->changes().lines().contains(u"10.9.0.7"_s));
     QVERIFY(!review->changes().lines().contains(u"s3cret"_s));
     QVERIFY(review->changes().sentences().join(u' ').contains(u"ipmi2"_s));
-    QVERIFY(!desk.window.findChild<ActionDialog *>()); // what changes is shown before
+    QVERIFY(!desk.window.findChild<ActionSheet *>()); // what changes is shown before
     review->accept();
-    auto *dialog = desk.window.findChild<ActionDialog *>();
+    auto *dialog = desk.window.findChild<ActionSheet *>();
     QVERIFY(dialog);
     QVERIFY2(!dialog->plan().blocked(), qPrintable(dialog->whyNot()));
     QCOMPARE(rendered(dialog->plan().title), u"Activate version 13 of cluster.conf"_s);
@@ -329,10 +329,10 @@ void TstConfPanel::whatARecipeShowedIsNotShownAgain()
     QVERIFY(desk.judged());
     desk.panel().activate();
     QVERIFY(!desk.panel().findChild<ConfReview *>());
-    auto *dialog = desk.window.findChild<ActionDialog *>();
+    auto *dialog = desk.window.findChild<ActionSheet *>();
     QVERIFY(dialog);
-    QCOMPARE(dialog->focusWidget()->objectName(), u"reason"_s);
-    dialog->reject();
+    QCOMPARE(dialog->focusWidget()->objectName(), u"confirm"_s);
+    dialog->close();
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s); // by hand: nobody saw the whole
     QVERIFY(desk.judged());
     desk.panel().activate();
@@ -491,7 +491,7 @@ void TstConfPanel::withoutQuorumTheRescueIsOffered()
     auto *review = desk.panel().findChild<ConfReview *>();
     QVERIFY(review);
     review->accept();
-    auto *dialog = desk.window.findChild<ActionDialog *>();
+    auto *dialog = desk.window.findChild<ActionSheet *>();
     QVERIFY(dialog);
     QCOMPARE(rendered(dialog->plan().title),
              u"Rescue: version 13 of cluster.conf on node1 alone"_s);

@@ -317,7 +317,7 @@ void TstMachineTools::anObserverGetsNoShellAndNoKeyboard()
     for (const auto &[subject, begin] : shells) {
         const QAction *offer = desk.offer(subject, begin);
         QVERIFY2(offer && !offer->isEnabled(), qPrintable(begin));
-        QVERIFY2(offer->toolTip().contains(u"observer"_s), qPrintable(offer->toolTip()));
+        QVERIFY2(offer->toolTip().contains(u"read-only"_s), qPrintable(offer->toolTip()));
     }
     QVERIFY(desk.offer(node, u"System log"_s)->isEnabled()); // to look is what one is for
     actions.now = UserRole::Operator;

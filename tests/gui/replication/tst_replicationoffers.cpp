@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/repairplan.h"
-#include "gui/actions/actiondialog.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/replication/splitbraindialog.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/verdictcell.h"
@@ -88,10 +88,13 @@ void TstReplicationOffers::theWindowOpensThePlanOfTheRepair()
     assistant->findChild<QRadioButton *>(u"discard/r1/node2"_s)->click();
     assistant->showPage(SplitBrainDialog::Repair);
     assistant->findChild<QPushButton *>(u"repair/r1"_s)->click();
-    const auto *plan = window.findChild<ActionDialog *>();
+    const auto *plan = window.findChild<ActionSheet *>();
     QVERIFY(plan);
     const RepairRequest request{r1, SampleCluster::node(2)};
     QVERIFY(plan->plan().sameAs(planRepair(request, *facts.snapshot())));
+    QVERIFY(!assistant->isVisible()); // it would cover the sheet
+    window.actionCenter().sheet()->close();
+    QVERIFY(assistant->isVisible());
 }
 
 void TstReplicationOffers::withoutSplitTheAssistantIsOffWithItsReason()

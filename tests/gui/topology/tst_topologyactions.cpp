@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/actions/actiondialog.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/trainingfaults.h"
 #include "gui/window/actionmenus.h"
@@ -69,7 +69,7 @@ struct Overview {
     }
     std::optional<Core::Verb> plannedVerb() const
     {
-        const auto *sheet = window.findChild<ActionDialog *>();
+        const auto *sheet = window.findChild<ActionSheet *>();
         return sheet ? sheet->plan().verb : std::nullopt;
     }
 

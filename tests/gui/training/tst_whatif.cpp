@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/plan/verbs.h"
-#include "gui/actions/actiondialog.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/app/trayicon.h"
 #include "gui/base/words.h"
@@ -183,7 +183,7 @@ private slots:
         QVERIFY2(last.value.endsWith(u": not as foretold, 100"_s), qPrintable(last.value));
         QCOMPARE(last.tone, std::optional(Tone::Warning));
         QTest::mouseClick(button, Qt::LeftButton);
-        const auto *dialog = desk.window.findChild<ActionDialog *>();
+        const auto *dialog = desk.window.findChild<ActionSheet *>();
         QVERIFY(dialog);
         QCOMPARE(dialog->plan().verb, std::optional(verb));
         QVERIFY(!desk.window.topology().isWhatIf()); // a real drill is not a simulation

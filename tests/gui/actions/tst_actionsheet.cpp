@@ -10,18 +10,20 @@
 
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLayout>
 #include <QLineEdit>
 #include <QTest>
+#include <QToolButton>
 #include <QTranslator>
 
 using namespace Core;
-using namespace DialogTests;
+using namespace SheetTests;
 using namespace Gui;
 using namespace Qt::StringLiterals;
 
-class TstActionDialog : public QObject
+class TstActionSheet : public QObject
 {
     Q_OBJECT
 private slots:
@@ -40,7 +42,12 @@ private slots:
     void aBlockedPlanIsNotConfirmedByAnyWay();
     void theNameMustBeTypedAsItIs_data();
     void theNameMustBeTypedAsItIs();
-    void enterConfirmsWhatWasTyped();
+    void theNameAndEnterConfirm();
+    void anOverrideAlsoTakesAReason();
+    void aHeldEnterConfirmsNothing();
+    void detailsAreFoldedAndProblemsAreNot();
+    void onlyADestructiveButtonIsRed();
+    void aClosedSheetCannotBeConfirmed();
     void whereNothingMayRunTheReasonIsSaid();
     void aPlanOvertakenByThePictureIsLookedAtFirst();
     void aRunIsConfirmedOnlyOnce();
@@ -48,55 +55,55 @@ private slots:
     void machineWordsAreNeverMarkup();
 };
 
-void TstActionDialog::thePlanShowsItsStepsAndTheirExactCommands()
+void TstActionSheet::thePlanShowsItsStepsAndTheirExactCommands()
 {
     Open open(FakeAction::destructive());
     const QString text = open.allText();
-    for (const Step &step : open.dialog.plan().steps)
+    for (const Step &step : open.sheet.plan().steps)
         QVERIFY2(text.contains(step.info.preview), qPrintable(step.info.preview));
-    QCOMPARE(open.button("confirm")->text(), u"Discard r1 on node2"_s);
-    QVERIFY(text.contains(u"Touches node1, node2, in 3"_s));
+    QCOMPARE(open.button("confirm")->accessibleDescription(), u"Discard r1 on node2"_s);
+    QVERIFY(open.visibleText().contains(u"Cluster pve-ha"_s));
 }
 
-void TstActionDialog::findingsStandWorstFirstWithTheirEvidence()
+void TstActionSheet::findingsStandWorstFirstWithTheirEvidence()
 {
     SampleCluster::Source source(SampleCluster::healthy());
     ActionPlan plan = FakeAction::blocked();
     plan.findings.last().evidence = {{NodeName(u"node2"_s), ProbeId(u"drbd"_s), 4, 4}};
     Open open(plan, &source);
     const QString text = open.allText();
-    const auto blocker = text.indexOf(u"blocker: Both sides of r1 are Primary"_s);
-    const auto warning = text.indexOf(u"warning: Writes of node2 are lost"_s);
-    const auto note = text.indexOf(u"note: r1 is 2 GiB large"_s);
+    const auto blocker = text.indexOf(u"Both sides of r1 are Primary"_s);
+    const auto warning = text.indexOf(u"Writes of node2 are lost"_s);
+    const auto note = text.indexOf(u"r1 is 2 GiB large"_s);
     QVERIFY(blocker >= 0 && blocker < warning && warning < note);
     QVERIFY(text.contains(u" 1: cs:SyncTarget ro:Primary/Primary"_s));
     QVERIFY(text.contains(u"/proc/drbd on node2, "_s));
 }
 
-void TstActionDialog::theLineOfNoReturnStandsBeforeItsStep()
+void TstActionSheet::theLineOfNoReturnStandsBeforeItsStep()
 {
     Open open(FakeAction::destructive());
-    const auto *steps = open.dialog.findChild<ActionSteps *>();
+    const auto *steps = open.sheet.findChild<ActionSteps *>();
     const auto *line = steps->findChild<NoReturnLine *>();
     QVERIFY(line);
     QCOMPARE(steps->layout()->indexOf(steps->rows()[1]),
              steps->layout()->indexOf(const_cast<NoReturnLine *>(line)) + 1);
     Open harmless(FakeAction::safe());
-    QVERIFY(!harmless.dialog.findChild<NoReturnLine *>());
+    QVERIFY(!harmless.sheet.findChild<NoReturnLine *>());
 }
 
-void TstActionDialog::thePlanIsCopiedAsText()
+void TstActionSheet::thePlanIsCopiedAsText()
 {
     Open open(FakeAction::destructive());
-    open.button("copy")->click();
+    open.child<QToolButton>("copy")->click();
     const QString text = QGuiApplication::clipboard()->text();
-    QVERIFY2(text.startsWith(u"Discard r1 on node2\nTouches node1, node2"_s), qPrintable(text));
+    QVERIFY2(text.startsWith(u"Discard r1 on node2\nMachines: node1, node2"_s), qPrintable(text));
     QVERIFY(text.contains(u"* [warning] Writes of node2 are lost"_s));
     QVERIFY(text.indexOf(u"--- Point of no return"_s) < text.indexOf(u"2. Discard"_s));
     QVERIFY(text.contains(u"     node2# drbdadm -- --discard-my-data connect r1"_s));
 }
 
-void TstActionDialog::aSafePlanIsConfirmedByOneClick()
+void TstActionSheet::aSafePlanIsConfirmedByOneClick()
 {
     Open open(FakeAction::safe());
     QVERIFY(!open.child<QLineEdit>("typedName")->isVisible());
@@ -104,7 +111,7 @@ void TstActionDialog::aSafePlanIsConfirmedByOneClick()
     QCOMPARE(open.confirmed.size(), 1);
 }
 
-void TstActionDialog::enterRunsWhatIsHarmless()
+void TstActionSheet::enterRunsWhatIsHarmless()
 {
     Open open(FakeAction::safe());
     QCOMPARE(open.focus(), open.button("confirm"));
@@ -112,25 +119,26 @@ void TstActionDialog::enterRunsWhatIsHarmless()
     QCOMPARE(open.confirmed.size(), 1);
     Open blocked(FakeAction::blocked());
     QTest::keyClick(blocked.focus(), Qt::Key_Return);
-    QVERIFY(!blocked.dialog.isVisible());
+    QVERIFY(!blocked.sheet.isVisible());
 }
 
-void TstActionDialog::aReasonAloneIsAskedForFirst()
+void TstActionSheet::aReasonAloneIsAskedForFirst()
 {
     ActionPlan plan = FakeAction::safe();
     plan.confirmation.reason = true;
+    plan.needs = UserRole::Administrator;
     Open open(plan);
     auto *reason = open.child<QLineEdit>("reason");
     QCOMPARE(open.focus(), reason);
     QTest::keyClicks(reason, u"a longer delay for node2"_s);
     QTest::keyClick(reason, Qt::Key_Return);
-    QVERIFY(open.dialog.isVisible());
+    QVERIFY(open.sheet.isVisible());
     QCOMPARE(open.confirmed.size(), 1);
 }
 
-void TstActionDialog::whatIsMissingIsPointedOut()
+void TstActionSheet::whatIsMissingIsPointedOut()
 {
-    Open open(FakeAction::destructive());
+    Open open(FakeAction::overriding());
     QTest::keyClicks(open.child<QLineEdit>("typedName"), u"node2"_s);
     open.button("confirm")->click();
     auto *reason = open.child<QLineEdit>("reason");
@@ -142,19 +150,19 @@ void TstActionDialog::whatIsMissingIsPointedOut()
     QVERIFY(!reason->property("wanted").toBool());
 }
 
-void TstActionDialog::enterBesideAFieldThrowsNothingAway()
+void TstActionSheet::enterBesideAFieldThrowsNothingAway()
 {
     Open open(FakeAction::destructive());
     auto *typed = open.child<QLineEdit>("typedName");
     QTest::keyClicks(typed, u"node"_s);
-    QTest::keyClick(&open.dialog, Qt::Key_Return);
+    QTest::keyClick(&open.sheet, Qt::Key_Return);
     QTest::keyClick(typed, Qt::Key_Return);
-    QVERIFY(open.dialog.isVisible());
+    QVERIFY(open.sheet.isVisible());
     QCOMPARE(typed->text(), u"node"_s);
     QCOMPARE(open.confirmed.size(), 0);
 }
 
-void TstActionDialog::aBlockedPlanIsNotConfirmedByAnyWay()
+void TstActionSheet::aBlockedPlanIsNotConfirmedByAnyWay()
 {
     Open open(FakeAction::blocked());
     open.child<QLineEdit>("typedName")->setText(u"node2"_s);
@@ -163,13 +171,13 @@ void TstActionDialog::aBlockedPlanIsNotConfirmedByAnyWay()
     QCOMPARE(open.button("confirm")->toolTip(), u"Blocked: Both sides of r1 are Primary"_s);
     open.button("confirm")->click();
     QTest::mouseClick(open.button("confirm"), Qt::LeftButton);
-    QTest::keyClick(&open.dialog, Qt::Key_Return);
+    QTest::keyClick(&open.sheet, Qt::Key_Return);
     QTest::keyClick(open.child<QLineEdit>("reason"), Qt::Key_Return);
-    open.dialog.confirm();
+    open.sheet.confirm();
     QCOMPARE(open.confirmed.size(), 0);
 }
 
-void TstActionDialog::theNameMustBeTypedAsItIs_data()
+void TstActionSheet::theNameMustBeTypedAsItIs_data()
 {
     QTest::addColumn<QString>("typed");
     QTest::addColumn<QString>("reason");
@@ -184,12 +192,12 @@ void TstActionDialog::theNameMustBeTypedAsItIs_data()
     QTest::newRow("right") << u"node2"_s << u"a reason"_s << true;
 }
 
-void TstActionDialog::theNameMustBeTypedAsItIs()
+void TstActionSheet::theNameMustBeTypedAsItIs()
 {
     QFETCH(const QString, typed);
     QFETCH(const QString, reason);
     QFETCH(const bool, may);
-    Open open(FakeAction::destructive());
+    Open open(FakeAction::overriding());
     open.child<QLineEdit>("typedName")->setText(typed);
     open.child<QLineEdit>("reason")->setText(reason);
     QCOMPARE(open.why().isEmpty(), may);
@@ -197,16 +205,24 @@ void TstActionDialog::theNameMustBeTypedAsItIs()
     QCOMPARE(open.confirmed.size(), may ? 1 : 0);
 }
 
-void TstActionDialog::enterConfirmsWhatWasTyped()
+void TstActionSheet::theNameAndEnterConfirm()
 {
     Open open(FakeAction::destructive());
-    QTest::keyClicks(open.child<QLineEdit>("typedName"), u"node2"_s);
-    QTest::keyClick(open.child<QLineEdit>("typedName"), Qt::Key_Return);
-    QCOMPARE(open.focus(), open.child<QLineEdit>("reason"));
-    QTest::keyClicks(open.focus(), u"its guest never ran"_s);
+    QTest::keyClicks(open.focus(), u"node2"_s);
     QTest::keyClick(open.focus(), Qt::Key_Return);
-    QCOMPARE(open.confirmed.size(), 0); // the dangerous is not run by the key that ends a field
-    QCOMPARE(open.focus(), open.button("confirm"));
+    QCOMPARE(open.confirmed.size(), 1);
+    QCOMPARE(open.confirmed.first().at(1).value<Approval>().reason, QString());
+}
+
+void TstActionSheet::anOverrideAlsoTakesAReason()
+{
+    Open open(FakeAction::overriding());
+    QTest::keyClicks(open.focus(), u"node2"_s);
+    QTest::keyClick(open.focus(), Qt::Key_Return);
+    QCOMPARE(open.focus(), open.child<QLineEdit>("reason"));
+    QTest::keyClick(open.focus(), Qt::Key_Return);
+    QCOMPARE(open.confirmed.size(), 0);
+    QTest::keyClicks(open.focus(), u"its guest never ran"_s);
     QTest::keyClick(open.focus(), Qt::Key_Return);
     QCOMPARE(open.confirmed.size(), 1);
     const auto approval = open.confirmed.first().at(1).value<Approval>();
@@ -214,47 +230,91 @@ void TstActionDialog::enterConfirmsWhatWasTyped()
     QCOMPARE(approval.reason, u"its guest never ran"_s);
 }
 
-void TstActionDialog::whereNothingMayRunTheReasonIsSaid()
+void TstActionSheet::aHeldEnterConfirmsNothing()
+{
+    Open open(FakeAction::destructive());
+    QTest::keyClicks(open.focus(), u"node2"_s);
+    QKeyEvent held(QEvent::KeyPress, Qt::Key_Return, Qt::NoModifier, {}, true);
+    QCoreApplication::sendEvent(open.focus(), &held);
+    QCOMPARE(open.confirmed.size(), 0);
+}
+
+void TstActionSheet::detailsAreFoldedAndProblemsAreNot()
+{
+    Open open(FakeAction::destructive());
+    QVERIFY(open.visibleText().contains(u"Writes of node2 are lost"_s));
+    QVERIFY(!open.visibleText().contains(u"Pre-checks passed"_s));
+    QVERIFY(!open.visibleText().contains(u"r1 is 2 GiB large"_s));
+    QVERIFY(!open.visibleText().contains(u"drbdadm"_s));
+    open.child<QToolButton>("detailsFold")->click();
+    open.child<QToolButton>("stepsFold")->click();
+    QVERIFY(open.visibleText().contains(u"r1 is 2 GiB large"_s));
+    QVERIFY(open.visibleText().contains(u"node2# drbdadm disconnect r1"_s));
+    QVERIFY(Open(FakeAction::safe()).visibleText().contains(u"Pre-checks passed"_s));
+}
+
+void TstActionSheet::onlyADestructiveButtonIsRed()
+{
+    const auto role = [](const ActionPlan &plan) {
+        return Open(plan).button("confirm")->property("role").toString();
+    };
+    QCOMPARE(role(FakeAction::safe()), u"primary"_s);
+    QCOMPARE(role(FakeAction::destructive()), u"danger"_s);
+}
+
+void TstActionSheet::aClosedSheetCannotBeConfirmed()
 {
     Open open(FakeAction::safe());
-    open.dialog.setWhyNever(u"This is a recording."_s);
+    QTest::keyClick(open.focus(), Qt::Key_Escape);
+    QCOMPARE(open.sheet.state(), ActionSheet::State::Closed);
+    open.sheet.complete(FakeAction::safe()); // a simulation that returns late
+    open.sheet.confirm();
+    QCOMPARE(open.confirmed.size(), 0);
+}
+
+void TstActionSheet::whereNothingMayRunTheReasonIsSaid()
+{
+    Open open(FakeAction::safe());
+    open.sheet.setWhyNever(u"This is a recording."_s);
     open.button("confirm")->click();
-    open.dialog.confirm();
+    open.sheet.confirm();
     QCOMPARE(open.confirmed.size(), 0);
     QCOMPARE(open.why(), u"This is a recording."_s);
 }
 
-void TstActionDialog::aPlanOvertakenByThePictureIsLookedAtFirst()
+void TstActionSheet::aPlanOvertakenByThePictureIsLookedAtFirst()
 {
     Open open(FakeAction::safe());
     ActionPlan now = FakeAction::safe();
     now.steps.push_back(FakeAction::step("Look at both", "node1# cat /proc/drbd"));
-    open.dialog.offer(now);
-    open.dialog.confirm();
+    open.sheet.offer(now);
+    open.sheet.confirm();
     QCOMPARE(open.confirmed.size(), 0);
+    QCOMPARE(open.sheet.state(), ActionSheet::State::Outdated);
     QVERIFY(open.notice()->isVisible());
-    open.dialog.offer(FakeAction::safe()); // as it was
+    QCOMPARE(open.focus(), &open.sheet); // not another button
+    open.sheet.offer(FakeAction::safe()); // as it was
     QVERIFY(open.button("confirm")->isEnabled());
-    open.dialog.offer(now);
+    open.sheet.offer(now);
     open.button("again")->click();
-    QVERIFY(open.allText().contains(u"new or changed"_s));
-    open.dialog.confirm();
+    QVERIFY(open.visibleText().contains(u"new or changed"_s));
+    open.sheet.confirm();
     QCOMPARE(open.confirmed.size(), 1);
     QCOMPARE(open.confirmed.first().first().value<ActionPlan>().steps.size(), size_t(3));
 }
 
-void TstActionDialog::aRunIsConfirmedOnlyOnce()
+void TstActionSheet::aRunIsConfirmedOnlyOnce()
 {
     Open open(FakeAction::safe());
     open.run();
-    open.dialog.confirm();
+    open.sheet.confirm();
     QCOMPARE(open.confirmed.size(), 0);
     open.record.reset(); // its cluster was closed
-    open.dialog.confirm();
+    open.sheet.confirm();
     QCOMPARE(open.confirmed.size(), 0);
 }
 
-void TstActionDialog::anotherLanguageTranslatesWhatIsOpen()
+void TstActionSheet::anotherLanguageTranslatesWhatIsOpen()
 {
     QTranslator french;
     QVERIFY(french.load(u":/i18n/fr.qm"_s));
@@ -262,26 +322,26 @@ void TstActionDialog::anotherLanguageTranslatesWhatIsOpen()
     open.child<QLineEdit>("typedName")->setText(u"node2"_s);
     qApp->installTranslator(&french);
     QCoreApplication::sendPostedEvents(nullptr, QEvent::LanguageChange);
-    QVERIFY(open.allText().contains(u"Fermer"_s));
-    QVERIFY(!open.allText().contains(u"warning:"_s));
+    QVERIFY(open.allText().contains(u"Annuler"_s));
+    QVERIFY(!open.allText().contains(u"cannot be undone"_s));
     QCOMPARE(open.child<QLineEdit>("typedName")->text(), u"node2"_s); // the plan is the same
     qApp->removeTranslator(&french);
     QCoreApplication::sendPostedEvents(nullptr, QEvent::LanguageChange);
-    QVERIFY(open.allText().contains(u"warning:"_s));
+    QVERIFY(open.allText().contains(u"cannot be undone"_s));
 }
 
-void TstActionDialog::machineWordsAreNeverMarkup()
+void TstActionSheet::machineWordsAreNeverMarkup()
 {
     ActionPlan plan = FakeAction::destructive();
     plan.title = message("Discard %1", {u"<b>r1</b>"_s});
     Open open(plan);
-    for (const QLabel *label : open.dialog.findChildren<QLabel *>()) {
+    for (const QLabel *label : open.sheet.findChildren<QLabel *>()) {
         if (!label->text().isEmpty())
             QVERIFY2(label->textFormat() == Qt::PlainText, qPrintable(label->text()));
     }
 }
 
-void TstActionDialog::theSameLinesAreQuotedOnce()
+void TstActionSheet::theSameLinesAreQuotedOnce()
 {
     const Gui::Theme theme;
     SampleCluster::Source source(SampleCluster::healthy());
@@ -290,11 +350,11 @@ void TstActionDialog::theSameLinesAreQuotedOnce()
     ActionPlan plan;
     plan.findings = {finding, finding};
     ActionFindings findings(theme);
-    findings.show(plan, {}, &source);
+    findings.showDetails(plan, &source);
     QCOMPARE(findings.findChildren<QLabel *>(u"evidence"_s).size(), 1);
     finding.evidence << finding.evidence;
     plan.findings = {finding};
-    findings.show(plan, {}, &source);
+    findings.showDetails(plan, &source);
     QCOMPARE(findings.findChildren<QLabel *>().size(), 4); // sign, sentence, lines, source
 }
 
@@ -307,7 +367,7 @@ struct Answering : SampleCluster::Source {
 };
 } // namespace
 
-void TstActionDialog::theHeadOfADocumentIsNotQuoted()
+void TstActionSheet::theHeadOfADocumentIsNotQuoted()
 {
     const Gui::Theme theme;
     Answering source(SampleCluster::healthy());
@@ -317,7 +377,7 @@ void TstActionDialog::theHeadOfADocumentIsNotQuoted()
     ActionFindings findings(theme);
     const auto quotes = [&](const QByteArray &output) {
         source.answer.output = output;
-        findings.show(plan, {}, &source);
+        findings.showDetails(plan, &source);
         return findings.findChild<QLabel *>(u"evidence"_s) != nullptr;
     };
     QVERIFY(!quotes("<?xml version=\"1.0\"?>\n<cluster>\n"));
@@ -325,7 +385,7 @@ void TstActionDialog::theHeadOfADocumentIsNotQuoted()
     QVERIFY(quotes("[ 2035.037364] drbd r1: Split-Brain detected\n"));
 }
 
-void TstActionDialog::aQuotedLineWithoutBlanksFitsIn()
+void TstActionSheet::aQuotedLineWithoutBlanksFitsIn()
 {
     Answering source(SampleCluster::healthy());
     source.answer.output = QByteArray("8C0FA1D2E3B49577:").repeated(4) + "1:1:1:1:0:0:0\n";
@@ -334,10 +394,10 @@ void TstActionDialog::aQuotedLineWithoutBlanksFitsIn()
     plan.findings[0].evidence = {{SampleCluster::node(1), ProbeId(u"drbd-generations"_s), 0, 0}};
     const Gui::Theme theme;
     ActionFindings findings(theme);
-    findings.show(plan, {}, &source);
-    QVERIFY2(findings.minimumSizeHint().width() < 400, // of a dialog at its smallest
+    findings.showDetails(plan, &source);
+    QVERIFY2(findings.minimumSizeHint().width() < 380, // the room in the sheet
              qPrintable(QString::number(findings.minimumSizeHint().width())));
 }
 
-BINOME_TEST(TstActionDialog)
-#include "tst_actiondialog.moc"
+BINOME_TEST(TstActionSheet)
+#include "tst_actionsheet.moc"

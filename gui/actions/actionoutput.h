@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/actions/actionrecord.h"
+#include "gui/base/theme.h"
+
+#include <QPointer>
+#include <QWidget>
+
+class QPlainTextEdit;
+
+namespace Gui
+{
+// The output of an action's commands. It is hidden while there is none.
+class ActionOutput : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit ActionOutput(const Theme &theme, QWidget *parent = nullptr);
+    void follow(const ActionRecord *record); // null clears it
+
+private:
+    void append(const OutputLine &line);
+
+    QPointer<const ActionRecord> m_record;
+    QPlainTextEdit *m_text;
+    int m_step = -1; // of the last line
+};
+} // namespace Gui

@@ -1,0 +1,383 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/actions/actionsheet.h"
+
+#include "core/action/engine/approval.h"
+#include "gui/actions/actionoutput.h"
+#include "gui/actions/actiontext.h"
+#include "gui/actions/approvalfields.h"
+#include "gui/actions/plantext.h"
+#include "gui/actions/planview.h"
+#include "gui/actions/runbuttons.h"
+#include "gui/base/actionnotice.h"
+#include "gui/base/languagechange.h"
+#include "gui/base/widgets.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QStyle>
+#include <QToolButton>
+
+namespace Gui
+{
+namespace
+{
+constexpr int widestConfirmText = 150; // px that Copy and Cancel leave free
+constexpr int widestNextText = 350;
+
+QString withoutMnemonics(QString text)
+{
+    return text.replace(u'&', QStringLiteral("&&"));
+}
+} // namespace
+
+ActionSheet::ActionSheet(const Theme &theme, QString cluster, const Core::ActionPlan &plan,
+                         ClusterSource *facts, QWidget *parent)
+    : QFrame(parent), m_theme(theme), m_cluster(std::move(cluster)), m_facts(facts), m_plan(plan)
+{
+    setObjectName(QStringLiteral("panelCard"));
+    setFocusPolicy(Qt::ClickFocus);
+    build();
+    m_state = stateOfPlan();
+    m_second.setInterval(1000);
+    connect(&m_second, &QTimer::timeout, this, &ActionSheet::refresh);
+    connect(&theme, &Theme::changed, this, &ActionSheet::refill);
+    whenLanguageChanges(this, [this] { refill(); });
+}
+
+ActionSheet::~ActionSheet() = default;
+
+void ActionSheet::build()
+{
+    m_title = textLabel({}, "title");
+    m_clusterLabel = textLabel({}, "section");
+    m_summary = textLabel();
+    m_summary->setObjectName(QStringLiteral("muted"));
+    m_notice = new ActionNotice(m_theme);
+    m_planView = new PlanView(m_theme);
+    m_output = new ActionOutput(m_theme);
+    m_why = textLabel();
+    m_why->setObjectName(QStringLiteral("whyNot"));
+    m_fields = new ApprovalFields;
+    connect(m_fields, &ApprovalFields::typed, this, [this] { pointOut(nullptr); });
+    setLayout(inColumn({inColumn({m_clusterLabel, m_title, m_summary}, 2),
+                        m_notice,
+                        {m_planView, 1},
+                        m_output,
+                        m_why,
+                        m_fields,
+                        buildButtons()},
+                       8, {14, 12, 14, 12}));
+}
+
+// Buttons that open a plan or cancel a run are above the row of the confirm button, so that the
+// second half of a double click cannot confirm or cancel anything.
+QLayout *ActionSheet::buildButtons()
+{
+    const auto named = [this](auto *button, const char *name, const auto &clicked) {
+        button->setObjectName(QString::fromLatin1(name));
+        connect(button, &QAbstractButton::clicked, this, clicked);
+        return button;
+    };
+    QToolButton *copy = named(worded(linkButton(), [] { return tr("Copy"); }), "copy", [this] {
+        QGuiApplication::clipboard()->setText(m_record ? ActionText::asText(*m_record, m_facts)
+                                                       : ActionText::asText(m_plan, m_facts));
+    });
+    m_runButtons = new RunButtons;
+    m_next = named(new QPushButton, "start", [this] {
+        if (m_aftermath.next)
+            emit nextWanted(m_aftermath.next->planner);
+    });
+    m_next->setProperty("role", QStringLiteral("primary"));
+    m_again = named(new QPushButton, "again", [this] { planAgain(); });
+    m_close = named(new QPushButton, "close", [this] { close(); });
+    m_confirm = named(new QPushButton, "confirm", [this] { confirm(); });
+    return inColumn({m_runButtons, m_next, m_again, inRow({copy, space, m_close, m_confirm})});
+}
+
+bool ActionSheet::asking() const
+{
+    return m_state == State::Simulating || m_state == State::Planned || m_state == State::Outdated;
+}
+
+ActionSheet::State ActionSheet::stateOfPlan() const
+{
+    if (m_newer)
+        return State::Outdated;
+    return m_plan.query ? State::Simulating : State::Planned;
+}
+
+// The focus moves only within the sheet: the user may be typing elsewhere in the window.
+void ActionSheet::ask(const Core::ActionPlan &plan, std::optional<Core::ActionPlan> before)
+{
+    m_plan = plan;
+    m_before = std::move(before);
+    m_newer.reset();
+    m_state = stateOfPlan();
+    m_record = nullptr;
+    m_aftermath = {};
+    m_output->follow(nullptr);
+    m_fields->forgetName(); // it confirmed the previous plan
+    pointOut(nullptr);
+    refill();
+    if (m_before)
+        m_planView->unfoldSteps();
+    m_planView->scrollToTop();
+    if (containsFocus())
+        takeFocus();
+}
+
+void ActionSheet::setWhyNever(const QString &sentence)
+{
+    m_whyNever = sentence;
+    refresh();
+}
+
+void ActionSheet::offer(const Core::ActionPlan &now)
+{
+    if (!asking())
+        return;
+    m_newer = now.sameAs(m_plan) ? std::nullopt : std::optional(now);
+    m_state = stateOfPlan();
+    refresh();
+}
+
+void ActionSheet::complete(const Core::ActionPlan &plan)
+{
+    if (asking())
+        ask(plan);
+}
+
+void ActionSheet::setAftermath(const ActionAftermath &aftermath)
+{
+    m_aftermath = aftermath;
+    refresh();
+}
+
+void ActionSheet::planAgain()
+{
+    if (!m_newer) {
+        emit planWanted();
+        return;
+    }
+    const Core::ActionPlan now = *m_newer;
+    m_changedAfterConfirming = false;
+    ask(now, m_plan);
+}
+
+QString ActionSheet::whyNot() const
+{
+    if (!asking())
+        return tr("This plan can no longer be confirmed.");
+    if (!m_whyNever.isEmpty())
+        return m_whyNever;
+    if (m_state == State::Simulating)
+        return tr("Simulating the change…");
+    if (m_state == State::Outdated)
+        return tr("Review the new plan before you confirm.");
+    return ActionText::whyNot(m_plan, m_fields->approval());
+}
+
+void ActionSheet::confirm()
+{
+    if (whyNot().isEmpty())
+        emit confirmed(m_plan, m_fields->approval());
+    else if (QLineEdit *field = missing())
+        pointOut(field);
+}
+
+void ActionSheet::follow(ActionRecord &record)
+{
+    if (m_record)
+        disconnect(m_record, nullptr, this, nullptr);
+    m_record = &record;
+    m_state = record.outcome() ? State::Ended : State::Running;
+    m_plan = record.plan();
+    m_before.reset();
+    m_newer.reset();
+    m_output->follow(&record);
+    connect(&record, &ActionRecord::changed, this, &ActionSheet::refresh);
+    connect(&record, &ActionRecord::ended, this, &ActionSheet::takeEnd);
+    if (m_state == State::Running)
+        m_second.start();
+    refill();
+    if (containsFocus())
+        takeFocus();
+}
+
+void ActionSheet::takeEnd()
+{
+    m_second.stop();
+    if (m_state != State::Running)
+        return;
+    m_state = State::Ended;
+    const std::optional<Core::ActionPlan> changed = m_record->changedPlan();
+    if (!changed)
+        return refresh();
+    disconnect(m_record, nullptr, this, nullptr);
+    m_changedAfterConfirming = true;
+    // An Enter that was meant for Close must not confirm a plan that nobody has read.
+    const bool hadFocus = containsFocus();
+    ask(*changed, m_plan);
+    if (hadFocus && !missing())
+        m_close->setFocus();
+}
+
+void ActionSheet::refill()
+{
+    const QString title = Core::rendered(m_plan.title);
+    setAccessibleName(title);
+    m_title->setText(title);
+    m_clusterLabel->setText(tr("Cluster %1").arg(m_cluster));
+    m_summary->setText(m_facts ? PlanText::summary(m_plan, *m_facts->snapshot()) : QString());
+    m_planView->show(m_plan, m_before, m_facts);
+    const QFontMetrics metrics(m_theme.font(TextSize::Body, true));
+    m_confirm->setText(metrics.horizontalAdvance(title) <= widestConfirmText
+                           ? withoutMnemonics(title)
+                           : tr("Confirm"));
+    m_confirm->setAccessibleDescription(title);
+    const bool destructive = m_plan.confirmation.kind == Core::ConfirmationKind::TypeName;
+    m_confirm->setProperty("role",
+                           destructive ? QStringLiteral("danger") : QStringLiteral("primary"));
+    m_confirm->style()->unpolish(m_confirm);
+    m_confirm->style()->polish(m_confirm);
+    m_fields->ask(Core::requiredConfirmation(m_plan));
+    refresh();
+}
+
+void ActionSheet::refresh()
+{
+    if (m_state == State::Closed)
+        return;
+    // When the focused widget is hidden or disabled, Qt passes the focus to an arbitrary button.
+    QWidget *const focused = containsFocus() ? window()->focusWidget() : nullptr;
+    m_planView->setAsking(asking());
+    m_summary->setVisible(asking() && !m_summary->text().isEmpty());
+    m_fields->setVisible(asking() && m_whyNever.isEmpty() && !m_plan.blocked());
+    m_confirm->setVisible(asking());
+    m_close->setText(asking() ? tr("Cancel") : tr("Close"));
+    m_next->setVisible(m_aftermath.next.has_value());
+    const QString ofRunButtons = m_runButtons->follow(m_record);
+    if (m_record)
+        m_planView->showProgress(*m_record);
+    if (asking()) {
+        refreshAsking();
+    } else if (m_state == State::Running) {
+        m_notice->clear();
+        m_again->hide();
+        m_why->setText(
+            (ofRunButtons + u'\n' + tr("The action continues if you close this sheet.")).trimmed());
+        m_why->show();
+    } else {
+        refreshEnded();
+    }
+    if (focused && focused != this && (!focused->isVisibleTo(this) || !focused->isEnabled()))
+        setFocus();
+}
+
+void ActionSheet::refreshAsking()
+{
+    const QString reason = whyNot();
+    m_confirm->setEnabled(mayRun()); // a click highlights a missing field
+    m_confirm->setToolTip(ActionText::plainToolTip(reason));
+    const bool listedAbove = m_plan.blocked() && m_state == State::Planned && m_whyNever.isEmpty();
+    m_why->setText(listedAbove ? tr("This action is blocked.") : reason);
+    m_why->setVisible(!mayRun() || m_why->property("wanted").toBool());
+    m_again->setText(tr("Show the new plan"));
+    m_again->setVisible(m_state == State::Outdated);
+    if (m_state == State::Outdated)
+        m_notice->show(Tone::Warning, tr("This plan is out of date"),
+                       tr("The cluster has changed since the plan was made."));
+    else if (m_changedAfterConfirming)
+        m_notice->show(Tone::Warning, tr("The plan changed: nothing was sent"),
+                       tr("Review the marked changes, then confirm again."));
+    else
+        m_notice->clear();
+}
+
+void ActionSheet::refreshEnded()
+{
+    if (!m_record || !m_record->outcome())
+        return;
+    const Core::Outcome outcome = *m_record->outcome();
+    QStringList lines{ActionText::explanation(outcome, m_plan, m_record->notes())};
+    lines << m_aftermath.outages;
+    if (!m_aftermath.stopped.isEmpty())
+        lines << tr("Stopped since this action: %1.").arg(m_aftermath.stopped.join(u", "));
+    m_notice->show(ActionText::judged(outcome).tone, ActionText::headline(outcome, m_plan),
+                   lines.join(u'\n').trimmed());
+    if (m_aftermath.next) {
+        const QString title = Core::rendered(m_aftermath.next->plan.title) + u'…';
+        const QFontMetrics metrics(m_theme.font(TextSize::Body, true));
+        m_next->setText(
+            withoutMnemonics(metrics.elidedText(title, Qt::ElideRight, widestNextText)));
+    }
+    m_again->setText(tr("Plan again"));
+    m_again->setVisible(outcome.kind != Core::OutcomeKind::Done);
+    m_why->hide();
+}
+
+bool ActionSheet::mayRun() const
+{
+    return m_state == State::Planned && m_whyNever.isEmpty() && !m_plan.blocked()
+        && !m_plan.steps.empty();
+}
+
+QLineEdit *ActionSheet::missing() const
+{
+    return mayRun() ? m_fields->missing() : nullptr;
+}
+
+bool ActionSheet::containsFocus() const
+{
+    const QWidget *focused = window()->focusWidget();
+    return focused == this || isAncestorOf(focused);
+}
+
+void ActionSheet::takeFocus()
+{
+    if (QLineEdit *field = missing())
+        field->setFocus();
+    else if (mayRun())
+        m_confirm->setFocus();
+    else
+        m_close->setFocus();
+}
+
+void ActionSheet::pointOut(QLineEdit *field)
+{
+    m_fields->pointOut(field);
+    setStyleProperty(*m_why, "wanted", field != nullptr);
+    refresh();
+}
+
+// Enter in a field moves to the next required field, or confirms. A held key does neither.
+void ActionSheet::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape) {
+        close();
+        return;
+    }
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
+        return QFrame::keyPressEvent(event);
+    if (event->isAutoRepeat() || !mayRun())
+        return;
+    QLineEdit *field = missing();
+    if (!m_fields->isAncestorOf(focusWidget()) || (field && field != focusWidget()))
+        takeFocus();
+    else
+        confirm();
+}
+
+void ActionSheet::closeEvent(QCloseEvent *event)
+{
+    m_state = State::Closed;
+    m_second.stop();
+    QFrame::closeEvent(event);
+    emit closed();
+}
+} // namespace Gui

@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/actions/actionoffers.h"
+#include "gui/actions/actionrecord.h"
+#include "gui/base/clustersource.h"
+#include "gui/base/theme.h"
+
+#include <QFrame>
+#include <QPointer>
+#include <QTimer>
+
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
+namespace Gui
+{
+class ActionNotice;
+class ActionOutput;
+class ApprovalFields;
+class PlanView;
+class RunButtons;
+
+// What an action left behind. It keeps changing after the action has ended.
+struct ActionAftermath {
+    QStringList outages; // sentences
+    QStringList stopped; // guests that ran before the action and are stopped now
+    std::optional<ActionOffer> next; // starts one of them, or continues a repair
+};
+
+// A card beside the page that shows one action from its plan to its outcome. Closing it does not
+// stop the action. It has no access to the engine: a confirmation leaves by a signal.
+class ActionSheet : public QFrame
+{
+    Q_OBJECT
+public:
+    enum class State : quint8 {
+        Simulating, // the plan is provisional
+        Planned,
+        Outdated, // the cluster has changed, and the user has not seen the new plan
+        Running,
+        Ended,
+        Closed,
+    };
+    static constexpr int preferredWidth = 415;
+
+    // `facts` provides the evidence and the impact, and may be null.
+    ActionSheet(const Theme &theme, QString cluster, const Core::ActionPlan &plan,
+                ClusterSource *facts, QWidget *parent = nullptr);
+    ~ActionSheet() override;
+
+    // Why no action can be started at all, for instance in a recording; empty if one can.
+    void setWhyNever(const QString &sentence);
+    // Passes the plan for the current snapshot. While it differs, the sheet cannot be confirmed.
+    void offer(const Core::ActionPlan &now);
+    // Replaces a provisional plan, which cannot be confirmed, by the complete one.
+    void complete(const Core::ActionPlan &plan);
+    // Shows the progress and the outcome of the record, which may be destroyed first.
+    void follow(ActionRecord &record);
+    void setAftermath(const ActionAftermath &aftermath);
+    void takeFocus(); // on the first required field, or on the button that Enter should press
+
+    State state() const { return m_state; }
+    const QString &cluster() const { return m_cluster; }
+    const Core::ActionPlan &plan() const { return m_plan; }
+    const ActionRecord *record() const { return m_record; }
+    bool asking() const; // open and not confirmed yet
+    QString whyNot() const; // why it cannot be confirmed now; empty if it can
+    QSize sizeHint() const override { return {preferredWidth, 620}; }
+
+public slots:
+    void confirm(); // highlights a missing field instead, if there is one
+
+signals:
+    void confirmed(const Core::ActionPlan &shown, const Core::Approval &approval);
+    void planWanted(); // the same request, planned on the current snapshot
+    void nextWanted(const Core::Planner &planner); // see ActionAftermath::next
+    void closed();
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+    void closeEvent(QCloseEvent *event) override;
+
+private:
+    void build();
+    QLayout *buildButtons();
+    void ask(const Core::ActionPlan &plan, std::optional<Core::ActionPlan> before = {});
+    State stateOfPlan() const;
+    void planAgain();
+    void takeEnd();
+    void refill(); // everything that depends on the plan, the language and the theme
+    void refresh();
+    void refreshAsking();
+    void refreshEnded();
+    bool mayRun() const; // only the fields can still prevent the confirmation
+    bool containsFocus() const;
+    QLineEdit *missing() const;
+    void pointOut(QLineEdit *field);
+
+    const Theme &m_theme;
+    const QString m_cluster;
+    QPointer<ClusterSource> m_facts;
+    State m_state = State::Planned;
+    Core::ActionPlan m_plan;
+    std::optional<Core::ActionPlan> m_before; // the plan that m_plan replaced
+    std::optional<Core::ActionPlan> m_newer; // set in State::Outdated
+    bool m_changedAfterConfirming = false;
+    QString m_whyNever;
+    QPointer<ActionRecord> m_record;
+    ActionAftermath m_aftermath;
+    QTimer m_second;
+
+    QLabel *m_title = nullptr;
+    QLabel *m_clusterLabel = nullptr;
+    QLabel *m_summary = nullptr;
+    ActionNotice *m_notice = nullptr;
+    PlanView *m_planView = nullptr;
+    ActionOutput *m_output = nullptr;
+    QLabel *m_why = nullptr;
+    ApprovalFields *m_fields = nullptr;
+    RunButtons *m_runButtons = nullptr;
+    QPushButton *m_next = nullptr;
+    QPushButton *m_again = nullptr;
+    QPushButton *m_close = nullptr;
+    QPushButton *m_confirm = nullptr;
+};
+} // namespace Gui

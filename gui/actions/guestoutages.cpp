@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/actions/guestoutages.h"
+
+#include "core/model/firstof.h"
+#include "core/model/guests.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace Gui
+{
+namespace
+{
+struct OutageText {
+    Q_DECLARE_TR_FUNCTIONS(Gui::GuestOutages)
+};
+
+constexpr qsizetype outagesListed = 4;
+} // namespace
+
+GuestOutages::GuestOutages(const Core::ActionPlan &plan, const Core::ClusterSnapshot &before)
+{
+    for (const Core::GuestView &guest : Core::guestsOf(before)) {
+        const Core::GuestChangeKind change = plan.changes.guests.value(guest.id).kind;
+        const bool interrupted
+            = change == Core::GuestChangeKind::Stops || change == Core::GuestChangeKind::Restarts;
+        if (interrupted && !guest.hosts.isEmpty())
+            m_outages.append({guest.id, Core::longGuestName(guest.id, guest.name)});
+    }
+}
+
+void GuestOutages::observe(const Core::ClusterSnapshot &snapshot, std::chrono::milliseconds now)
+{
+    if (std::ranges::all_of(m_outages, [](const Outage &one) { return one.duration.has_value(); }))
+        return;
+    const QList<Core::GuestView> guests = Core::guestsOf(snapshot);
+    for (Outage &outage : m_outages) {
+        const Core::GuestView *guest = Core::firstWith(guests, &Core::GuestView::id, outage.guest);
+        const bool running = guest && !guest->hosts.isEmpty();
+        if (!running && !outage.since)
+            outage.since = now;
+        else if (running && outage.since && !outage.duration)
+            outage.duration = now - *outage.since;
+    }
+}
+
+void GuestOutages::actionEnded()
+{
+    m_outages.removeIf([](const Outage &outage) { return !outage.since; });
+}
+
+QStringList GuestOutages::lines() const
+{
+    QStringList lines;
+    std::chrono::milliseconds longest{0};
+    int open = 0;
+    for (const Outage &outage : m_outages) {
+        if (outage.duration) {
+            longest = std::max(longest, *outage.duration);
+            lines << OutageText::tr("%1 was down for about %2.")
+                         .arg(outage.name, Core::durationText(*outage.duration));
+        } else if (outage.since) {
+            ++open;
+            lines << OutageText::tr("%1 has not been seen running again.").arg(outage.name);
+        }
+    }
+    if (lines.size() <= outagesListed)
+        return lines;
+    QStringList summary;
+    if (const int back = int(lines.size()) - open; back > 0)
+        summary << OutageText::tr("%n guest(s) restarted. Longest outage: about %1.", nullptr, back)
+                       .arg(Core::durationText(longest));
+    if (open > 0)
+        summary << OutageText::tr("%n guest(s) not seen running again.", nullptr, open);
+    return summary;
+}
+} // namespace Gui

@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/actions/plantext.h"
+
+#include "core/model/firstof.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace Gui::PlanText
+{
+namespace
+{
+struct Text {
+    Q_DECLARE_TR_FUNCTIONS(Gui::PlanText)
+};
+
+constexpr qsizetype mostRows = 6; // more would push the warnings out of sight
+
+QString nodeSentence(const Core::NodeName &node, Core::NodeChange change,
+                     const Core::ClusterSnapshot &snapshot)
+{
+    switch (change) {
+    case Core::NodeChange::Unpredicted:
+        return Text::tr("%1 goes down.").arg(node.text());
+    case Core::NodeChange::Leaves:
+        return Core::isListedAsMember(node, snapshot)
+            ? Text::tr("%1 leaves the cluster.").arg(node.text())
+            : Text::tr("%1 stays out of the cluster.").arg(node.text());
+    case Core::NodeChange::Joins:
+        return Core::isListedAsMember(node, snapshot)
+            ? Text::tr("%1 leaves the cluster, then rejoins it.").arg(node.text())
+            : Text::tr("%1 joins the cluster.").arg(node.text());
+    case Core::NodeChange::StopsServing:
+        return Text::tr("HA stops using %1.").arg(node.text());
+    case Core::NodeChange::ServesAgain:
+        return Text::tr("HA can use %1 again.").arg(node.text());
+    }
+    return {};
+}
+
+QString guestSentence(const Core::ActionPlan &plan)
+{
+    const Core::Impact impact = plan.impact();
+    if (impact.harm == Core::Harm::None)
+        return Core::rendered(impact.text) + u'.';
+    if (impact.harm == Core::Harm::Pause)
+        return Text::tr("The migration is live and causes no outage.");
+    const auto interrupted
+        = std::ranges::count_if(plan.changes.guests, [](const Core::GuestChange &change) {
+              return change.kind == Core::GuestChangeKind::Stops
+                  || change.kind == Core::GuestChangeKind::Restarts;
+          });
+    return Text::tr("%n guest(s) will be interrupted.", nullptr, int(interrupted));
+}
+
+QString stopText(Core::StoppedUntil until)
+{
+    switch (until) {
+    case Core::StoppedUntil::NodeReturns:
+        return Text::tr("Down until its node is back");
+    case Core::StoppedUntil::ClusterStarts:
+        return Text::tr("Down until the cluster starts");
+    case Core::StoppedUntil::CopyDecision:
+        return Text::tr("Down until its saved copy is restored or dropped");
+    case Core::StoppedUntil::Started:
+        break;
+    }
+    return Text::tr("Stops and stays down");
+}
+
+QString restartText(const Core::NodeName &to, const std::optional<Core::TimeRange> &outage)
+{
+    const QString restart
+        = to.isEmpty() ? Text::tr("Restarts") : Text::tr("Restarts on %1").arg(to.text());
+    if (!outage)
+        return restart;
+    return Text::tr("%1 in %2 to %3")
+        .arg(restart, Core::durationText(outage->least), Core::durationText(outage->most));
+}
+
+ImpactRow guestRow(const QString &name, const Core::GuestChange &change,
+                   const std::optional<Core::TimeRange> &outage)
+{
+    switch (change.kind) {
+    case Core::GuestChangeKind::Stops:
+        return {name, stopText(change.until), Tone::Bad};
+    case Core::GuestChangeKind::Restarts:
+        return {name, restartText(change.to, outage), Tone::Warning};
+    case Core::GuestChangeKind::Migrates:
+        return {name, Text::tr("Migrates live to %1").arg(change.to.text()), Tone::Ok};
+    case Core::GuestChangeKind::Starts:
+        return {name,
+                change.to.isEmpty() ? Text::tr("Starts")
+                                    : Text::tr("Starts on %1").arg(change.to.text()),
+                Tone::Ok};
+    case Core::GuestChangeKind::Unpredicted:
+        break;
+    }
+    return {name, Text::tr("HA may start or move it"), Tone::Unknown};
+}
+
+QList<ImpactRow> groupedByImpact(const QList<ImpactRow> &rows)
+{
+    QList<ImpactRow> groups;
+    for (const ImpactRow &row : rows) {
+        if (Core::firstWith(groups, &ImpactRow::impact, row.impact))
+            continue;
+        groups << row;
+        if (const auto count = std::ranges::count(rows, row.impact, &ImpactRow::impact); count > 1)
+            groups.last().guests = Text::tr("%n guest(s)", nullptr, int(count));
+    }
+    return groups;
+}
+} // namespace
+
+QString summary(const Core::ActionPlan &plan, const Core::ClusterSnapshot &snapshot)
+{
+    if (!plan.verb || plan.blocked())
+        return {};
+    QStringList sentences;
+    for (auto node = plan.changes.nodes.cbegin(); node != plan.changes.nodes.cend(); ++node)
+        sentences << nodeSentence(node.key(), node.value(), snapshot);
+    sentences << guestSentence(plan);
+    return sentences.join(u' ');
+}
+
+QList<ImpactRow> impactRows(const Core::ActionPlan &plan, const Core::EndState &end)
+{
+    const auto &changes = plan.changes.guests;
+    QList<int> ids = changes.keys();
+    std::stable_sort(ids.begin(), ids.end(),
+                     [&changes](int a, int b) { return changes[a].kind > changes[b].kind; });
+    QList<ImpactRow> rows;
+    for (const int id : std::as_const(ids)) {
+        const Core::GuestChange change = changes[id];
+        const auto *guest = Core::firstWith(end.guests, &Core::GuestEndState::id, id);
+        rows << guestRow(guest ? guest->name : change.name, change, plan.changes.outage);
+        if (change.uncertain)
+            rows.last().impact = Text::tr("%1 (worst case)").arg(rows.last().impact);
+    }
+    if (rows.size() > mostRows)
+        rows = groupedByImpact(rows);
+    const auto unpredicted = std::ranges::count_if(end.guests, [](const auto &guest) {
+        return !guest.change && guest.runs == Core::Presence::Unpredicted;
+    });
+    if (unpredicted > 0)
+        rows.append({rows.isEmpty() ? Text::tr("%n guest(s)", nullptr, int(unpredicted))
+                                    : Text::tr("%n other(s)", nullptr, int(unpredicted)),
+                     Text::tr("Not predicted"), Tone::Unknown});
+    return rows;
+}
+} // namespace Gui::PlanText

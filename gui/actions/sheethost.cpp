@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/actions/sheethost.h"
+
+#include "gui/actions/actionsheet.h"
+#include "gui/base/widgets.h"
+
+namespace Gui
+{
+SheetHost::SheetHost(QWidget *parent) : QWidget(parent)
+{
+    setLayout(inColumn({}));
+    setFixedWidth(ActionSheet::preferredWidth);
+    hide();
+}
+
+void SheetHost::open(ActionSheet *sheet)
+{
+    if (m_sheet) {
+        disconnect(m_sheet, nullptr, this, nullptr);
+        m_sheet->close();
+    } else {
+        m_previousFocus = window()->focusWidget();
+    }
+    m_sheet = sheet;
+    sheet->setAttribute(Qt::WA_DeleteOnClose);
+    connect(sheet, &ActionSheet::closed, this, &SheetHost::takeClose);
+    layout()->addWidget(sheet);
+    sheet->show();
+    show();
+    window()->activateWindow(); // the request may come from a detached page
+    sheet->takeFocus();
+}
+
+ActionSheet *SheetHost::sheet() const
+{
+    return m_sheet;
+}
+
+void SheetHost::suspend(QWidget &dialog)
+{
+    if (!m_sheet)
+        return;
+    m_suspended = &dialog;
+    dialog.hide();
+}
+
+void SheetHost::takeClose()
+{
+    m_sheet = nullptr;
+    if (m_previousFocus && isAncestorOf(window()->focusWidget()))
+        m_previousFocus->setFocus();
+    hide();
+    if (m_suspended)
+        m_suspended->show();
+    m_suspended = nullptr;
+}
+} // namespace Gui

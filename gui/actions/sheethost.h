@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QPointer>
+#include <QWidget>
+
+namespace Gui
+{
+class ActionSheet;
+
+// The place of the action sheet in the window. It holds one sheet at most, so that only the plan in
+// sight can be confirmed, and is hidden while it holds none.
+class SheetHost : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit SheetHost(QWidget *parent);
+    void open(ActionSheet *sheet); // takes ownership, and closes the previous sheet
+    ActionSheet *sheet() const;
+    // Hides a dialog that would cover the sheet, and shows it again when the sheet is closed.
+    void suspend(QWidget &dialog);
+
+private:
+    void takeClose();
+
+    QPointer<ActionSheet> m_sheet;
+    QPointer<QWidget> m_previousFocus;
+    QPointer<QWidget> m_suspended;
+};
+} // namespace Gui

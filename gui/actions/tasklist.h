@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/store/journalentry.h"
+#include "gui/actions/actionrecord.h"
+
+#include <QMap>
+#include <QPointer>
+
+namespace Core
+{
+class Journal;
+}
+
+namespace Gui
+{
+// An action of this session, or one from the audit log.
+struct Task {
+    int id = 0;
+    QString cluster;
+    Core::Message title;
+    std::optional<Core::Verb> verb;
+    QDateTime at; // UTC: when it ended, or began if it has not ended by itself
+    std::optional<Core::Outcome> outcome; // none while it runs
+    QPointer<ActionRecord> record; // null for an earlier session
+    qint64 auditId = 0; // of an earlier session
+    Core::Message foundState; // what the cluster showed after an interrupted action
+    bool needsAttention = false;
+};
+
+// The running actions, and those that failed or were left unfinished. Such a task stays until it is
+// dismissed or the same request succeeds. A dismissal is a note in the audit log, so it survives a
+// restart. Main thread.
+class TaskList : public QObject
+{
+    Q_OBJECT
+public:
+    using QObject::QObject;
+
+    void add(ActionRecord &record);
+    // Restores the cluster's tasks from the audit log, and writes its dismissals there.
+    void setAuditLog(const QString &cluster, Core::Journal &log);
+    // Adds or updates actions during which the program ended.
+    void addInterrupted(const QList<Core::JournalEntry> &entries);
+    void removeCluster(const QString &cluster);
+    void dismiss(int id);
+
+    QList<Task> running() const;
+    QList<Task> unresolved() const; // newest first
+    std::optional<Task> lastDone() const; // the latest action of this session, if it succeeded
+    std::optional<Task> find(int id) const;
+
+signals:
+    void changed();
+
+private:
+    void restore(const QString &cluster, const QList<Core::JournalEntry> &newestFirst);
+    void addEntry(const Core::JournalEntry &entry);
+    void takeEnd(const ActionRecord &record);
+    void writeDismissal(const Task &task);
+
+    QList<Task> m_tasks;
+    QMap<QString, QPointer<Core::Journal>> m_logs;
+    int m_lastId = 0;
+};
+} // namespace Gui

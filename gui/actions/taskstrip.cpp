@@ -1,0 +1,202 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/actions/taskstrip.h"
+
+#include "gui/actions/actioncenter.h"
+#include "gui/actions/taskline.h"
+#include "gui/actions/tasklist.h"
+#include "gui/base/languagechange.h"
+#include "gui/base/widgets.h"
+#include "gui/base/words.h"
+
+#include <QMenu>
+#include <QToolButton>
+
+namespace Gui
+{
+namespace
+{
+constexpr qsizetype tasksInMenu = 8;
+
+QString taskTime(const QDateTime &utc)
+{
+    const bool today = utc.toLocalTime().date() == QDate::currentDate();
+    return today ? Words::clockMinutes(utc) : Words::moment(utc);
+}
+
+QString taskDetail(const Task &task)
+{
+    if (!task.foundState.isEmpty())
+        return Core::rendered(task.foundState);
+    return task.outcome && task.outcome->error ? Core::rendered(task.outcome->error->what)
+                                               : QString();
+}
+
+// Otherwise the sheet first shows what cancelling would leave undone.
+bool cancelsAtOnce(const ActionRecord &record)
+{
+    const bool lastStep = record.step() + 1 == int(record.steps().size());
+    return record.recallable() ? lastStep : !record.hasChangedCluster();
+}
+} // namespace
+
+TaskStrip::TaskStrip(const Theme &theme, ActionCenter &center, QWidget *parent)
+    : QWidget(parent), m_center(center), m_unresolved(new TaskLine(theme)),
+      m_unresolvedDetails(makeButton("unresolvedDetails")), m_again(makeButton("planTaskAgain")),
+      m_dismiss(makeButton("dismissTask")), m_current(new TaskLine(theme)),
+      m_cancel(makeButton("cancelTask")), m_currentDetails(makeButton("currentDetails")),
+      m_more(makeButton("moreTasks")), m_menu(menuBelow(*m_more))
+{
+    m_unresolved->setObjectName(QStringLiteral("unresolvedTask"));
+    m_current->setObjectName(QStringLiteral("currentTask"));
+    setLayout(inRow({m_unresolved, m_unresolvedDetails, m_again, m_dismiss, m_current, m_cancel,
+                     m_currentDetails, m_more, space},
+                    4));
+    connect(m_unresolvedDetails, &QToolButton::clicked, this,
+            [this] { m_center.showTask(m_unresolvedId); });
+    connect(m_again, &QToolButton::clicked, this, [this] { m_center.planTask(m_unresolvedId); });
+    connect(m_dismiss, &QToolButton::clicked, this,
+            [this] { m_center.tasks().dismiss(m_unresolvedId); });
+    connect(m_cancel, &QToolButton::clicked, this, &TaskStrip::cancel);
+    connect(m_currentDetails, &QToolButton::clicked, this,
+            [this] { m_center.showTask(m_currentId); });
+    connect(m_menu, &QMenu::aboutToShow, this, &TaskStrip::fillMenu);
+    connect(&center.tasks(), &TaskList::changed, this, &TaskStrip::refresh);
+    connect(&center, &ActionCenter::clustersChanged, this, &TaskStrip::refresh);
+    connect(&theme, &Theme::changed, this, &TaskStrip::refresh);
+    whenLanguageChanges(this, [this] { refresh(); });
+}
+
+QToolButton *TaskStrip::makeButton(const char *name)
+{
+    QToolButton *button = linkButton(this);
+    button->setObjectName(QString::fromLatin1(name));
+    return button;
+}
+
+void TaskStrip::refresh()
+{
+    setAccessibleName(tr("Tasks"));
+    m_unresolvedDetails->setText(tr("Details"));
+    m_currentDetails->setText(tr("Details"));
+    m_again->setText(tr("Plan again"));
+    m_dismiss->setText(tr("Dismiss"));
+    const QList<Task> unresolved = m_center.tasks().unresolved();
+    const QList<Task> running = m_center.tasks().running();
+    showUnresolved(unresolved.isEmpty() ? nullptr : &unresolved.first());
+    if (running.isEmpty() && unresolved.isEmpty())
+        showIdle();
+    else
+        showRunning(running.isEmpty() ? nullptr : &running.first());
+    const int more = int(unresolved.mid(1).size() + running.mid(1).size());
+    m_more->setText(tr("%n more", nullptr, more));
+    m_more->setVisible(more > 0);
+}
+
+void TaskStrip::showUnresolved(const Task *task)
+{
+    m_unresolvedId = task ? task->id : 0;
+    m_unresolved->setVisible(task != nullptr);
+    m_unresolvedDetails->setVisible(task != nullptr);
+    m_dismiss->setVisible(task != nullptr);
+    // The sheet of this session's actions has its own button.
+    m_again->setVisible(task && !task->record && ActionCenter::canPlanAgain(*task));
+    if (task)
+        m_unresolved->setContent({TaskLine::Kind::Unresolved, statusOf(*task), taskDetail(*task)});
+}
+
+void TaskStrip::showRunning(const Task *task)
+{
+    m_currentId = task ? task->id : 0;
+    m_current->setVisible(task != nullptr);
+    m_currentDetails->setVisible(task != nullptr);
+    m_cancel->setVisible(task && (task->record->cancellable() || task->record->recallable()));
+    if (!task)
+        return;
+    const ActionRecord &record = *task->record;
+    const int steps = int(record.steps().size());
+    const StepRecord step = record.steps().value(record.step());
+    TaskLine::Content content{TaskLine::Kind::Running, titleOf(*task), tr("Checking…")};
+    if (record.step() >= 0) {
+        content.detail = tr("Step %1 of %2").arg(record.step() + 1).arg(steps);
+        content.fraction = double(record.step()) / steps;
+    }
+    if (step.state == StepState::Running && step.progress) {
+        content.detail = Words::joined({content.detail, Core::rendered(step.progress->text)});
+        if (step.progress->fraction)
+            content.fraction = step.progress->fraction;
+    }
+    m_current->setContent(content);
+    m_cancel->setText(cancelsAtOnce(record) ? tr("Cancel") : tr("Cancel…"));
+}
+
+void TaskStrip::showIdle()
+{
+    const std::optional<Task> last = m_center.tasks().lastDone();
+    m_currentId = last ? last->id : 0;
+    m_current->setContent(
+        {TaskLine::Kind::Idle, tr("No task running"), last ? statusOf(*last) : QString()});
+    m_current->show();
+    m_cancel->hide();
+    m_currentDetails->setVisible(last.has_value());
+}
+
+void TaskStrip::fillMenu()
+{
+    m_menu->clear();
+    const QList<Task> unresolved = m_center.tasks().unresolved();
+    const QList<Task> others = m_center.tasks().running().mid(1) + unresolved.mid(1);
+    for (const Task &task : others.mid(0, tasksInMenu))
+        m_menu->addAction(statusOf(task).replace(u'&', QStringLiteral("&&")), this,
+                          [this, id = task.id] { m_center.showTask(id); });
+    if (unresolved.isEmpty())
+        return;
+    m_menu->addSeparator();
+    m_menu->addAction(tr("Dismiss all"), this, [this, unresolved] {
+        for (const Task &task : unresolved)
+            m_center.tasks().dismiss(task.id);
+    });
+}
+
+void TaskStrip::cancel()
+{
+    const std::optional<Task> task = m_center.tasks().find(m_currentId);
+    if (!task || !task->record)
+        return;
+    if (!cancelsAtOnce(*task->record))
+        m_center.showTask(task->id);
+    else if (task->record->recallable())
+        task->record->recall();
+    else
+        task->record->cancel();
+}
+
+QString TaskStrip::titleOf(const Task &task) const
+{
+    const QString title = Core::rendered(task.title);
+    return m_center.clusterCount() > 1 ? Words::joined({task.cluster, title}) : title;
+}
+
+QString TaskStrip::statusOf(const Task &task) const
+{
+    if (!task.outcome)
+        return titleOf(task);
+    const auto status
+        = [&](const QString &pattern) { return pattern.arg(titleOf(task), taskTime(task.at)); };
+    switch (task.outcome->kind) {
+    case Core::OutcomeKind::Done:
+        return status(tr("Last: %1 (%2)"));
+    case Core::OutcomeKind::NotConfirmed:
+        return status(tr("%1: not confirmed (%2)"));
+    case Core::OutcomeKind::Failed:
+        return status(tr("%1: failed (%2)"));
+    case Core::OutcomeKind::Cancelled:
+        return status(tr("%1: unfinished (%2)"));
+    case Core::OutcomeKind::Refused:
+        return status(tr("%1: refused (%2)"));
+    case Core::OutcomeKind::Unknown:
+        break;
+    }
+    return status(tr("%1: interrupted (%2)"));
+}
+} // namespace Gui
