@@ -345,27 +345,27 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n of them changed by both</source>
+        <source>%n in conflict</source>
         <translation>
-            <numerusform>%n of them changed by both</numerusform>
-            <numerusform>%n of them changed by both</numerusform>
+            <numerusform>%n in conflict</numerusform>
+            <numerusform>%n in conflict</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n change(s) in what they say</source>
+        <source>%n setting(s) changed</source>
         <translation>
-            <numerusform>%n change in what they say</numerusform>
-            <numerusform>%n changes in what they say</numerusform>
+            <numerusform>%n setting changed</numerusform>
+            <numerusform>%n settings changed</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>Gui::ConfDiffModel</name>
     <message numerus="yes">
-        <source>%n line(s) alike</source>
+        <source>%n unchanged line(s)</source>
         <translation>
-            <numerusform>%n line alike</numerusform>
-            <numerusform>%n lines alike</numerusform>
+            <numerusform>%n unchanged line</numerusform>
+            <numerusform>%n unchanged lines</numerusform>
         </translation>
     </message>
 </context>
@@ -446,10 +446,10 @@
 <context>
     <name>Gui::ExercisePanel</name>
     <message numerus="yes">
-        <source>%n thing(s) still to reach</source>
+        <source>%n goal(s) left</source>
         <translation>
-            <numerusform>%n thing still to reach</numerusform>
-            <numerusform>%n things still to reach</numerusform>
+            <numerusform>%n goal left</numerusform>
+            <numerusform>%n goals left</numerusform>
         </translation>
     </message>
 </context>
@@ -537,10 +537,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n older line(s) no longer kept</source>
+        <source>%n older line(s) dropped</source>
         <translation>
-            <numerusform>%n older line no longer kept</numerusform>
-            <numerusform>%n older lines no longer kept</numerusform>
+            <numerusform>%n older line dropped</numerusform>
+            <numerusform>%n older lines dropped</numerusform>
         </translation>
     </message>
 </context>
@@ -598,10 +598,10 @@
 <context>
     <name>Gui::ProgramLogView</name>
     <message numerus="yes">
-        <source>%1 of %n line(s) noted since the program started; at most 2,000 are kept. What looks like a password is left out.</source>
+        <source>%1 of %n line(s) logged since startup. At most 2,000 are kept, and passwords are removed.</source>
         <translation>
-            <numerusform>%1 of %n line noted since the program started; at most 2,000 are kept. What looks like a password is left out.</numerusform>
-            <numerusform>%1 of %n lines noted since the program started; at most 2,000 are kept. What looks like a password is left out.</numerusform>
+            <numerusform>%1 of %n line logged since startup. At most 2,000 are kept, and passwords are removed.</numerusform>
+            <numerusform>%1 of %n lines logged since startup. At most 2,000 are kept, and passwords are removed.</numerusform>
         </translation>
     </message>
 </context>

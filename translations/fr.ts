@@ -687,8 +687,8 @@
         <translation>Annulé</translation>
     </message>
     <message>
-        <source>binome-lab&apos;s answer is not its JSON</source>
-        <translation>la réponse de binome-lab n’est pas son JSON</translation>
+        <source>binome-lab returned invalid JSON</source>
+        <translation>binome-lab a renvoyé un JSON invalide</translation>
     </message>
     <message>
         <source>disconnected on %1 by an administrator</source>
@@ -1540,16 +1540,16 @@
         <translation>domaine de bascule&#xa0;: nœuds autorisés à l’exécuter, par ordre de priorité</translation>
     </message>
     <message>
-        <source>This file is in ISO 8859-1, which does not have this character</source>
-        <translation>Ce fichier est en ISO 8859-1, qui n’a pas ce caractère</translation>
+        <source>This character cannot be encoded in ISO 8859-1, the encoding of this file</source>
+        <translation>Ce caractère n’existe pas en ISO 8859-1, l’encodage de ce fichier</translation>
     </message>
     <message>
-        <source>every node has a fence method already</source>
+        <source>every node already has a fence method</source>
         <translation>chaque nœud a déjà une méthode de fencing</translation>
     </message>
     <message>
-        <source>the address of a BMC is needed</source>
-        <translation>il faut l’adresse d’une carte IPMI</translation>
+        <source>a BMC address is required</source>
+        <translation>l’adresse d’une carte IPMI est requise</translation>
     </message>
     <message>
         <source>rgmanager is busy or locked: try again later</source>
@@ -1688,12 +1688,12 @@
         <translation>L’archive serait trop grande</translation>
     </message>
     <message>
-        <source>There is no ssh on this computer: install OpenSSH&apos;s client</source>
-        <translation>Il n’y a pas de ssh sur cet ordinateur&#xa0;: installer le client OpenSSH</translation>
+        <source>ssh was not found on this computer. Install the OpenSSH client</source>
+        <translation>ssh est introuvable sur ce poste. Installez le client OpenSSH</translation>
     </message>
     <message>
-        <source>No terminal program was found on this computer: the command line can be copied and run in another way</source>
-        <translation>Aucun programme de terminal n’a été trouvé sur cet ordinateur&#xa0;: la ligne de commande peut être copiée et lancée autrement</translation>
+        <source>No terminal program was found on this computer. Copy the command line and run it yourself</source>
+        <translation>Aucun terminal n’a été trouvé sur ce poste. Copiez la ligne de commande et lancez-la vous-même</translation>
     </message>
     <message>
         <source>The terminal %1 did not start</source>
@@ -1960,12 +1960,12 @@
         <translation>La console de la VM %1 sur %2 s’est terminée par une erreur</translation>
     </message>
     <message>
-        <source>The viewer&apos;s file %1 cannot be written</source>
-        <translation>Le fichier %1 du lecteur ne peut pas être écrit</translation>
+        <source>Cannot write the viewer file %1</source>
+        <translation>Impossible d’écrire le fichier %1 du client</translation>
     </message>
     <message>
         <source>The viewer %1 did not start</source>
-        <translation>Le lecteur %1 n’a pas démarré</translation>
+        <translation>Le client %1 n’a pas démarré</translation>
     </message>
     <message>
         <source>Console of guest %1</source>
@@ -1984,24 +1984,24 @@
         <translation>La connexion à %1 n’est pas sûre&#xa0;: TLS a échoué.</translation>
     </message>
     <message>
-        <source>%1 leads on to an address that is not asked: only https to https is.</source>
-        <translation>%1 renvoie vers une adresse qui n’est pas suivie&#xa0;: seul https vers https l’est.</translation>
+        <source>The redirect from %1 was refused: only https to https is followed.</source>
+        <translation>La redirection de %1 a été refusée&#xa0;: seules les redirections de https vers https sont suivies.</translation>
     </message>
     <message>
-        <source>The system&apos;s proxy does not lead to %1.</source>
-        <translation>Le proxy du système ne mène pas à %1.</translation>
+        <source>Cannot reach %1 through the system proxy.</source>
+        <translation>Impossible de joindre %1 par le proxy du système.</translation>
     </message>
     <message>
-        <source>%1 does not answer. Is there a network?</source>
-        <translation>%1 ne répond pas. Le réseau est-il là&#xa0;?</translation>
+        <source>%1 is unreachable. Check the network connection.</source>
+        <translation>%1 est injoignable. Vérifiez la connexion réseau.</translation>
     </message>
     <message>
         <source>%1 took too long to answer.</source>
         <translation>%1 a mis trop de temps à répondre.</translation>
     </message>
     <message>
-        <source>%1 cannot be asked: this system&apos;s Qt has no TLS.</source>
-        <translation>%1 ne peut pas être interrogé&#xa0;: le Qt de ce système n’a pas TLS.</translation>
+        <source>Cannot query %1: Qt has no TLS support on this system.</source>
+        <translation>Impossible d’interroger %1&#xa0;: Qt ne prend pas en charge TLS sur ce système.</translation>
     </message>
     <message>
         <source>%1 answered with the HTTP status %2.</source>
@@ -11105,7 +11105,7 @@
     </message>
     <message>
         <source>Unsafe failover if %2 fails: %1</source>
-        <translation>Bascule dangereuse si %2 tombe : %1</translation>
+        <translation>Bascule dangereuse si %2 tombe&#xa0;: %1</translation>
     </message>
     <message>
         <source>Dismissed from the task strip</source>
@@ -11119,8 +11119,8 @@
         <translation>ce programme</translation>
     </message>
     <message>
-        <source>windows, files, network and the store of the journal</source>
-        <translation>fenêtres, fichiers, réseau et dépôt du journal</translation>
+        <source>user interface, files, network and audit log storage</source>
+        <translation>interface, fichiers, réseau et stockage du journal d’audit</translation>
     </message>
     <message>
         <source>SSH to the machines</source>
@@ -11131,20 +11131,20 @@
         <translation>IPMI vers les cartes IPMI</translation>
     </message>
     <message>
-        <source>cryptography of SSH and IPMI</source>
+        <source>SSH and IPMI cryptography</source>
         <translation>cryptographie de SSH et d’IPMI</translation>
     </message>
     <message>
-        <source>the files of the journal and history</source>
-        <translation>les fichiers du journal et de l’historique</translation>
+        <source>audit log and history files</source>
+        <translation>fichiers du journal d’audit et de l’historique</translation>
     </message>
     <message>
-        <source>the editor of cluster.conf</source>
-        <translation>l’éditeur de cluster.conf</translation>
+        <source>configuration editor</source>
+        <translation>éditeur de configuration</translation>
     </message>
     <message>
-        <source>curves</source>
-        <translation>courbes</translation>
+        <source>graphs</source>
+        <translation>graphiques</translation>
     </message>
     <message>
         <source>passwords in the system&apos;s keychain (not on Windows)</source>
@@ -11159,11 +11159,11 @@
         <translation>À propos de Binôme</translation>
     </message>
     <message>
-        <source>What the program is made of</source>
-        <translation>Ce dont le programme est fait</translation>
+        <source>Components</source>
+        <translation>Composants</translation>
     </message>
     <message>
-        <source>Text of the licence</source>
+        <source>Licence text</source>
         <translation>Texte de la licence</translation>
     </message>
     <message>
@@ -11177,22 +11177,22 @@
     <message>
         <source>Binôme %1
 Console for two-node high-availability clusters.
-Free software under the GNU GPL, version 3 or later. It looks for newer versions only if you want it, and tells nobody anything.</source>
+Free software under the GNU GPL, version 3 or later. It checks for updates only on request and sends no usage data.</source>
         <translation>Binôme %1
 Console pour les clusters haute disponibilité à deux nœuds.
-Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version plus récente que si vous le voulez, et n’envoie rien à personne.</translation>
+Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises à jour que sur demande et n’envoie aucune donnée d’utilisation.</translation>
     </message>
     <message>
-        <source>part of Qt, carried by the program for Windows</source>
-        <translation>partie de Qt, dans le programme pour Windows</translation>
+        <source>part of Qt, bundled in the Windows version</source>
+        <translation>partie de Qt, incluse dans la version Windows</translation>
     </message>
     <message>
-        <source>Smaller parts of Qt</source>
-        <translation>Petites parties de Qt</translation>
+        <source>Third-party code in Qt</source>
+        <translation>Code tiers inclus dans Qt</translation>
     </message>
     <message>
-        <source>start, files and threads of the program for Windows</source>
-        <translation>démarrage, fichiers et threads du programme pour Windows</translation>
+        <source>startup, files and threads in the Windows version</source>
+        <translation>démarrage, fichiers et threads de la version Windows</translation>
     </message>
 </context>
 <context>
@@ -11539,16 +11539,16 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::Application</name>
     <message>
-        <source>Binôme ended unexpectedly the last time. What it knew is in %1; it holds no password, and it was sent to nobody.</source>
-        <translation>Binôme s’est arrêté de façon inattendue la dernière fois. Ce qu’il savait est dans %1&#xa0;; ce fichier ne contient aucun mot de passe et n’a été envoyé à personne.</translation>
+        <source>Binôme crashed the last time it ran. The report is in %1. It contains no password and was not sent anywhere.</source>
+        <translation>Binôme s’est arrêté de façon inattendue. Le rapport se trouve dans %1. Il ne contient aucun mot de passe et n’a pas été envoyé.</translation>
     </message>
     <message>
         <source>Read the report</source>
         <translation>Lire le rapport</translation>
     </message>
     <message>
-        <source>Binôme is open already: its window comes to the front.</source>
-        <translation>Binôme est déjà ouvert&#xa0;: sa fenêtre passe au premier plan.</translation>
+        <source>Binôme is already running. Switching to its window.</source>
+        <translation>Binôme est déjà lancé. Sa fenêtre passe au premier plan.</translation>
     </message>
 </context>
 <context>
@@ -11569,12 +11569,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::BmcView</name>
     <message>
-        <source>not judged</source>
-        <translation>non jugé</translation>
+        <source>no thresholds</source>
+        <translation>sans seuils</translation>
     </message>
     <message>
-        <source>within its limits</source>
-        <translation>dans ses limites</translation>
+        <source>normal</source>
+        <translation>normal</translation>
     </message>
     <message>
         <source>warning</source>
@@ -11585,16 +11585,16 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>critique</translation>
     </message>
     <message>
-        <source>%1 after its start</source>
-        <translation>%1 après son démarrage</translation>
+        <source>%1 after BMC startup</source>
+        <translation>%1 après le démarrage de la carte</translation>
     </message>
     <message>
-        <source>Asking the BMC…</source>
-        <translation>Question à la carte IPMI…</translation>
+        <source>Querying the BMC…</source>
+        <translation>Interrogation de la carte IPMI…</translation>
     </message>
     <message>
-        <source>Not everything could be read: %1</source>
-        <translation>Tout n’a pas pu être lu&#xa0;:&#xa0;%1</translation>
+        <source>Some data could not be read: %1</source>
+        <translation>Certaines données n’ont pas pu être lues&#xa0;: %1</translation>
     </message>
     <message>
         <source>BMC of %1</source>
@@ -11633,8 +11633,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Événement</translation>
     </message>
     <message>
-        <source>Read again</source>
-        <translation>Relire</translation>
+        <source>Reload</source>
+        <translation>Recharger</translation>
     </message>
     <message>
         <source>Copy</source>
@@ -11645,8 +11645,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Lus jusqu’ici&#xa0;: capteurs %1, événements %2</translation>
     </message>
     <message>
-        <source>Events read: %1 of %2. Times are those of the BMC&apos;s own clock.</source>
-        <translation>Événements lus&#xa0;: %1 sur %2. Les heures sont celles de l’horloge de la carte IPMI.</translation>
+        <source>%1 of %2 events read. Times come from the BMC&apos;s clock.</source>
+        <translation>Événements lus&#xa0;: %1 sur %2. Les heures sont celles de la carte IPMI.</translation>
     </message>
 </context>
 <context>
@@ -11823,19 +11823,19 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ClusterDialog</name>
     <message>
-        <source>Asking %1 (port %2) what the cluster is made of… %3</source>
-        <translation>%1 (port %2)&#xa0;: lecture de la composition du cluster… %3</translation>
+        <source>Reading the cluster from %1 (port %2)… %3</source>
+        <translation>Lecture du cluster depuis %1 (port %2)… %3</translation>
     </message>
     <message>
         <source>Add a cluster</source>
         <translation>Ajouter un cluster</translation>
     </message>
     <message>
-        <source>Reach one node of the cluster</source>
-        <translation>Joindre un nœud du cluster</translation>
+        <source>Connect to one node</source>
+        <translation>Se connecter à un nœud</translation>
     </message>
     <message>
-        <source>The peer, the quorum server and the IPMI cards are read from it. Nothing is written.</source>
+        <source>Binôme reads the other node, the quorum server and the BMCs from it. Nothing is written.</source>
         <translation>L’autre nœud, le serveur de quorum et les cartes IPMI y sont lus. Rien n’est écrit.</translation>
     </message>
     <message>
@@ -11859,12 +11859,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Mon rô&amp;le ici</translation>
     </message>
     <message>
-        <source>Observer: nothing can be changed</source>
-        <translation>Observateur&#xa0;: rien ne peut être modifié</translation>
+        <source>Read-only: cannot run actions</source>
+        <translation>Lecture seule&#xa0;: aucune action possible</translation>
     </message>
     <message>
-        <source>Operator: runs plans</source>
-        <translation>Opérateur&#xa0;: exécute des plans</translation>
+        <source>Operator: can run actions</source>
+        <translation>Opérateur&#xa0;: peut exécuter des actions</translation>
     </message>
     <message>
         <source>The address is missing.</source>
@@ -11879,8 +11879,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Indiquer le nom.</translation>
     </message>
     <message>
-        <source>A cluster called %1 is known already.</source>
-        <translation>Un cluster nommé %1 est déjà connu.</translation>
+        <source>A cluster named %1 already exists.</source>
+        <translation>Un cluster nommé %1 existe déjà.</translation>
     </message>
     <message>
         <source>Change the name</source>
@@ -11895,52 +11895,52 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>%1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>Change a cluster</source>
-        <translation>Modifier un cluster</translation>
+        <source>Edit cluster</source>
+        <translation>Modifier le cluster</translation>
     </message>
     <message>
-        <source>How %1 is reached</source>
-        <translation>Comment joindre %1</translation>
+        <source>Connection settings of %1</source>
+        <translation>Paramètres de connexion de %1</translation>
     </message>
     <message>
-        <source>The cluster itself is not touched. If it is open, it is connected anew.</source>
-        <translation>Le cluster lui-même n’est pas touché. S’il est ouvert, il est reconnecté.</translation>
+        <source>The cluster itself is not changed. If it is open, Binôme reconnects.</source>
+        <translation>Le cluster lui-même n’est pas modifié. S’il est ouvert, Binôme se reconnecte.</translation>
     </message>
     <message>
         <source>Save</source>
         <translation>Enregistrer</translation>
     </message>
     <message>
-        <source>Its journal and its curves are kept under this name.</source>
-        <translation>Son journal et ses courbes sont gardés sous ce nom.</translation>
+        <source>The audit log and the graphs are stored under this name.</source>
+        <translation>Le journal d’audit et les graphiques sont conservés sous ce nom.</translation>
     </message>
     <message>
-        <source>Ask the &amp;IPMI cards from this computer</source>
+        <source>Query the &amp;BMCs from this computer</source>
         <translation>Interroger les cartes &amp;IPMI depuis ce poste</translation>
     </message>
     <message>
-        <source>Off where their network is closed to it: the nodes ask them then.</source>
-        <translation>À décocher si leur réseau lui est fermé&#xa0;: les nœuds les interrogent alors.</translation>
+        <source>Turn this off if this computer cannot reach the BMC network. The nodes then query the BMCs.</source>
+        <translation>À décocher si ce poste n’accède pas au réseau des cartes IPMI. Les nœuds les interrogent alors.</translation>
     </message>
     <message>
         <source>Connect</source>
         <translation>Se connecter</translation>
     </message>
     <message>
-        <source>Administrator: may also override a safety block, with a reason</source>
+        <source>Administrator: can also override a blocker, with a reason</source>
         <translation>Administrateur&#xa0;: peut aussi lever un blocage de sécurité, avec un motif</translation>
     </message>
     <message>
-        <source>Replacing it deletes how its machines are reached. If it is another cluster, give this one another name.</source>
-        <translation>Le remplacer efface la façon de joindre ses machines. Si c’est un autre cluster, donnez un autre nom à celui-ci.</translation>
+        <source>Replacing it deletes its connection settings. If this is a different cluster, choose another name.</source>
+        <translation>Le remplacer supprime ses paramètres de connexion. S’il s’agit d’un autre cluster, choisissez un autre nom.</translation>
     </message>
     <message>
-        <source>This is what was found</source>
-        <translation>Voici ce qui a été trouvé</translation>
+        <source>Machines found</source>
+        <translation>Machines trouvées</translation>
     </message>
     <message>
-        <source>Check it before the first connection to each machine. Nothing was changed there.</source>
-        <translation>À vérifier avant la première connexion à chaque machine. Rien n’y a été modifié.</translation>
+        <source>Review these settings before Binôme connects to each machine. Nothing was changed on the cluster.</source>
+        <translation>Vérifiez ces paramètres avant la connexion à chaque machine. Rien n’a été modifié sur le cluster.</translation>
     </message>
 </context>
 <context>
@@ -11968,51 +11968,51 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ConfActivation</name>
     <message>
-        <source>%1 was not read yet.</source>
+        <source>%1 has not been read yet.</source>
         <translation>%1 n’a pas encore été lu.</translation>
     </message>
     <message>
-        <source>This is a recording: nothing can be done to the cluster.</source>
-        <translation>C’est un enregistrement&#xa0;: rien ne peut être fait sur le cluster.</translation>
+        <source>Actions are not available in a recording.</source>
+        <translation>Les actions ne sont pas disponibles dans un enregistrement.</translation>
     </message>
     <message>
         <source>This file cannot be edited here.</source>
         <translation>Ce fichier ne peut pas être modifié ici.</translation>
     </message>
     <message>
-        <source>Somebody else changed the file since it was opened: look at theirs first.</source>
-        <translation>Quelqu’un d’autre a changé le fichier depuis son ouverture&#xa0;: regarder d’abord sa version.</translation>
+        <source>The file changed on the cluster after it was opened. Review those changes first.</source>
+        <translation>Le fichier a changé sur le cluster depuis son ouverture. Examinez d’abord ces modifications.</translation>
     </message>
     <message>
         <source>Nothing was changed.</source>
         <translation>Rien n’a été changé.</translation>
     </message>
     <message>
-        <source>No node is known to have quorum: /etc/pve is read-only then.</source>
-        <translation>Aucun nœud n’a le quorum, pour autant qu’on sache&#xa0;: /etc/pve est alors en lecture seule.</translation>
+        <source>No node is known to have quorum, so /etc/pve is read-only.</source>
+        <translation>Aucun nœud ne signale de quorum&#xa0;: /etc/pve est donc en lecture seule.</translation>
     </message>
     <message>
-        <source>A node has quorum, or none answers.</source>
-        <translation>Un nœud a le quorum, ou aucun ne répond.</translation>
+        <source>A node has quorum, or no node is reachable.</source>
+        <translation>Un nœud a le quorum, ou aucun nœud n’est joignable.</translation>
     </message>
 </context>
 <context>
     <name>Gui::ConfChanges</name>
     <message>
-        <source>What changes</source>
-        <translation>Ce qui change</translation>
+        <source>Changes</source>
+        <translation>Modifications</translation>
     </message>
     <message>
         <source>Line by line</source>
         <translation>Ligne par ligne</translation>
     </message>
     <message>
-        <source>One of the two is not well-formed: only its lines can be compared.</source>
-        <translation>L’un des deux n’est pas bien formé&#xa0;: seules ses lignes peuvent être comparées.</translation>
+        <source>One version is not well-formed, so only the lines are compared.</source>
+        <translation>Une des versions est mal formée&#xa0;: seules les lignes sont comparées.</translation>
     </message>
     <message>
-        <source>Nothing that has a meaning for the cluster.</source>
-        <translation>Rien qui ait un sens pour le cluster.</translation>
+        <source>No change affects the cluster.</source>
+        <translation>Aucune modification n’a d’effet sur le cluster.</translation>
     </message>
     <message>
         <source>No line differs.</source>
@@ -12034,8 +12034,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>le mien</translation>
     </message>
     <message>
-        <source>as it was opened</source>
-        <translation>tel qu’ouvert</translation>
+        <source>as opened</source>
+        <translation>à l’ouverture</translation>
     </message>
     <message>
         <source>theirs</source>
@@ -12046,8 +12046,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Rien à comparer pour l’instant.</translation>
     </message>
     <message>
-        <source>the same, line by line</source>
-        <translation>identiques, ligne par ligne</translation>
+        <source>identical</source>
+        <translation>identiques</translation>
     </message>
     <message numerus="yes">
         <source>%n line(s) differ</source>
@@ -12057,29 +12057,29 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         </translation>
     </message>
     <message>
-        <source>none of them changed by both</source>
-        <translation>aucune n’est modifiée des deux côtés</translation>
+        <source>no conflict</source>
+        <translation>aucun conflit</translation>
     </message>
     <message numerus="yes">
-        <source>%n of them changed by both</source>
+        <source>%n in conflict</source>
         <translation>
-            <numerusform>dont %n modifiée des deux côtés</numerusform>
-            <numerusform>dont %n modifiées des deux côtés</numerusform>
+            <numerusform>dont %n en conflit</numerusform>
+            <numerusform>dont %n en conflit</numerusform>
         </translation>
     </message>
     <message>
-        <source>one of both is not well-formed: what they say cannot be compared</source>
-        <translation>l’un des deux est mal formé&#xa0;: ce qu’ils disent ne peut être comparé</translation>
+        <source>one version is not well-formed, so the settings cannot be compared</source>
+        <translation>une des versions est mal formée&#xa0;: les paramètres ne peuvent pas être comparés</translation>
     </message>
     <message>
-        <source>both say the same</source>
-        <translation>les deux disent la même chose</translation>
+        <source>same settings</source>
+        <translation>mêmes paramètres</translation>
     </message>
     <message numerus="yes">
-        <source>%n change(s) in what they say</source>
+        <source>%n setting(s) changed</source>
         <translation>
-            <numerusform>%n changement dans ce qu’ils disent</numerusform>
-            <numerusform>%n changements dans ce qu’ils disent</numerusform>
+            <numerusform>%n paramètre modifié</numerusform>
+            <numerusform>%n paramètres modifiés</numerusform>
         </translation>
     </message>
     <message>
@@ -12103,12 +12103,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Côte à côte</translation>
     </message>
     <message>
-        <source>One text</source>
-        <translation>Un seul texte</translation>
+        <source>Unified</source>
+        <translation>Unifié</translation>
     </message>
     <message>
-        <source>Meaning</source>
-        <translation>Sens</translation>
+        <source>Settings</source>
+        <translation>Paramètres</translation>
     </message>
     <message>
         <source>Mine and theirs</source>
@@ -12122,7 +12122,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ConfDiffModel</name>
     <message numerus="yes">
-        <source>%n line(s) alike</source>
+        <source>%n unchanged line(s)</source>
         <translation>
             <numerusform>%n ligne identique</numerusform>
             <numerusform>%n lignes identiques</numerusform>
@@ -12136,12 +12136,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Changements non activés</translation>
     </message>
     <message>
-        <source>Closing loses what was changed in cluster.conf of %1.</source>
-        <translation>Fermer fait perdre ce qui a été changé dans le cluster.conf de %1.</translation>
+        <source>Closing discards your changes to the configuration of %1.</source>
+        <translation>La fermeture abandonne vos modifications de la configuration de %1.</translation>
     </message>
     <message>
-        <source>It holds passwords, so it is not kept on the disk. Activating it is what makes it last.</source>
-        <translation>Le texte contient des mots de passe&#xa0;: il n’est donc pas gardé sur le disque. Seule son activation le fait durer.</translation>
+        <source>The draft may contain passwords, so it is not saved to disk. Activate it to keep the changes.</source>
+        <translation>Le brouillon peut contenir des mots de passe&#xa0;: il n’est pas enregistré sur le disque. Activez-le pour conserver les modifications.</translation>
     </message>
     <message>
         <source>Keep editing</source>
@@ -12170,7 +12170,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Chercher</translation>
     </message>
     <message>
-        <source>Replace by</source>
+        <source>Replace with</source>
         <translation>Remplacer par</translation>
     </message>
     <message>
@@ -12230,16 +12230,16 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         </translation>
     </message>
     <message>
-        <source>No finding</source>
-        <translation>Aucune constatation</translation>
+        <source>No problems</source>
+        <translation>Aucun problème</translation>
     </message>
     <message>
         <source>Source: %1</source>
         <translation>Source&#xa0;:&#xa0;%1</translation>
     </message>
     <message>
-        <source>Findings</source>
-        <translation>Constatations</translation>
+        <source>Check results</source>
+        <translation>Résultats des contrôles</translation>
     </message>
     <message>
         <source>Fix: %1</source>
@@ -12253,8 +12253,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ConfForm</name>
     <message>
-        <source>The text is not well-formed: mend it first.</source>
-        <translation>Le texte n’est pas bien formé&#xa0;: le corriger d’abord.</translation>
+        <source>The file is not well-formed. Fix it in the text editor first.</source>
+        <translation>Le fichier est mal formé. Corrigez-le d’abord dans l’éditeur de texte.</translation>
     </message>
     <message>
         <source>Remove</source>
@@ -12269,8 +12269,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Cluster</translation>
     </message>
     <message>
-        <source>Set the token</source>
-        <translation>Fixer le token</translation>
+        <source>Set the token timeout</source>
+        <translation>Définir le délai du token</translation>
     </message>
     <message>
         <source>Nodes</source>
@@ -12293,8 +12293,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Disque de quorum</translation>
     </message>
     <message>
-        <source>None. The recipe adds one in the safe order.</source>
-        <translation>Aucun. La recette en ajoute un dans l’ordre sûr.</translation>
+        <source>None. Use the recipe to add one safely.</source>
+        <translation>Aucun. Utilisez la recette pour en ajouter un sans risque.</translation>
     </message>
     <message>
         <source>Guests under HA</source>
@@ -12305,8 +12305,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Ajouter une VM</translation>
     </message>
     <message>
-        <source>More than %1 elements are too many for a form: change them in the text.</source>
-        <translation>Plus de %1 éléments, c’est trop pour un formulaire&#xa0;: les modifier dans le texte.</translation>
+        <source>The form is limited to %1 elements. Use the text editor.</source>
+        <translation>Le formulaire est limité à %1 éléments. Utilisez l’éditeur de texte.</translation>
     </message>
 </context>
 <context>
@@ -12324,16 +12324,16 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>%1 sur %2</translation>
     </message>
     <message>
-        <source>nowhere now</source>
-        <translation>nulle part maintenant</translation>
+        <source>not in use</source>
+        <translation>non utilisée</translation>
     </message>
     <message>
         <source>%1 on %2, %3: %4</source>
         <translation>%1 sur %2, %3&#xa0;: %4</translation>
     </message>
     <message>
-        <source>not by this program</source>
-        <translation>pas par ce programme</translation>
+        <source>outside Binôme</source>
+        <translation>hors de Binôme</translation>
     </message>
     <message>
         <source>%1, not well-formed</source>
@@ -12344,28 +12344,28 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Comparer les deux</translation>
     </message>
     <message>
-        <source>Compare with the text</source>
-        <translation>Comparer au texte</translation>
+        <source>Compare with the draft</source>
+        <translation>Comparer au brouillon</translation>
     </message>
     <message>
         <source>Select one version.</source>
         <translation>Sélectionner une version.</translation>
     </message>
     <message>
-        <source>Puts it into the editor under the next version number; nothing is sent before its plan was shown</source>
-        <translation>La place dans l’éditeur sous le numéro de version suivant&#xa0;; rien n’est envoyé avant que son plan soit affiché</translation>
+        <source>Loads this version into the editor with the next version number. Nothing is sent until you confirm the plan</source>
+        <translation>Charge cette version dans l’éditeur avec le numéro suivant. Rien n’est envoyé avant la confirmation du plan</translation>
     </message>
     <message>
-        <source>No version was seen yet.</source>
-        <translation>Aucune version n’a encore été vue.</translation>
+        <source>No version has been recorded yet.</source>
+        <translation>Aucune version n’est encore enregistrée.</translation>
     </message>
     <message>
-        <source>Every version that was seen, kept on this workstation without passwords.</source>
-        <translation>Toutes les versions vues, conservées sur ce poste sans les mots de passe.</translation>
+        <source>All recorded versions, stored on this workstation without passwords.</source>
+        <translation>Toutes les versions enregistrées, conservées sur ce poste sans les mots de passe.</translation>
     </message>
     <message>
-        <source>Go back to it…</source>
-        <translation>Y revenir…</translation>
+        <source>Restore…</source>
+        <translation>Restaurer…</translation>
     </message>
     <message>
         <source>Version</source>
@@ -12384,7 +12384,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Activée par</translation>
     </message>
     <message>
-        <source>Versions of the configuration</source>
+        <source>Configuration versions</source>
         <translation>Versions de la configuration</translation>
     </message>
     <message>
@@ -12399,16 +12399,16 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ConfMeaning</name>
     <message>
-        <source>Differences by meaning</source>
-        <translation>Différences par sens</translation>
+        <source>Changed settings</source>
+        <translation>Paramètres modifiés</translation>
     </message>
     <message>
         <source>Change</source>
         <translation>Changement</translation>
     </message>
     <message>
-        <source>In force</source>
-        <translation>Effet</translation>
+        <source>Takes effect</source>
+        <translation>Prise d’effet</translation>
     </message>
 </context>
 <context>
@@ -12418,40 +12418,40 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Ouvrir sa version</translation>
     </message>
     <message>
-        <source>In place of this text, which comes back by undoing</source>
-        <translation>À la place de ce texte, qui revient en annulant</translation>
+        <source>Replaces your draft. Undo restores it</source>
+        <translation>Remplace votre brouillon. Annuler le rétablit</translation>
     </message>
     <message>
         <source>Rescue…</source>
-        <translation>Sauvetage…</translation>
+        <translation>Dépannage…</translation>
     </message>
     <message>
-        <source>Shows the plan first; nothing is sent before</source>
-        <translation>Montre d’abord le plan&#xa0;; rien n’est envoyé avant</translation>
+        <source>Shows the plan before anything is sent</source>
+        <translation>Affiche le plan avant tout envoi</translation>
     </message>
     <message>
-        <source>%2 on %1 was changed by somebody else since it was opened</source>
-        <translation>%2 sur %1 a été modifié par quelqu’un d’autre depuis son ouverture</translation>
+        <source>%2 on %1 changed after it was opened</source>
+        <translation>%2 a changé sur %1 depuis son ouverture</translation>
     </message>
     <message>
-        <source>What was written here is kept and cannot be activated as it is.</source>
-        <translation>Ce qui est écrit ici est gardé et ne peut pas être activé tel quel.</translation>
+        <source>Your draft is kept, but cannot be activated until the changes are merged.</source>
+        <translation>Votre brouillon est conservé, mais ne peut pas être activé avant la fusion des modifications.</translation>
     </message>
     <message>
-        <source>No node has quorum: nothing can be activated</source>
-        <translation>Aucun nœud n’a le quorum&#xa0;: rien ne peut être activé</translation>
+        <source>No quorum: activation is not possible</source>
+        <translation>Quorum perdu&#xa0;: activation impossible</translation>
     </message>
     <message>
-        <source>The rescue puts a file right where the normal way is closed.</source>
-        <translation>Le sauvetage remet un fichier en ordre là où la voie normale est fermée.</translation>
+        <source>Use Rescue to correct the file without quorum.</source>
+        <translation>Utilisez Dépannage pour corriger le fichier sans quorum.</translation>
     </message>
     <message>
-        <source>A recording keeps no passwords: to be read only.</source>
-        <translation>Un enregistrement ne garde pas les mots de passe&#xa0;: lecture seule.</translation>
+        <source>Read-only: a recording contains no passwords.</source>
+        <translation>Lecture seule&#xa0;: un enregistrement ne contient pas les mots de passe.</translation>
     </message>
     <message>
-        <source>This file holds what no editor can show: to be read only.</source>
-        <translation>Ce fichier contient ce qu’aucun éditeur ne peut montrer&#xa0;: lecture seule.</translation>
+        <source>Read-only: the file contains characters that cannot be displayed.</source>
+        <translation>Lecture seule&#xa0;: le fichier contient des caractères non affichables.</translation>
     </message>
 </context>
 <context>
@@ -12465,8 +12465,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Historique</translation>
     </message>
     <message>
-        <source>the text in the editor</source>
-        <translation>le texte de l’éditeur</translation>
+        <source>the draft</source>
+        <translation>le brouillon</translation>
     </message>
     <message>
         <source>committed on %1</source>
@@ -12481,8 +12481,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>version %1, vue le %2</translation>
     </message>
     <message>
-        <source>A recording keeps no versions of the configuration.</source>
-        <translation>Un enregistrement ne garde aucune version de la configuration.</translation>
+        <source>A recording has no configuration history.</source>
+        <translation>Un enregistrement ne contient pas l’historique de la configuration.</translation>
     </message>
     <message>
         <source>read by the daemon on %1</source>
@@ -12512,20 +12512,20 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Version</translation>
     </message>
     <message>
-        <source>They are covered, also for the clipboard, until they are shown</source>
-        <translation>Ils sont masqués, aussi pour le presse-papiers, tant qu’ils ne sont pas montrés</translation>
+        <source>Passwords are masked, also in the clipboard, until you show them</source>
+        <translation>Les mots de passe sont masqués, y compris dans le presse-papiers, tant que vous ne les affichez pas</translation>
     </message>
     <message>
-        <source>Read again</source>
-        <translation>Relire</translation>
+        <source>Reload</source>
+        <translation>Recharger</translation>
     </message>
     <message>
         <source>Activate…</source>
         <translation>Activer…</translation>
     </message>
     <message>
-        <source>Shows the plan first; nothing is sent before</source>
-        <translation>Montre d’abord le plan&#xa0;; rien n’est envoyé avant</translation>
+        <source>Shows the plan before anything is sent</source>
+        <translation>Affiche le plan avant tout envoi</translation>
     </message>
     <message>
         <source>Passwords</source>
@@ -12543,12 +12543,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Mots de passe de la version %1</translation>
     </message>
     <message>
-        <source>Passwords are not kept with earlier versions, and no node has these any more. They go into the text and nowhere else.</source>
-        <translation>Les mots de passe ne sont pas conservés avec les versions antérieures, et aucun nœud n’a plus ceux-ci. Ils vont dans le texte et nulle part ailleurs.</translation>
+        <source>Earlier versions are stored without passwords, and these are no longer on any node. They are only inserted into the draft.</source>
+        <translation>Les versions antérieures sont conservées sans mots de passe, et ceux-ci ne figurent plus sur aucun nœud. Ils sont uniquement insérés dans le brouillon.</translation>
     </message>
     <message>
-        <source>Put into the text</source>
-        <translation>Placer dans le texte</translation>
+        <source>Insert</source>
+        <translation>Insérer</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12562,8 +12562,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Recettes</translation>
     </message>
     <message>
-        <source>Changes that a cluster needs once, each shown before it is taken</source>
-        <translation>Des changements dont un cluster a besoin une fois, chacun montré avant d’être repris</translation>
+        <source>Common configuration changes, each with a preview</source>
+        <translation>Modifications courantes de la configuration, chacune avec un aperçu</translation>
     </message>
 </context>
 <context>
@@ -12596,32 +12596,32 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>mot de passe</translation>
     </message>
     <message>
-        <source>Label of the disk (mkqdisk -l)</source>
+        <source>Disk label (mkqdisk -l)</source>
         <translation>Étiquette du disque (mkqdisk -l)</translation>
     </message>
     <message>
-        <source>Token time-out</source>
+        <source>Token timeout</source>
         <translation>Délai du token</translation>
     </message>
     <message>
-        <source>The node that holds the disk wins (master_wins)</source>
-        <translation>Le nœud qui tient le disque gagne (master_wins)</translation>
+        <source>Only the qdiskd master gets the vote (master_wins)</source>
+        <translation>Seul le maître qdiskd reçoit le vote (master_wins)</translation>
     </message>
     <message>
-        <source>Number of the guest</source>
-        <translation>Numéro de la VM</translation>
+        <source>Guest ID</source>
+        <translation>Identifiant de la VM</translation>
     </message>
     <message>
         <source>Node with the guests</source>
         <translation>Nœud qui porte les VM</translation>
     </message>
     <message>
-        <source>Delay before it is fenced</source>
+        <source>Fence delay</source>
         <translation>Délai avant fencing</translation>
     </message>
     <message>
-        <source>Power strip %1: name</source>
-        <translation>Bandeau de prises&#xa0;%1&#xa0;: nom</translation>
+        <source>PDU %1: name</source>
+        <translation>PDU %1&#xa0;: nom</translation>
     </message>
     <message>
         <source>address</source>
@@ -12632,12 +12632,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>prise de&#xa0;%1</translation>
     </message>
     <message>
-        <source>Fence agent of the strips</source>
-        <translation>Agent de fencing des bandeaux</translation>
+        <source>PDU fence agent</source>
+        <translation>Agent de fencing des PDU</translation>
     </message>
     <message>
-        <source>Fence the nodes by their BMC…</source>
-        <translation>Fencer les nœuds par leur carte IPMI…</translation>
+        <source>Set up BMC fencing…</source>
+        <translation>Configurer le fencing par carte IPMI…</translation>
     </message>
     <message>
         <source>Move from two_node to a quorum disk…</source>
@@ -12648,12 +12648,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Mettre une VM en HA…</translation>
     </message>
     <message>
-        <source>Take a guest out of HA…</source>
+        <source>Remove a guest from HA…</source>
         <translation>Retirer une VM de la HA…</translation>
     </message>
     <message>
-        <source>Protect the node with the guests by a fence delay…</source>
-        <translation>Protéger le nœud qui porte les VM par un délai avant fencing…</translation>
+        <source>Add a fence delay…</source>
+        <translation>Ajouter un délai avant fencing…</translation>
     </message>
     <message>
         <source>Add a second fence level…</source>
@@ -12664,7 +12664,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Adresse de %1 sur le nouveau lien</translation>
     </message>
     <message>
-        <source>Number of the link</source>
+        <source>Link number</source>
         <translation>Numéro du lien</translation>
     </message>
     <message>
@@ -12676,31 +12676,31 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Ajouter un second lien entre les nœuds…</translation>
     </message>
     <message>
-        <source>Take a link away, or give it other addresses…</source>
-        <translation>Retirer un lien, ou lui donner d’autres adresses…</translation>
+        <source>Remove or readdress a link…</source>
+        <translation>Retirer un lien ou changer ses adresses…</translation>
     </message>
     <message>
         <source>Add a quorum server…</source>
         <translation>Ajouter un serveur de quorum…</translation>
     </message>
     <message>
-        <source>Take the quorum server away…</source>
+        <source>Remove the quorum server…</source>
         <translation>Retirer le serveur de quorum…</translation>
     </message>
     <message>
-        <source>Choose the node that stays when both are cut apart…</source>
-        <translation>Choisir le nœud qui reste quand les deux ne se voient plus…</translation>
+        <source>Choose the tie-breaker node…</source>
+        <translation>Choisir le nœud prioritaire (tie-breaker)…</translation>
     </message>
     <message>
-        <source>Bear longer pauses of the network (token)…</source>
-        <translation>Supporter de plus longues pauses du réseau (token)…</translation>
+        <source>Increase the token timeout…</source>
+        <translation>Augmenter le délai du token…</translation>
     </message>
 </context>
 <context>
     <name>Gui::ConfReview</name>
     <message>
-        <source>What the activation changes</source>
-        <translation>Ce que l’activation change</translation>
+        <source>Changes to activate</source>
+        <translation>Modifications à activer</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12714,24 +12714,24 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
 <context>
     <name>Gui::ConfTimingLine</name>
     <message>
-        <source>Times of the quorum disk</source>
-        <translation>Temps du disque de quorum</translation>
+        <source>Quorum disk timing</source>
+        <translation>Délais du disque de quorum</translation>
     </message>
     <message>
-        <source>A node is declared dead after %1, a master found after %2, the quorum told after %3; the token is %4.</source>
-        <translation>Un nœud est déclaré mort après&#xa0;%1, un maître trouvé après&#xa0;%2, le quorum annoncé après&#xa0;%3&#xa0;; le token vaut&#xa0;%4.</translation>
+        <source>A node is declared dead after %1, a master is elected after %2, and quorum is reported after %3. The token timeout is %4.</source>
+        <translation>Un nœud est déclaré mort après %1, un maître est élu après %2 et le quorum est annoncé après %3. Le délai du token est de %4.</translation>
     </message>
     <message>
         <source>%1 Too short: qdiskd does not start below %2.</source>
         <translation>%1 Trop court&#xa0;: qdiskd ne démarre pas en dessous de&#xa0;%2.</translation>
     </message>
     <message>
-        <source>%1 Tight: it should be longer than %2.</source>
-        <translation>%1 Juste&#xa0;: il devrait dépasser&#xa0;%2.</translation>
+        <source>%1 Little margin: it should exceed %2.</source>
+        <translation>%1 Marge faible&#xa0;: il devrait dépasser %2.</translation>
     </message>
     <message>
-        <source>%1 It outlasts them.</source>
-        <translation>%1 Il les dépasse.</translation>
+        <source>%1 This is long enough.</source>
+        <translation>%1 Ce délai est suffisant.</translation>
     </message>
     <message>
         <source>dead %1</source>
@@ -12804,19 +12804,19 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
     <message>
         <source>Show</source>
-        <translation>Montrer</translation>
+        <translation>Afficher</translation>
     </message>
     <message>
         <source>Show the password</source>
-        <translation>Montrer le mot de passe</translation>
+        <translation>Afficher le mot de passe</translation>
     </message>
     <message>
         <source>Close the console</source>
         <translation>Fermer la console</translation>
     </message>
     <message>
-        <source>One viewer can connect, once. It has 30 seconds for the password.</source>
-        <translation>Un seul lecteur peut se connecter, une fois. Il a 30&#xa0;secondes pour le mot de passe.</translation>
+        <source>The console accepts one connection. The viewer must send the password within 30 seconds.</source>
+        <translation>La console accepte une seule connexion. Le client doit envoyer le mot de passe dans les 30 secondes.</translation>
     </message>
     <message>
         <source>The console is closed.</source>
@@ -12828,11 +12828,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
     </message>
     <message>
         <source>Waiting for the viewer %1.</source>
-        <translation>En attente du lecteur %1.</translation>
+        <translation>En attente du client %1.</translation>
     </message>
     <message>
         <source>No VNC viewer was found on this computer: install %1, or point any viewer to this address.</source>
-        <translation>Aucun lecteur VNC n’a été trouvé sur cet ordinateur&#xa0;: installez %1, ou dirigez n’importe quel lecteur vers cette adresse.</translation>
+        <translation>Aucun client VNC n’a été trouvé sur ce poste. Installez %1, ou connectez un autre client à cette adresse.</translation>
     </message>
     <message>
         <source> or </source>
@@ -13248,47 +13248,47 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Rebranchez le câble.</translation>
     </message>
     <message>
-        <source>Both sides were Primary while they were apart: each is StandAlone now and waits for a person. For each resource choose the side that is sacrificed: the one where no guest ran.</source>
-        <translation>Les deux côtés étaient Primary pendant la coupure&#xa0;: chacun est StandAlone et attend une personne. Pour chaque ressource, choisissez la copie sacrifiée&#xa0;: celle du côté où aucune VM ne tournait.</translation>
+        <source>Both sides were Primary while disconnected, so both are now StandAlone. For each resource, discard the side on which no guest was running.</source>
+        <translation>Les deux côtés étaient Primary pendant la coupure&#xa0;: ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez le côté où aucune VM ne tournait.</translation>
     </message>
     <message>
-        <source>r1: the guests ran on node1, so node2&apos;s copy is sacrificed.</source>
+        <source>r1: the guests were on node1, so discard node2&apos;s copy.</source>
         <translation>r1&#xa0;: les VM tournaient sur node1, la copie de node2 est donc sacrifiée.</translation>
     </message>
     <message>
-        <source>The kept side is told to listen again.</source>
-        <translation>Le côté conservé doit écouter de nouveau.</translation>
+        <source>Reconnect the side that is kept.</source>
+        <translation>Reconnectez le côté conservé.</translation>
     </message>
     <message>
-        <source>r2: the guests ran on node2, so node1&apos;s copy is sacrificed.</source>
+        <source>r2: the guests were on node2, so discard node1&apos;s copy.</source>
         <translation>r2&#xa0;: les VM tournaient sur node2, la copie de node1 est donc sacrifiée.</translation>
     </message>
     <message>
-        <source>When both say UpToDate/UpToDate: Primary on both sides again.</source>
-        <translation>Quand les deux disent UpToDate/UpToDate&#xa0;: de nouveau Primary des deux côtés.</translation>
+        <source>When both sides report UpToDate/UpToDate, make both Primary again.</source>
+        <translation>Quand les deux côtés indiquent UpToDate/UpToDate, repassez-les en Primary.</translation>
     </message>
     <message>
-        <source>The same on the other node.</source>
-        <translation>La même chose sur l’autre nœud.</translation>
+        <source>Do the same on the other node.</source>
+        <translation>Faites de même sur l’autre nœud.</translation>
     </message>
     <message>
-        <source>Look at both ends of the pipes: what does each node say?</source>
-        <translation>Regardez les deux bouts des liens de réplication&#xa0;: que dit chaque nœud&#xa0;?</translation>
+        <source>Check the state that each node reports for the replication links.</source>
+        <translation>Vérifiez l’état des liens de réplication sur chaque nœud.</translation>
     </message>
     <message>
-        <source>The replication cable</source>
-        <translation>Le câble de réplication</translation>
+        <source>Replication cable unplugged</source>
+        <translation>Câble de réplication débranché</translation>
     </message>
     <message>
-        <source>Somebody pulls the cable between the two nodes while both sides are Primary. Bring both copies of r1 and r2 together again; no guest may stop.</source>
-        <translation>Quelqu’un débranche le câble entre les deux nœuds alors que les deux côtés sont Primary. Réunissez les deux copies de r1 et de r2&#xa0;; aucune VM ne doit s’arrêter.</translation>
+        <source>The cable between the nodes is unplugged while both sides are Primary. Resynchronize r1 and r2 without stopping a guest.</source>
+        <translation>Le câble entre les nœuds est débranché alors que les deux côtés sont Primary. Resynchronisez r1 et r2 sans arrêter de VM.</translation>
     </message>
     <message>
         <source>The cable is plugged in</source>
         <translation>Le câble est branché</translation>
     </message>
     <message>
-        <source>All guests run</source>
+        <source>All guests are running</source>
         <translation>Toutes les VM tournent</translation>
     </message>
     <message>
@@ -13300,99 +13300,99 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Les deux côtés sont Primary</translation>
     </message>
     <message>
-        <source>The console shows the data in sync</source>
-        <translation>La console indique des données synchronisées</translation>
+        <source>Binôme shows the data in sync</source>
+        <translation>Binôme indique des données synchronisées</translation>
     </message>
     <message>
-        <source>The plug of a node</source>
-        <translation>La prise d’un nœud</translation>
+        <source>Power loss on a node</source>
+        <translation>Coupure de courant sur un nœud</translation>
     </message>
     <message>
-        <source>node1 loses its only power supply, and its BMC with it. Nobody can prove that it is off, so its guests are not started again. Get guest 100 running on node2.</source>
-        <translation>node1 perd son unique alimentation, et sa carte IPMI avec elle. Personne ne peut constater qu’il est éteint, ses VM ne redémarrent donc pas. Faites tourner la VM 100 sur node2.</translation>
+        <source>node1 loses its only power supply, and its BMC with it. Fencing cannot confirm that it is off, so its guests do not restart. Get guest 100 running on node2.</source>
+        <translation>node1 perd son unique alimentation, et sa carte IPMI avec elle. Le fencing ne peut pas confirmer son arrêt&#xa0;: ses VM ne redémarrent pas. Faites tourner la VM 100 sur node2.</translation>
     </message>
     <message>
-        <source>The other node notices after the token, 54 seconds. Then it asks the dead BMC again and again.</source>
-        <translation>L’autre nœud s’en aperçoit après le délai du token, 54 secondes. Puis il interroge sans fin la carte IPMI morte.</translation>
+        <source>node2 detects the failure after the token timeout of 54 seconds, then keeps retrying the unpowered BMC.</source>
+        <translation>node2 détecte la panne après le délai du token (54 secondes), puis interroge en boucle la carte IPMI hors tension.</translation>
     </message>
     <message>
-        <source>Whom does node2 wait for?</source>
-        <translation>Qui node2 attend-il&#xa0;?</translation>
+        <source>Which node is node2 waiting to fence?</source>
+        <translation>Quel nœud node2 attend-il de fencer&#xa0;?</translation>
     </message>
     <message>
-        <source>A person must be the proof: go and look that node1 has no power. If it still runs, both nodes will write.</source>
-        <translation>Une personne doit le constater&#xa0;: allez voir que node1 n’a plus de courant. S’il tourne encore, les deux nœuds écriront.</translation>
+        <source>Check in person that node1 has no power. If it is still running, both nodes will write to the same disks.</source>
+        <translation>Vérifiez sur place que node1 est hors tension. S’il tourne encore, les deux nœuds écriront sur les mêmes disques.</translation>
     </message>
     <message>
-        <source>Acknowledge the fencing by hand, on node2.</source>
+        <source>Acknowledge the fencing manually on node2.</source>
         <translation>Acquittez le fencing à la main, sur node2.</translation>
     </message>
     <message>
-        <source>rgmanager starts the guests; look where.</source>
-        <translation>rgmanager démarre les VM&#xa0;; regardez où.</translation>
+        <source>rgmanager starts the guests. Check on which node.</source>
+        <translation>rgmanager démarre les VM. Vérifiez sur quel nœud.</translation>
     </message>
     <message>
-        <source>node1 is dark</source>
+        <source>node1 has no power</source>
         <translation>node1 n’a plus de courant</translation>
     </message>
     <message>
-        <source>node2 waits for no victim any more</source>
-        <translation>node2 n’attend plus aucune victime</translation>
+        <source>node2 has no pending fencing</source>
+        <translation>node2 n’a plus de fencing en attente</translation>
     </message>
     <message>
-        <source>Guest 100 runs on node2</source>
+        <source>Guest 100 is running on node2</source>
         <translation>La VM 100 tourne sur node2</translation>
     </message>
     <message>
-        <source>The console says so: guest 100 on node2</source>
-        <translation>La console le dit&#xa0;: VM 100 sur node2</translation>
+        <source>Binôme shows guest 100 on node2</source>
+        <translation>Binôme affiche la VM 100 sur node2</translation>
     </message>
     <message>
-        <source>Guest 101 ran on node2 while guest 100 ran on node1, and both live on r1: each side holds writes that the other has not. One of the two losses is chosen by a person; here node1&apos;s copy is kept.</source>
-        <translation>La VM 101 tournait sur node2 pendant que la VM 100 tournait sur node1, et toutes deux sont sur r1&#xa0;: chaque côté a des écritures que l’autre n’a pas. Une personne choisit laquelle des deux pertes accepter&#xa0;; ici la copie de node1 est conservée.</translation>
+        <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each side has writes that the other lacks. You must choose which writes to lose; here, keep node1&apos;s copy.</source>
+        <translation>La VM 101 tournait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1&#xa0;: chaque côté a des écritures absentes de l’autre. Il faut choisir lesquelles perdre&#xa0;; ici, conservez la copie de node1.</translation>
     </message>
     <message>
-        <source>Nobody may write to the side that is sacrificed: guest 101 is disabled first (a qm stop would be undone by rgmanager).</source>
-        <translation>Personne ne doit écrire sur le côté sacrifié&#xa0;: la VM 101 est d’abord désactivée (rgmanager annulerait un qm stop).</translation>
+        <source>Nothing may write to the discarded side, so disable guest 101 first (rgmanager would undo a qm stop).</source>
+        <translation>Rien ne doit écrire sur le côté sacrifié&#xa0;: désactivez d’abord la VM 101 (rgmanager annulerait un qm stop).</translation>
     </message>
     <message>
-        <source>Guest 101 may start again.</source>
-        <translation>La VM 101 peut redémarrer.</translation>
+        <source>Start guest 101 again.</source>
+        <translation>Redémarrez la VM 101.</translation>
     </message>
     <message>
-        <source>A split brain with losses on both sides</source>
-        <translation>Un split-brain avec des pertes des deux côtés</translation>
+        <source>Split brain with writes on both sides</source>
+        <translation>Split-brain avec écritures des deux côtés</translation>
     </message>
     <message>
-        <source>Guest 101 is moved to node2, the replication cable fails for half a minute and comes back. Repair r1 and r2, keeping node1&apos;s copy of r1; at the end all guests run.</source>
+        <source>Guest 101 migrates to node2, then the replication cable fails for 30 seconds. Repair r1 and r2, keeping node1&apos;s copy of r1. All guests must be running at the end.</source>
         <translation>La VM 101 est migrée vers node2, le câble de réplication tombe une demi-minute puis revient. Réparez r1 et r2 en conservant la copie de r1 de node1&#xa0;; à la fin toutes les VM tournent.</translation>
     </message>
     <message>
-        <source>Both sides of r1 hold writes of their own</source>
+        <source>Both sides of r1 have their own writes</source>
         <translation>Chaque côté de r1 a ses propres écritures</translation>
     </message>
     <message>
-        <source>The quorum server</source>
-        <translation>Le serveur de quorum</translation>
+        <source>Quorum server failure</source>
+        <translation>Panne du serveur de quorum</translation>
     </message>
     <message>
-        <source>The quorum server loses its power. Everything still runs: say what the next failure would do, then bring the server back.</source>
-        <translation>Le serveur de quorum perd son alimentation. Tout tourne encore&#xa0;: dites ce que ferait la prochaine panne, puis remettez le serveur en marche.</translation>
+        <source>The quorum server loses power, and all guests keep running. Predict the effect of another failure, then bring the server back.</source>
+        <translation>Le serveur de quorum perd son alimentation, et toutes les VM continuent de tourner. Prévoyez l’effet d’une autre panne, puis remettez le serveur en marche.</translation>
     </message>
     <message>
-        <source>Three votes are expected: one a node, one of the quorum disk. Two are needed. How many does a node have that is alone now?</source>
-        <translation>Trois votes sont attendus&#xa0;: un par nœud, un pour le disque de quorum. Il en faut deux. Combien en a maintenant un nœud seul&#xa0;?</translation>
+        <source>The cluster expects three votes: one per node and one from the quorum disk. Quorum needs two. How many votes does an isolated node have now?</source>
+        <translation>Le cluster attend trois votes&#xa0;: un par nœud et un du disque de quorum. Le quorum en exige deux. Combien de votes a maintenant un nœud isolé&#xa0;?</translation>
     </message>
     <message>
-        <source>cman waits for quorum_dev_poll, here the token of 54 s, before it takes the disk&apos;s vote away. Read the votes.</source>
-        <translation>cman attend quorum_dev_poll, ici le délai du token (54&#xa0;s), avant de retirer le vote du disque. Lisez les votes.</translation>
+        <source>cman removes the disk&apos;s vote after quorum_dev_poll, here the token timeout of 54 s. Check the votes.</source>
+        <translation>cman retire le vote du disque après quorum_dev_poll, ici le délai du token (54 s). Vérifiez les votes.</translation>
     </message>
     <message>
-        <source>A node without quorum fences nobody; rgmanager stops its own HA guests.</source>
-        <translation>Un nœud sans quorum ne fence personne&#xa0;; rgmanager arrête ses propres VM en HA.</translation>
+        <source>A node without quorum does not fence, and rgmanager stops its HA guests.</source>
+        <translation>Un nœud sans quorum ne fence pas, et rgmanager arrête ses VM en HA.</translation>
     </message>
     <message>
-        <source>Give the server its power again.</source>
+        <source>Restore power to the server.</source>
         <translation>Remettez le serveur sous tension.</translation>
     </message>
     <message>
@@ -13400,16 +13400,16 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Le disque de quorum a été perdu</translation>
     </message>
     <message>
-        <source>The question is answered rightly</source>
+        <source>The question is answered correctly</source>
         <translation>La réponse à la question est juste</translation>
     </message>
     <message>
-        <source>The quorum disk votes on both nodes again</source>
-        <translation>Le disque de quorum vote de nouveau sur les deux nœuds</translation>
+        <source>Both nodes count the quorum disk&apos;s vote again</source>
+        <translation>Les deux nœuds comptent de nouveau le vote du disque de quorum</translation>
     </message>
     <message>
-        <source>The console says so: service green</source>
-        <translation>La console le dit&#xa0;: service au vert</translation>
+        <source>The Service verdict is green</source>
+        <translation>Le verdict Service est au vert</translation>
     </message>
     <message>
         <source>If node1 lost its network now, what would happen?</source>
@@ -13420,23 +13420,23 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>node2 fence node1 et démarre ses VM</translation>
     </message>
     <message>
-        <source>Both nodes lose quorum: HA guests stop, nobody is fenced</source>
-        <translation>Les deux nœuds perdent le quorum&#xa0;: les VM en HA s’arrêtent, personne n’est fencé</translation>
+        <source>Both nodes lose quorum: HA guests stop, and no node is fenced</source>
+        <translation>Les deux nœuds perdent le quorum&#xa0;: les VM en HA s’arrêtent, aucun nœud n’est fencé</translation>
     </message>
     <message>
-        <source>Nothing: a node alone keeps quorum</source>
+        <source>Nothing: a single node keeps quorum</source>
         <translation>Rien&#xa0;: un nœud seul garde le quorum</translation>
     </message>
     <message>
-        <source>eth0 of the node with guest 100</source>
-        <translation>eth0 du nœud de la VM 100</translation>
+        <source>Network loss on node1</source>
+        <translation>Perte du réseau sur node1</translation>
     </message>
     <message>
-        <source>The network cable of node1 is pulled; the replication cable and the BMC stay. Watch the fencing (it takes one to two minutes), see guest 100 start on node2, and bring node1 back until both copies are the same.</source>
-        <translation>Le câble réseau de node1 est débranché&#xa0;; le câble de réplication et la carte IPMI restent. Observez le fencing (une à deux minutes), voyez la VM 100 démarrer sur node2, puis ramenez node1 jusqu’à ce que les deux copies soient identiques.</translation>
+        <source>The network cable of node1 is unplugged; replication and the BMC stay connected. Watch the fencing (one to two minutes) and guest 100 restarting on node2. Then bring node1 back and wait until both copies are in sync.</source>
+        <translation>Le câble réseau de node1 est débranché&#xa0;; la réplication et la carte IPMI restent connectées. Observez le fencing (une à deux minutes) et le redémarrage de la VM 100 sur node2. Réintégrez ensuite node1 et attendez la synchronisation des deux copies.</translation>
     </message>
     <message>
-        <source>node2 has two votes of three, with the quorum disk: it keeps quorum and fences node1 by its BMC after the token of 54 seconds.</source>
+        <source>With the quorum disk, node2 has two of three votes. It keeps quorum and fences node1 through its BMC after the token timeout of 54 seconds.</source>
         <translation>node2 a deux votes sur trois, avec le disque de quorum&#xa0;: il garde le quorum et fence node1 par sa carte IPMI après le délai du token de 54 secondes.</translation>
     </message>
     <message>
@@ -13448,8 +13448,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>node1 a été réinitialisé et démarre, mais ne peut pas être réintégré sans son réseau&#xa0;: rebranchez le câble.</translation>
     </message>
     <message>
-        <source>r1 and r2 are copied from node2 to node1 by themselves: wait for the end.</source>
-        <translation>r1 et r2 sont copiées d’elles-mêmes de node2 vers node1&#xa0;: attendez la fin.</translation>
+        <source>r1 and r2 resynchronize from node2 to node1 automatically. Wait until they finish.</source>
+        <translation>r1 et r2 se resynchronisent automatiquement de node2 vers node1. Attendez la fin.</translation>
     </message>
     <message>
         <source>node1 was fenced</source>
@@ -13460,18 +13460,18 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>node1 est de nouveau membre</translation>
     </message>
     <message>
-        <source>Solved? Then node1 may have its power again: it boots, joins and catches up.</source>
-        <translation>Résolu&#xa0;? node1 peut alors retrouver son alimentation&#xa0;: il démarre, rejoint le cluster et rattrape son retard.</translation>
+        <source>Finally, restore power to node1. It boots, rejoins and resynchronizes.</source>
+        <translation>Enfin, remettez node1 sous tension. Il démarre, réintègre le cluster et se resynchronise.</translation>
     </message>
     <message>
-        <source>What guest 101 wrote since the cut is saved now, or is lost. Then its volumes are closed: while they are open, DRBD stays Primary.</source>
-        <translation>Ce que la VM 101 a écrit depuis la coupure est sauvegardé maintenant, ou perdu. Ensuite ses volumes sont fermés&#xa0;: tant qu’ils sont ouverts, DRBD reste Primary.</translation>
+        <source>Save the recent writes of guest 101 now, or they are lost. Then deactivate its volumes: DRBD stays Primary while they are open.</source>
+        <translation>Sauvegardez maintenant les dernières écritures de la VM 101, sinon elles seront perdues. Désactivez ensuite ses volumes&#xa0;: DRBD reste Primary tant qu’ils sont ouverts.</translation>
     </message>
 </context>
 <context>
     <name>Gui::ExercisePanel</name>
     <message>
-        <source>The training cluster has not answered yet.</source>
+        <source>The training cluster has not responded yet.</source>
         <translation>Le cluster d’entraînement n’a pas encore répondu.</translation>
     </message>
     <message>
@@ -13483,10 +13483,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Pas commencé.</translation>
     </message>
     <message numerus="yes">
-        <source>%n thing(s) still to reach</source>
+        <source>%n goal(s) left</source>
         <translation>
-            <numerusform>Encore %n chose à atteindre</numerusform>
-            <numerusform>Encore %n choses à atteindre</numerusform>
+            <numerusform>%n objectif restant</numerusform>
+            <numerusform>%n objectifs restants</numerusform>
         </translation>
     </message>
     <message>
@@ -13522,12 +13522,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne cherche de version 
         <translation>Déclencher l’incident</translation>
     </message>
     <message>
-        <source>Hints come one by one; the last ones hold the solution</source>
-        <translation>Les indices viennent un à un&#xa0;; les derniers donnent la solution</translation>
+        <source>Shows the next hint. The last hints contain the solution</source>
+        <translation>Affiche l’indice suivant. Les derniers indices donnent la solution</translation>
     </message>
     <message>
-        <source>An exercise starts on a healthy cluster: repair it first.</source>
-        <translation>Un exercice commence sur un cluster sain&#xa0;: le réparer d’abord.</translation>
+        <source>An exercise needs a healthy cluster. Repair it first.</source>
+        <translation>Un exercice nécessite un cluster sain. Réparez-le d’abord.</translation>
     </message>
 </context>
 <context>
@@ -14073,36 +14073,36 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::HelpDialog</name>
     <message>
-        <source>Signs and keys</source>
-        <translation>Signes et touches</translation>
+        <source>Legend and shortcuts</source>
+        <translation>Légende et raccourcis</translation>
     </message>
     <message>
-        <source>SIGNS</source>
-        <translation>SIGNES</translation>
+        <source>Legend</source>
+        <translation>Légende</translation>
     </message>
     <message>
-        <source>KEYS</source>
-        <translation>TOUCHES</translation>
+        <source>Shortcuts</source>
+        <translation>Raccourcis</translation>
     </message>
     <message>
-        <source>stopped or disabled by a person</source>
-        <translation>arrêté ou désactivé par quelqu’un</translation>
+        <source>stopped or disabled on purpose</source>
+        <translation>arrêté ou désactivé volontairement</translation>
     </message>
     <message>
-        <source>good, and verified just now</source>
-        <translation>bon, et vérifié à l’instant</translation>
+        <source>healthy, and recently checked</source>
+        <translation>sain, et vérifié récemment</translation>
     </message>
     <message>
-        <source>the margin is gone: nothing is lost yet</source>
-        <translation>plus de marge&#xa0;: rien n’est encore perdu</translation>
+        <source>no redundancy left, but nothing is lost</source>
+        <translation>plus de redondance, mais rien n’est perdu</translation>
     </message>
     <message>
         <source>an outage, or data at risk</source>
         <translation>coupure, ou données en danger</translation>
     </message>
     <message>
-        <source>nobody can tell: never green, never red, always hatched</source>
-        <translation>personne ne peut le dire&#xa0;: jamais vert, jamais rouge, toujours hachuré</translation>
+        <source>the state is unknown (always hatched)</source>
+        <translation>état inconnu (toujours hachuré)</translation>
     </message>
 </context>
 <context>
@@ -14116,24 +14116,24 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Est-ce bien %1&#xa0;?</translation>
     </message>
     <message>
-        <source>%1, port %2, is not known yet. It shows this %3 key:</source>
-        <translation>%1, port %2, n’est pas encore connue. Elle présente cette clé %3&#xa0;:</translation>
+        <source>%1, port %2, is an unknown host. It presents this %3 key:</source>
+        <translation>%1, port %2, est un hôte inconnu. Il présente cette clé %3&#xa0;:</translation>
     </message>
     <message>
         <source>Fingerprint of the host key</source>
         <translation>Empreinte de la clé d’hôte</translation>
     </message>
     <message>
-        <source>It is the same: trust and connect</source>
-        <translation>C’est la même&#xa0;: accepter et se connecter</translation>
+        <source>Trust and connect</source>
+        <translation>Accepter et se connecter</translation>
     </message>
     <message>
         <source>Do not connect</source>
         <translation>Ne pas se connecter</translation>
     </message>
     <message>
-        <source>Compare it with what the machine&apos;s own console prints: ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub. Current systems print the first line, Proxmox VE 3 the second. If it differs, somebody may stand in between: do not connect.</source>
-        <translation>À comparer avec ce qu’affiche la console de la machine&#xa0;: ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub. Les systèmes actuels affichent la première ligne, Proxmox VE 3 la seconde. Si elle diffère, quelqu’un s’interpose peut-être&#xa0;: ne pas se connecter.</translation>
+        <source>Compare it with the output of ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub on the machine&apos;s console. Current systems print the first line, Proxmox VE 3 the second. If it differs, do not connect: the connection may be intercepted.</source>
+        <translation>Comparez-la à la sortie de ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub sur la console de la machine. Les systèmes actuels affichent la première ligne, Proxmox VE 3 la seconde. Si elle diffère, ne vous connectez pas&#xa0;: la connexion est peut-être interceptée.</translation>
     </message>
 </context>
 <context>
@@ -14150,24 +14150,24 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::Inspector</name>
     <message>
-        <source>EVIDENCE</source>
-        <translation>CONSTAT</translation>
+        <source>Evidence</source>
+        <translation>Sortie de la commande</translation>
     </message>
     <message>
         <source>Copy</source>
         <translation>Copier</translation>
     </message>
     <message>
-        <source>Copy the facts and the evidence as text</source>
-        <translation>Copier l’état et les constats en texte</translation>
+        <source>Copy the details and the evidence as text</source>
+        <translation>Copier les détails et les constats sous forme de texte</translation>
     </message>
     <message>
-        <source>Facts</source>
-        <translation>Faits</translation>
+        <source>Details</source>
+        <translation>Détails</translation>
     </message>
     <message>
-        <source>Evidence: the tool&apos;s own output</source>
-        <translation>Constat&#xa0;: la sortie même de l’outil</translation>
+        <source>Evidence: raw command output</source>
+        <translation>Sortie brute de la commande</translation>
     </message>
     <message>
         <source>Address</source>
@@ -14194,7 +14194,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Horloge</translation>
     </message>
     <message>
-        <source>%1 ms apart</source>
+        <source>%1 ms offset</source>
         <translation>%1&#xa0;ms d’écart</translation>
     </message>
     <message>
@@ -14229,7 +14229,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>aucun vote</translation>
     </message>
     <message>
-        <source>Up for</source>
+        <source>Uptime</source>
         <translation>Allumé depuis</translation>
     </message>
     <message>
@@ -14252,8 +14252,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>BMC</translation>
     </message>
     <message>
-        <source>Home</source>
-        <translation>Nœud d’origine</translation>
+        <source>Preferred node</source>
+        <translation>Nœud préféré</translation>
     </message>
     <message>
         <source>HA service</source>
@@ -14288,7 +14288,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Fait</translation>
     </message>
     <message>
-        <source>Still to copy</source>
+        <source>Left to copy</source>
         <translation>Reste à synchroniser</translation>
     </message>
     <message>
@@ -14328,15 +14328,15 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Protocole</translation>
     </message>
     <message>
-        <source>not known</source>
+        <source>unknown</source>
         <translation>inconnu</translation>
     </message>
     <message>
         <source>up</source>
-        <translation>relié</translation>
+        <translation>actif</translation>
     </message>
     <message>
-        <source>cut</source>
+        <source>down</source>
         <translation>coupé</translation>
     </message>
     <message>
@@ -14404,32 +14404,32 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Autres ▾</translation>
     </message>
     <message>
-        <source>All that can be done to it</source>
-        <translation>Tout ce qui peut être fait</translation>
+        <source>All actions for this item</source>
+        <translation>Toutes les actions sur cet élément</translation>
     </message>
     <message>
         <source>More actions</source>
         <translation>Autres actions</translation>
     </message>
     <message>
-        <source>%1 since %2, away from home (%3)</source>
-        <translation>%1 depuis le %2, hors de son nœud d’origine (%3)</translation>
+        <source>%1 since %2 (preferred node: %3)</source>
+        <translation>%1 depuis le %2 (nœud préféré&#xa0;: %3)</translation>
     </message>
     <message>
-        <source>Third vote</source>
-        <translation>Troisième vote</translation>
+        <source>Quorum server</source>
+        <translation>Serveur de quorum</translation>
     </message>
     <message>
-        <source>%1 says</source>
-        <translation>%1 dit</translation>
+        <source>%1 reports</source>
+        <translation>Selon %1</translation>
     </message>
     <message>
-        <source>in %1, %2 does not tell</source>
-        <translation>dans %1, %2 n’en dit rien</translation>
+        <source>in %1, not reported by %2</source>
+        <translation>dans %1, non signalé par %2</translation>
     </message>
     <message>
         <source>Failover</source>
-        <translation>Tolérance à la panne</translation>
+        <translation>Bascule</translation>
     </message>
     <message>
         <source>Quorum disk</source>
@@ -14625,43 +14625,43 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::KnownClusters</name>
     <message>
-        <source>An action runs on %1: what was changed is used when the cluster is opened the next time.</source>
-        <translation>Une action est en cours sur %1&#xa0;: les changements serviront à la prochaine ouverture du cluster.</translation>
+        <source>An action is running on %1. The changes apply the next time the cluster is opened.</source>
+        <translation>Une action est en cours sur %1. Les modifications s’appliqueront à la prochaine ouverture du cluster.</translation>
     </message>
     <message>
-        <source>%1 was opened from a file of yours, which is left alone: %2</source>
-        <translation>%1 a été ouvert depuis un de vos fichiers, qui est laissé tel quel&#xa0;: %2</translation>
+        <source>%1 was opened from your own file, which is not modified: %2</source>
+        <translation>%1 a été ouvert depuis votre propre fichier, qui n’est pas modifié&#xa0;: %2</translation>
     </message>
     <message>
-        <source>An action runs on %1: forget it afterwards.</source>
-        <translation>Une action est en cours sur %1&#xa0;: oubliez-le ensuite.</translation>
+        <source>An action is running on %1. Remove the cluster when it has finished.</source>
+        <translation>Une action est en cours sur %1. Attendez sa fin pour retirer le cluster.</translation>
     </message>
     <message>
-        <source>Forget a cluster</source>
-        <translation>Oublier un cluster</translation>
+        <source>Remove cluster</source>
+        <translation>Retirer le cluster</translation>
     </message>
     <message>
-        <source>Forget %1?</source>
-        <translation>Oublier %1&#xa0;?</translation>
+        <source>Remove %1?</source>
+        <translation>Retirer %1&#xa0;?</translation>
     </message>
     <message>
-        <source>How its machines are reached is removed from this computer, and the passwords kept for them. What was seen and done stays: journal, curves, recordings and the versions of cluster.conf are there again when it is added under the same name. Nothing changes on the cluster itself.</source>
-        <translation>La façon de joindre ses machines est retirée de ce poste, avec les mots de passe gardés pour elles. Ce qui a été vu et fait reste&#xa0;: le journal, les courbes, les enregistrements et les versions de cluster.conf sont de nouveau là quand il est ajouté sous le même nom. Rien ne change sur le cluster lui-même.</translation>
+        <source>Its connection settings and saved passwords are removed from this computer. The audit log, graphs, recordings and configuration versions are kept, and reappear if you add the cluster under the same name. The cluster itself is not changed.</source>
+        <translation>Ses paramètres de connexion et ses mots de passe sont supprimés de ce poste. Le journal d’audit, les graphiques, les enregistrements et les versions de la configuration sont conservés, et réapparaissent si vous ajoutez le cluster sous le même nom. Le cluster lui-même n’est pas modifié.</translation>
     </message>
     <message>
         <source>Keep</source>
         <translation>Garder</translation>
     </message>
     <message>
-        <source>Forget</source>
-        <translation>Oublier</translation>
+        <source>Remove</source>
+        <translation>Retirer</translation>
     </message>
 </context>
 <context>
     <name>Gui::LabControl</name>
     <message>
-        <source>The training cluster refuses: %1</source>
-        <translation>Le cluster d’entraînement refuse&#xa0;: %1</translation>
+        <source>The training cluster refused the command: %1</source>
+        <translation>Le cluster d’entraînement a refusé la commande&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -14789,12 +14789,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         </translation>
     </message>
     <message>
-        <source>cut, %1</source>
+        <source>down, %1</source>
         <translation>coupé, %1</translation>
     </message>
     <message>
-        <source>%1, answers in %2</source>
-        <translation>%1, répond en %2</translation>
+        <source>%1, latency %2</source>
+        <translation>%1, latence de %2</translation>
     </message>
     <message>
         <source>Link %1 to %2</source>
@@ -14804,8 +14804,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::LockPrompt</name>
     <message>
-        <source>That is not the passphrase.</source>
-        <translation>Ce n’est pas la phrase de passe.</translation>
+        <source>Wrong passphrase.</source>
+        <translation>Phrase de passe incorrecte.</translation>
     </message>
     <message numerus="yes">
         <source>At least %n characters.</source>
@@ -14815,8 +14815,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         </translation>
     </message>
     <message>
-        <source>The two are not the same.</source>
-        <translation>Les deux ne sont pas identiques.</translation>
+        <source>The passphrases do not match.</source>
+        <translation>Les phrases de passe ne correspondent pas.</translation>
     </message>
     <message>
         <source>Lock the program</source>
@@ -14827,20 +14827,20 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Déverrouiller le programme</translation>
     </message>
     <message>
-        <source>Choose a passphrase. While the program is locked, whoever sits here is an observer of every cluster: everything is shown, nothing can be changed. What runs already goes on.</source>
-        <translation>Choisir une phrase de passe. Tant que le programme est verrouillé, qui est assis ici est observateur de chaque cluster&#xa0;: tout est montré, rien ne peut être modifié. Ce qui tourne déjà continue.</translation>
+        <source>Choose a passphrase. While Binôme is locked, all clusters are read-only. Running actions continue.</source>
+        <translation>Choisissez une phrase de passe. Tant que Binôme est verrouillé, tous les clusters sont en lecture seule. Les actions en cours se poursuivent.</translation>
     </message>
     <message>
-        <source>The passphrase that was chosen when the program was locked first.</source>
-        <translation>La phrase de passe choisie au premier verrouillage du programme.</translation>
+        <source>Enter the passphrase that was set when Binôme was first locked.</source>
+        <translation>Saisissez la phrase de passe définie au premier verrouillage.</translation>
     </message>
     <message>
         <source>Passphrase</source>
         <translation>Phrase de passe</translation>
     </message>
     <message>
-        <source>The same again</source>
-        <translation>La même à nouveau</translation>
+        <source>Repeat passphrase</source>
+        <translation>Confirmation</translation>
     </message>
     <message>
         <source>Choose another one at the next lock</source>
@@ -14878,11 +14878,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Chercher dans le journal</translation>
     </message>
     <message>
-        <source>Only lines with it</source>
-        <translation>Seulement ces lignes</translation>
+        <source>Matching lines only</source>
+        <translation>Lignes correspondantes seulement</translation>
     </message>
     <message>
-        <source>Go on</source>
+        <source>Resume</source>
         <translation>Reprendre</translation>
     </message>
     <message>
@@ -14894,8 +14894,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Copier</translation>
     </message>
     <message>
-        <source>What is selected, else every line that is shown</source>
-        <translation>Ce qui est sélectionné, sinon toutes les lignes affichées</translation>
+        <source>Applies to the selection, or to all displayed lines</source>
+        <translation>S’applique à la sélection, ou à toutes les lignes affichées</translation>
     </message>
     <message>
         <source>Save…</source>
@@ -14922,11 +14922,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Introuvable.</translation>
     </message>
     <message>
-        <source>Paused: what is written meanwhile is kept and shown later.</source>
-        <translation>En pause&#xa0;: ce qui s’écrit entre-temps est gardé et affiché plus tard.</translation>
+        <source>Paused. New lines are kept and appear when you resume.</source>
+        <translation>En pause. Les nouvelles lignes sont conservées et s’afficheront à la reprise.</translation>
     </message>
     <message>
-        <source>Every new line is shown as it is written; passwords are taken out.</source>
+        <source>New lines appear as they are written. Passwords are removed.</source>
         <translation>Chaque nouvelle ligne s’affiche dès qu’elle est écrite&#xa0;; les mots de passe sont retirés.</translation>
     </message>
     <message numerus="yes">
@@ -14937,30 +14937,30 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n older line(s) no longer kept</source>
+        <source>%n older line(s) dropped</source>
         <translation>
-            <numerusform>%n ligne plus ancienne n’est plus gardée</numerusform>
-            <numerusform>%n lignes plus anciennes ne sont plus gardées</numerusform>
+            <numerusform>%n ligne ancienne supprimée</numerusform>
+            <numerusform>%n lignes anciennes supprimées</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 left out, written faster than they could be shown</source>
-        <translation>%1 omis, écrits plus vite qu’ils ne pouvaient être affichés</translation>
+        <source>%1 skipped because the log grew too fast</source>
+        <translation>%1 omis, car le journal grossit trop vite</translation>
     </message>
 </context>
 <context>
     <name>Gui::MachineAccess</name>
     <message>
-        <source>%1 does not answer.</source>
-        <translation>%1 ne répond pas.</translation>
+        <source>%1 is unreachable.</source>
+        <translation>%1 est injoignable.</translation>
     </message>
     <message>
-        <source>Guest %1 does not run.</source>
-        <translation>La VM %1 ne tourne pas.</translation>
+        <source>Guest %1 is not running.</source>
+        <translation>La VM %1 n’est pas démarrée.</translation>
     </message>
     <message>
-        <source>No address of a BMC of %1 that speaks IPMI is known.</source>
-        <translation>Aucune adresse d’une carte IPMI de %1 n’est connue.</translation>
+        <source>No IPMI address is known for %1.</source>
+        <translation>Aucune adresse IPMI n’est connue pour %1.</translation>
     </message>
     <message>
         <source>Serial console</source>
@@ -14987,20 +14987,20 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Enregistré dans&#xa0;%1.</translation>
     </message>
     <message>
-        <source>Passwords were taken out. Names and addresses are in it: look through it before you hand it on.</source>
-        <translation>Les mots de passe ont été retirés. Noms et adresses y sont&#xa0;: le parcourir avant de le transmettre.</translation>
+        <source>Passwords were removed. The bundle contains host names and addresses: review it before you share it.</source>
+        <translation>Les mots de passe ont été retirés. Le dossier contient des noms d’hôtes et des adresses&#xa0;: relisez-le avant de le transmettre.</translation>
     </message>
     <message>
-        <source>Serial console through the BMC. To leave: Enter, then ~ and a full stop. The BMC&apos;s password is asked for next.</source>
-        <translation>Console série par le BMC. Pour quitter&#xa0;: Entrée, puis ~ et un point. Le mot de passe du BMC est demandé ensuite.</translation>
+        <source>Serial console through the BMC. To exit, press Enter, then type ~ and a period. You are prompted for the BMC password next.</source>
+        <translation>Console série par la carte IPMI. Pour quitter, appuyez sur Entrée, puis tapez ~ et un point. Le mot de passe de la carte va être demandé.</translation>
     </message>
     <message>
-        <source>It ended with an error, which stands above. Where somebody else holds the console (SOL payload already active), this frees it:</source>
-        <translation>Elle s’est terminée par une erreur, écrite ci-dessus. Quand quelqu’un d’autre tient la console (SOL payload already active), ceci la libère&#xa0;:</translation>
+        <source>The console ended with the error above. If another session holds it (SOL payload already active), release it with:</source>
+        <translation>La console s’est terminée sur l’erreur ci-dessus. Si une autre session l’occupe (SOL payload already active), libérez-la avec&#xa0;:</translation>
     </message>
     <message>
-        <source>Enter closes this terminal.</source>
-        <translation>Entrée ferme ce terminal.</translation>
+        <source>Press Enter to close this terminal.</source>
+        <translation>Appuyez sur Entrée pour fermer ce terminal.</translation>
     </message>
     <message>
         <source>System log</source>
@@ -15074,8 +15074,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Hôte de &amp;rebond</translation>
     </message>
     <message>
-        <source>agent, then the usual keys, then a password</source>
-        <translation>agent, puis les clés usuelles, puis un mot de passe</translation>
+        <source>agent, default keys, then a password</source>
+        <translation>agent, clés par défaut, puis mot de passe</translation>
     </message>
     <message>
         <source>none, or user@host:port</source>
@@ -15094,8 +15094,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Autoriser d’anciens algorithmes pour cet hôte</translation>
     </message>
     <message>
-        <source>the usual keys, then a password</source>
-        <translation>les clés usuelles, puis un mot de passe</translation>
+        <source>default keys, then a password</source>
+        <translation>clés par défaut, puis mot de passe</translation>
     </message>
     <message>
         <source>Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older key exchanges.</source>
@@ -15145,8 +15145,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Anciens algorithmes</translation>
     </message>
     <message>
-        <source>Empty: the agent, then the usual keys, then a password.</source>
-        <translation>Vide&#xa0;: l’agent, puis les clés usuelles, puis un mot de passe.</translation>
+        <source>If empty, the agent, the default keys and a password are tried in that order.</source>
+        <translation>Si le champ est vide, l’agent, les clés par défaut puis un mot de passe sont essayés.</translation>
     </message>
     <message>
         <source>A machine of this table, or user@host:port. Empty: none.</source>
@@ -15169,11 +15169,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Carte IPMI</translation>
     </message>
     <message>
-        <source>login@address of the card that cuts its power, where no file of the cluster names it. The password is asked for.</source>
-        <translation>compte@adresse de la carte qui coupe son alimentation, si aucun fichier du cluster ne l’indique. Le mot de passe est demandé.</translation>
+        <source>login@address of the machine&apos;s BMC, if the cluster configuration does not name it. Binôme prompts for the password.</source>
+        <translation>compte@adresse de la carte IPMI, si la configuration du cluster ne l’indique pas. Le mot de passe est demandé.</translation>
     </message>
     <message>
-        <source>Supply</source>
+        <source>Power feed</source>
         <translation>Alimentation</translation>
     </message>
     <message>
@@ -15181,12 +15181,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Commutateur</translation>
     </message>
     <message>
-        <source>What its network and its BMC hang on, likewise.</source>
-        <translation>Ce dont dépendent son réseau et sa carte IPMI, de même.</translation>
+        <source>The switches that the machine and its BMC are connected to, in the same format.</source>
+        <translation>Commutateurs auxquels la machine et sa carte IPMI sont reliées, au même format.</translation>
     </message>
     <message>
-        <source>What feeds it: “UPS A”, or “A, B” for two. What hangs on the same one alone is lost together: the Failover verdict includes it.</source>
-        <translation>Son alimentation&#xa0;: «&#xa0;Onduleur A&#xa0;», ou «&#xa0;A, B&#xa0;» s’il y en a deux. Ce qui dépend d’une seule et même source tombe ensemble&#xa0;: le verdict de tolérance à la panne en tient compte.</translation>
+        <source>The machine&apos;s power feed, such as “UPS A”, or “A, B” for two. Machines on the same single feed fail together, and the Failover verdict takes this into account.</source>
+        <translation>Source d’alimentation de la machine&#xa0;: «&#xa0;Onduleur A&#xa0;», ou «&#xa0;A, B&#xa0;» s’il y en a deux. Les machines qui dépendent d’une même source tombent ensemble&#xa0;; le verdict Bascule en tient compte.</translation>
     </message>
 </context>
 <context>
@@ -15250,7 +15250,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Manuel</translation>
     </message>
     <message>
-        <source>Search in the manual</source>
+        <source>Search the manual</source>
         <translation>Chercher dans le manuel</translation>
     </message>
     <message>
@@ -15686,8 +15686,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Aucun cluster n’est ouvert.</translation>
     </message>
     <message>
-        <source>This is a recording: nothing can be done to the cluster.</source>
-        <translation>C’est un enregistrement&#xa0;: rien ne peut être fait sur le cluster.</translation>
+        <source>Actions are not available in a recording.</source>
+        <translation>Les actions ne sont pas disponibles dans un enregistrement.</translation>
     </message>
 </context>
 <context>
@@ -15707,7 +15707,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::OpenedConf</name>
     <message>
-        <source>being read from %1…</source>
+        <source>reading from %1…</source>
         <translation>lecture depuis&#xa0;%1…</translation>
     </message>
     <message>
@@ -15723,35 +15723,35 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>validée&#xa0;:&#xa0;%1</translation>
     </message>
     <message>
-        <source>one is pending</source>
-        <translation>une autre est en attente</translation>
+        <source>another version is pending</source>
+        <translation>une autre version est en attente</translation>
     </message>
     <message>
         <source>changed, not activated</source>
         <translation>modifiée, non activée</translation>
     </message>
     <message>
-        <source>as on %1</source>
-        <translation>comme sur&#xa0;%1</translation>
+        <source>same as on %1</source>
+        <translation>identique à %1</translation>
     </message>
 </context>
 <context>
     <name>Gui::Options</name>
     <message>
-        <source>Open the training cluster.</source>
-        <translation>Ouvrir le cluster d’entraînement.</translation>
+        <source>Open the training cluster. With the argument &quot;pacemaker&quot;, play a recorded Pacemaker cluster.</source>
+        <translation>Ouvrir le cluster d’entraînement. Avec l’argument «&#xa0;pacemaker&#xa0;», lire l’enregistrement d’un cluster Pacemaker.</translation>
     </message>
     <message>
-        <source>Save a picture of every screen, in every language and theme, and end.</source>
-        <translation>Enregistrer une image de chaque écran, dans chaque langue et chaque thème, puis quitter.</translation>
+        <source>Save a screenshot of every page in each language and theme, then exit.</source>
+        <translation>Enregistrer une capture de chaque page dans chaque langue et chaque thème, puis quitter.</translation>
     </message>
     <message>
-        <source>Language of this run.</source>
-        <translation>Langue pour cette fois.</translation>
+        <source>Language for this session.</source>
+        <translation>Langue de cette session.</translation>
     </message>
     <message>
-        <source>Theme of this run.</source>
-        <translation>Thème pour cette fois.</translation>
+        <source>Theme for this session.</source>
+        <translation>Thème de cette session.</translation>
     </message>
     <message>
         <source>Console for two-node high-availability clusters.</source>
@@ -15762,8 +15762,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Nom ou fichier d’un cluster à ouvrir.</translation>
     </message>
     <message>
-        <source>Show a recording; no cluster is reached.</source>
-        <translation>Montrer un enregistrement&#xa0;; aucun cluster n’est contacté.</translation>
+        <source>Play a recording without connecting to a cluster.</source>
+        <translation>Lire un enregistrement sans se connecter à un cluster.</translation>
     </message>
     <message>
         <source>Show this help.</source>
@@ -16164,57 +16164,57 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>Verrouillé</translation>
     </message>
     <message>
-        <source>Everybody is an observer; Ctrl+L unlocks the program</source>
-        <translation>Chacun est observateur&#xa0;; Ctrl+L déverrouille le programme</translation>
+        <source>All clusters are read-only. Press Ctrl+L to unlock</source>
+        <translation>Tous les clusters sont en lecture seule. Ctrl+L pour déverrouiller</translation>
     </message>
     <message>
-        <source>The program is locked: Ctrl+L unlocks it.</source>
-        <translation>Le programme est verrouillé&#xa0;: Ctrl+L le déverrouille.</translation>
+        <source>Binôme is locked. Press Ctrl+L to unlock it.</source>
+        <translation>Binôme est verrouillé. Appuyez sur Ctrl+L pour le déverrouiller.</translation>
     </message>
 </context>
 <context>
     <name>Gui::ProgramLogView</name>
     <message>
-        <source>Log of the program</source>
-        <translation>Journal technique</translation>
+        <source>Program log</source>
+        <translation>Journal du programme</translation>
     </message>
     <message>
-        <source>Only lines with these words</source>
-        <translation>Seulement les lignes avec ces mots</translation>
+        <source>Filter by text</source>
+        <translation>Filtrer par texte</translation>
     </message>
     <message>
         <source>Only warnings and errors</source>
         <translation>Seulement les avertissements et les erreurs</translation>
     </message>
     <message>
-        <source>Read again</source>
-        <translation>Relire</translation>
+        <source>Reload</source>
+        <translation>Recharger</translation>
     </message>
     <message>
         <source>Copy</source>
         <translation>Copier</translation>
     </message>
     <message>
-        <source>What is selected, else every line that is shown</source>
-        <translation>Ce qui est sélectionné, sinon toutes les lignes affichées</translation>
+        <source>Applies to the selection, or to all displayed lines</source>
+        <translation>S’applique à la sélection, ou à toutes les lignes affichées</translation>
     </message>
     <message>
         <source>Save…</source>
         <translation>Enregistrer…</translation>
     </message>
     <message>
-        <source>Save the log of the program</source>
-        <translation>Enregistrer le journal technique</translation>
+        <source>Save the program log</source>
+        <translation>Enregistrer le journal du programme</translation>
     </message>
     <message>
         <source>Saved as %1.</source>
         <translation>Enregistré sous %1.</translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %n line(s) noted since the program started; at most 2,000 are kept. What looks like a password is left out.</source>
+        <source>%1 of %n line(s) logged since startup. At most 2,000 are kept, and passwords are removed.</source>
         <translation>
-            <numerusform>%1 ligne sur %n notée depuis le démarrage du programme&#xa0;; 2 000 au plus sont gardées. Ce qui ressemble à un mot de passe est omis.</numerusform>
-            <numerusform>%1 des %n lignes notées depuis le démarrage du programme&#xa0;; 2 000 au plus sont gardées. Ce qui ressemble à un mot de passe est omis.</numerusform>
+            <numerusform>%1 sur %n ligne journalisée depuis le démarrage. 2 000 au plus sont conservées, sans les mots de passe.</numerusform>
+            <numerusform>%1 sur %n lignes journalisées depuis le démarrage. 2 000 au plus sont conservées, sans les mots de passe.</numerusform>
         </translation>
     </message>
 </context>
@@ -16292,16 +16292,16 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>Position dans l’enregistrement</translation>
     </message>
     <message>
-        <source>Hatched: nothing was recorded then</source>
-        <translation>Hachuré&#xa0;: rien n’a été enregistré alors</translation>
+        <source>Hatched areas were not recorded</source>
+        <translation>Les zones hachurées n’ont pas été enregistrées</translation>
     </message>
     <message>
-        <source>Nothing can be done to the cluster from here.</source>
-        <translation>D’ici, rien ne peut être fait sur le cluster.</translation>
+        <source>Actions are not available.</source>
+        <translation>Les actions ne sont pas disponibles.</translation>
     </message>
     <message>
-        <source>The curves are being made.</source>
-        <translation>Calcul des courbes en cours.</translation>
+        <source>Computing the graphs…</source>
+        <translation>Calcul des graphiques…</translation>
     </message>
     <message>
         <source>Recording</source>
@@ -16335,7 +16335,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>depuis %1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>not known</source>
+        <source>unknown</source>
         <translation>inconnu</translation>
     </message>
     <message>
@@ -16343,11 +16343,11 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>aucune dans le journal du noyau</translation>
     </message>
     <message>
-        <source>no kernel log was read</source>
+        <source>kernel log not read</source>
         <translation>journal du noyau non lu</translation>
     </message>
     <message>
-        <source>not known yet</source>
+        <source>not yet known</source>
         <translation>pas encore connu</translation>
     </message>
     <message>
@@ -16497,15 +16497,15 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Mon rô&amp;le ici</translation>
     </message>
     <message>
-        <source>&amp;Observer: nothing can be changed</source>
-        <translation>&amp;Observateur&#xa0;: rien ne peut être modifié</translation>
+        <source>Read-&amp;only: cannot run actions</source>
+        <translation>&amp;Lecture seule&#xa0;: aucune action possible</translation>
     </message>
     <message>
-        <source>O&amp;perator: runs plans</source>
-        <translation>O&amp;pérateur&#xa0;: exécute des plans</translation>
+        <source>O&amp;perator: can run actions</source>
+        <translation>O&amp;pérateur&#xa0;: peut exécuter des actions</translation>
     </message>
     <message>
-        <source>&amp;Administrator: may also override a safety block, with a reason</source>
+        <source>&amp;Administrator: can also override a blocker, with a reason</source>
         <translation>&amp;Administrateur&#xa0;: peut aussi lever un blocage de sécurité, avec un motif</translation>
     </message>
 </context>
@@ -16712,7 +16712,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Compte&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Passphrase of the key</source>
+        <source>Key passphrase</source>
         <translation>Phrase de passe de la clé</translation>
     </message>
     <message>
@@ -16728,8 +16728,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>La réponse précédente a été refusée.</translation>
     </message>
     <message>
-        <source>Keep it in the system&apos;s keychain</source>
-        <translation>Le garder dans le trousseau du système</translation>
+        <source>Save in the system keychain</source>
+        <translation>Enregistrer dans le trousseau du système</translation>
     </message>
     <message>
         <source>Log in</source>
@@ -16748,8 +16748,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>%1 dit&#xa0;:</translation>
     </message>
     <message>
-        <source>With it this computer can see whether %1 is off, and switch it on. Login: %2</source>
-        <translation>Avec lui, cet ordinateur voit si %1 est éteint et peut l’allumer. Compte&#xa0;: %2</translation>
+        <source>Binôme needs it to read the power state of %1 and to power it on. Login: %2</source>
+        <translation>Binôme en a besoin pour lire l’état d’alimentation de %1 et l’allumer. Compte&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -16771,7 +16771,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <name>Gui::SettingsDialog</name>
     <message>
         <source>Settings</source>
-        <translation>Réglages</translation>
+        <translation>Préférences</translation>
     </message>
     <message>
         <source>&amp;Language</source>
@@ -16782,16 +16782,16 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>&amp;Thème</translation>
     </message>
     <message>
-        <source>&amp;Font of outputs</source>
+        <source>Output &amp;font</source>
         <translation>&amp;Police des sorties</translation>
     </message>
     <message>
-        <source>Si&amp;ze of outputs</source>
-        <translation>&amp;Corps des sorties</translation>
+        <source>Output font si&amp;ze</source>
+        <translation>&amp;Taille des sorties</translation>
     </message>
     <message>
-        <source>As the system</source>
-        <translation>Comme le système</translation>
+        <source>System default</source>
+        <translation>Par défaut du système</translation>
     </message>
     <message>
         <source>Light</source>
@@ -16814,36 +16814,36 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>&#xa0;pt</translation>
     </message>
     <message>
-        <source>Changes take effect at once. Passwords are never stored here: the system&apos;s keychain keeps those that you choose to keep.</source>
-        <translation>Les changements prennent effet aussitôt. Les mots de passe ne sont jamais gardés ici&#xa0;: le trousseau du système garde ceux que vous choisissez de garder.</translation>
+        <source>Changes take effect immediately. Saved passwords are stored only in the system keychain.</source>
+        <translation>Les modifications prennent effet immédiatement. Les mots de passe ne sont enregistrés que dans le trousseau du système.</translation>
     </message>
     <message>
         <source>Close</source>
         <translation>Fermer</translation>
     </message>
     <message>
-        <source>Sign of the worst verdict in the system&apos;s tray</source>
-        <translation>Verdict en zone de notification</translation>
+        <source>Show the status in the system tray</source>
+        <translation>Afficher l’état dans la zone de notification</translation>
     </message>
     <message>
         <source>This desktop has no tray.</source>
         <translation>Ce bureau n’a pas de zone de notification.</translation>
     </message>
     <message>
-        <source>At start, once a day at most, the address is asked for the newest version. It learns nothing, and nothing is downloaded or installed.</source>
-        <translation>Au démarrage, une fois par jour au plus, l’adresse est interrogée sur la version la plus récente. Elle n’apprend rien de vous, et rien n’est téléchargé ni installé.</translation>
+        <source>Binôme queries this address at startup, at most once a day. It sends no data about you or your clusters, and downloads and installs nothing.</source>
+        <translation>Binôme interroge cette adresse au démarrage, une fois par jour au plus. Il n’envoie aucune donnée sur vous ou vos clusters, et ne télécharge ni n’installe rien.</translation>
     </message>
     <message>
-        <source>No address is known to this program. One can be entered, for example that of a server of your team.</source>
-        <translation>Ce programme ne connaît aucune adresse. Vous pouvez en indiquer une, par exemple celle d’un serveur de votre équipe.</translation>
+        <source>No update address is set. You can enter one, for example on your team&apos;s server.</source>
+        <translation>Aucune adresse de mise à jour n’est définie. Vous pouvez en saisir une, par exemple sur un serveur de votre équipe.</translation>
     </message>
     <message>
-        <source>&amp;Address for newer versions</source>
-        <translation>&amp;Adresse des versions récentes</translation>
+        <source>Update &amp;address</source>
+        <translation>&amp;Adresse des mises à jour</translation>
     </message>
     <message>
-        <source>Look for newer versions at start</source>
-        <translation>Chercher une nouvelle version au démarrage</translation>
+        <source>Check for updates at startup</source>
+        <translation>Rechercher des mises à jour au démarrage</translation>
     </message>
 </context>
 <context>
@@ -17192,8 +17192,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
 <context>
     <name>Gui::StatusStyle</name>
     <message>
-        <source>no judgement</source>
-        <translation>sans jugement</translation>
+        <source>neutral</source>
+        <translation>neutre</translation>
     </message>
     <message>
         <source>good</source>
@@ -17204,8 +17204,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>avertissement</translation>
     </message>
     <message>
-        <source>bad</source>
-        <translation>mauvais</translation>
+        <source>critical</source>
+        <translation>critique</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -17215,8 +17215,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
 <context>
     <name>Gui::Svg</name>
     <message>
-        <source>SVG drawings are not written on Windows; choose PNG or PDF.</source>
-        <translation>Les dessins SVG ne sont pas écrits sous Windows&#xa0;; choisissez PNG ou PDF.</translation>
+        <source>SVG export is not available on Windows. Choose PNG or PDF.</source>
+        <translation>L’export SVG n’est pas disponible sous Windows. Choisissez PNG ou PDF.</translation>
     </message>
 </context>
 <context>
@@ -17397,12 +17397,12 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Le cluster d’entraînement n’a pas pu démarrer&#xa0;: %1</translation>
     </message>
     <message>
-        <source>The live training cluster needs Linux. Here a recording of it plays: node1 loses its power, node2 fences it and starts its guests.</source>
-        <translation>Le cluster d’entraînement vivant a besoin de Linux. Ici, un enregistrement en est joué&#xa0;: node1 perd son alimentation, node2 le fence et démarre ses VM.</translation>
+        <source>The live training cluster requires Linux, so a recording plays instead: node1 loses power, and node2 fences it and restarts its guests.</source>
+        <translation>Le cluster d’entraînement interactif nécessite Linux. Un enregistrement est lu à la place&#xa0;: node1 perd son alimentation, node2 le fence et redémarre ses VM.</translation>
     </message>
     <message>
-        <source>The live training cluster is not installed (binome-lab was not found). A recording of it plays instead: node1 loses its power, node2 fences it and starts its guests.</source>
-        <translation>Le cluster d’entraînement vivant n’est pas installé (binome-lab est introuvable). Un enregistrement en est joué à la place&#xa0;: node1 perd son alimentation, node2 le fence et démarre ses VM.</translation>
+        <source>The live training cluster is not installed (binome-lab was not found), so a recording plays instead: node1 loses power, and node2 fences it and restarts its guests.</source>
+        <translation>Le cluster d’entraînement interactif n’est pas installé (binome-lab est introuvable). Un enregistrement est lu à la place&#xa0;: node1 perd son alimentation, node2 le fence et redémarre ses VM.</translation>
     </message>
 </context>
 <context>
@@ -17549,8 +17549,8 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
 <context>
     <name>Gui::UpdateDialog</name>
     <message>
-        <source>Newer version</source>
-        <translation>Version plus récente</translation>
+        <source>Check for updates</source>
+        <translation>Recherche de mises à jour</translation>
     </message>
     <message>
         <source>&amp;Open the page</source>
@@ -17561,43 +17561,43 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Fermer</translation>
     </message>
     <message>
-        <source>Asking %1…</source>
+        <source>Querying %1…</source>
         <translation>Interrogation de %1…</translation>
     </message>
     <message>
-        <source>Whether there is a newer version is not known.</source>
-        <translation>On ne sait pas s’il y a une version plus récente.</translation>
+        <source>The update check failed.</source>
+        <translation>La recherche de mises à jour a échoué.</translation>
     </message>
     <message>
         <source>There is no newer version.</source>
         <translation>Il n’y a pas de version plus récente.</translation>
     </message>
     <message>
-        <source>The newest is %1; this is %2.</source>
-        <translation>La plus récente est %1&#xa0;; celle-ci est %2.</translation>
+        <source>The latest version is %1. You have %2.</source>
+        <translation>La dernière version est la %1. Vous utilisez la %2.</translation>
     </message>
     <message>
-        <source>Version %1 is there.</source>
+        <source>Version %1 is available.</source>
         <translation>La version %1 est disponible.</translation>
     </message>
     <message>
-        <source>This is %1. Nothing was downloaded: the page says how to get it.</source>
-        <translation>Celle-ci est %1. Rien n’a été téléchargé&#xa0;: la page dit comment l’obtenir.</translation>
+        <source>You have %1. Nothing was downloaded: the page explains how to update.</source>
+        <translation>Vous utilisez la %1. Rien n’a été téléchargé&#xa0;: la page explique la mise à jour.</translation>
     </message>
     <message>
         <source>No browser could be opened.</source>
         <translation>Aucun navigateur n’a pu être ouvert.</translation>
     </message>
     <message>
-        <source>The address can be copied from here.</source>
-        <translation>L’adresse peut être copiée d’ici.</translation>
+        <source>You can copy the address from here.</source>
+        <translation>Vous pouvez copier l’adresse ci-dessus.</translation>
     </message>
 </context>
 <context>
     <name>Gui::UpdateWatch</name>
     <message>
-        <source>%1 The settings hold the address.</source>
-        <translation>%1 L’adresse se règle dans les préférences.</translation>
+        <source>%1 Check the address in the settings.</source>
+        <translation>%1 Vérifiez l’adresse dans les préférences.</translation>
     </message>
 </context>
 <context>
@@ -17607,24 +17607,24 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Bienvenue dans Binôme</translation>
     </message>
     <message>
-        <source>Is the service up? Are both copies the same? Would we survive the next failure?</source>
-        <translation>Le service tourne-t-il&#xa0;? Les deux copies sont-elles identiques&#xa0;? Le cluster tiendrait-il la prochaine panne&#xa0;?</translation>
+        <source>Is the service up? Is the data in sync? Would failover work?</source>
+        <translation>Le service tourne-t-il&#xa0;? Les données sont-elles synchronisées&#xa0;? La bascule fonctionnerait-elle&#xa0;?</translation>
     </message>
     <message>
         <source>Open the training cluster</source>
         <translation>Ouvrir le cluster d’entraînement</translation>
     </message>
     <message>
-        <source>Two simulated nodes and a quorum server on this computer. Cut a link, pull a plug, look what happens: nothing real can break.</source>
-        <translation>Deux nœuds simulés et un serveur de quorum sur cet ordinateur. Coupez un lien, débranchez une prise, regardez&#xa0;: rien de réel ne peut casser.</translation>
+        <source>Two simulated nodes and a quorum server on this computer. Cut a link or pull a plug to see how the cluster reacts, at no risk.</source>
+        <translation>Deux nœuds et un serveur de quorum simulés sur ce poste. Coupez un lien ou débranchez une prise pour observer la réaction du cluster, sans risque.</translation>
     </message>
     <message>
-        <source>Add my cluster…</source>
-        <translation>Ajouter mon cluster…</translation>
+        <source>Add cluster…</source>
+        <translation>Ajouter un cluster…</translation>
     </message>
     <message>
-        <source>Give the address of one node: the rest is read from the cluster and shown before the first connection to each machine.</source>
-        <translation>L’adresse d’un nœud suffit&#xa0;: le reste est lu dans le cluster et montré avant la première connexion à chaque machine.</translation>
+        <source>Enter the address of one node. Binôme reads the rest from the cluster and shows it before connecting to the other machines.</source>
+        <translation>Saisissez l’adresse d’un nœud. Binôme lit le reste dans le cluster et l’affiche avant de se connecter aux autres machines.</translation>
     </message>
     <message>
         <source>Known clusters</source>
@@ -17635,12 +17635,12 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Ouvrir</translation>
     </message>
     <message>
-        <source>Change…</source>
+        <source>Edit…</source>
         <translation>Modifier…</translation>
     </message>
     <message>
-        <source>Forget…</source>
-        <translation>Oublier…</translation>
+        <source>Remove…</source>
+        <translation>Retirer…</translation>
     </message>
 </context>
 <context>
@@ -17936,20 +17936,20 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Tous les fichiers (*)</translation>
     </message>
     <message>
-        <source>Export the picture</source>
-        <translation>Exporter l’image</translation>
+        <source>Export the topology</source>
+        <translation>Exporter la topologie</translation>
     </message>
     <message>
-        <source>PNG picture (*.png)</source>
+        <source>PNG image (*.png)</source>
         <translation>Image PNG (*.png)</translation>
     </message>
     <message>
-        <source>PDF page (*.pdf)</source>
-        <translation>Page PDF (*.pdf)</translation>
+        <source>PDF document (*.pdf)</source>
+        <translation>Document PDF (*.pdf)</translation>
     </message>
     <message>
-        <source>SVG drawing (*.svg)</source>
-        <translation>Dessin SVG (*.svg)</translation>
+        <source>SVG image (*.svg)</source>
+        <translation>Image SVG (*.svg)</translation>
     </message>
     <message>
         <source>Only one cluster is open.</source>
@@ -17960,8 +17960,8 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Rien n’est sélectionné.</translation>
     </message>
     <message>
-        <source>The training cluster goes when the program ends.</source>
-        <translation>Le cluster d’entraînement disparaît avec le programme.</translation>
+        <source>The training cluster is temporary and has no settings.</source>
+        <translation>Le cluster d’entraînement est temporaire et n’a pas de paramètres.</translation>
     </message>
     <message>
         <source>Open the training cluster first.</source>
@@ -17969,23 +17969,23 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Exercises need the live training cluster (binome-lab).</source>
-        <translation>Les exercices ont besoin du cluster d’entraînement vivant (binome-lab).</translation>
+        <translation>Les exercices nécessitent le cluster d’entraînement interactif (binome-lab).</translation>
     </message>
     <message>
         <source>Select a machine first.</source>
         <translation>Sélectionner d’abord une machine.</translation>
     </message>
     <message>
-        <source>%1 answers.</source>
-        <translation>%1 répond.</translation>
+        <source>%1 is already connected.</source>
+        <translation>%1 est déjà connecté.</translation>
     </message>
     <message>
-        <source>A connection to %1 is being made.</source>
-        <translation>Une connexion à %1 est en cours.</translation>
+        <source>Connecting to %1…</source>
+        <translation>Connexion à %1…</translation>
     </message>
     <message>
-        <source>This is a what-if picture: leave it first (Esc).</source>
-        <translation>Ceci est l’image d’un «&#xa0;Et si…&#xa0;»&#xa0;: la quitter d’abord (Échap).</translation>
+        <source>End the simulation first (Esc).</source>
+        <translation>Quittez d’abord la simulation (Échap).</translation>
     </message>
     <message>
         <source>The overview stays in the main window.</source>
@@ -18043,12 +18043,12 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>vu à l’instant</translation>
     </message>
     <message>
-        <source>no answer</source>
+        <source>no response</source>
         <translation>pas de réponse</translation>
     </message>
     <message>
-        <source>refuses</source>
-        <translation>refuse</translation>
+        <source>refused</source>
+        <translation>refusé</translation>
     </message>
     <message>
         <source>d MMM HH:mm</source>
@@ -18056,7 +18056,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>d MMM HH:mm</translation>
     </message>
     <message>
-        <source>not asked yet</source>
+        <source>not polled yet</source>
         <translation>pas encore interrogé</translation>
     </message>
     <message>
@@ -18068,12 +18068,12 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>connecté</translation>
     </message>
     <message>
-        <source>not answering</source>
-        <translation>sans réponse</translation>
+        <source>unreachable</source>
+        <translation>injoignable</translation>
     </message>
     <message>
-        <source>needs your answer</source>
-        <translation>attend votre réponse</translation>
+        <source>waiting for your input</source>
+        <translation>en attente de votre saisie</translation>
     </message>
     <message>
         <source>membership unknown</source>
@@ -18120,15 +18120,11 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>redémarre</translation>
     </message>
     <message>
-        <source>not known</source>
-        <translation>inconnu</translation>
-    </message>
-    <message>
         <source>stopped</source>
         <translation>arrêté</translation>
     </message>
     <message>
-        <source>runs</source>
+        <source>running</source>
         <translation>en marche</translation>
     </message>
     <message>
@@ -18148,8 +18144,8 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>réplication</translation>
     </message>
     <message>
-        <source>third vote</source>
-        <translation>troisième vote</translation>
+        <source>quorum server</source>
+        <translation>serveur de quorum</translation>
     </message>
 </context>
 </TS>

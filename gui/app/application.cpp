@@ -141,10 +141,9 @@ void Application::showStartupProblems()
     const QStringList reports = m_options.tour.isEmpty() ? takeUntoldCrashes() : QStringList();
     if (reports.isEmpty())
         return;
-    QMessageBox *box = m_notices.say(
-        tr("Binôme ended unexpectedly the last time. What it knew is in %1; it holds no "
-           "password, and it was sent to nobody.")
-            .arg(QDir::toNativeSeparators(reports.last())));
+    QMessageBox *box = m_notices.say(tr("Binôme crashed the last time it ran. The report is in %1. "
+                                        "It contains no password and was not sent anywhere.")
+                                         .arg(QDir::toNativeSeparators(reports.last())));
     const auto *read = box->addButton(tr("Read the report"), QMessageBox::ActionRole);
     connect(read, &QPushButton::clicked, this,
             [report = reports.last()] { QDesktopServices::openUrl(QUrl::fromLocalFile(report)); });

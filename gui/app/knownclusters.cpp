@@ -116,9 +116,9 @@ bool KnownClusters::keep(const Core::ClusterProfile &profile, const QString &fil
 void KnownClusters::openAnew(const Core::ClusterProfile &profile, const QString &file)
 {
     if (m_window.actionCenter().runsOn(profile.name)) {
-        m_notices.say(tr("An action runs on %1: what was changed is used when the cluster is "
-                         "opened the next time.")
-                          .arg(profile.name));
+        m_notices.say(
+            tr("An action is running on %1. The changes apply the next time the cluster is opened.")
+                .arg(profile.name));
         return;
     }
     m_window.configurations().whenDraftsMayGo(profile.name, [this, profile, file] {
@@ -137,26 +137,24 @@ void KnownClusters::askToForget(const QString &file)
     const auto loaded = Core::loadProfile(file);
     const QString name = loaded ? loaded->profile.name : QFileInfo(file).completeBaseName();
     const QString whyNot = !Core::profileFiles().contains(file)
-        ? tr("%1 was opened from a file of yours, which is left alone: %2")
+        ? tr("%1 was opened from your own file, which is not modified: %2")
               .arg(name, QDir::toNativeSeparators(file))
         : m_window.actionCenter().runsOn(name)
-        ? tr("An action runs on %1: forget it afterwards.").arg(name)
+        ? tr("An action is running on %1. Remove the cluster when it has finished.").arg(name)
         : QString();
     if (!whyNot.isEmpty()) {
         m_notices.say(whyNot);
         return;
     }
-    askFirst(
-        {tr("Forget a cluster"), tr("Forget %1?").arg(name),
-         tr("How its machines are reached is removed from this computer, and the passwords kept "
-            "for them. What was seen and done stays: journal, curves, recordings and the versions "
-            "of cluster.conf are there again when it is added under the same name. Nothing changes "
-            "on the cluster itself."),
-         tr("Keep"), tr("Forget")},
-        m_window, [this, name, file] {
-            m_window.configurations().whenDraftsMayGo(
-                name, [this, name, file] { this->forget(name, file); });
-        });
+    askFirst({tr("Remove cluster"), tr("Remove %1?").arg(name),
+              tr("Its connection settings and saved passwords are removed from this computer. The "
+                 "audit log, graphs, recordings and configuration versions are kept, and reappear "
+                 "if you add the cluster under the same name. The cluster itself is not changed."),
+              tr("Keep"), tr("Remove")},
+             m_window, [this, name, file] {
+                 m_window.configurations().whenDraftsMayGo(
+                     name, [this, name, file] { this->forget(name, file); });
+             });
 }
 
 void KnownClusters::forget(const QString &name, const QString &file)

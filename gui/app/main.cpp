@@ -51,7 +51,7 @@ QString wholeName(const QString &profile)
 void endHandedOver()
 {
     const QString sentence = QCoreApplication::translate(
-        "Gui::Application", "Binôme is open already: its window comes to the front.");
+        "Gui::Application", "Binôme is already running. Switching to its window.");
     Core::writeTo(stdout, (QStringLiteral("binome: ") + sentence + u'\n').toUtf8());
     QTimer::singleShot(0, qApp, [] { QCoreApplication::exit(0); }); // once the loop runs
 }

@@ -39,17 +39,19 @@ Options parsedOptions(const QStringList &arguments)
 {
     const QStringList languages = Core::settingRow(Core::SettingKey::Language).words;
     const QStringList themes = Core::settingRow(Core::SettingKey::Theme).words;
-    const QCommandLineOption demo(QStringLiteral("demo"), Text::tr("Open the training cluster."));
+    const QCommandLineOption demo(QStringLiteral("demo"),
+                                  Text::tr("Open the training cluster. With the argument "
+                                           "\"pacemaker\", play a recorded Pacemaker cluster."));
     const QCommandLineOption tour(
         QStringLiteral("tour"),
-        Text::tr("Save a picture of every screen, in every language and theme, and end."),
+        Text::tr("Save a screenshot of every page in each language and theme, then exit."),
         QStringLiteral("folder"));
     const QCommandLineOption replay(QStringLiteral("replay"),
-                                    Text::tr("Show a recording; no cluster is reached."),
+                                    Text::tr("Play a recording without connecting to a cluster."),
                                     QStringLiteral("file"));
-    const QCommandLineOption language(QStringLiteral("lang"), Text::tr("Language of this run."),
-                                      languages.join(u'|'));
-    const QCommandLineOption theme(QStringLiteral("theme"), Text::tr("Theme of this run."),
+    const QCommandLineOption language(QStringLiteral("lang"),
+                                      Text::tr("Language for this session."), languages.join(u'|'));
+    const QCommandLineOption theme(QStringLiteral("theme"), Text::tr("Theme for this session."),
                                    themes.join(u'|'));
     const QCommandLineOption help({QStringLiteral("h"), QStringLiteral("help")},
                                   Text::tr("Show this help."));

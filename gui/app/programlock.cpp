@@ -34,7 +34,7 @@ ProgramLock::ProgramLock(Core::Settings &settings, QMainWindow &window)
     m_sign->setContentsMargins(12, 0, 12, 0);
     whenLanguageChanges(&window, [&window, sign = m_sign] {
         sign->setText(tr("Locked"));
-        sign->setToolTip(tr("Everybody is an observer; Ctrl+L unlocks the program"));
+        sign->setToolTip(tr("All clusters are read-only. Press Ctrl+L to unlock"));
         window.menuBar()->setCornerWidget(sign, Qt::TopLeftCorner); // which makes room for it
     });
     showSign();
@@ -49,7 +49,7 @@ bool ProgramLock::isLocked() const
 bool ProgramLock::refuses(const Notices &notices) const
 {
     if (isLocked())
-        notices.say(tr("The program is locked: Ctrl+L unlocks it."));
+        notices.say(tr("Binôme is locked. Press Ctrl+L to unlock it."));
     return isLocked();
 }
 

@@ -38,7 +38,7 @@ void UpdateWatch::showReason()
     const auto known = address();
     const QString reason = known
         ? QString()
-        : tr("%1 The settings hold the address.").arg(Core::rendered(known.error().what));
+        : tr("%1 Check the address in the settings.").arg(Core::rendered(known.error().what));
     m_window.actions().setReason(ActionId::NewerVersion, reason);
 }
 

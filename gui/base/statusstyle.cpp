@@ -64,11 +64,11 @@ struct ToneStyle {
 };
 // In the order of Tone.
 constexpr ToneStyle styles[] = {
-    {&Tokens::muted, &Tokens::sunken, 0, 0, QT_TRANSLATE_NOOP("Gui::StatusStyle", "no judgement")},
+    {&Tokens::muted, &Tokens::sunken, 0, 0, QT_TRANSLATE_NOOP("Gui::StatusStyle", "neutral")},
     {&Tokens::ok, &Tokens::okFill, 0, 0, QT_TRANSLATE_NOOP("Gui::StatusStyle", "good")},
     {&Tokens::warning, &Tokens::warningFill, 6, 2,
      QT_TRANSLATE_NOOP("Gui::StatusStyle", "warning")},
-    {&Tokens::bad, &Tokens::badFill, 2.5, 2.5, QT_TRANSLATE_NOOP("Gui::StatusStyle", "bad")},
+    {&Tokens::bad, &Tokens::badFill, 2.5, 2.5, QT_TRANSLATE_NOOP("Gui::StatusStyle", "critical")},
     {&Tokens::unknown, &Tokens::unknownFill, 1, 2.5,
      QT_TRANSLATE_NOOP("Gui::StatusStyle", "unknown")},
 };

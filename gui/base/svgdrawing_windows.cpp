@@ -9,7 +9,7 @@ namespace Gui
 QString whyNoSvg()
 {
     return QCoreApplication::translate(
-        "Gui::Svg", "SVG drawings are not written on Windows; choose PNG or PDF.");
+        "Gui::Svg", "SVG export is not available on Windows. Choose PNG or PDF.");
 }
 
 bool writeSvg(QIODevice &, const QSize &, const std::function<bool(QPaintDevice &)> &)

@@ -16,8 +16,9 @@ struct Text {
 public:
     // Of each state, in the order of its enumeration.
     static constexpr const char *contacts[]{
-        QT_TR_NOOP("not asked yet"), QT_TR_NOOP("connecting"),    QT_TR_NOOP("connected"),
-        QT_TR_NOOP("not answering"), QT_TR_NOOP("not answering"), QT_TR_NOOP("needs your answer"),
+        QT_TR_NOOP("not polled yet"), QT_TR_NOOP("connecting"),
+        QT_TR_NOOP("connected"),      QT_TR_NOOP("unreachable"),
+        QT_TR_NOOP("unreachable"),    QT_TR_NOOP("waiting for your input"),
         QT_TR_NOOP("login refused")};
     static constexpr const char *members[]{QT_TR_NOOP("membership unknown"),
                                            QT_TR_NOOP("joining"),
@@ -28,11 +29,11 @@ public:
                                            QT_TR_NOOP("disallowed")};
     static constexpr const char *powers[]{QT_TR_NOOP("unknown"), QT_TR_NOOP("off"),
                                           QT_TR_NOOP("on"), QT_TR_NOOP("cycling")};
-    static constexpr const char *guests[]{QT_TR_NOOP("not known"), QT_TR_NOOP("stopped"),
-                                          QT_TR_NOOP("runs"), QT_TR_NOOP("paused"),
+    static constexpr const char *guests[]{QT_TR_NOOP("unknown"), QT_TR_NOOP("stopped"),
+                                          QT_TR_NOOP("running"), QT_TR_NOOP("paused"),
                                           QT_TR_NOOP("disk error")};
     static constexpr const char *links[]{QT_TR_NOOP("cluster"), QT_TR_NOOP("replication"), "IPMI",
-                                         "iSCSI", QT_TR_NOOP("third vote")};
+                                         "iSCSI", QT_TR_NOOP("quorum server")};
 };
 
 // Ages are told in whole seconds: tenths would be wrong again before they are read, and what they
@@ -75,9 +76,9 @@ QString power(const Core::Observed<Core::BmcState> &view)
         return power(view.value ? view.value->power : Core::PowerState::Unknown);
     const Core::ErrorKind kind = view.error->kind;
     if (kind == Core::ErrorKind::Unreachable || kind == Core::ErrorKind::Timeout)
-        return Text::tr("no answer");
+        return Text::tr("no response");
     return kind == Core::ErrorKind::AuthRefused ? Text::tr("login refused")
-        : kind == Core::ErrorKind::Refused      ? Text::tr("refuses")
+        : kind == Core::ErrorKind::Refused      ? Text::tr("refused")
                                                 : power(Core::PowerState::Unknown);
 }
 

@@ -40,13 +40,14 @@ std::optional<Core::Planner> ConfActivation::rescuePlanner() const
 QString ConfActivation::whyNotWritten() const
 {
     if (!m_conf.isOpen())
-        return tr("%1 was not read yet.").arg(m_conf.fileName());
+        return tr("%1 has not been read yet.").arg(m_conf.fileName());
     if (m_conf.source().replay())
-        return tr("This is a recording: nothing can be done to the cluster.");
+        return tr("Actions are not available in a recording.");
     if (m_conf.isReadOnly())
         return tr("This file cannot be edited here.");
     if (m_conf.theirs())
-        return tr("Somebody else changed the file since it was opened: look at theirs first.");
+        return tr(
+            "The file changed on the cluster after it was opened. Review those changes first.");
     return m_conf.isChanged() ? QString() : tr("Nothing was changed.");
 }
 
@@ -54,13 +55,13 @@ QString ConfActivation::whyNotActivated() const
 {
     if (m_conf.isInPve() && m_conf.isOpen() && !m_conf.isReadOnly() && !m_conf.source().replay()
         && !Core::isAnyQuorate(m_conf.snapshot()))
-        return tr("No node is known to have quorum: /etc/pve is read-only then.");
+        return tr("No node is known to have quorum, so /etc/pve is read-only.");
     return whyNotWritten();
 }
 
 QString ConfActivation::whyNotRescued() const
 {
-    return rescuePlanner() ? whyNotWritten() : tr("A node has quorum, or none answers.");
+    return rescuePlanner() ? whyNotWritten() : tr("A node has quorum, or no node is reachable.");
 }
 
 void ConfActivation::review(const std::function<void()> &accepted)

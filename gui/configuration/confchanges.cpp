@@ -39,12 +39,12 @@ void ConfChanges::showMeaning(const QByteArray &before, const QByteArray &after)
     const bool any = m_meaning->topLevelItemCount() > 0;
     m_meaning->setVisible(any);
     if (any)
-        m_meaningLabel->setText(tr("What changes"));
+        m_meaningLabel->setText(tr("Changes"));
     else if (both)
-        m_meaningLabel->setText(tr("Nothing that has a meaning for the cluster."));
+        m_meaningLabel->setText(tr("No change affects the cluster."));
     else
         m_meaningLabel->setText(
-            tr("One of the two is not well-formed: only its lines can be compared."));
+            tr("One version is not well-formed, so only the lines are compared."));
 }
 
 void ConfChanges::showLines(const QByteArray &before, const QByteArray &after)
@@ -77,7 +77,7 @@ ConfReview::ConfReview(const Theme &theme, const QByteArray &before, const QByte
     : QDialog(parent), m_changes(new ConfChanges(theme, this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("What the activation changes"));
+    setWindowTitle(tr("Changes to activate"));
     resize(800, 560);
     m_changes->show(before, after);
     auto *buttons = new QDialogButtonBox(this);

@@ -47,7 +47,8 @@ ConfVerdict verdictOn(const ConfQuestion &question)
         verdict.lint.findings.prepend(
             {QStringLiteral("C01"),
              Core::Severity::Blocker,
-             Core::Message::tr("This file is in ISO 8859-1, which does not have this character"),
+             Core::Message::tr(
+                 "This character cannot be encoded in ISO 8859-1, the encoding of this file"),
              {},
              span});
         return verdict; // what was judged has another character there

@@ -157,7 +157,7 @@ void ConfComparePage::start()
     m_stale = false;
     if (mode() == Mode::ThreeWays) {
         if (m_concurrent)
-            work({tr("mine"), tr("as it was opened"), tr("theirs")},
+            work({tr("mine"), tr("as opened"), tr("theirs")},
                  {(*m_concurrent)[1], (*m_concurrent)[0], (*m_concurrent)[2]});
         else
             take({}, {});
@@ -258,17 +258,16 @@ void ConfComparePage::showSummary()
     });
     const auto conflicts
         = std::count_if(rows.begin(), rows.end(), [](const DiffRow &row) { return row.conflict; });
-    QStringList parts{lines == 0 ? tr("the same, line by line")
-                                 : tr("%n line(s) differ", nullptr, int(lines))};
+    QStringList parts{lines == 0 ? tr("identical") : tr("%n line(s) differ", nullptr, int(lines))};
     if (mode() == Mode::ThreeWays)
-        parts << (conflicts == 0 ? tr("none of them changed by both")
-                                 : tr("%n of them changed by both", nullptr, int(conflicts)));
+        parts << (conflicts == 0 ? tr("no conflict")
+                                 : tr("%n in conflict", nullptr, int(conflicts)));
     else if (!m_answer.changes)
-        parts << tr("one of both is not well-formed: what they say cannot be compared");
+        parts << tr("one version is not well-formed, so the settings cannot be compared");
     else if (m_answer.changes->isEmpty())
-        parts << tr("both say the same");
+        parts << tr("same settings");
     else
-        parts << tr("%n change(s) in what they say", nullptr, int(m_answer.changes->size()));
+        parts << tr("%n setting(s) changed", nullptr, int(m_answer.changes->size()));
     m_summary->setText(Words::joined(parts));
 }
 
@@ -278,7 +277,7 @@ void ConfComparePage::retranslate()
     m_to->setText(tr("To"));
     m_before->setAccessibleName(tr("Version to compare from"));
     m_after->setAccessibleName(tr("Version to compare to"));
-    m_modes->setTexts({tr("Side by side"), tr("One text"), tr("Meaning"), tr("Mine and theirs")});
+    m_modes->setTexts({tr("Side by side"), tr("Unified"), tr("Settings"), tr("Mine and theirs")});
     m_modes->setOffered(int(Mode::ThreeWays), m_concurrent.has_value());
     m_lines->setAccessibleName(tr("Differences by line"));
     showSummary();

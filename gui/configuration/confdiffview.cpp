@@ -109,7 +109,7 @@ QString ConfDiffModel::textAt(const QModelIndex &index) const
 {
     const DiffCell &cell = cellAt(index);
     if (cell.kind == DiffKind::Gap)
-        return index.column() <= 2 ? tr("%n line(s) alike", nullptr, m_rows[index.row()].hidden)
+        return index.column() <= 2 ? tr("%n unchanged line(s)", nullptr, m_rows[index.row()].hidden)
                                    : QString();
     return cell.kind == DiffKind::Nothing ? QString() : diffSign(cell.kind) + u' ' + cell.text;
 }

@@ -23,10 +23,10 @@ QMessageBox *askAboutDrafts(const QStringList &clusters, QWidget &window,
     box->setIcon(QMessageBox::Warning);
     box->setTextFormat(Qt::PlainText);
     box->setWindowTitle(DraftWords::tr("Changes not activated"));
-    box->setText(DraftWords::tr("Closing loses what was changed in cluster.conf of %1.")
+    box->setText(DraftWords::tr("Closing discards your changes to the configuration of %1.")
                      .arg(QLocale().createSeparatedList(clusters)));
-    box->setInformativeText(DraftWords::tr(
-        "It holds passwords, so it is not kept on the disk. Activating it is what makes it last."));
+    box->setInformativeText(DraftWords::tr("The draft may contain passwords, so it is not saved to "
+                                           "disk. Activate it to keep the changes."));
     auto *keep = box->addButton(DraftWords::tr("Keep editing"), QMessageBox::RejectRole);
     auto *lose = box->addButton(DraftWords::tr("Discard"), QMessageBox::DestructiveRole);
     box->setDefaultButton(keep);

@@ -39,7 +39,7 @@ ConfFindBar::ConfFindBar(ConfEditor &editor, QWidget *parent)
     connect(m_other, &QLineEdit::returnPressed, this, &ConfFindBar::replace);
     whenLanguageChanges(this, [this] {
         m_words->setPlaceholderText(tr("Find"));
-        m_other->setPlaceholderText(tr("Replace by"));
+        m_other->setPlaceholderText(tr("Replace with"));
         for (QLineEdit *field : {m_words, m_other})
             field->setAccessibleName(field->placeholderText());
     });

@@ -138,7 +138,7 @@ QString ConfFindings::summary() const
         parts << tr("%n warning(s)", nullptr, warnings);
     if (notes > 0)
         parts << tr("%n note(s)", nullptr, notes);
-    return parts.isEmpty() ? tr("No finding") : parts.join(QStringLiteral(", "));
+    return parts.isEmpty() ? tr("No problems") : parts.join(QStringLiteral(", "));
 }
 
 void ConfFindings::showDetail()
@@ -179,7 +179,7 @@ void ConfFindings::pick(int row)
 
 void ConfFindings::retranslate()
 {
-    m_list->setAccessibleName(tr("Findings"));
+    m_list->setAccessibleName(tr("Check results"));
     const int row = m_list->currentRow();
     fill({});
     m_list->setCurrentRow(row);

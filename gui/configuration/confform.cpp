@@ -153,11 +153,11 @@ void ConfForm::rebuild()
     m_box->setContentsMargins(4, 4, 8, 8);
     m_box->setSpacing(8);
     if (m_elements.isEmpty()) {
-        m_box->addWidget(new QLabel(tr("The text is not well-formed: mend it first.")));
-    } else if (m_elements.size() > mostElements) {
         m_box->addWidget(
-            new QLabel(tr("More than %1 elements are too many for a form: change them in the text.")
-                           .arg(mostElements)));
+            new QLabel(tr("The file is not well-formed. Fix it in the text editor first.")));
+    } else if (m_elements.size() > mostElements) {
+        m_box->addWidget(new QLabel(
+            tr("The form is limited to %1 elements. Use the text editor.").arg(mostElements)));
     } else if (m_corosync) {
         addSection({});
         for (int i = 0; i < m_elements.size(); ++i)
@@ -269,7 +269,8 @@ void ConfForm::addGeneral()
     if (totem >= 0)
         addRow(totem, {u"token"_s, u"consensus"_s}, false);
     else
-        addButton(tr("Set the token"), insertion({}, {u"totem"_s, {{u"token"_s, u"54000"_s}}, {}}));
+        addButton(tr("Set the token timeout"),
+                  insertion({}, {u"totem"_s, {{u"token"_s, u"54000"_s}}, {}}));
 }
 
 void ConfForm::addNodes()
@@ -322,7 +323,7 @@ void ConfForm::addDisk()
         m_line = new ConfTimingLine(m_theme);
         m_box->addWidget(m_line);
     } else {
-        m_box->addWidget(new QLabel(tr("None. The recipe adds one in the safe order.")));
+        m_box->addWidget(new QLabel(tr("None. Use the recipe to add one safely.")));
     }
 }
 

@@ -129,7 +129,7 @@ QString whereText(const Core::ConfVersion &version)
             places << ConfHistoryPage::tr("%1 on %2")
                           .arg(placeName(place), nodes.join(QStringLiteral(", ")));
     }
-    return places.isEmpty() ? ConfHistoryPage::tr("nowhere now") : Words::joined(places);
+    return places.isEmpty() ? ConfHistoryPage::tr("not in use") : Words::joined(places);
 }
 
 QString whoText(const Core::ConfVersion &version)
@@ -138,7 +138,7 @@ QString whoText(const Core::ConfVersion &version)
     for (const Core::ConfAuthor &author : version.authors)
         lines << ConfHistoryPage::tr("%1 on %2, %3: %4")
                      .arg(author.user, author.host, JournalText::when(author.at), author.reason);
-    return lines.isEmpty() ? ConfHistoryPage::tr("not by this program") : lines.join(u'\n');
+    return lines.isEmpty() ? ConfHistoryPage::tr("outside Binôme") : lines.join(u'\n');
 }
 } // namespace
 
@@ -171,28 +171,28 @@ void ConfHistoryPage::update()
     const QList<qint64> ids = selected();
     const Core::ConfVersion *one = ids.size() == 1 ? versionOf(ids.constFirst()) : nullptr;
     m_compare->setEnabled(ids.size() == 1 || ids.size() == 2);
-    m_compare->setText(ids.size() == 2 ? tr("Compare both") : tr("Compare with the text"));
+    m_compare->setText(ids.size() == 2 ? tr("Compare both") : tr("Compare with the draft"));
     QString why = m_allowed ? QString() : m_whyNot;
     if (!one)
         why = tr("Select one version.");
     else if (!one->kept || !one->wellFormed)
         why = tr("This version is not well-formed: no node would start with it.");
     m_rollBack->setEnabled(why.isEmpty());
-    m_rollBack->setToolTip(
-        why.isEmpty() ? tr("Puts it into the editor under the next version number; nothing is "
-                           "sent before its plan was shown")
-                      : why);
+    m_rollBack->setToolTip(why.isEmpty()
+                               ? tr("Loads this version into the editor with the next version "
+                                    "number. Nothing is sent until you confirm the plan")
+                               : why);
     m_intro->setText(
         m_error ? Core::rendered(m_error->what)
             : m_versions.isEmpty()
-            ? tr("No version was seen yet.")
-            : tr("Every version that was seen, kept on this workstation without passwords."));
+            ? tr("No version has been recorded yet.")
+            : tr("All recorded versions, stored on this workstation without passwords."));
 }
 
 void ConfHistoryPage::retranslate()
 {
-    m_rollBack->setText(tr("Go back to it…"));
-    m_list->setAccessibleName(tr("Versions of the configuration"));
+    m_rollBack->setText(tr("Restore…"));
+    m_list->setAccessibleName(tr("Configuration versions"));
     m_list->setHeaderLabels({tr("Version"), tr("First seen"), tr("Now"), tr("Activated by")});
     fill();
 }

@@ -66,8 +66,8 @@ ConfMeaning::ConfMeaning(const Theme &theme, QWidget *parent) : QTreeWidget(pare
     connect(header(), &QHeaderView::sectionResized, this, [this] { scheduleDelayedItemsLayout(); });
     connect(&theme, &Theme::changed, this, &ConfMeaning::fill);
     whenLanguageChanges(this, [this] {
-        setAccessibleName(tr("Differences by meaning"));
-        setHeaderLabels({tr("Change"), tr("In force")});
+        setAccessibleName(tr("Changed settings"));
+        setHeaderLabels({tr("Change"), tr("Takes effect")});
         fill();
     });
 }

@@ -30,10 +30,10 @@ void ConfNotice::refresh()
         && m_activation.rescuePlanner().has_value();
     const QString why = m_activation.whyNotRescued();
     m_takeTheirs->setVisible(theirs.has_value());
-    m_takeTheirs->setToolTip(tr("In place of this text, which comes back by undoing"));
+    m_takeTheirs->setToolTip(tr("Replaces your draft. Undo restores it"));
     m_rescue->setVisible(rescuable);
     m_rescue->setEnabled(why.isEmpty());
-    m_rescue->setToolTip(why.isEmpty() ? tr("Shows the plan first; nothing is sent before") : why);
+    m_rescue->setToolTip(why.isEmpty() ? tr("Shows the plan before anything is sent") : why);
     // Once, and only where there is something: the text below would move with each key.
     const auto say = [this](Tone tone, const QString &headline, const QString &sentence) {
         m_notice->show(tone, headline, sentence);
@@ -41,18 +41,18 @@ void ConfNotice::refresh()
     };
     if (theirs)
         say(Tone::Warning,
-            tr("%2 on %1 was changed by somebody else since it was opened")
-                .arg(theirs->node.text(), m_conf.fileName()),
-            tr("What was written here is kept and cannot be activated as it is."));
+            tr("%2 on %1 changed after it was opened").arg(theirs->node.text(), m_conf.fileName()),
+            tr("Your draft is kept, but cannot be activated until the changes are merged."));
     else if (rescuable)
-        say(Tone::Bad, tr("No node has quorum: nothing can be activated"),
-            tr("The rescue puts a file right where the normal way is closed."));
+        say(Tone::Bad, tr("No quorum: activation is not possible"),
+            tr("Use Rescue to correct the file without quorum."));
     else if (const std::optional<Core::Error> &error = m_conf.error())
         say(Tone::Bad, Core::rendered(error->what), error->detail);
     else if (m_conf.isOpen() && m_conf.source().replay())
-        say(Tone::Neutral, tr("A recording keeps no passwords: to be read only."), {});
+        say(Tone::Neutral, tr("Read-only: a recording contains no passwords."), {});
     else if (m_conf.isReadOnly())
-        say(Tone::Warning, tr("This file holds what no editor can show: to be read only."), {});
+        say(Tone::Warning, tr("Read-only: the file contains characters that cannot be displayed."),
+            {});
     else
         setVisible(false);
 }

@@ -81,7 +81,7 @@ void ConfPages::readHistory()
 {
     const Core::ConfReader *reader = m_source.confReader();
     m_history->setRollBackAllowed(reader && reader->history,
-                                  tr("A recording keeps no versions of the configuration."));
+                                  tr("A recording has no configuration history."));
     if (!reader || !reader->history)
         return;
     Core::whenDone(reader->history->versions(), this,
@@ -119,7 +119,7 @@ QList<ConfSide> ConfPages::sidesOfOthers() const
 void ConfPages::renewSides()
 {
     QList<ConfSide> sides{
-        {edited, tr("the text in the editor"),
+        {edited, tr("the draft"),
          [this] { return QtFuture::makeReadyFuture(Core::Expected<QByteArray>(m_panel.text())); }}};
     const Core::ConfFiles &files = m_panel.files();
     const QString node = files.node.text();

@@ -70,11 +70,11 @@ QLayout *ConfPanel::buildHead()
         m_text->find();
     });
     m_recipes = new ConfRecipeButton(m_theme, *m_conf, this);
-    m_secrets
-        = link([] { return tr("Passwords"); },
-               [] { return tr("They are covered, also for the clipboard, until they are shown"); });
+    m_secrets = link(
+        [] { return tr("Passwords"); },
+        [] { return tr("Passwords are masked, also in the clipboard, until you show them"); });
     m_secrets->setCheckable(true);
-    m_reload = worded(linkButton(this, Qt::StrongFocus), [] { return tr("Read again"); });
+    m_reload = worded(linkButton(this, Qt::StrongFocus), [] { return tr("Reload"); });
     m_activate = worded(new QPushButton(this), [] { return tr("Activate…"); });
     // The state has a line of its own: it is a sentence.
     return inColumn({inRow({m_switcher, label, m_version, space, find, m_recipes, m_secrets,
@@ -330,8 +330,7 @@ void ConfPanel::update()
 {
     const QString why = whyNotActivated();
     m_activate->setEnabled(why.isEmpty());
-    m_activate->setToolTip(why.isEmpty() ? tr("Shows the plan first; nothing is sent before")
-                                         : why);
+    m_activate->setToolTip(why.isEmpty() ? tr("Shows the plan before anything is sent") : why);
     m_state->setText(m_conf->stateText());
     m_state->setToolTip(m_state->text());
     const bool editable = isOpen() && !m_conf->isReadOnly() && isJudged();

@@ -21,8 +21,8 @@ ConfPasswords::ConfPasswords(const QString &version, const QList<Core::SecretPla
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Passwords of version %1").arg(version));
     auto *form = new QFormLayout(this);
-    form->addRow(textLabel(tr("Passwords are not kept with earlier versions, and no node has these "
-                              "any more. They go into the text and nowhere else.")));
+    form->addRow(textLabel(tr("Earlier versions are stored without passwords, and these are no "
+                              "longer on any node. They are only inserted into the draft.")));
     for (const Core::SecretPlace &place : missing) {
         auto *field = new QLineEdit(this);
         field->setEchoMode(QLineEdit::Password);
@@ -32,7 +32,7 @@ ConfPasswords::ConfPasswords(const QString &version, const QList<Core::SecretPla
     }
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     m_ok = buttons->button(QDialogButtonBox::Ok);
-    m_ok->setText(tr("Put into the text"));
+    m_ok->setText(tr("Insert"));
     buttons->button(QDialogButtonBox::Cancel)->setText(tr("Cancel"));
     form->addRow(buttons);
     m_ok->setDefault(true);

@@ -18,7 +18,7 @@ ConfRecipeButton::ConfRecipeButton(const Theme &theme, OpenedConf &conf, QWidget
 void ConfRecipeButton::renew()
 {
     setText(tr("Recipes"));
-    setToolTip(tr("Changes that a cluster needs once, each shown before it is taken"));
+    setToolTip(tr("Common configuration changes, each with a preview"));
     m_menu->clear();
     for (int i = 0; i <= int(lastRecipe); ++i) {
         const auto recipe = ConfRecipeId(i);

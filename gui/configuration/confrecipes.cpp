@@ -71,8 +71,8 @@ void fenceByBmc(const Kitchen &kitchen)
         return bmcs.isEmpty() ? Expected<Recipe>(failure(
                    ErrorKind::Refused,
                    message(asked.isEmpty()
-                               ? QT_TRANSLATE_NOOP("Core", "every node has a fence method already")
-                               : QT_TRANSLATE_NOOP("Core", "the address of a BMC is needed"))))
+                               ? QT_TRANSLATE_NOOP("Core", "every node already has a fence method")
+                               : QT_TRANSLATE_NOOP("Core", "a BMC address is required"))))
                               : fencedByBmc(kitchen.document, bmcs, kitchen.highestKnown);
     });
 }
@@ -82,10 +82,10 @@ void quorumDisk(const Kitchen &kitchen)
     constexpr int usual = 54;
     constexpr int least = 10;
     constexpr int most = 600;
-    auto *label = kitchen.dialog.addText(Said::tr("Label of the disk (mkqdisk -l)"));
-    auto *token = kitchen.dialog.addNumber(Said::tr("Token time-out"), usual, least, most, u" s"_s);
+    auto *label = kitchen.dialog.addText(Said::tr("Disk label (mkqdisk -l)"));
+    auto *token = kitchen.dialog.addNumber(Said::tr("Token timeout"), usual, least, most, u" s"_s);
     auto *wins = kitchen.dialog.addCheck(
-        Said::tr("The node that holds the disk wins (master_wins)"), true);
+        Said::tr("Only the qdiskd master gets the vote (master_wins)"), true);
     kitchen.dialog.setMake([label, token, wins, kitchen] {
         return withQuorumDisk(
             kitchen.document,
@@ -98,8 +98,8 @@ void guestUnderHa(const Kitchen &kitchen)
 {
     constexpr int first = 100;
     constexpr int last = 999'999'999;
-    auto *vmid = kitchen.dialog.addNumber(Said::tr("Number of the guest"),
-                                          std::max(kitchen.guest, first), first, last);
+    auto *vmid = kitchen.dialog.addNumber(Said::tr("Guest ID"), std::max(kitchen.guest, first),
+                                          first, last);
     kitchen.dialog.setMake([vmid, kitchen] {
         return withGuestUnderHa(kitchen.document, vmid->value(), kitchen.highestKnown);
     });
@@ -110,7 +110,7 @@ void guestOutOfHa(const Kitchen &kitchen)
     QStringList guests;
     for (const HaGuest &guest : kitchen.config.haGuests)
         guests << QString::number(guest.vmid);
-    auto *vmid = kitchen.dialog.addChoice(Said::tr("Number of the guest"), guests);
+    auto *vmid = kitchen.dialog.addChoice(Said::tr("Guest ID"), guests);
     if (kitchen.guest > 0)
         vmid->setCurrentText(QString::number(kitchen.guest));
     kitchen.dialog.setMake([vmid, kitchen] {
@@ -125,8 +125,7 @@ void protectNode(const Kitchen &kitchen)
     constexpr int most = 120;
     auto *node
         = kitchen.dialog.addChoice(Said::tr("Node with the guests"), nodesOf(kitchen.config));
-    auto *delay
-        = kitchen.dialog.addNumber(Said::tr("Delay before it is fenced"), usual, 1, most, u" s"_s);
+    auto *delay = kitchen.dialog.addNumber(Said::tr("Fence delay"), usual, 1, most, u" s"_s);
     kitchen.dialog.setMake([node, delay, kitchen] {
         return withProtectedNode(kitchen.document, NodeName(node->currentText()),
                                  std::chrono::seconds(delay->value()), kitchen.highestKnown);
@@ -146,8 +145,8 @@ StripQuestions askStrip(const Kitchen &kitchen, int number)
 {
     ConfRecipeDialog &dialog = kitchen.dialog;
     StripQuestions asked;
-    asked.name = dialog.addText(Said::tr("Power strip %1: name").arg(number),
-                                number == 1 ? u"pdu1"_s : QString());
+    asked.name
+        = dialog.addText(Said::tr("PDU %1: name").arg(number), number == 1 ? u"pdu1"_s : QString());
     asked.address = dialog.addText(Said::tr("address"));
     asked.login = dialog.addText(Said::tr("login"));
     asked.password = dialog.addText(Said::tr("password"), {}, true);
@@ -160,7 +159,7 @@ void secondMethod(const Kitchen &kitchen)
 {
     const QStringList agents{u"fence_apc_snmp"_s, u"fence_apc"_s, u"fence_eaton_snmp"_s,
                              u"fence_wti"_s};
-    auto *agent = kitchen.dialog.addChoice(Said::tr("Fence agent of the strips"), agents);
+    auto *agent = kitchen.dialog.addChoice(Said::tr("PDU fence agent"), agents);
     const QList<StripQuestions> asked{askStrip(kitchen, 1), askStrip(kitchen, 2)};
     kitchen.dialog.setMake([agent, asked, nodes = nodesOf(kitchen.config), kitchen] {
         QList<PowerStrip> strips;
@@ -202,7 +201,7 @@ void linkAway(const Kitchen &kitchen)
     QStringList links;
     for (const int link : linksOfCorosync(kitchen.file))
         links << QString::number(link);
-    auto *link = kitchen.dialog.addChoice(Said::tr("Number of the link"), links);
+    auto *link = kitchen.dialog.addChoice(Said::tr("Link number"), links);
     link->setCurrentIndex(link->count() - 1);
     kitchen.dialog.setMake([link, kitchen] {
         return withoutLink(kitchen.file, link->currentText().toInt(), kitchen.known);
@@ -230,7 +229,7 @@ void longerToken(const Kitchen &kitchen)
 {
     constexpr int usual = 10;
     constexpr int most = 60;
-    auto *token = kitchen.dialog.addNumber(Said::tr("Token time-out"), usual, 1, most, u" s"_s);
+    auto *token = kitchen.dialog.addNumber(Said::tr("Token timeout"), usual, 1, most, u" s"_s);
     kitchen.dialog.setMake([token, kitchen] {
         return withLongerToken(kitchen.file, std::chrono::seconds(token->value()), kitchen.known);
     });
@@ -246,22 +245,18 @@ constexpr struct {
     const char *name;
     void (*ask)(const Kitchen &);
 } confRecipes[]{
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Fence the nodes by their BMC…"), fenceByBmc},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Set up BMC fencing…"), fenceByBmc},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Move from two_node to a quorum disk…"), quorumDisk},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Put a guest under HA…"), guestUnderHa},
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Take a guest out of HA…"), guestOutOfHa},
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Protect the node with the guests by a fence delay…"),
-     protectNode},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove a guest from HA…"), guestOutOfHa},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a fence delay…"), protectNode},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a second fence level…"), secondMethod},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a second link between the nodes…"), secondLink},
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Take a link away, or give it other addresses…"),
-     linkAway},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove or readdress a link…"), linkAway},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a quorum server…"), quorumServer},
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Take the quorum server away…"), quorumServerAway},
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Choose the node that stays when both are cut apart…"),
-     tieBreaker},
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Bear longer pauses of the network (token)…"),
-     longerToken},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove the quorum server…"), quorumServerAway},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Choose the tie-breaker node…"), tieBreaker},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Increase the token timeout…"), longerToken},
 };
 } // namespace
 

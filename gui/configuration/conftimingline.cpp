@@ -31,7 +31,7 @@ void ConfTimingLine::show(const std::optional<Core::QuorumTiming> &timing)
 {
     m_timing = timing;
     setVisible(timing.has_value());
-    setAccessibleName(timing ? tr("Times of the quorum disk") : QString());
+    setAccessibleName(timing ? tr("Quorum disk timing") : QString());
     setAccessibleDescription(sentence());
     setToolTip(sentence());
     update();
@@ -56,8 +56,8 @@ QString ConfTimingLine::sentence() const
 {
     if (!m_timing)
         return {};
-    const QString times = tr("A node is declared dead after %1, a master found after %2, the "
-                             "quorum told after %3; the token is %4.")
+    const QString times = tr("A node is declared dead after %1, a master is elected after %2, and "
+                             "quorum is reported after %3. The token timeout is %4.")
                               .arg(seconds(m_timing->dead()), seconds(m_timing->elected()),
                                    seconds(m_timing->settled()), seconds(m_timing->token));
     switch (tone()) {
@@ -67,14 +67,14 @@ QString ConfTimingLine::sentence() const
                  seconds(std::max(m_timing->leastToken(),
                                   std::chrono::milliseconds(std::chrono::seconds(10)))));
     case Tone::Warning:
-        return tr("%1 Tight: it should be longer than %2.")
+        return tr("%1 Little margin: it should exceed %2.")
             .arg(times, seconds(m_timing->carefulToken()));
     case Tone::Ok:
     case Tone::Neutral:
     case Tone::Unknown:
         break;
     }
-    return tr("%1 It outlasts them.").arg(times);
+    return tr("%1 This is long enough.").arg(times);
 }
 
 QList<ConfTimingLine::Mark> ConfTimingLine::marks() const

@@ -203,7 +203,7 @@ quint32 OpenedConf::highestKnown() const
 QString OpenedConf::stateText() const
 {
     if (!m_open)
-        return m_reading ? tr("being read from %1…").arg(nodeToAsk().text()) : tr("not read yet");
+        return m_reading ? tr("reading from %1…").arg(nodeToAsk().text()) : tr("not read yet");
     const Core::Machine machine = m_snapshot->machines.value(m_files.node);
     const auto running
         = machine.quorum.value ? std::optional(machine.quorum.value->configVersion) : std::nullopt;
@@ -215,8 +215,9 @@ QString OpenedConf::stateText() const
     if (committed && qint64(*committed) >= qint64(running.value_or(0))) // else it is read anew
         parts << tr("committed: %1").arg(*committed);
     if (m_files.pending)
-        parts << tr("one is pending");
-    parts << (isChanged() ? tr("changed, not activated") : tr("as on %1").arg(m_files.node.text()));
+        parts << tr("another version is pending");
+    parts << (isChanged() ? tr("changed, not activated")
+                          : tr("same as on %1").arg(m_files.node.text()));
     return Words::joined(parts);
 }
 

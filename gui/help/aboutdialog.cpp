@@ -34,21 +34,20 @@ class WorkTable
 {
     Q_DECLARE_TR_FUNCTIONS(Gui::AboutDialog)
 public:
-    static constexpr const char *inQt
-        = QT_TR_NOOP("part of Qt, carried by the program for Windows");
+    static constexpr const char *inQt = QT_TR_NOOP("part of Qt, bundled in the Windows version");
 
     // The LGPL-3.0 adds to the GPL, version 3.
     static constexpr WorkRow rows[] = {
         {"Binôme", "GPL-3.0-or-later", "GPL-3.0", QT_TR_NOOP("this program")},
         {"Qt %1", "LGPL-3.0-only", "LGPL-3.0 GPL-3.0",
-         QT_TR_NOOP("windows, files, network and the store of the journal")},
+         QT_TR_NOOP("user interface, files, network and audit log storage")},
         {"libssh", "LGPL-2.1-or-later", "LGPL-2.1", QT_TR_NOOP("SSH to the machines")},
         {"OpenIPMI", "LGPL-2.0-or-later", "LGPL-2.1", QT_TR_NOOP("IPMI to the BMCs")},
-        {"OpenSSL", "Apache-2.0", "Apache-2.0", QT_TR_NOOP("cryptography of SSH and IPMI")},
-        {"SQLite", "blessing", "sqlite", QT_TR_NOOP("the files of the journal and history")},
+        {"OpenSSL", "Apache-2.0", "Apache-2.0", QT_TR_NOOP("SSH and IPMI cryptography")},
+        {"SQLite", "blessing", "sqlite", QT_TR_NOOP("audit log and history files")},
         {"QScintilla", "GPL-3.0-only AND HPND", "scintilla GPL-3.0",
-         QT_TR_NOOP("the editor of cluster.conf")},
-        {"QCustomPlot", "GPL-3.0-or-later", "GPL-3.0", QT_TR_NOOP("curves")},
+         QT_TR_NOOP("configuration editor")},
+        {"QCustomPlot", "GPL-3.0-or-later", "GPL-3.0", QT_TR_NOOP("graphs")},
         {"QtKeychain", "BSD-2-Clause", "qtkeychain",
          QT_TR_NOOP("passwords in the system's keychain (not on Windows)")},
         {"tl-expected", "CC0-1.0", "CC0-1.0", QT_TR_NOOP("results and errors")},
@@ -60,10 +59,10 @@ public:
         {"zlib", "Zlib", "zlib", inQt},
         {"MD4C", "MIT", "md4c", inQt},
         {"double-conversion", "BSD-3-Clause", "double-conversion", inQt},
-        {QT_TR_NOOP("Smaller parts of Qt"), "BSD-3-Clause AND MIT AND Unicode-DFS-2016 AND MPL-2.0",
-         "qt-parts", inQt},
+        {QT_TR_NOOP("Third-party code in Qt"),
+         "BSD-3-Clause AND MIT AND Unicode-DFS-2016 AND MPL-2.0", "qt-parts", inQt},
         {"MinGW-w64, winpthreads", "ZPL-2.1 AND MIT AND BSD-3-Clause", "mingw-w64",
-         QT_TR_NOOP("start, files and threads of the program for Windows")},
+         QT_TR_NOOP("startup, files and threads in the Windows version")},
     };
 };
 
@@ -116,12 +115,12 @@ AboutDialog::AboutDialog(QWidget *parent)
 void AboutDialog::retranslate()
 {
     setWindowTitle(tr("About Binôme"));
-    m_words->setText(tr("Binôme %1\nConsole for two-node high-availability clusters.\n"
-                        "Free software under the GNU GPL, version 3 or later. It looks for newer "
-                        "versions only if you want it, and tells nobody anything.")
+    m_words->setText(tr("Binôme %1\nConsole for two-node high-availability clusters.\nFree "
+                        "software under the GNU GPL, version 3 or later. It checks for updates "
+                        "only on request and sends no usage data.")
                          .arg(QCoreApplication::applicationVersion()));
-    m_list->setAccessibleName(tr("What the program is made of"));
-    m_text->setAccessibleName(tr("Text of the licence"));
+    m_list->setAccessibleName(tr("Components"));
+    m_text->setAccessibleName(tr("Licence text"));
     fillList();
 }
 

@@ -126,8 +126,8 @@ Manual::Manual(QWidget *parent)
     });
     whenLanguageChanges(this, [this] {
         setWindowTitle(tr("Manual"));
-        m_search->setPlaceholderText(tr("Search in the manual"));
-        m_search->setAccessibleName(tr("Search in the manual"));
+        m_search->setPlaceholderText(tr("Search the manual"));
+        m_search->setAccessibleName(tr("Search the manual"));
         m_list->setAccessibleName(tr("Chapters"));
         m_page->setAccessibleName(tr("Page of the manual"));
         fillList();

@@ -43,7 +43,7 @@ ProgramLogView::ProgramLogView(const Theme &theme, Lines lines, QWidget *parent)
         row->addWidget(button);
         return button;
     };
-    add(&ProgramLogView::read, [] { return tr("Read again"); });
+    add(&ProgramLogView::read, [] { return tr("Reload"); });
     QToolButton *copy = add(
         [this] {
             if (m_text->textCursor().hasSelection())
@@ -60,10 +60,10 @@ ProgramLogView::ProgramLogView(const Theme &theme, Lines lines, QWidget *parent)
     connect(m_troubles, &QCheckBox::toggled, this, &ProgramLogView::refill);
     read();
     whenLanguageChanges(this, [this, copy] {
-        setWindowTitle(tr("Log of the program"));
-        m_words->setPlaceholderText(tr("Only lines with these words"));
+        setWindowTitle(tr("Program log"));
+        m_words->setPlaceholderText(tr("Filter by text"));
         m_words->setAccessibleName(m_words->placeholderText());
-        copy->setToolTip(tr("What is selected, else every line that is shown"));
+        copy->setToolTip(tr("Applies to the selection, or to all displayed lines"));
         m_text->setAccessibleName(windowTitle());
         m_said->setText(m_sentence());
     });
@@ -86,8 +86,8 @@ void ProgramLogView::refill()
     m_text->setPlainText(shown.join(u'\n'));
     m_text->verticalScrollBar()->setValue(m_text->verticalScrollBar()->maximum());
     say([this, count = shown.size()] {
-        return tr("%1 of %n line(s) noted since the program started; at most 2,000 are kept. "
-                  "What looks like a password is left out.",
+        return tr("%1 of %n line(s) logged since startup. At most 2,000 are kept, and passwords "
+                  "are removed.",
                   nullptr, int(m_read.size()))
             .arg(locale().toString(count));
     });
@@ -100,7 +100,7 @@ QString ProgramLogView::shownText() const
 
 void ProgramLogView::chooseFile()
 {
-    auto *dialog = new QFileDialog(this, tr("Save the log of the program"));
+    auto *dialog = new QFileDialog(this, tr("Save the program log"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(QStringLiteral("log"));

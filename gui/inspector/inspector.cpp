@@ -136,14 +136,14 @@ Inspector::Inspector(const Theme &theme, QWidget *parent)
 
 void Inspector::retranslate()
 {
-    m_evidenceLabel->setText(tr("EVIDENCE"));
+    m_evidenceLabel->setText(tr("Evidence"));
     m_actions->setText(tr("More ▾"));
-    m_actions->setToolTip(tr("All that can be done to it"));
+    m_actions->setToolTip(tr("All actions for this item"));
     m_actions->setAccessibleName(tr("More actions"));
     m_copy->setText(tr("Copy"));
-    m_copy->setToolTip(tr("Copy the facts and the evidence as text"));
-    m_table->setAccessibleName(tr("Facts"));
-    m_evidence->setAccessibleName(tr("Evidence: the tool's own output"));
+    m_copy->setToolTip(tr("Copy the details and the evidence as text"));
+    m_table->setAccessibleName(tr("Details"));
+    m_evidence->setAccessibleName(tr("Evidence: raw command output"));
 }
 
 void Inspector::setActions(const QList<InspectorAction> &actions, bool menu)

@@ -49,7 +49,7 @@ void addContact(InspectorFacts &facts, const Core::Machine &machine, const Clust
         add(facts, InspectorText::tr("Round trip"), Words::milliseconds(*path.roundTrip));
     if (path.clockOffset)
         add(facts, InspectorText::tr("Clock"),
-            InspectorText::tr("%1 ms apart").arg(path.clockOffset->count()));
+            InspectorText::tr("%1 ms offset").arg(path.clockOffset->count()));
 }
 
 void addQuorum(InspectorFacts &facts, const Core::QuorumState &quorum, const QString &configuration)
@@ -61,7 +61,7 @@ void addQuorum(InspectorFacts &facts, const Core::QuorumState &quorum, const QSt
             .arg(quorum.totalVotes)
             .arg(quorum.expectedVotes)
             .arg(quorum.quorum));
-    add(facts, InspectorText::tr("Third vote"),
+    add(facts, InspectorText::tr("Quorum server"),
         quorum.quorumDeviceVotes
             ? InspectorText::tr("%n vote(s)", nullptr, *quorum.quorumDeviceVotes)
             : InspectorText::tr("no vote"));
@@ -91,7 +91,7 @@ InspectorFacts inspectMachine(const Core::Machine &machine, const ClusterView &v
     if (machine.quorum.value)
         addQuorum(facts, *machine.quorum.value, Core::kindOf(*view.snapshot).words().configuration);
     if (machine.uptime.value)
-        add(facts, InspectorText::tr("Up for"),
+        add(facts, InspectorText::tr("Uptime"),
             Core::durationText(std::chrono::milliseconds(machine.uptime.value->up)));
     if (machine.fenceDomain.value)
         add(facts, InspectorText::tr("Fence domain"),
@@ -149,13 +149,14 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
     facts.tone = guestTone(guest);
     facts.note = guestWord(guest);
     if (const Core::GuestHome *home = awayOf(view, guest))
-        facts.note = InspectorText::tr("%1 since %2, away from home (%3)")
+        facts.note = InspectorText::tr("%1 since %2 (preferred node: %3)")
                          .arg(facts.note, Words::moment(home->since), home->node.text());
-    add(facts, InspectorText::tr("Home"),
+    add(facts, InspectorText::tr("Preferred node"),
         view.homes.value(guest.id, {guest.home, {}, {}}).node.text());
     if (guest.service) {
         add(facts, InspectorText::tr("HA service"), guest.service->name.text());
-        add(facts, InspectorText::tr("%1 says").arg(Core::kindOf(*view.snapshot).words().haManager),
+        add(facts,
+            InspectorText::tr("%1 reports").arg(Core::kindOf(*view.snapshot).words().haManager),
             Core::word(*guest.service));
         add(facts, InspectorText::tr("Owner"),
             guest.service->owner.value_or(Core::NodeName()).text());
@@ -168,7 +169,7 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
     } else {
         const Core::ClusterWords kind = Core::kindOf(*view.snapshot).words();
         add(facts, InspectorText::tr("HA service"),
-            guest.highlyAvailable ? InspectorText::tr("in %1, %2 does not tell")
+            guest.highlyAvailable ? InspectorText::tr("in %1, not reported by %2")
                                         .arg(kind.configuration, kind.haManager)
                                   : InspectorText::tr("not managed"));
         add(facts, InspectorText::tr("Starts with its node"),
@@ -198,7 +199,7 @@ QString connectionWord(const Core::DrbdResource &side)
 void addSync(InspectorFacts &facts, const Core::SyncProgress &sync)
 {
     add(facts, InspectorText::tr("Done"), Words::percent(sync.percent, 1));
-    add(facts, InspectorText::tr("Still to copy"),
+    add(facts, InspectorText::tr("Left to copy"),
         InspectorText::tr("%1 of %2").arg(Core::sizeText(sync.left), Core::sizeText(sync.total)));
     const auto rate
         = [](Core::Bytes bytes) { return Core::rateText(Core::Rate{double(bytes.value)}); };
@@ -273,7 +274,7 @@ InspectorFacts inspectResource(const Core::ReplicationView &resource, const Clus
 
 QString tri(const std::optional<bool> &value, const QString &yes, const QString &no)
 {
-    return value ? (*value ? yes : no) : InspectorText::tr("not known");
+    return value ? (*value ? yes : no) : InspectorText::tr("unknown");
 }
 
 void addEnd(InspectorFacts &facts, const Core::Observer &observer,
@@ -281,7 +282,7 @@ void addEnd(InspectorFacts &facts, const Core::Observer &observer,
 {
     const QString who = Words::observer(observer);
     const Core::LinkEnd told = end.value.value_or(Core::LinkEnd());
-    add(facts, who, tri(told.up, InspectorText::tr("up"), InspectorText::tr("cut")));
+    add(facts, who, tri(told.up, InspectorText::tr("up"), InspectorText::tr("down")));
     add(facts, InspectorText::tr("%1, interface").arg(who),
         Words::joined({told.interface, told.address}));
     if (told.carrier)

@@ -30,9 +30,9 @@ QString historyOf(const Core::LinkStats &link)
         ? StatsText::tr("never lost since corosync started")
         : StatsText::tr("lost %n time(s) since corosync started", nullptr, int(link.lost));
     if (!link.connected)
-        return StatsText::tr("cut, %1").arg(lost);
+        return StatsText::tr("down, %1").arg(lost);
     return link.latency
-        ? StatsText::tr("%1, answers in %2").arg(lost, Words::milliseconds(*link.latency))
+        ? StatsText::tr("%1, latency %2").arg(lost, Words::milliseconds(*link.latency))
         : lost;
 }
 } // namespace

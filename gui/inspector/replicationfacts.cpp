@@ -35,8 +35,8 @@ Run run(bool told, const QDateTime &at)
 {
     if (at.isValid())
         return {Words::moment(at), {}, true};
-    return told ? Run{Text::tr("not known"), Text::tr("none in the kernel log")}
-                : Run{Text::tr("not known"), Text::tr("no kernel log was read")};
+    return told ? Run{Text::tr("unknown"), Text::tr("none in the kernel log")}
+                : Run{Text::tr("unknown"), Text::tr("kernel log not read")};
 }
 } // namespace
 
@@ -44,7 +44,7 @@ QString end(const Core::ReplicationView &resource, const ClusterSource &source)
 {
     const std::optional<Core::RunForecast> run = source.forecast(resource.name);
     if (!run)
-        return resource.sync ? Text::tr("not known yet") : QString();
+        return resource.sync ? Text::tr("not yet known") : QString();
     switch (run->forecast.state) {
     case ForecastState::Done:
         return Text::tr("done");
@@ -57,7 +57,7 @@ QString end(const Core::ReplicationView &resource, const ClusterSource &source)
     case ForecastState::Unknown:
         break;
     }
-    return Text::tr("not known yet");
+    return Text::tr("not yet known");
 }
 
 QString endRange(const Core::ReplicationView &resource, const ClusterSource &source)

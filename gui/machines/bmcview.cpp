@@ -25,9 +25,9 @@ std::pair<QString, Tone> judged(Core::SensorHealth health)
 {
     switch (health) {
     case Core::SensorHealth::Unknown:
-        return {BmcView::tr("not judged"), Tone::Unknown};
+        return {BmcView::tr("no thresholds"), Tone::Unknown};
     case Core::SensorHealth::Ok:
-        return {BmcView::tr("within its limits"), Tone::Ok};
+        return {BmcView::tr("normal"), Tone::Ok};
     case Core::SensorHealth::Warning:
         return {BmcView::tr("warning"), Tone::Warning};
     case Core::SensorHealth::Critical:
@@ -54,7 +54,7 @@ QString timeText(const Core::SelRecord &event)
     if (!event.at)
         return QStringLiteral("–");
     if (event.sinceStart)
-        return BmcView::tr("%1 after its start")
+        return BmcView::tr("%1 after BMC startup")
             .arg(Core::durationText(std::chrono::seconds(*event.at)));
     return QLocale().toString(QDateTime::fromSecsSinceEpoch(*event.at, Qt::UTC),
                               QStringLiteral("yyyy-MM-dd HH:mm:ss"));
@@ -126,7 +126,7 @@ BmcView::~BmcView() = default;
 
 void BmcView::read()
 {
-    m_progress = tr("Asking the BMC…");
+    m_progress = tr("Querying the BMC…");
     m_reader = m_machineTools.bmcReader(m_node);
     connect(m_reader.get(), &Core::BmcReader::progressed, this, [this](int sensors, int events) {
         m_progress = tr("Read so far: sensors %1, events %2").arg(sensors).arg(events);
@@ -190,9 +190,9 @@ void BmcView::tell()
     if (said.isEmpty() && m_error)
         said = Core::rendered(m_error->what) + u'\n' + m_error->detail;
     else if (said.isEmpty() && m_report.trouble)
-        said = tr("Not everything could be read: %1").arg(Core::rendered(m_report.trouble->what));
+        said = tr("Some data could not be read: %1").arg(Core::rendered(m_report.trouble->what));
     else if (said.isEmpty())
-        said = tr("Events read: %1 of %2. Times are those of the BMC's own clock.")
+        said = tr("%1 of %2 events read. Times come from the BMC's clock.")
                    .arg(m_report.events.size())
                    .arg(m_report.eventsStored);
     m_said->setText(said.trimmed());
@@ -216,7 +216,7 @@ void BmcView::retranslate()
     m_events->setHorizontalHeaderLabels({tr("Time"), tr("Sensor"), tr("Event")});
     m_sensors->setAccessibleName(m_sensorHeading->text());
     m_events->setAccessibleName(m_eventHeading->text());
-    m_again->setText(tr("Read again"));
+    m_again->setText(tr("Reload"));
     m_copy->setText(tr("Copy"));
     fill();
 }

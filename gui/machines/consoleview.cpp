@@ -124,7 +124,8 @@ void ConsoleView::retranslate()
     m_reveal->setText(tr("Show"));
     m_reveal->setAccessibleName(tr("Show the password"));
     m_close->setText(tr("Close the console"));
-    m_hint->setText(tr("One viewer can connect, once. It has 30 seconds for the password."));
+    m_hint->setText(tr("The console accepts one connection. The viewer must send the password "
+                       "within 30 seconds."));
     tell();
 }
 

@@ -99,10 +99,10 @@ void LogView::retranslate()
     m_switcher->setTexts(words);
     m_words->setPlaceholderText(tr("Find in the log"));
     m_words->setAccessibleName(m_words->placeholderText());
-    m_only->setText(tr("Only lines with it"));
-    m_pause->setText(m_pause->isChecked() ? tr("Go on") : tr("Pause"));
+    m_only->setText(tr("Matching lines only"));
+    m_pause->setText(m_pause->isChecked() ? tr("Resume") : tr("Pause"));
     m_copy->setText(tr("Copy"));
-    m_copy->setToolTip(tr("What is selected, else every line that is shown"));
+    m_copy->setToolTip(tr("Applies to the selection, or to all displayed lines"));
     m_save->setText(tr("Save…"));
     m_again->setText(tr("Follow again"));
     m_text->setAccessibleName(windowTitle());
@@ -219,17 +219,17 @@ QString LogView::state() const
     if (m_notFound)
         return tr("Not found.");
     if (m_pause->isChecked())
-        return tr("Paused: what is written meanwhile is kept and shown later.");
-    return tr("Every new line is shown as it is written; passwords are taken out.");
+        return tr("Paused. New lines are kept and appear when you resume.");
+    return tr("New lines appear as they are written. Passwords are removed.");
 }
 
 void LogView::tell()
 {
     QStringList said{state(), tr("%n line(s)", nullptr, int(m_buffer.size()))};
     if (m_buffer.forgotten() > 0)
-        said << tr("%n older line(s) no longer kept", nullptr, int(m_buffer.forgotten()));
+        said << tr("%n older line(s) dropped", nullptr, int(m_buffer.forgotten()));
     if (m_leftOut > 0)
-        said << tr("%1 left out, written faster than they could be shown")
+        said << tr("%1 skipped because the log grew too fast")
                     .arg(Core::sizeText(Core::Bytes{m_leftOut}));
     m_said->setText(said.join(QStringLiteral(" · ")));
     const bool bad = m_ended || m_notSaved;

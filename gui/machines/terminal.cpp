@@ -25,14 +25,12 @@ Core::Expected<void> openTerminal(const QStringList &sshArguments, const QString
     if (ssh.isEmpty())
         return Core::failure(
             Core::ErrorKind::Refused,
-            Core::Message::tr("There is no ssh on this computer: install OpenSSH's client"));
+            Core::Message::tr("ssh was not found on this computer. Install the OpenSSH client"));
     const auto terminal = terminalProgram(folders);
     if (!terminal && !canDoWithout())
-        return Core::failure(
-            Core::ErrorKind::Refused,
-            Core::Message::tr(
-                "No terminal program was found on this computer: the command line can be "
-                "copied and run in another way"));
+        return Core::failure(Core::ErrorKind::Refused,
+                             Core::Message::tr("No terminal program was found on this computer. "
+                                               "Copy the command line and run it yourself"));
     if (!startTerminal(terminal, ssh, sshArguments))
         return Core::failure(Core::ErrorKind::Internal,
                              Core::Message::tr("The terminal %1 did not start",

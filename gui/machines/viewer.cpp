@@ -57,7 +57,7 @@ Core::Expected<QString> written(const QByteArray &bytes, const QString &name)
     if (!file.open() || file.write(bytes) != bytes.size() || !file.flush()) {
         file.remove();
         return Core::failure(Core::ErrorKind::Storage,
-                             Core::Message::tr("The viewer's file %1 cannot be written", {name}),
+                             Core::Message::tr("Cannot write the viewer file %1", {name}),
                              file.errorString());
     }
     return file.fileName();

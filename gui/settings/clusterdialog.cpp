@@ -195,9 +195,9 @@ void ClusterDialog::finish()
 void ClusterDialog::askToReplace()
 {
     const auto *box
-        = askFirst({windowTitle(), tr("A cluster called %1 is known already.").arg(profile().name),
-                    tr("Replacing it deletes how its machines are reached. If it is another "
-                       "cluster, give this one another name."),
+        = askFirst({windowTitle(), tr("A cluster named %1 already exists.").arg(profile().name),
+                    tr("Replacing it deletes its connection settings. If this is a different "
+                       "cluster, choose another name."),
                     tr("Change the name"), tr("Replace")},
                    *this, [this] { finish(); });
     connect(box->defaultButton(), &QPushButton::clicked, m_name, qOverload<>(&QWidget::setFocus));
@@ -247,36 +247,37 @@ void ClusterDialog::updateElapsed()
 {
     const Core::ProfileMachine machine = m_form->machine();
     m_waiting->setText(
-        tr("Asking %1 (port %2) what the cluster is made of… %3")
+        tr("Reading the cluster from %1 (port %2)… %3")
             .arg(machine.address, QString::number(machine.port),
                  Core::durationText(std::chrono::seconds(m_since.elapsed() / 1000), locale())));
 }
 
 void ClusterDialog::retranslate()
 {
-    setWindowTitle(m_changing ? tr("Change a cluster") : tr("Add a cluster"));
+    setWindowTitle(m_changing ? tr("Edit cluster") : tr("Add a cluster"));
     const bool review = m_pages->currentIndex() == Review;
     if (m_changing) {
-        m_title->setText(tr("How %1 is reached").arg(m_proposal.name));
+        m_title->setText(tr("Connection settings of %1").arg(m_proposal.name));
         m_intro->setText(
-            tr("The cluster itself is not touched. If it is open, it is connected anew."));
+            tr("The cluster itself is not changed. If it is open, Binôme reconnects."));
     } else if (review) {
-        m_title->setText(tr("This is what was found"));
-        m_intro->setText(
-            tr("Check it before the first connection to each machine. Nothing was changed there."));
+        m_title->setText(tr("Machines found"));
+        m_intro->setText(tr("Review these settings before Binôme connects to each machine. Nothing "
+                            "was changed on the cluster."));
     } else {
-        m_title->setText(tr("Reach one node of the cluster"));
-        m_intro->setText(tr("The peer, the quorum server and the IPMI cards are read from it. "
+        m_title->setText(tr("Connect to one node"));
+        m_intro->setText(tr("Binôme reads the other node, the quorum server and the BMCs from it. "
                             "Nothing is written."));
     }
     m_next->setText(m_changing ? tr("Save") : review ? tr("Save and open") : tr("Connect"));
-    m_name->setToolTip(m_changing ? tr("Its journal and its curves are kept under this name.")
+    m_name->setToolTip(m_changing ? tr("The audit log and the graphs are stored under this name.")
                                   : QString());
-    m_role->setItemText(0, tr("Observer: nothing can be changed"));
-    m_role->setItemText(1, tr("Operator: runs plans"));
-    m_role->setItemText(2, tr("Administrator: may also override a safety block, with a reason"));
-    m_ipmi->setText(tr("Ask the &IPMI cards from this computer"));
-    m_ipmi->setToolTip(tr("Off where their network is closed to it: the nodes ask them then."));
+    m_role->setItemText(0, tr("Read-only: cannot run actions"));
+    m_role->setItemText(1, tr("Operator: can run actions"));
+    m_role->setItemText(2, tr("Administrator: can also override a blocker, with a reason"));
+    m_ipmi->setText(tr("Query the &BMCs from this computer"));
+    m_ipmi->setToolTip(tr("Turn this off if this computer cannot reach the BMC network. The nodes "
+                          "then query the BMCs."));
     QStringList notes;
     for (const Core::Message &note : std::as_const(m_noteList))
         notes << rendered(note, locale());

@@ -50,15 +50,14 @@ LockPrompt::LockPrompt(Purpose purpose, QWidget *parent) : QDialog(parent)
     layout->setContentsMargins(24, 24, 24, 16);
     layout->setSpacing(12);
     worded(wrapped(layout), [choose] {
-        return choose ? tr("Choose a passphrase. While the program is locked, whoever sits here "
-                           "is an observer of every cluster: everything is shown, nothing can "
-                           "be changed. What runs already goes on.")
-                      : tr("The passphrase that was chosen when the program was locked first.");
+        return choose ? tr("Choose a passphrase. While Binôme is locked, all clusters are "
+                           "read-only. Running actions continue.")
+                      : tr("Enter the passphrase that was set when Binôme was first locked.");
     });
     m_first = passwordField(layout, QStringLiteral("passphrase"), [] { return tr("Passphrase"); });
     if (choose)
-        m_second
-            = passwordField(layout, QStringLiteral("again"), [] { return tr("The same again"); });
+        m_second = passwordField(layout, QStringLiteral("again"),
+                                 [] { return tr("Repeat passphrase"); });
     else
         layout->addWidget(m_forget = worded(new QCheckBox, [] {
                               return tr("Choose another one at the next lock");
@@ -104,11 +103,11 @@ void LockPrompt::check()
     m_wrong = m_wrong && m_first->text().isEmpty();
     QString trouble;
     if (m_wrong)
-        trouble = tr("That is not the passphrase.");
+        trouble = tr("Wrong passphrase.");
     else if (m_second && m_first->text().size() < shortest)
         trouble = tr("At least %n characters.", nullptr, shortest);
     else if (m_second && m_first->text() != m_second->text())
-        trouble = tr("The two are not the same.");
+        trouble = tr("The passphrases do not match.");
     m_trouble->setText(trouble);
     m_buttons->button(QDialogButtonBox::Ok)
         ->setEnabled(trouble.isEmpty() && !m_first->text().isEmpty());

@@ -52,8 +52,8 @@ MachineForm::MachineForm(QWidget *parent)
         // The SSH library knows no agent on Windows.
         m_key->setPlaceholderText(QOperatingSystemVersion::currentType()
                                           == QOperatingSystemVersion::Windows
-                                      ? tr("the usual keys, then a password")
-                                      : tr("agent, then the usual keys, then a password"));
+                                      ? tr("default keys, then a password")
+                                      : tr("agent, default keys, then a password"));
         m_jump->setPlaceholderText(tr("none, or user@host:port"));
         m_sudo->setText(tr("Run commands with sudo (the login is not root)"));
         m_legacy->setText(tr("Allow old algorithms for this host"));

@@ -104,19 +104,21 @@ void MachineTable::retranslate()
            {tr("Address"), {}},
            {tr("Port"), {}},
            {tr("Login"), {}},
-           {tr("Private key"), tr("Empty: the agent, then the usual keys, then a password.")},
+           {tr("Private key"),
+            tr("If empty, the agent, the default keys and a password are tried in that order.")},
            {tr("Jump host"), tr("A machine of this table, or user@host:port. Empty: none.")},
            {tr("sudo"), tr("Run commands with sudo (the login is not root)")},
            {tr("Old algorithms"),
             tr("Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older "
                "key exchanges.")},
            {tr("BMC"),
-            tr("login@address of the card that cuts its power, where no file of "
-               "the cluster names it. The password is asked for.")},
-           {tr("Supply"),
-            tr("What feeds it: “UPS A”, or “A, B” for two. What hangs on the same "
-               "one alone is lost together: the Failover verdict includes it.")},
-           {tr("Switch"), tr("What its network and its BMC hang on, likewise.")}};
+            tr("login@address of the machine's BMC, if the cluster configuration does not name it. "
+               "Binôme prompts for the password.")},
+           {tr("Power feed"),
+            tr("The machine's power feed, such as “UPS A”, or “A, B” for two. Machines on the same "
+               "single feed fail together, and the Failover verdict takes this into account.")},
+           {tr("Switch"),
+            tr("The switches that the machine and its BMC are connected to, in the same format.")}};
     for (int line = 0; line < Lines; ++line) {
         auto *title = new QTableWidgetItem(titles[line].first);
         title->setToolTip(titles[line].second);

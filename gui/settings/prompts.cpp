@@ -83,15 +83,15 @@ Asked wordsOf(const Core::SecretQuestion &question)
         return {SecretPrompt::tr("Password for %1").arg(machine),
                 SecretPrompt::tr("Login: %1").arg(where)};
     case Core::SecretKind::Passphrase:
-        return {SecretPrompt::tr("Passphrase of the key"),
+        return {SecretPrompt::tr("Key passphrase"),
                 SecretPrompt::tr("Key file: %1").arg(question.prompt)};
     case Core::SecretKind::KeyboardInteractive:
         return {SecretPrompt::tr("%1 asks").arg(machine),
                 QStringLiteral("%1\n%2").arg(where, question.prompt)};
     case Core::SecretKind::BmcPassword:
         return {SecretPrompt::tr("Password for the BMC of %1").arg(machine),
-                SecretPrompt::tr("With it this computer can see whether %1 is off, and switch it "
-                                 "on. Login: %2")
+                SecretPrompt::tr(
+                    "Binôme needs it to read the power state of %1 and to power it on. Login: %2")
                     .arg(machine, where)};
     }
     return {};
@@ -105,7 +105,7 @@ HostKeyPrompt::HostKeyPrompt(const Core::HostKeyQuestion &question, QWidget *par
     worded(titleLabel(layout),
            [name = question.machine.text()] { return tr("Is this really %1?").arg(name); });
     worded(wrappedLabel(layout), [question] {
-        return tr("%1, port %2, is not known yet. It shows this %3 key:")
+        return tr("%1, port %2, is an unknown host. It presents this %3 key:")
             .arg(question.host, QString::number(question.port), question.keyType);
     });
     QLabel *fingerprint = evidenceLabel(layout);
@@ -113,14 +113,13 @@ HostKeyPrompt::HostKeyPrompt(const Core::HostKeyQuestion &question, QWidget *par
                              ? question.sha256
                              : QStringLiteral("%1\nMD5:%2").arg(question.sha256, question.md5));
     worded(wrappedLabel(layout), [] {
-        return tr("Compare it with what the machine's own console prints: "
-                  "ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub. "
-                  "Current systems print the first line, Proxmox VE 3 the second. "
-                  "If it differs, somebody may stand in between: do not connect.");
+        return tr("Compare it with the output of ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub on the "
+                  "machine's console. Current systems print the first line, Proxmox VE 3 the "
+                  "second. If it differs, do not connect: the connection may be intercepted.");
     });
     QDialogButtonBox *buttons = buttonsIn(layout, this);
     worded(buttons->addButton(QString(), QDialogButtonBox::AcceptRole), [] {
-        return tr("It is the same: trust and connect");
+        return tr("Trust and connect");
     })->setAutoDefault(false);
     QPushButton *refuse = worded(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
                                  [] { return tr("Do not connect"); });
@@ -153,7 +152,7 @@ SecretPrompt::SecretPrompt(const Core::SecretQuestion &question, QWidget *parent
         worded(wrappedLabel(layout), [] {
             return tr("The last answer was refused.");
         })->setObjectName(QStringLiteral("errorText"));
-    auto *remember = worded(new QCheckBox, [] { return tr("Keep it in the system's keychain"); });
+    auto *remember = worded(new QCheckBox, [] { return tr("Save in the system keychain"); });
     layout->addWidget(remember);
     remember->setHidden(question.forOnce);
     QDialogButtonBox *buttons = buttonsIn(layout, this);

@@ -41,20 +41,20 @@ SettingsDialog::SettingsDialog(Core::Settings &settings, QWidget *parent)
     m_form->setVerticalSpacing(12);
     addChoice<SettingKey::Language>([] { return tr("&Language"); },
                                     [] {
-                                        return QStringList{tr("As the system"),
+                                        return QStringList{tr("System default"),
                                                            QStringLiteral("English"),
                                                            QString::fromUtf8("Français")};
                                     });
     addChoice<SettingKey::Theme>(
         [] { return tr("&Theme"); },
         [] {
-            return QStringList{tr("As the system"), tr("Light"), tr("Dark")};
+            return QStringList{tr("System default"), tr("Light"), tr("Dark")};
         });
     addSwitch<SettingKey::ReduceMotion>([] { return tr("No animation"); });
     addOutputs();
     addSwitch<SettingKey::OpenLastCluster>([] { return tr("Open the last cluster at start"); });
-    QCheckBox *tray = addSwitch<SettingKey::TrayIcon>(
-        [] { return tr("Sign of the worst verdict in the system's tray"); });
+    QCheckBox *tray
+        = addSwitch<SettingKey::TrayIcon>([] { return tr("Show the status in the system tray"); });
     tray->setEnabled(QSystemTrayIcon::isSystemTrayAvailable());
     addUpdates();
     QLabel *whole = noteBelow();
@@ -70,10 +70,9 @@ SettingsDialog::SettingsDialog(Core::Settings &settings, QWidget *parent)
         setWindowTitle(tr("Settings"));
         tray->setToolTip(tray->isEnabled() ? QString() : tr("This desktop has no tray."));
         showAddress();
-        whole->setText(m_settings.trouble()
-                           ? Core::rendered(m_settings.trouble()->what, locale())
-                           : tr("Changes take effect at once. Passwords are never stored here: the "
-                                "system's keychain keeps those that you choose to keep."));
+        whole->setText(m_settings.trouble() ? Core::rendered(m_settings.trouble()->what, locale())
+                                            : tr("Changes take effect immediately. Saved passwords "
+                                                 "are stored only in the system keychain."));
     });
 }
 
@@ -105,7 +104,7 @@ template <SettingKey key> QCheckBox *SettingsDialog::addSwitch(const std::functi
 void SettingsDialog::addOutputs()
 {
     auto *font = new QFontComboBox;
-    m_form->addRow(labelFor(font, [] { return tr("&Font of outputs"); }), font);
+    m_form->addRow(labelFor(font, [] { return tr("Output &font"); }), font);
     font->setEditable(false); // half a name is no font
     font->setFontFilters(QFontComboBox::MonospacedFonts);
     const QString family = m_settings.value<SettingKey::EvidenceFont>();
@@ -114,7 +113,7 @@ void SettingsDialog::addOutputs()
         m_settings.set<SettingKey::EvidenceFont>(chosen.family());
     });
     auto *size = new QSpinBox;
-    m_form->addRow(labelFor(size, [] { return tr("Si&ze of outputs"); }), size);
+    m_form->addRow(labelFor(size, [] { return tr("Output font si&ze"); }), size);
     const Core::SettingRow &row = Core::settingRow(SettingKey::EvidenceFontSize);
     size->setRange(row.smallest, row.largest);
     size->setValue(m_settings.value<SettingKey::EvidenceFontSize>());
@@ -125,11 +124,11 @@ void SettingsDialog::addOutputs()
 
 void SettingsDialog::addUpdates()
 {
-    m_updates = addSwitch<SettingKey::LookForUpdates>(
-        [] { return tr("Look for newer versions at start"); });
+    m_updates
+        = addSwitch<SettingKey::LookForUpdates>([] { return tr("Check for updates at startup"); });
     auto *address = new QLineEdit(m_settings.value<SettingKey::UpdateAddress>());
     address->setPlaceholderText(QStringLiteral("https://"));
-    m_form->addRow(labelFor(address, [] { return tr("&Address for newer versions"); }), address);
+    m_form->addRow(labelFor(address, [] { return tr("Update &address"); }), address);
     // Room for its longest sentence, so that typing moves nothing.
     m_addressNote->setMinimumHeight(2 * m_addressNote->fontMetrics().lineSpacing());
     m_addressNote->setAlignment(Qt::AlignTop);
@@ -146,11 +145,11 @@ void SettingsDialog::showAddress()
     m_updates->setEnabled(address.has_value());
     if (address)
         m_addressNote->setText(
-            tr("At start, once a day at most, the address is asked for the newest version. It "
-               "learns nothing, and nothing is downloaded or installed."));
+            tr("Binôme queries this address at startup, at most once a day. It sends no data about "
+               "you or your clusters, and downloads and installs nothing."));
     else if (typed.isEmpty())
-        m_addressNote->setText(tr("No address is known to this program. One can be entered, for "
-                                  "example that of a server of your team."));
+        m_addressNote->setText(
+            tr("No update address is set. You can enter one, for example on your team's server."));
     else
         m_addressNote->setText(Core::rendered(address.error().what, locale()));
     m_updates->setToolTip(address ? QString() : m_addressNote->text());

@@ -47,8 +47,8 @@ const char *reasonOf(QNetworkReply::NetworkError error)
         return QT_TRANSLATE_NOOP("Core", "The connection to %1 is not secure: TLS failed.");
     const bool proxy = error >= QNetworkReply::ProxyConnectionRefusedError
         && error <= QNetworkReply::UnknownProxyError;
-    return proxy ? QT_TRANSLATE_NOOP("Core", "The system's proxy does not lead to %1.")
-                 : QT_TRANSLATE_NOOP("Core", "%1 does not answer. Is there a network?");
+    return proxy ? QT_TRANSLATE_NOOP("Core", "Cannot reach %1 through the system proxy.")
+                 : QT_TRANSLATE_NOOP("Core", "%1 is unreachable. Check the network connection.");
 }
 } // namespace
 
@@ -74,7 +74,8 @@ void UpdateCheck::ask(const QUrl &address)
     if (address.scheme() == QStringLiteral("https") && !QSslSocket::supportsSsl())
         return QTimer::singleShot(0, this, [this] {
             fail(ErrorKind::Internal,
-                 QT_TRANSLATE_NOOP("Core", "%1 cannot be asked: this system's Qt has no TLS."));
+                 QT_TRANSLATE_NOOP("Core",
+                                   "Cannot query %1: Qt has no TLS support on this system."));
         });
     askByProxy();
 }
@@ -112,7 +113,7 @@ void UpdateCheck::follow(const QUrl &target)
         return fail(
             ErrorKind::Refused,
             QT_TRANSLATE_NOOP(
-                "Core", "%1 leads on to an address that is not asked: only https to https is."));
+                "Core", "The redirect from %1 was refused: only https to https is followed."));
     dropReply();
     m_address = target;
     m_body.clear();

@@ -32,7 +32,7 @@ UpdateDialog::UpdateDialog(const Theme &theme, QWidget *parent)
     connect(m_open, &QPushButton::clicked, this, [this] {
         if (!QDesktopServices::openUrl(page()))
             m_notice->show(Tone::Warning, tr("No browser could be opened."),
-                           tr("The address can be copied from here."));
+                           tr("You can copy the address from here."));
     });
     whenLanguageChanges(this, [this] { retranslate(); });
 }
@@ -59,16 +59,16 @@ QUrl UpdateDialog::page() const
 
 void UpdateDialog::retranslate()
 {
-    setWindowTitle(tr("Newer version"));
+    setWindowTitle(tr("Check for updates"));
     m_page->setText(page().toString(QUrl::FullyEncoded));
     m_page->setVisible(!page().isEmpty());
     m_open->setVisible(!page().isEmpty());
     if (!m_outcome)
-        m_notice->show(Tone::Neutral, tr("Asking %1…").arg(m_host), QString());
+        m_notice->show(Tone::Neutral, tr("Querying %1…").arg(m_host), QString());
     else if (*m_outcome)
         showVersion(**m_outcome);
     else
-        m_notice->show(Tone::Unknown, tr("Whether there is a newer version is not known."),
+        m_notice->show(Tone::Unknown, tr("The update check failed."),
                        Core::rendered(m_outcome->error().what, locale()));
     adjustSize();
 }
@@ -79,10 +79,10 @@ void UpdateDialog::showVersion(const Core::ReleaseNotice &offered)
     const QString own = QCoreApplication::applicationVersion();
     if (page().isEmpty())
         m_notice->show(Tone::Ok, tr("There is no newer version."),
-                       tr("The newest is %1; this is %2.").arg(version, own));
+                       tr("The latest version is %1. You have %2.").arg(version, own));
     else
         m_notice->show(
-            Tone::Neutral, tr("Version %1 is there.").arg(version),
-            tr("This is %1. Nothing was downloaded: the page says how to get it.").arg(own));
+            Tone::Neutral, tr("Version %1 is available.").arg(version),
+            tr("You have %1. Nothing was downloaded: the page explains how to update.").arg(own));
 }
 } // namespace Gui

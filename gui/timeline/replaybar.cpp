@@ -127,7 +127,7 @@ ReplayBar::ReplayBar(const Theme &theme, QWidget *parent)
         m_play->setAccessibleName(tr("Play"));
         m_title->setText(tr("Recording"));
         m_slider->setAccessibleName(tr("Position in the recording"));
-        m_slider->setToolTip(tr("Hatched: nothing was recorded then"));
+        m_slider->setToolTip(tr("Hatched areas were not recorded"));
         refresh();
     });
     hide();
@@ -148,11 +148,11 @@ void ReplayBar::setControl(ReplayControl *control)
 
 QString ReplayBar::sentence(const ReplayState &state) const
 {
-    QStringList parts{tr("Nothing can be done to the cluster from here.")};
+    QStringList parts{tr("Actions are not available.")};
     if (!state.complete)
         parts << tr("The recording is still being written, or was cut short.");
     if (!state.curvesReady)
-        parts << tr("The curves are being made.");
+        parts << tr("Computing the graphs…");
     return parts.join(u' ');
 }
 

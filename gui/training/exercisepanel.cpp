@@ -136,9 +136,9 @@ void ExercisePanel::judge()
 QString ExercisePanel::whyNotStarted() const
 {
     if (!m_truth)
-        return tr("The training cluster has not answered yet.");
+        return tr("The training cluster has not responded yet.");
     return isWhole(*m_truth) ? QString()
-                             : tr("An exercise starts on a healthy cluster: repair it first.");
+                             : tr("An exercise needs a healthy cluster. Repair it first.");
 }
 
 QString ExercisePanel::verdict() const
@@ -150,7 +150,7 @@ QString ExercisePanel::verdict() const
         return tr("Solved.");
     if (!run.started)
         return whyNotStarted().isEmpty() ? tr("Not started.") : whyNotStarted();
-    return tr("%n thing(s) still to reach", nullptr, int(run.progress.done.count(false)));
+    return tr("%n goal(s) left", nullptr, int(run.progress.done.count(false)));
 }
 
 void ExercisePanel::fill()
@@ -230,7 +230,7 @@ void ExercisePanel::retranslate()
     }
     m_list->setAccessibleName(tr("Exercises"));
     m_start->setText(tr("Start the incident"));
-    m_hint->setToolTip(tr("Hints come one by one; the last ones hold the solution"));
+    m_hint->setToolTip(tr("Shows the next hint. The last hints contain the solution"));
     fill();
 }
 

@@ -75,7 +75,7 @@ public:
 
     static constexpr Check cablePlugged{QT_TR_NOOP("The cable is plugged in"),
                                         [](const Situation &s) { return s.truth.cut.isEmpty(); }};
-    static constexpr Check guestsRun{QT_TR_NOOP("All guests run"),
+    static constexpr Check guestsRun{QT_TR_NOOP("All guests are running"),
                                      [](const Situation &s) { return allGuestsRun(s.truth); }};
     static constexpr Check copiesSame{QT_TR_NOOP("Both copies are connected and up to date"),
                                       [](const Situation &s) { return copiesAreSame(s.truth); }};
@@ -85,73 +85,68 @@ public:
                                [](const LabCopy &copy) { return copy.primary; });
         }};
     static constexpr Check guest100Moved{
-        QT_TR_NOOP("Guest 100 runs on node2"),
+        QT_TR_NOOP("Guest 100 is running on node2"),
         [](const Situation &s) { return s.truth.guests.value(100) == "node2"_L1; }};
     static constexpr Check consoleSees100{
-        QT_TR_NOOP("The console says so: guest 100 on node2"), [](const Situation &s) {
+        QT_TR_NOOP("Binôme shows guest 100 on node2"), [](const Situation &s) {
             const Core::GuestView *guest = guestOf(s.view, 100);
             return guest && guest->hosts == QList<Core::NodeName>{Core::NodeName(u"node2"_s)};
         }};
-    static constexpr Check consoleInSync{QT_TR_NOOP("The console shows the data in sync"),
+    static constexpr Check consoleInSync{QT_TR_NOOP("Binôme shows the data in sync"),
                                          showsDataInSync};
 };
 
 QList<Hint> Incidents::joinCopies()
 {
     return {
-        {QT_TR_NOOP(
-            "Both sides were Primary while they were apart: each is StandAlone now and waits for "
-            "a person. For each resource choose the side that is sacrificed: the one where no "
-            "guest ran.")},
-        {QT_TR_NOOP("r1: the guests ran on node1, so node2's copy is sacrificed."), "node2",
+        {QT_TR_NOOP("Both sides were Primary while disconnected, so both are now StandAlone. For "
+                    "each resource, discard the side on which no guest was running.")},
+        {QT_TR_NOOP("r1: the guests were on node1, so discard node2's copy."), "node2",
          "drbdadm secondary r1 && drbdadm -- --discard-my-data connect r1"},
-        {QT_TR_NOOP("The kept side is told to listen again."), "node1", "drbdadm connect r1"},
-        {QT_TR_NOOP("r2: the guests ran on node2, so node1's copy is sacrificed."), "node1",
+        {QT_TR_NOOP("Reconnect the side that is kept."), "node1", "drbdadm connect r1"},
+        {QT_TR_NOOP("r2: the guests were on node2, so discard node1's copy."), "node1",
          "drbdadm secondary r2 && drbdadm -- --discard-my-data connect r2"},
-        {QT_TR_NOOP("The kept side is told to listen again."), "node2", "drbdadm connect r2"},
-        {QT_TR_NOOP("When both say UpToDate/UpToDate: Primary on both sides again."), "node2",
+        {QT_TR_NOOP("Reconnect the side that is kept."), "node2", "drbdadm connect r2"},
+        {QT_TR_NOOP("When both sides report UpToDate/UpToDate, make both Primary again."), "node2",
          "drbdadm primary r1"},
-        {QT_TR_NOOP("The same on the other node."), "node1", "drbdadm primary r2"},
+        {QT_TR_NOOP("Do the same on the other node."), "node1", "drbdadm primary r2"},
     };
 }
 
 Exercise Incidents::replicationCut()
 {
-    QList<Hint> hints{{QT_TR_NOOP("Look at both ends of the pipes: what does each node say?")},
-                      {QT_TR_NOOP("Plug the cable in again."), "", "binome-lab heal drbd"}};
-    return {
-        "replication",
-        QT_TR_NOOP("The replication cable"),
-        QT_TR_NOOP("Somebody pulls the cable between the two nodes while both sides are Primary. "
-                   "Bring both copies of r1 and r2 together again; no guest may stop."),
-        {{words("cut drbd")}},
-        hints + joinCopies(),
-        {cablePlugged, guestsRun, copiesSame, bothPrimary, consoleInSync}};
+    QList<Hint> hints{
+        {QT_TR_NOOP("Check the state that each node reports for the replication links.")},
+        {QT_TR_NOOP("Plug the cable in again."), "", "binome-lab heal drbd"}};
+    return {"replication",
+            QT_TR_NOOP("Replication cable unplugged"),
+            QT_TR_NOOP("The cable between the nodes is unplugged while both sides are Primary. "
+                       "Resynchronize r1 and r2 without stopping a guest."),
+            {{words("cut drbd")}},
+            hints + joinCopies(),
+            {cablePlugged, guestsRun, copiesSame, bothPrimary, consoleInSync}};
 }
 
 Exercise Incidents::plug()
 {
     return {
         "plug",
-        QT_TR_NOOP("The plug of a node"),
-        QT_TR_NOOP("node1 loses its only power supply, and its BMC with it. Nobody can prove that "
-                   "it is off, so its guests are not started again. Get guest 100 running on "
-                   "node2."),
+        QT_TR_NOOP("Power loss on a node"),
+        QT_TR_NOOP("node1 loses its only power supply, and its BMC with it. Fencing cannot confirm "
+                   "that it is off, so its guests do not restart. Get guest 100 running on node2."),
         {{words("power-cut node1 --with-bmc")}},
-        {{QT_TR_NOOP(
-             "The other node notices after the token, 54 seconds. Then it asks the dead BMC "
-             "again and again.")},
-         {QT_TR_NOOP("Whom does node2 wait for?"), "node2", "fence_tool ls"},
-         {QT_TR_NOOP("A person must be the proof: go and look that node1 has no power. If it still "
-                     "runs, both nodes will write.")},
-         {QT_TR_NOOP("Acknowledge the fencing by hand, on node2."), "node2",
+        {{QT_TR_NOOP("node2 detects the failure after the token timeout of 54 seconds, then keeps "
+                     "retrying the unpowered BMC.")},
+         {QT_TR_NOOP("Which node is node2 waiting to fence?"), "node2", "fence_tool ls"},
+         {QT_TR_NOOP("Check in person that node1 has no power. If it is still running, both nodes "
+                     "will write to the same disks.")},
+         {QT_TR_NOOP("Acknowledge the fencing manually on node2."), "node2",
           "echo absolutely | fence_ack_manual node1"},
-         {QT_TR_NOOP("rgmanager starts the guests; look where."), "node2", "clustat"},
-         {QT_TR_NOOP(
-              "Solved? Then node1 may have its power again: it boots, joins and catches up."),
-          "", "binome-lab boot node1"}},
-        {{QT_TR_NOOP("node1 is dark"), node1WentDown, true},
-         {QT_TR_NOOP("node2 waits for no victim any more"), node2WaitsForNobody, true},
+         {QT_TR_NOOP("rgmanager starts the guests. Check on which node."), "node2", "clustat"},
+         {QT_TR_NOOP("Finally, restore power to node1. It boots, rejoins and resynchronizes."), "",
+          "binome-lab boot node1"}},
+        {{QT_TR_NOOP("node1 has no power"), node1WentDown, true},
+         {QT_TR_NOOP("node2 has no pending fencing"), node2WaitsForNobody, true},
          guest100Moved,
          consoleSees100}};
 }
@@ -159,29 +154,25 @@ Exercise Incidents::plug()
 Exercise Incidents::splitBrain()
 {
     QList<Hint> hints{
-        {QT_TR_NOOP(
-            "Guest 101 ran on node2 while guest 100 ran on node1, and both live on r1: each side "
-            "holds writes that the other has not. One of the two losses is chosen by a person; "
-            "here node1's copy is kept.")},
-        {QT_TR_NOOP(
-             "Nobody may write to the side that is sacrificed: guest 101 is disabled first (a "
-             "qm stop would be undone by rgmanager)."),
+        {QT_TR_NOOP("Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each side has "
+                    "writes that the other lacks. You must choose which writes to lose; here, keep "
+                    "node1's copy.")},
+        {QT_TR_NOOP("Nothing may write to the discarded side, so disable guest 101 first "
+                    "(rgmanager would undo a qm stop)."),
          "node2", "clusvcadm -d pvevm:101"},
-        {QT_TR_NOOP(
-             "What guest 101 wrote since the cut is saved now, or is lost. Then its volumes are "
-             "closed: while they are open, DRBD stays Primary."),
+        {QT_TR_NOOP("Save the recent writes of guest 101 now, or they are lost. Then deactivate "
+                    "its volumes: DRBD stays Primary while they are open."),
          "node2", "vgchange -an drbd1vg"}};
-    QList<Hint> after{
-        {QT_TR_NOOP("Guest 101 may start again."), "node2", "clusvcadm -e pvevm:101"}};
+    QList<Hint> after{{QT_TR_NOOP("Start guest 101 again."), "node2", "clusvcadm -e pvevm:101"}};
     return {
         "splitbrain",
-        QT_TR_NOOP("A split brain with losses on both sides"),
-        QT_TR_NOOP("Guest 101 is moved to node2, the replication cable fails for half a minute and "
-                   "comes back. Repair r1 and r2, keeping node1's copy of r1; at the end all "
-                   "guests run."),
+        QT_TR_NOOP("Split brain with writes on both sides"),
+        QT_TR_NOOP(
+            "Guest 101 migrates to node2, then the replication cable fails for 30 seconds. Repair "
+            "r1 and r2, keeping node1's copy of r1. All guests must be running at the end."),
         {{words("service-migrate 101 node2")}, {words("cut drbd"), 20s}, {words("heal drbd"), 30s}},
         hints + joinCopies() + after,
-        {{QT_TR_NOOP("Both sides of r1 hold writes of their own"), diverged, true},
+        {{QT_TR_NOOP("Both sides of r1 have their own writes"), diverged, true},
          copiesSame,
          bothPrimary,
          guestsRun,
@@ -192,63 +183,61 @@ Exercise Incidents::quorumServer()
 {
     return {
         "quorum",
-        QT_TR_NOOP("The quorum server"),
-        QT_TR_NOOP("The quorum server loses its power. Everything still runs: say what the next "
-                   "failure would do, then bring the server back."),
+        QT_TR_NOOP("Quorum server failure"),
+        QT_TR_NOOP("The quorum server loses power, and all guests keep running. Predict the effect "
+                   "of another failure, then bring the server back."),
         {{words("power-cut quorum")}},
-        {{QT_TR_NOOP(
-             "Three votes are expected: one a node, one of the quorum disk. Two are needed. "
-             "How many does a node have that is alone now?")},
-         {QT_TR_NOOP("cman waits for quorum_dev_poll, here the token of 54 s, before it takes the "
-                     "disk's vote away. Read the votes."),
+        {{QT_TR_NOOP("The cluster expects three votes: one per node and one from the quorum disk. "
+                     "Quorum needs two. How many votes does an isolated node have now?")},
+         {QT_TR_NOOP("cman removes the disk's vote after quorum_dev_poll, here the token timeout "
+                     "of 54 s. Check the votes."),
           "node1", "cman_tool status"},
-         {QT_TR_NOOP("A node without quorum fences nobody; rgmanager stops its own HA guests.")},
-         {QT_TR_NOOP("Give the server its power again."), "", "binome-lab boot quorum"}},
+         {QT_TR_NOOP("A node without quorum does not fence, and rgmanager stops its HA guests.")},
+         {QT_TR_NOOP("Restore power to the server."), "", "binome-lab boot quorum"}},
         {{QT_TR_NOOP("The quorum disk was lost"), quorumDiskIs<false>, true},
-         {QT_TR_NOOP("The question is answered rightly"),
+         {QT_TR_NOOP("The question is answered correctly"),
           [](const Situation &s) { return s.answer == 1; }},
-         {QT_TR_NOOP("The quorum disk votes on both nodes again"), quorumDiskIs<true>},
+         {QT_TR_NOOP("Both nodes count the quorum disk's vote again"), quorumDiskIs<true>},
          guestsRun,
-         {QT_TR_NOOP("The console says so: service green"),
+         {QT_TR_NOOP("The Service verdict is green"),
           [](const Situation &s) {
               return s.view.health.service.state == Core::VerdictState::Ok;
           }}},
         QT_TR_NOOP("If node1 lost its network now, what would happen?"),
         {QT_TR_NOOP("node2 fences node1 and starts its guests"),
-         QT_TR_NOOP("Both nodes lose quorum: HA guests stop, nobody is fenced"),
-         QT_TR_NOOP("Nothing: a node alone keeps quorum")},
+         QT_TR_NOOP("Both nodes lose quorum: HA guests stop, and no node is fenced"),
+         QT_TR_NOOP("Nothing: a single node keeps quorum")},
         1};
 }
 
 Exercise Incidents::networkCut()
 {
-    return {
-        "eth0",
-        QT_TR_NOOP("eth0 of the node with guest 100"),
-        QT_TR_NOOP("The network cable of node1 is pulled; the replication cable and the BMC stay. "
-                   "Watch the fencing (it takes one to two minutes), see guest 100 start on node2, "
-                   "and bring node1 back until both copies are the same."),
-        {{words("cut lan:node1")}},
-        {{QT_TR_NOOP(
-             "node2 has two votes of three, with the quorum disk: it keeps quorum and fences "
-             "node1 by its BMC after the token of 54 seconds.")},
-         {QT_TR_NOOP("What does fenced do?"), "node2", "fence_tool ls"},
-         {QT_TR_NOOP(
-              "node1 was reset and boots, but cannot join without its network: plug the cable "
-              "in again."),
-          "", "binome-lab heal lan:node1"},
-         {QT_TR_NOOP("r1 and r2 are copied from node2 to node1 by themselves: wait for the end.")}},
-        {{QT_TR_NOOP("node1 was fenced"), node1WentDown, true},
-         guest100Moved,
-         cablePlugged,
-         {QT_TR_NOOP("node1 is a member again"),
-          [](const Situation &s) {
-              return s.truth.machines["node1"_L1].members == 2
-                  && s.truth.machines["node2"_L1].members == 2;
-          }},
-         copiesSame,
-         consoleSees100,
-         consoleInSync}};
+    return {"eth0",
+            QT_TR_NOOP("Network loss on node1"),
+            QT_TR_NOOP("The network cable of node1 is unplugged; replication and the BMC stay "
+                       "connected. Watch the fencing (one to two minutes) and guest 100 restarting "
+                       "on node2. Then bring node1 back and wait until both copies are in sync."),
+            {{words("cut lan:node1")}},
+            {{QT_TR_NOOP("With the quorum disk, node2 has two of three votes. It keeps quorum and "
+                         "fences node1 through its BMC after the token timeout of 54 seconds.")},
+             {QT_TR_NOOP("What does fenced do?"), "node2", "fence_tool ls"},
+             {QT_TR_NOOP(
+                  "node1 was reset and boots, but cannot join without its network: plug the cable "
+                  "in again."),
+              "", "binome-lab heal lan:node1"},
+             {QT_TR_NOOP("r1 and r2 resynchronize from node2 to node1 automatically. Wait until "
+                         "they finish.")}},
+            {{QT_TR_NOOP("node1 was fenced"), node1WentDown, true},
+             guest100Moved,
+             cablePlugged,
+             {QT_TR_NOOP("node1 is a member again"),
+              [](const Situation &s) {
+                  return s.truth.machines["node1"_L1].members == 2
+                      && s.truth.machines["node2"_L1].members == 2;
+              }},
+             copiesSame,
+             consoleSees100,
+             consoleInSync}};
 }
 } // namespace
 

@@ -9,7 +9,7 @@ namespace
 QString sentenceOf(QProcess &process)
 {
     const QString said = QString::fromUtf8(process.readAllStandardError()).trimmed();
-    return LabControl::tr("The training cluster refuses: %1")
+    return LabControl::tr("The training cluster refused the command: %1")
         .arg(said.isEmpty() ? process.errorString() : said);
 }
 } // namespace

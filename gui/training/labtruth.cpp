@@ -43,7 +43,7 @@ Core::Expected<LabTruth> labTruth(const QByteArray &json)
     const QJsonObject root = QJsonDocument::fromJson(json).object();
     if (root["formatVersion"_L1].toInt() != 1 || !root["machines"_L1].isArray())
         return Core::failure(Core::ErrorKind::ParseFailed,
-                             Core::Message::tr("binome-lab's answer is not its JSON"),
+                             Core::Message::tr("binome-lab returned invalid JSON"),
                              QString::fromUtf8(json.left(200)));
     LabTruth truth;
     truth.folder = root["dir"_L1].toString();

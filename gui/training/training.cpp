@@ -45,10 +45,11 @@ QString Training::whyNot()
     if (!program().isEmpty())
         return {};
     if (QOperatingSystemVersion::currentType() == QOperatingSystemVersion::Windows)
-        return tr("The live training cluster needs Linux. Here a recording of it plays: node1 "
-                  "loses its power, node2 fences it and starts its guests.");
-    return tr("The live training cluster is not installed (binome-lab was not found). A recording "
-              "of it plays instead: node1 loses its power, node2 fences it and starts its guests.");
+        return tr("The live training cluster requires Linux, so a recording plays instead: node1 "
+                  "loses power, and node2 fences it and restarts its guests.");
+    return tr(
+        "The live training cluster is not installed (binome-lab was not found), so a recording "
+        "plays instead: node1 loses power, and node2 fences it and restarts its guests.");
 }
 
 QString Training::recordingOf(QLatin1StringView story)

@@ -20,11 +20,11 @@ class Meanings
 public:
     // In the order of Tone.
     static constexpr const char *all[]{
-        QT_TR_NOOP("stopped or disabled by a person"),
-        QT_TR_NOOP("good, and verified just now"),
-        QT_TR_NOOP("the margin is gone: nothing is lost yet"),
+        QT_TR_NOOP("stopped or disabled on purpose"),
+        QT_TR_NOOP("healthy, and recently checked"),
+        QT_TR_NOOP("no redundancy left, but nothing is lost"),
         QT_TR_NOOP("an outage, or data at risk"),
-        QT_TR_NOOP("nobody can tell: never green, never red, always hatched"),
+        QT_TR_NOOP("the state is unknown (always hatched)"),
     };
 };
 } // namespace
@@ -32,7 +32,7 @@ public:
 HelpDialog::HelpDialog(const Theme &theme, const WindowActions &actions, QWidget *parent)
     : QDialog(parent)
 {
-    setWindowTitle(tr("Signs and keys"));
+    setWindowTitle(tr("Legend and shortcuts"));
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(24, 20, 24, 20);
     grid->setHorizontalSpacing(16);
@@ -43,7 +43,7 @@ HelpDialog::HelpDialog(const Theme &theme, const WindowActions &actions, QWidget
 
 void HelpDialog::addSigns(QGridLayout &grid, const Theme &theme)
 {
-    grid.addWidget(textLabel(tr("SIGNS"), "section"), 0, 0, 1, 3);
+    grid.addWidget(textLabel(tr("Legend"), "section"), 0, 0, 1, 3);
     for (const Tone tone : allTones) {
         const int row = grid.rowCount();
         auto *sign = new QLabel(this);
@@ -57,7 +57,7 @@ void HelpDialog::addSigns(QGridLayout &grid, const Theme &theme)
 // Of every action that has some, in two columns.
 void HelpDialog::addKeys(QGridLayout &grid, const WindowActions &actions)
 {
-    grid.addWidget(textLabel(tr("KEYS"), "section"), grid.rowCount(), 0, 1, 3);
+    grid.addWidget(textLabel(tr("Shortcuts"), "section"), grid.rowCount(), 0, 1, 3);
     QList<const QAction *> withKeys;
     for (int id = 0; const QAction *action = actions.action(ActionId(id)); ++id) {
         if (!action->shortcut().isEmpty())

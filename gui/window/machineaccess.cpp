@@ -52,11 +52,11 @@ QString shortLogTitle(Core::NodeLog log)
 using Core::SerialHints; // lupdate takes a qualified one for the class that translates
 SerialHints serialHints()
 {
-    return {MachineAccess::tr("Serial console through the BMC. To leave: Enter, then ~ and a full "
-                              "stop. The BMC's password is asked for next."),
-            MachineAccess::tr("It ended with an error, which stands above. Where somebody else "
-                              "holds the console (SOL payload already active), this frees it:"),
-            MachineAccess::tr("Enter closes this terminal.")};
+    return {MachineAccess::tr("Serial console through the BMC. To exit, press Enter, then type ~ "
+                              "and a period. You are prompted for the BMC password next."),
+            MachineAccess::tr("The console ended with the error above. If another session holds it "
+                              "(SOL payload already active), release it with:"),
+            MachineAccess::tr("Press Enter to close this terminal.")};
 }
 } // namespace
 
@@ -74,7 +74,7 @@ QString MachineAccess::whyNot(const Core::NodeName &machine) const
     if (!noTools.isEmpty()
         || Core::answers(m_clusters.current()->view.snapshot->machines.value(machine)))
         return noTools;
-    return tr("%1 does not answer.").arg(machine.text());
+    return tr("%1 is unreachable.").arg(machine.text());
 }
 
 // A root's shell and a guest's keyboard are for those who may act, not for an observer or whoever
@@ -157,7 +157,7 @@ QList<ToolOffer> MachineAccess::consolesOf(const Core::GuestView &guest)
     QString reason = m_clusters.whyNoTools();
     if (reason.isEmpty() && guest.hosts.isEmpty()) {
         reason = guest.home.isEmpty() ? QString() : whyNot(guest.home);
-        reason = reason.isEmpty() ? tr("Guest %1 does not run.").arg(id) : reason;
+        reason = reason.isEmpty() ? tr("Guest %1 is not running.").arg(id) : reason;
     }
     if (!reason.isEmpty())
         return {{title, reason, [] {}, tr("Console")}};
@@ -187,9 +187,7 @@ QList<ToolOffer> MachineAccess::serialConsolesOf(const Core::NodeName &node, con
     if (!bmcs.isEmpty())
         return offers;
     return {{Core::Message::tr("Serial console of %1 (BMC)", {node.text()}),
-             whyNot.isEmpty()
-                 ? tr("No address of a BMC of %1 that speaks IPMI is known.").arg(node.text())
-                 : whyNot,
+             whyNot.isEmpty() ? tr("No IPMI address is known for %1.").arg(node.text()) : whyNot,
              [] {}, tr("Serial console (BMC)")}};
 }
 // ---- what opens
@@ -318,8 +316,8 @@ void MachineAccess::saveBundleTo(const QString &file)
         if (!done)
             return tell(tr("Diagnostic bundle"), done.error());
         openBox(QMessageBox::Information, tr("Diagnostic bundle"), tr("Saved in %1.").arg(file),
-                tr("Passwords were taken out. Names and addresses are in it: look through it "
-                   "before you hand it on."),
+                tr("Passwords were removed. The bundle contains host names and addresses: review "
+                   "it before you share it."),
                 &m_window);
     });
 }

@@ -81,7 +81,7 @@ QString OpenClusters::whyNone()
 
 QString OpenClusters::whyRecorded()
 {
-    return tr("This is a recording: nothing can be done to the cluster.");
+    return tr("Actions are not available in a recording.");
 }
 
 QString OpenClusters::whyNoTools() const

@@ -28,9 +28,9 @@ RoleMenu::RoleMenu(const ActionCenter &center, const OpenClusters &clusters, QWi
     connect(this, &QMenu::aboutToShow, this, &RoleMenu::showRole);
     whenLanguageChanges(this, [this] {
         setTitle(tr("My r&ole here"));
-        const QStringList names{
-            tr("&Observer: nothing can be changed"), tr("O&perator: runs plans"),
-            tr("&Administrator: may also override a safety block, with a reason")};
+        const QStringList names{tr("Read-&only: cannot run actions"),
+                                tr("O&perator: can run actions"),
+                                tr("&Administrator: can also override a blocker, with a reason")};
         for (qsizetype i = 0; i < names.size(); ++i)
             actions()[i]->setText(names[i]);
     });

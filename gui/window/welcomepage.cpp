@@ -41,8 +41,7 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
     outer->addLayout(column);
     outer->addStretch();
     auto *subtitle = worded(new QLabel, [] {
-        return tr(
-            "Is the service up? Are both copies the same? Would we survive the next failure?");
+        return tr("Is the service up? Is the data in sync? Would failover work?");
     });
     subtitle->setObjectName(QStringLiteral("muted"));
     column->addStretch(1);
@@ -122,18 +121,16 @@ void WelcomePage::setTrainingInstead(const QString &instead)
 void WelcomePage::retranslate()
 {
     m_training->setText(tr("Open the training cluster"));
-    m_trainingText->setText(m_trainingInstead.isEmpty()
-                                ? tr("Two simulated nodes and a quorum server on this computer. "
-                                     "Cut a link, pull a plug, look "
-                                     "what happens: nothing real can break.")
-                                : m_trainingInstead);
-    m_add->setText(tr("Add my cluster…"));
-    m_addText->setText(
-        tr("Give the address of one node: the rest is read from the cluster and shown before "
-           "the first connection to each machine."));
+    m_trainingText->setText(m_trainingInstead.isEmpty() ? tr(
+                                "Two simulated nodes and a quorum server on this computer. Cut a "
+                                "link or pull a plug to see how the cluster reacts, at no risk.")
+                                                        : m_trainingInstead);
+    m_add->setText(tr("Add cluster…"));
+    m_addText->setText(tr("Enter the address of one node. Binôme reads the rest from the cluster "
+                          "and shows it before connecting to the other machines."));
     m_knownTitle->setText(tr("Known clusters"));
     m_known->setAccessibleName(m_knownTitle->text());
-    const QStringList wishes{tr("Open"), tr("Change…"), tr("Forget…")};
+    const QStringList wishes{tr("Open"), tr("Edit…"), tr("Remove…")};
     for (qsizetype i = 0; i < wishes.size(); ++i)
         m_knownActions[i]->setText(wishes[i]);
 }

@@ -165,17 +165,17 @@ void WindowCommands::chooseRecording()
 
 void WindowCommands::exportPicture()
 {
-    QStringList kinds{tr("PNG picture (*.png)"), tr("PDF page (*.pdf)")};
+    QStringList kinds{tr("PNG image (*.png)"), tr("PDF document (*.pdf)")};
     if (whyNoSvg().isEmpty())
-        kinds.insert(1, tr("SVG drawing (*.svg)"));
+        kinds.insert(1, tr("SVG image (*.svg)"));
     const QFileDialog *dialog
-        = askForNewFile(tr("Export the picture"),
+        = askForNewFile(tr("Export the topology"),
                         m_window.currentCluster() + QStringLiteral(".png"), kinds, &m_window);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
         const auto written
             = Gui::exportPicture(m_window.topology().scene(), m_window.theme().colors(), path);
         if (!written)
-            openBox(QMessageBox::Warning, tr("Export the picture"),
+            openBox(QMessageBox::Warning, tr("Export the topology"),
                     Core::rendered(written.error().what), written.error().detail, &m_window);
     });
 }
@@ -218,8 +218,8 @@ void WindowCommands::updateReasons() const
 void WindowCommands::updatePictureReasons() const
 {
     const QString reason = !m_window.clusters().current() ? OpenClusters::whyNone()
-        : m_window.topology().isWhatIf() ? tr("This is a what-if picture: leave it first (Esc).")
-                                         : QString();
+        : m_window.topology().isWhatIf()                  ? tr("End the simulation first (Esc).")
+                                                          : QString();
     for (const ActionId id : {ActionId::ExportPicture, ActionId::ToggleTree, ActionId::ZoomIn,
                               ActionId::ZoomOut, ActionId::Fit, ActionId::ResetPlaces})
         m_actions.setReason(id, reason);
@@ -232,8 +232,9 @@ QString WindowCommands::whyNoProfile() const
         return OpenClusters::whyNone();
     if (cluster->source->replay())
         return OpenClusters::whyRecorded();
-    return m_window.clusters().isTraining() ? tr("The training cluster goes when the program ends.")
-                                            : QString();
+    return m_window.clusters().isTraining()
+        ? tr("The training cluster is temporary and has no settings.")
+        : QString();
 }
 
 QString WindowCommands::whyNoExercise() const
@@ -255,9 +256,9 @@ QString WindowCommands::whyNotReconnect() const
     const Core::Machine machine
         = cluster->view.snapshot->machines.value(Core::NodeName(m_window.selection().subject().id));
     if (Core::answers(machine))
-        return tr("%1 answers.").arg(machine.name.text());
+        return tr("%1 is already connected.").arg(machine.name.text());
     if (machine.contact.state == Core::ContactState::Connecting)
-        return tr("A connection to %1 is being made.").arg(machine.name.text());
+        return tr("Connecting to %1…").arg(machine.name.text());
     return {};
 }
 } // namespace Gui
