@@ -48,8 +48,13 @@ ConfFindings::ConfFindings(const Theme &theme, QWidget *parent)
     connect(m_list, &QListWidget::itemActivated, this,
             [this](QListWidgetItem *item) { pick(m_list->row(item)); });
     connect(m_fix, &QPushButton::clicked, this, [this] {
-        if (const Core::Finding *finding = selected(); finding && finding->fix)
-            emit fixWanted(*finding->fix);
+        const Core::Finding *finding = selected();
+        if (!finding || !finding->fix)
+            return;
+        const Core::Fix fix = *finding->fix;
+        m_fixApplied = true;
+        pick(m_list->currentRow()); // shows the line that changes
+        emit fixWanted(fix);
     });
     connect(&theme, &Theme::changed, this, [this] {
         m_list->clear(); // the signs have its colours
@@ -76,8 +81,9 @@ void ConfFindings::show(const QList<Core::Finding> &findings)
     const auto again
         = std::find_if(m_findings.cbegin(), m_findings.cend(),
                        [&](const Core::Finding &now) { return before && same(now, *before); });
-    m_list->setCurrentRow(again == m_findings.cend() ? (m_findings.isEmpty() ? -1 : 0)
-                                                     : int(again - m_findings.cbegin()));
+    // After a fix nothing is selected, so that a second click cannot apply another fix.
+    const int fallback = m_findings.isEmpty() || m_fixApplied ? -1 : 0;
+    m_list->setCurrentRow(again == m_findings.cend() ? fallback : int(again - m_findings.cbegin()));
     showDetail();
 }
 

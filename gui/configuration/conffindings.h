@@ -46,6 +46,7 @@ private:
 
     const Theme &m_theme;
     QList<Core::Finding> m_findings;
+    bool m_fixApplied = false;
     bool m_fixable = false;
     QLabel *m_summary;
     QListWidget *m_list;

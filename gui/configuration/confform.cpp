@@ -371,8 +371,7 @@ void ConfForm::fill()
         if (field.edit->text() == value || (field.edit->hasFocus() && field.edit->isModified()))
             continue;
         field.edit->setText(value);
-        if (m_corosync)
-            field.edit->setCursorPosition(0); // a long one is read from its start
+        field.edit->setCursorPosition(0); // else a narrow field hides the start of the value
     }
     if (m_line)
         m_line->show(m_timing);

@@ -182,9 +182,16 @@ void TstConfPanel::aFindingLeadsToItsLineAndIsPutRight()
     QCOMPARE(line + 1, findings.findings()[row].span->line);
     auto *fix = findings.findChild<QPushButton *>();
     QVERIFY(fix->isEnabled());
+    const int changedLine = line;
+    desk.editor().setCursorPosition(0, 0);
     fix->click();
     QVERIFY(desk.judged());
     QVERIFY(!desk.finds(u"C08"_s));
+    desk.editor().getCursorPosition(&line, &column);
+    QCOMPARE(line, changedLine);
+    QVERIFY(!findings.findings().isEmpty());
+    QCOMPARE(findings.list().currentRow(), -1);
+    QVERIFY(fix->isHidden());
 }
 
 void TstConfPanel::theVersionIsRaisedAboveAllThatIsKnown()
