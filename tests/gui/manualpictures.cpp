@@ -10,6 +10,7 @@
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
+#include "tests/unit/provensample.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -17,7 +18,7 @@
 namespace
 {
 constexpr int pageWidth = 736; // px that a page of the manual has for a picture
-constexpr QSize narrow(960, 780);
+constexpr QSize narrow(1100, 640);
 
 // The colours that most pixels have: a panel has few, and the rest are edges of letters.
 QList<QRgb> colours(const QImage &picture)
@@ -36,7 +37,7 @@ QList<QRgb> colours(const QImage &picture)
 
 void save(QWidget &widget, const QDir &folder, const QString &name)
 {
-    QTest::qWait(60);
+    QTest::qWait(300);
     QImage picture = widget.grab().toImage();
     if (picture.width() > pageWidth)
         picture = picture.scaledToWidth(pageWidth, Qt::SmoothTransformation);
@@ -96,12 +97,14 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     window.journal().setJournal(&journal);
     window.resize(1280, 800);
     window.show();
-    window.showPanel(QStringLiteral("replication"));
     save(window, folder, QStringLiteral("start"));
-    window.showPanel(Gui::MainWindow::panelIds().first());
     save(window.topology(), folder, QStringLiteral("topology"));
     window.resize(narrow);
     for (const QString &panel : Gui::MainWindow::panelIds().mid(1)) {
+        if (panel == QStringLiteral("failover")) // the other samples leave requirements unchecked
+            source.publish(Sample::proven());
+        else if (panel == QStringLiteral("replication"))
+            source.publish(SampleCluster::resyncing());
         window.showPanel(panel);
         if (panel == QStringLiteral("configuration"))
             static_cast<void>(QTest::qWaitFor([&] { return window.configuration()->isJudged(); }));
