@@ -211,7 +211,7 @@ ClusterSnapshot unreachable()
     machine.contact.state = ContactState::Lost;
     machine.contact.error
         = Error{ErrorKind::Unreachable,
-                message("No answer from %1, port %2", {QStringLiteral("192.168.100.112"), 22}),
+                message("No response from %1, port %2", {QStringLiteral("192.168.100.112"), 22}),
                 {}};
     s.machines[node(2)] = machine;
     return derived(std::move(s));

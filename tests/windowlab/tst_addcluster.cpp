@@ -116,7 +116,7 @@ void TstAddCluster::cleanup()
 
 void TstAddCluster::typeFirstNode()
 {
-    button(m_window->welcome(), u"Add my cluster"_s)->click();
+    button(m_window->welcome(), u"Add cluster"_s)->click();
     auto *dialog = shown<ClusterDialog>(*m_window);
     QVERIFY(dialog);
     QTest::keyClicks(field(*dialog, u"Address of one node"_s), u"127.0.0.1"_s);
@@ -143,7 +143,7 @@ void TstAddCluster::answerWhatIsAsked()
 {
     if (auto *asked = shown<HostKeyPrompt>(*m_window)) {
         m_keysTrusted << asked->question().port;
-        button(*asked, u"trust and connect"_s)->click();
+        button(*asked, u"Trust and connect"_s)->click();
     } else if (auto *secret = shown<SecretPrompt>(*m_window)) {
         m_passwordsTyped << secret->question().port;
         auto *edit = secret->findChild<QLineEdit *>();

@@ -68,7 +68,7 @@ void TstWindowFence::nodeThatStaysOffIsSwitchedOn()
     acting.window().selection().select(machineSubject(Core::NodeName(u"node2"_s)));
     QVERIFY(!acting.choose(ActionId::PowerOn)); // it runs
     QVERIFY(!acting.choose(ActionId::PowerOff)); // it is a member
-    QVERIFY2(acting.why().contains(u"is a member of the cluster"_s), qPrintable(acting.why()));
+    QVERIFY2(acting.why().contains(u"node2 is a cluster member"_s), qPrintable(acting.why()));
     QVERIFY(acting.lab().lab({u"set"_s, u"fence-action"_s, u"off"_s}));
     QVERIFY(OpenLab::within([&] {
         return acting.lab().snapshot()->configuration

@@ -17,8 +17,8 @@ private slots:
         const auto ended = [](const char *result) {
             return ActionText::judged({Core::OutcomeKind::Done, 5, {}, message(result, {})}).tone;
         };
-        QCOMPARE(ended("as foretold, %1"), Tone::Ok);
-        QCOMPARE(ended("not as foretold, %1"), Tone::Warning);
+        QCOMPARE(ended("as predicted, %1"), Tone::Ok);
+        QCOMPARE(ended("not as predicted, %1"), Tone::Warning);
         QCOMPARE(ended("node1 is a member"), Tone::Ok);
     }
 

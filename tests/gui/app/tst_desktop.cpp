@@ -96,7 +96,7 @@ private slots:
         QVERIFY(second.waitForFinished(30'000));
         QCOMPARE(second.exitCode(), 0);
         QVERIFY2(first.says("another-one"), first.said().constData());
-        QVERIFY(second.says("open already"));
+        QVERIFY(second.says("already running"));
     }
 
     void aRecordingIsShownBesideTheFirstWindow()
@@ -122,7 +122,7 @@ private slots:
         QVERIFY2(report.contains("program log, the oldest first:"), report.constData());
         QVERIFY2(report.contains("started   2"), report.constData());
         Program next(m_home->path(), {});
-        QVERIFY2(next.says("ended unexpectedly"), next.said().constData());
+        QVERIFY2(next.says("crashed the last time it ran"), next.said().constData());
         QCOMPARE(reports().size(), 1);
         QVERIFY2(next.said().contains(reports().first().toUtf8()), next.said().constData());
         QVERIFY(!reports().first().endsWith(u".new.txt"_s)); // it is told once

@@ -95,7 +95,7 @@ private slots:
         auto *question = desk.window->findChild<QMessageBox *>();
         QVERIFY(question);
         QVERIFY(QFile::exists(desk.file)); // it is asked first
-        desk.press(*question, u"Forget"_s);
+        desk.press(*question, u"Remove"_s);
         QTRY_VERIFY(!QFile::exists(desk.file));
         QVERIFY(desk.window->clusters().names().isEmpty());
     }

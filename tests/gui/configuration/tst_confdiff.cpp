@@ -249,7 +249,7 @@ void TstConfdiff::pageMasksTheOtherSideOfAKeptVersion()
         {sideOf(u"a"_s, conf(7).replace("hunter2", "***"), true), sideOf(u"b"_s, conf(7))});
     page.compare(u"a"_s, u"b"_s);
     QVERIFY(done(page));
-    QVERIFY2(page.summary().contains(u"the same"_s), qPrintable(page.summary()));
+    QVERIFY2(page.summary().contains(u"same settings"_s), qPrintable(page.summary()));
 }
 
 void TstConfdiff::historyListsTheNewestFirstAndTellsWhy()

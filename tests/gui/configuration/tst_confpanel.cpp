@@ -371,7 +371,8 @@ void TstConfPanel::somebodyElsesChangeStops()
     const QByteArray mine = desk.panel().text();
     desk.source.hold(ConfSample::fenced(13).replace("admin", "root"), 13);
     QTRY_VERIFY(!desk.panel().whyNotActivated().isEmpty());
-    QVERIFY(desk.panel().whyNotActivated().contains(u"Somebody else"_s));
+    QVERIFY(
+        desk.panel().whyNotActivated().contains(u"changed on the cluster after it was opened"_s));
     QCOMPARE(desk.panel().text(), mine); // what was written is not lost
     QVERIFY(desk.panel().planner()(*desk.source.snapshot()).blocked());
     desk.panel().takeTheirs();
@@ -500,8 +501,7 @@ void TstConfPanel::withoutQuorumTheRescueIsOffered()
     review->accept();
     auto *dialog = desk.window.findChild<ActionSheet *>();
     QVERIFY(dialog);
-    QCOMPARE(rendered(dialog->plan().title),
-             u"Rescue: version 13 of cluster.conf on node1 alone"_s);
+    QCOMPARE(rendered(dialog->plan().title), u"Rescue: version 13 of cluster.conf on node1 only"_s);
 }
 
 void TstConfPanel::aGuestsMenuOpensItsRecipe()

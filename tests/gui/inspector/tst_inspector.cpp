@@ -43,8 +43,8 @@ void TstInspector::aLinkSaysHowItDid()
     for (const Subject &subject : {Subject{SubjectKind::Machine, u"node1"_s}, linkSubject(link)}) {
         const InspectorFacts facts = inspect(subject, view, source);
         QCOMPARE(valueOf(facts, u"Link 0 to node2"_s),
-                 u"never lost since corosync started, answers in 0.4 ms"_s);
-        QVERIFY(valueOf(facts, u"Link 1 to node2"_s).startsWith(u"cut, lost 3 time"_s));
+                 u"never lost since corosync started, latency 0.4 ms"_s);
+        QVERIFY(valueOf(facts, u"Link 1 to node2"_s).startsWith(u"down, lost 3 time"_s));
     }
 }
 

@@ -143,7 +143,7 @@ void TstConsoleView::theEndIsSaid()
     QVERIFY(shown.says(u"Open on"_s));
     emit shown.hand.streams.last()->errorData("VM 100 not running\n");
     emit shown.hand.streams.last()->closed(255);
-    QVERIFY(shown.says(u"does not run on node1"_s));
+    QVERIFY(shown.says(u"is not running on node1"_s));
     QVERIFY(shown.says(u"VM 100 not running"_s));
     QVERIFY(shown.view->isOver());
 }
@@ -309,7 +309,7 @@ void TstConsoleView::aStoppedGuestSaysWhyNot()
             console = menu->actions().first();
     }
     QVERIFY(console && !console->isEnabled());
-    QVERIFY2(console->toolTip().contains(u"does not run"_s), qPrintable(console->toolTip()));
+    QVERIFY2(console->toolTip().contains(u"is not running"_s), qPrintable(console->toolTip()));
 }
 
 BINOME_TEST(TstConsoleView)

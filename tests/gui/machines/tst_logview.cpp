@@ -87,7 +87,7 @@ void TstLogView::pausedLinesComeLater()
     viewed.hand.say("two\n");
     QVERIFY(viewed.says(u"2 line"_s));
     QCOMPARE(viewed.view.shownText(), u"one"_s);
-    viewed.button(u"Go on"_s)->click();
+    viewed.button(u"Resume"_s)->click();
     QCOMPARE(viewed.view.shownText(), u"one\ntwo"_s);
 }
 

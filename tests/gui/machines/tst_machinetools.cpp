@@ -217,7 +217,7 @@ void TstMachineTools::aBmcShowsItsSensorsTheWorstFirst()
     QVERIFY(QTest::qWaitFor([&] { return view->asText().contains(u"Inlet"_s); }));
     const QStringList lines = view->asText().split(u'\n');
     QCOMPARE(lines[1], u"CPU\ttemperature\t90\u00a0°C\tcritical"_s);
-    QCOMPARE(lines[2], u"Inlet\ttemperature\t24\u00a0°C\twithin its limits"_s);
+    QCOMPARE(lines[2], u"Inlet\ttemperature\t24\u00a0°C\tnormal"_s);
     QVERIFY(lines[4].startsWith(u"2013-"_s));
     QVERIFY(lines[4].endsWith(u"CPU\tabove the upper critical threshold"_s));
 }

@@ -236,11 +236,11 @@ private slots:
         ForecastSource source(SampleCluster::resyncing());
         source.run = running();
         source.run->forecast.notice
-            = Core::message("%1 more to copy: new writes were added", {Core::fromKiB(2048)});
+            = Core::message("%1 more to sync because of new writes", {Core::fromKiB(2048)});
         DrbdModel model;
         feed(model, source);
         QVERIFY(details(model, 0, DrbdModel::State)
-                    .endsWith(u"2.0 MiB more to copy: new writes were added"_s));
+                    .endsWith(u"2.0 MiB more to sync because of new writes"_s));
     }
 
     void theLastRunsComeFromTheKernelLog()
@@ -262,7 +262,7 @@ private slots:
         QCOMPARE(tone(model, 0, DrbdModel::Verified), Tone::Warning);
         QVERIFY(ReplicationFacts::lastResync(view.replication[0], view).when.contains(u"Oct"_s));
         const auto other = ReplicationFacts::lastVerify(view.replication[1], view);
-        QCOMPARE(other.when, u"not known"_s);
+        QCOMPARE(other.when, u"unknown"_s);
         QCOMPARE(other.result, u"none in the kernel log"_s);
     }
 

@@ -342,7 +342,7 @@ void TstSplitBrain::aRepairedResourceIsSaid()
     open.button(u"next"_s)->click();
     open.facts.publish(SampleCluster::healthy());
     QTRY_VERIFY(open.button(u"repair/r1"_s) && !open.button(u"repair/r1"_s)->isEnabled());
-    QTRY_VERIFY(open.allText().contains(u"Now: both copies are the same"_s));
+    QTRY_VERIFY(open.allText().contains(u"Now: in sync"_s));
 }
 
 void TstSplitBrain::anotherLanguageTranslatesEveryPage()

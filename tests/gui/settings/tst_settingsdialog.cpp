@@ -89,9 +89,10 @@ void TstSettingsDialog::nobodyIsAskedWithoutAnAddress()
     auto *address = addressOf(dialog);
     QVERIFY(!wanted->isEnabled());
     QVERIFY(!wanted->isChecked());
-    QCOMPARE(wanted->toolTip(),
-             QStringLiteral("No address is known to this program. One can be entered, for example "
-                            "that of a server of your team."));
+    QCOMPARE(
+        wanted->toolTip(),
+        QStringLiteral(
+            "No update address is set. You can enter one, for example on your team's server."));
     address->setText(QStringLiteral(" https://example.org/notice.json "));
     QVERIFY(wanted->isEnabled());
     wanted->click();
@@ -108,7 +109,7 @@ void TstSettingsDialog::anAddressThatCannotBeAskedIsSaid()
     const auto *wanted = dialog.findChildren<QCheckBox *>().last();
     QVERIFY(!wanted->isEnabled());
     QCOMPARE(wanted->toolTip(),
-             QStringLiteral("Only a whole address that begins with https:// is asked."));
+             QStringLiteral("The address must be a full URL starting with https://."));
 }
 
 BINOME_TEST(TstSettingsDialog)

@@ -97,16 +97,16 @@ private slots:
             return u"127.0.0.1 answered with the HTTP status %1."_s.arg(number);
         };
         const QString less
-            = u"127.0.0.1 leads on to an address that is not asked: only https to https is."_s;
+            = u"The redirect from 127.0.0.1 was refused: only https to https is followed."_s;
         row("not JSON", whole("200 OK", "<html>"),
-            u"The answer does not tell a version: it is not the JSON that is expected."_s);
+            u"The response is not the expected JSON and contains no version."_s);
         row("unknown version",
             whole("200 OK", "{\"version\":\"soon\",\"page\":\"https://example.org\"}"),
-            u"“version” is not a version that this release understands."_s);
+            u"“version” is not a recognized version number."_s);
         row("too big", whole("200 OK", sample + QByteArray(64 * 1024, ' ')),
-            u"The answer is larger than 64.0 KiB."_s);
+            u"The response is larger than 64.0 KiB."_s);
         row("endless", "HTTP/1.1 200 OK\r\n\r\n" + QByteArray(300'000, ' '),
-            u"The answer is larger than 64.0 KiB."_s);
+            u"The response is larger than 64.0 KiB."_s);
         row("not found", whole("404 Not Found", sample), status(404));
         row("broken server", whole("500 Oops", sample), status(500));
         row("a login", whole("401 Who\r\nWWW-Authenticate: Basic realm=\"a\"", ""), status(401));
@@ -114,9 +114,9 @@ private slots:
         row("to http", whole("302 Found\r\nLocation: http://127.0.0.1:1/", ""), less);
         row("to a file", whole("302 Found\r\nLocation: file:///etc/passwd", ""), less);
         row("cut short", "HTTP/1.1 200 OK\r\nContent-Length: 900\r\n\r\n" + sample,
-            u"127.0.0.1 does not answer. Is there a network?"_s);
+            u"127.0.0.1 is unreachable. Check the network connection."_s);
         row("no HTTP", "SSH-2.0-OpenSSH_9.2\r\n",
-            u"127.0.0.1 does not answer. Is there a network?"_s);
+            u"127.0.0.1 is unreachable. Check the network connection."_s);
     }
 
     void everyFailureIsSaid()
@@ -144,7 +144,8 @@ private slots:
         NoticeServer server;
         const QString address = server.address();
         server.stop();
-        QCOMPARE(Asked(address).sentence(), u"127.0.0.1 does not answer. Is there a network?"_s);
+        QCOMPARE(Asked(address).sentence(),
+                 u"127.0.0.1 is unreachable. Check the network connection."_s);
     }
 
     void aServerWithoutTlsLearnsNothing()

@@ -163,7 +163,7 @@ private slots:
         QCOMPARE(desk.dialog() != nullptr, told);
         if (told) {
             QVERIFY(!desk.dialog()->isModal());
-            QCOMPARE(desk.dialog()->notice().headline(), u"Version 1.2.1 is there."_s);
+            QCOMPARE(desk.dialog()->notice().headline(), u"Version 1.2.1 is available."_s);
         }
     }
 
@@ -171,11 +171,10 @@ private slots:
     {
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<QString>("headline");
-        QTest::newRow("newer") << noticeOf("1.3.0") << u"Version 1.3.0 is there."_s;
+        QTest::newRow("newer") << noticeOf("1.3.0") << u"Version 1.3.0 is available."_s;
         QTest::newRow("the same") << noticeOf("1.2.0") << u"There is no newer version."_s;
         QTest::newRow("older") << noticeOf("0.9") << u"There is no newer version."_s;
-        QTest::newRow("failed") << QByteArray("<html>")
-                                << u"Whether there is a newer version is not known."_s;
+        QTest::newRow("failed") << QByteArray("<html>") << u"The update check failed."_s;
     }
 
     void theMenuTellsEveryOutcome()
@@ -188,7 +187,7 @@ private slots:
                                  QRegularExpression(u"newer version not looked up"_s));
         desk.action()->trigger();
         QVERIFY(desk.dialog());
-        QCOMPARE(desk.dialog()->notice().headline(), u"Asking 127.0.0.1…"_s);
+        QCOMPARE(desk.dialog()->notice().headline(), u"Querying 127.0.0.1…"_s);
         QTRY_COMPARE(desk.dialog()->notice().headline(), headline);
         QCOMPARE(desk.dialog()->page().isEmpty(), !headline.startsWith(u"Version"_s));
         QCOMPARE(desk.server.requests.size(), 1);
@@ -200,7 +199,8 @@ private slots:
         QVERIFY(desk.action()->isEnabled());
         desk.settings.set<SettingKey::UpdateAddress>(QString(u""_s));
         QVERIFY(!desk.action()->isEnabled());
-        const QString why = u"No address to ask is set. The settings hold the address."_s;
+        const QString why
+            = u"No update address is configured. Check the address in the settings."_s;
         QCOMPARE(desk.action()->toolTip(), why);
         QEvent language(QEvent::LanguageChange); // which names every action anew
         QCoreApplication::sendEvent(&desk.window, &language);

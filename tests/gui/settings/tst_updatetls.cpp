@@ -122,7 +122,7 @@ private slots:
         NoticeServer first(tlsServer());
         first.answerWith({}, "302 Found\r\nLocation: " + last.address().toLatin1());
         QCOMPARE(answerOf(first.address("https")),
-                 u"127.0.0.1 leads on to an address that is not asked: only https to https is."_s);
+                 u"The redirect from 127.0.0.1 was refused: only https to https is followed."_s);
         QVERIFY(!last.isCalled());
     }
 
@@ -132,7 +132,7 @@ private slots:
         NoticeServer server(tlsServer());
         server.answerWith({}, "302 Found\r\nLocation: " + server.address("https").toLatin1());
         QCOMPARE(answerOf(server.address("https")),
-                 u"127.0.0.1 leads on to an address that is not asked: only https to https is."_s);
+                 u"The redirect from 127.0.0.1 was refused: only https to https is followed."_s);
         QCOMPARE(server.requests.size(), 4); // the first, and three that were followed
     }
 };

@@ -170,7 +170,7 @@ private slots:
         entry.wish = Core::wishJson(verb);
         Core::JournalLine line;
         line.event = Core::JournalEvent::Progress;
-        line.message = Core::message("not as foretold, %1", {u"100"_s});
+        line.message = Core::message("not as predicted, %1", {u"100"_s});
         entry.lines = {line};
         desk.window.journal().model().setEntries({entry});
         QVERIFY(desk.openFailoverPage()
@@ -180,7 +180,7 @@ private slots:
         desk.window.topology().setWhatIf(true);
         desk.whatIf().toggle(node1Hangs);
         const Fact last = desk.window.inspector().facts().facts.constLast();
-        QVERIFY2(last.value.endsWith(u": not as foretold, 100"_s), qPrintable(last.value));
+        QVERIFY2(last.value.endsWith(u": not as predicted, 100"_s), qPrintable(last.value));
         QCOMPARE(last.tone, std::optional(Tone::Warning));
         QTest::mouseClick(button, Qt::LeftButton);
         const auto *dialog = desk.window.findChild<ActionSheet *>();
@@ -309,7 +309,8 @@ private slots:
         QCOMPARE(tray.tone(), Tone::Ok);
         desk.source.publish(withoutThirdVote());
         QCOMPARE(tray.tone(), Tone::Warning);
-        QVERIFY2(tray.words().contains(u"Not node1: 100, 101 and 102 would stay down"_s),
+        QVERIFY2(tray.words().contains(
+                     u"No failover if node1 fails: 100, 101 and 102 would stay down"_s),
                  qPrintable(tray.words()));
     }
 

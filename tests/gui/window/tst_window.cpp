@@ -180,7 +180,7 @@ private slots:
         desk.window.selection().select({SubjectKind::Verdict, QStringLiteral("nextFailure")});
         const InspectorFacts &facts = desk.window.inspector().facts();
         QCOMPARE(facts.tone, Tone::Unknown);
-        QVERIFY(facts.note.startsWith(QStringLiteral("Not known")));
+        QVERIFY(facts.note.startsWith(QStringLiteral("Unknown")));
         QVERIFY(facts.facts.first().value.startsWith(QStringLiteral("node1 hangs")));
         QCOMPARE(facts.facts.first().tone, Tone::Unknown);
     }
@@ -309,7 +309,7 @@ private slots:
     {
         Desk desk(SampleCluster::unreachable());
         const CardFacts &facts = desk.node(2)->facts();
-        QCOMPARE(facts.reason, QStringLiteral("No answer from 192.168.100.112, port 22"));
+        QCOMPARE(facts.reason, QStringLiteral("No response from 192.168.100.112, port 22"));
         const QRectF room = desk.node(2)->layout().notes.last().rect;
         const QFontMetricsF metrics(desk.theme.font(TextSize::Small));
         const QRectF wanted = metrics.boundingRect(room, Qt::TextWordWrap, facts.reason);
