@@ -7546,8 +7546,8 @@
     <message numerus="yes">
         <source>%1 out of sync in %n range(s)</source>
         <translation>
-            <numerusform>%1 désynchronisés sur %n plage</numerusform>
-            <numerusform>%1 désynchronisés sur %n plages</numerusform>
+            <numerusform>%1 désynchronisés dans %n plage</numerusform>
+            <numerusform>%1 désynchronisés dans %n plages</numerusform>
         </translation>
     </message>
     <message>
@@ -11111,6 +11111,10 @@
         <source>Dismissed from the task strip</source>
         <translation>Retirée de la barre des tâches</translation>
     </message>
+    <message>
+        <source>an open section before “}”</source>
+        <translation>une section ouverte avant « } »</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -11710,8 +11714,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message numerus="yes">
         <source>Quorate, %1 of %n vote(s)</source>
         <translation>
-            <numerusform>Quorum atteint, %1 vote sur %n</numerusform>
-            <numerusform>Quorum atteint, %1 votes sur %n</numerusform>
+            <numerusform>Quorum atteint, %1 sur %n vote</numerusform>
+            <numerusform>Quorum atteint, %1 sur %n votes</numerusform>
         </translation>
     </message>
     <message numerus="yes">

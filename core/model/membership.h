@@ -8,8 +8,8 @@
 namespace Core
 {
 // Whether the quorum disk's vote counts for the node. With master_wins only the master reports the
-// vote, which is correct (qdiskd's main.c). None: not reported, or a master election is in
-// progress.
+// vote, which is correct (see the disk daemon's main.c). None: not reported, or a master election
+// is in progress.
 std::optional<bool> countsQuorumDisk(const Machine &node, const ClusterSnapshot &snapshot);
 
 // Without rights, the cluster's tools fail in the same way as on a node outside the cluster.

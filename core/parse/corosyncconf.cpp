@@ -119,7 +119,7 @@ Expected<ClusterConfig> parseCorosyncConf(QByteArrayView text)
                 config.nodes << ConfiguredNode();
         } else if (line == QByteArrayView("}")) {
             if (sections.isEmpty())
-                return lines.failure(1, Message::tr("unexpected “}”: no section is open"));
+                return lines.failure(1, Message::tr("an open section before “}”"));
             sections.removeLast();
         } else if (const std::optional<KeyValue> pair = keyValue(line)) {
             takePair(config, sections.join('/'), *pair);
