@@ -271,7 +271,7 @@ void TstDrbdPlan::theVerificationTellsWhatItFound()
     };
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), qPrintable(run.error ? logText(run.error->what) : QString()));
-    QVERIFY(logText(shell.told.last().text).contains(QStringLiteral("128 KiB differ")));
+    QVERIFY(logText(shell.told.last().text).contains(QStringLiteral("128 KiB out of sync")));
 }
 
 // Its kernel log, which is read once a minute, is not waited for.

@@ -223,7 +223,7 @@ void TstMigrateFindings::whatOnlyTheNodesKnowIsAskedFirst_data()
     const QByteArray room = "MemTotal: 9000000 kB\nMemFree: 8000000 kB\nmodel name : B\n";
     QTest::newRow("locked") << QByteArray("lock: backup\nmemory: 512\n") << room << u"locked"_s;
     QTest::newRow("device") << QByteArray("hostpci0: 01:00.0\n") << room << u"devices"_s;
-    QTest::newRow("processor") << QByteArray("cpu: host\n") << room << u"processor"_s;
+    QTest::newRow("processor") << QByteArray("cpu: host\n") << room << u"different CPUs"_s;
     QTest::newRow("memory") << QByteArray("memory: 4096\n")
                             << QByteArray("MemTotal: 2000000 kB\nMemFree: 100000 kB\n")
                             << u"free memory"_s;

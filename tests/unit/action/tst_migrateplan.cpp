@@ -80,7 +80,7 @@ void TstMigratePlan::theLogIsFollowedAndSummedUp()
     shell.migrationLog = taskLog;
     QVERIFY(runPlan(planMigrate(migrating(102), mixed()), shell).done());
     QCOMPARE(shell.told.size(), 2);
-    QVERIFY(logText(shell.told.first().text).contains(u"remaining"_s));
+    QVERIFY(logText(shell.told.first().text).contains(u"left"_s));
     QVERIFY(logText(shell.told.last().text).contains(u"54 ms"_s));
     QCOMPARE(shell.told.last().fraction, std::optional(1.0));
 }
@@ -171,7 +171,7 @@ void TstMigratePlan::aGuestSeenElsewhereIsNotMigrated()
     QVERIFY(step.execute(shell));
     const Expected<void> seen = step.verify(shell);
     QVERIFY(!seen);
-    QVERIFY(logText(seen.error().what).contains(u"runs on node1"_s));
+    QVERIFY(logText(seen.error().what).contains(u"running on node1"_s));
 }
 
 void TstMigratePlan::problemsAfterTheMoveAreNoFailure()

@@ -98,7 +98,7 @@ void TstProxmoxVe::aNodeWithoutTheThirdVoteMayNotBeLeftAlone()
     QVERIFY(withoutPve1 && withoutPve1->left < withoutPve1->needed);
     QVERIFY(withoutPve2 && withoutPve2->left >= withoutPve2->needed);
     const Health health = healthOf(now, [](const EvidenceRef &) { return 1s; });
-    EXPLAINED(logText(health.nextFailure.headline).startsWith(u"Not pve1"_s),
+    EXPLAINED(logText(health.nextFailure.headline).startsWith(u"No failover if pve1 fails"_s),
               logText(health.nextFailure.headline).toUtf8());
 }
 

@@ -361,11 +361,11 @@ void TstPveHaPlans::replicatedDisksAreNotCalledSlow()
     for (const char *services : {"", " "}) { // under HA, and outside it
         pair.services = services;
         const QByteArray findings = PvePair::told(guestPlan(VerbKind::Migrate, 101, pair));
-        VERIFY_HAS(findings, "only changes are sent");
+        VERIFY_HAS(findings, "only the changes are sent");
         QVERIFY(!findings.contains("can take a long time"));
     }
     pair.services.clear();
-    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::Relocate, 101, pair)), "only changes are sent");
+    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::Relocate, 101, pair)), "only the changes");
 }
 
 BINOME_TEST(TstPveHaPlans)

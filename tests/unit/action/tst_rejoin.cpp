@@ -127,13 +127,13 @@ void TstRejoin::aStartOfRgmanagerWithoutServicesIsToldAsProven()
     Verb verb;
     verb.node = node(2);
     verb.kind = VerbKind::StartHa;
-    QCOMPARE(logText(resultOf(verb, s)), u"rgmanager is running on node2"_s);
+    QCOMPARE(logText(resultOf(verb, s)), u"rgmanager is active on node2"_s);
     QCOMPARE(logText(aftermath(verb, s)),
              u"no node reports whether rgmanager is running on node2"_s);
     verb.kind = VerbKind::StopHa;
-    QCOMPARE(logText(resultOf(verb, s)), u"rgmanager is not running on node2"_s);
+    QCOMPARE(logText(resultOf(verb, s)), u"rgmanager is not active on node2"_s);
     verb.kind = VerbKind::EndMaintenance;
-    QVERIFY(logText(resultOf(verb, s)).endsWith(u"rgmanager is running on node2"_s));
+    QVERIFY(logText(resultOf(verb, s)).endsWith(u"rgmanager is active on node2"_s));
     s.configuration->haManager = false; // nobody wants one
     QVERIFY(!logText(resultOf(verb, s)).contains(u"rgmanager"_s));
 }

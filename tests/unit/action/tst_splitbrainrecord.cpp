@@ -178,7 +178,7 @@ private slots:
         ClusterSnapshot s = bothWrote();
         for (const int id : {1, 2})
             s.machines[node(id)].drbd = {};
-        QVERIFY(words(planRepair(saving(2), s)).contains("the state of DRBD is unknown"));
+        QVERIFY(words(planRepair(saving(2), s)).contains("the DRBD state on node1 is unknown"));
     }
 
     void twoWaitingSidesMeanThatTheLinkIsDown()

@@ -124,7 +124,7 @@ void TstConfDocument::badTextNamesItsPlace_data()
     row("no XML", "\ntotem {\n}\n", "2, 1", "not XML");
     row("no quotes", "<a>\n  <b x=1/>\n</a>", "2, 8", "“x” needs a value in quotes");
     row("no value", "<a>\n<b x y=\"1\"/></a>", "2, 6", "“x” needs a value in quotes");
-    row("attribute twice", "<a>\n<b x=\"1\" x=\"2\"/></a>", "2, 10", "“x” is already here");
+    row("attribute twice", "<a>\n<b x=\"1\" x=\"2\"/></a>", "2, 10", "duplicate attribute “x”");
     row("raw ampersand", "<a x=\"R&D\"/>", "1, 8", "“&amp;”");
     row("ampersand in text", "<a>\nR & D</a>", "2, 3", "“&amp;”");
     row("unknown entity", "<a x=\"&oops;\"/>", "1, 7", "“&amp;”");

@@ -82,7 +82,7 @@ void TstConfschema::invalidTextsSayWhereAndWhy_data()
         QTest::newRow(wanted) << text << QString::fromUtf8(wanted);
     };
     row("1, 1: the root element of cluster.conf must be “<cluster>”", "<clustat/>");
-    row("1, 1: “<cluster>” needs “<clusternodes>” inside",
+    row("1, 1: “<cluster>” must contain “<clusternodes>”",
         "<cluster name=\"a\" config_version=\"1\"/>");
     row("1, 1: “<cluster>” requires the attribute “name”", cluster("").replace("name=\"a\" ", ""));
     row("1, 10: “<cluster>” has no attribute “alias”",

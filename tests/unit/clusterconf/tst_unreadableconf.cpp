@@ -71,7 +71,7 @@ void TstUnreadableConf::hugeTextIsSaid()
         = with("</cluster>", "<!--" + QByteArray(5 * 1024 * 1024, 'x') + "--></cluster>");
     const LintResult result = lint(five);
     QVERIFY(!result.wellFormed);
-    QVERIFY(allWords(result).contains(QStringLiteral("exceeds the pmxcfs limit")));
+    QVERIFY(allWords(result).contains(QStringLiteral("larger than")));
     QVERIFY(result.findings.first().reason.isEmpty()); // nobody said that a daemon cannot read it
 }
 

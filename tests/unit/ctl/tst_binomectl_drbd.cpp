@@ -103,9 +103,9 @@ void TstBinomectlDrbd::invalidRepairOptionsAreExplained_data()
         {"r1 --restore 101", "expected CLUSTER"},
         {"r1 --discard node2 --force", "require --restore or --drop"},
         {"--from node2", "require --restore or --drop"},
-        {"--restore", "--restore needs"},
-        {"--drop", "--drop needs"},
-        {"--drop 101 --from", "--from needs"}};
+        {"--restore", "--restore requires a value"},
+        {"--drop", "--drop requires a value"},
+        {"--drop 101 --from", "--from requires a value"}};
     for (const auto &[arguments, error] : rows)
         QTest::newRow(arguments) << QString::fromLatin1(arguments) << QByteArray(error);
 }

@@ -206,7 +206,7 @@ void TstSensorRecord::entriesOfTheMaker()
     const auto untimed = selRecord(bytes);
     QVERIFY(!untimed->at);
     QCOMPARE(untimed->data.size(), 13);
-    QVERIFY(rendered(selMeaning(*untimed)).contains(u"maker"_s));
+    QVERIFY(rendered(selMeaning(*untimed)).contains(u"OEM-specific"_s));
 }
 
 void TstSensorRecord::anyBytesAreReadOrRefused()

@@ -132,7 +132,7 @@ private slots:
         const auto one = incidentOf(s, cutAt);
         QCOMPARE(one->kind, IncidentKind::QuorumLost);
         QVERIFY(
-            inEnglish(one->what).startsWith(QStringLiteral("node2 has no quorum, 1 of 2 votes")));
+            inEnglish(one->what).startsWith(QStringLiteral("node2 has no quorum (1 of 2 votes)")));
         QCOMPARE(one->remedy, Remedy::LowerVotes);
         QCOMPARE(one->node, node(2));
     }

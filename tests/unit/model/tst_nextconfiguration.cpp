@@ -28,20 +28,17 @@ private slots:
                             const QString &told) { QTest::newRow(name) << change << told; };
         row(
             "more votes than the survivor has", [](ClusterConfig &next) { next.expectedVotes = 4; },
-            u"warning “node1 hangs”: 100, 101 and 102 would stay down. "
-            "Today: 100 and 101 would restart"_s);
+            u"warning Failover with this file (node1 hangs): 100, 101 and 102 would stay down. Currently: 100 and 101 would restart"_s);
         row(
             "no fence device for node1", [](ClusterConfig &next) { next.nodes[0].methods.clear(); },
-            u"warning “node1 hangs”: 100 and 101 would stay down. "
-            "Today: 100 and 101 would restart"_s);
+            u"warning Failover with this file (node1 hangs): 100 and 101 would stay down. Currently: 100 and 101 would restart"_s);
         row(
             "another BMC, which nobody tried",
             [](ClusterConfig &next) { next.fenceDevices[0].address = u"10.0.0.9"_s; },
-            u"warning “node1 hangs”: unknown: access from node2 to the BMC of node1 is not verified. Today: 100 and 101 would restart"_s);
+            u"warning Failover with this file (node1 hangs): unknown: access from node2 to the BMC of node1 is not verified. Currently: 100 and 101 would restart"_s);
         row(
             "guest taken out of HA", [](ClusterConfig &next) { next.haGuests.removeFirst(); },
-            u"warning “node1 hangs”: 101 would restart. "
-            "Today: 100 and 101 would restart"_s);
+            u"warning Failover with this file (node1 hangs): 101 would restart. Currently: 100 and 101 would restart"_s);
     }
     void aFileIsToldByWhatWouldEndOtherwise()
     {
@@ -60,7 +57,7 @@ private slots:
         const ClusterConfig next = *s.configuration;
         s.configuration->nodes[0].methods.clear();
         const QString all = said(next, s);
-        QVERIFY2(all.startsWith(u"note “node1 hangs”: "), qPrintable(all));
+        QVERIFY2(all.startsWith(u"note Failover with this file (node1 hangs): "), qPrintable(all));
     }
 
 private:
@@ -69,8 +66,7 @@ private:
         QStringList lines;
         for (const Finding &finding : nextFailureUnder(next, s)) {
             const QString text = rendered(finding.text, QLocale::c());
-            lines << (finding.severity == Severity::Warning ? u"warning "_s : u"note "_s)
-                    + text.mid(text.indexOf(u'“'));
+            lines << (finding.severity == Severity::Warning ? u"warning "_s : u"note "_s) + text;
         }
         return lines.join(u'\n');
     }

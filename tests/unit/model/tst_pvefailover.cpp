@@ -203,7 +203,7 @@ void TstPveFailover::survivorNeedsItsHaServices_data()
     row(PvePair::lrmStatus(waiting), "stopped pve-ha-crm\n", Warning, "pve-ha-crm is not running");
     row(PvePair::lrmStatus(waiting), "stopped watchdog-mux\n", Warning, "watchdog-mux");
     row("", "", Unknown, "has not reported the status of pve-ha-lrm");
-    row("{\"time", "", Unknown, "is running on pve1");
+    row("{\"time", "", Unknown, "pve1 has not reported the status");
 }
 
 void TstPveFailover::survivorNeedsItsHaServices()

@@ -209,7 +209,7 @@ private slots:
         const Verdict verdict = healthOf(s).data;
         QCOMPARE(verdict.state, VerdictState::Bad);
         QCOMPARE(rendered(verdict.headline, QLocale::c()),
-                 QStringLiteral("r2: split brain: 4.0 KiB only on node1, node2 is not responding"));
+                 QStringLiteral("r2: split brain: 4.0 KiB only on node1, node2 is unreachable"));
     }
 
     void aLoneSideWithoutProofIsAWarning()
@@ -220,7 +220,7 @@ private slots:
         const Verdict verdict = healthOf(s).data;
         QCOMPARE(verdict.state, VerdictState::Warning);
         QCOMPARE(rendered(verdict.headline, QLocale::c()),
-                 QStringLiteral("r2: not replicating, node2 is not responding"));
+                 QStringLiteral("r2: not replicating, node2 is unreachable"));
     }
 
     void whatAVerificationFoundWasNotWrittenSince()
