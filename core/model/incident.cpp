@@ -285,10 +285,12 @@ MaybeIncident nodeLost(const Scene &scene)
 
 // ---- data and guests
 
+// A side that still reports Connected may have just died: its state predates the disconnection.
 bool bothWrite(const Apart &apart)
 {
     return apart.sides.size() == 2 && std::ranges::all_of(apart.sides, [](const ApartSide &side) {
-               return side.role == Role::Primary && side.disk == DiskState::UpToDate;
+               return side.role == Role::Primary && side.disk == DiskState::UpToDate
+                   && side.connection != DrbdConnection::Connected;
            });
 }
 

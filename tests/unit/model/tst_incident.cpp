@@ -137,6 +137,17 @@ private slots:
         QCOMPARE(one->node, node(2));
     }
 
+    void copiesDivergeOnlyWhenBothSidesReportTheDisconnection()
+    {
+        ClusterSnapshot s = healthy();
+        const auto connected = drbd(s, 2, 1).peers[0];
+        letStandAlone(s, 1);
+        QCOMPARE(incidentOf(s, cutAt).value_or(Incident()).kind, IncidentKind::Drifting);
+
+        drbd(s, 2, 1).peers[0] = connected; // the last output of a node that has just died
+        QVERIFY(!incidentOf(s, cutAt));
+    }
+
     void aSplitBrainNamesEveryResource()
     {
         ClusterSnapshot s = healthy();
