@@ -17281,7 +17281,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Dismiss</source>
-        <translation>Ignorer</translation>
+        <translation>Masquer</translation>
     </message>
     <message numerus="yes">
         <source>%n more</source>
@@ -17312,7 +17312,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Dismiss all</source>
-        <translation>Tout ignorer</translation>
+        <translation>Tout masquer</translation>
     </message>
     <message>
         <source>Last: %1 (%2)</source>

@@ -80,6 +80,7 @@ void TaskStrip::refresh()
     m_unresolvedDetails->setText(tr("Details"));
     m_currentDetails->setText(tr("Details"));
     m_again->setText(tr("Plan again"));
+    m_cancel->setText(tr("Cancel"));
     m_dismiss->setText(tr("Dismiss"));
     const QList<Task> unresolved = m_center.tasks().unresolved();
     const QList<Task> running = m_center.tasks().running();

@@ -50,6 +50,7 @@ FailureDetails::FailureDetails(const Theme &theme, QWidget *parent)
     connect(m_simulate, &QPushButton::clicked, this, &FailureDetails::simulationRequested);
     connect(m_drill, &QPushButton::clicked, this, &FailureDetails::drillRequested);
     connect(m_sequence, &SequenceView::evidenceToggled, this, &FailureDetails::refreshRequested);
+    showDrill({});
 }
 
 void FailureDetails::show(const Scenario &scenario, const QString &filter, const ClusterView &view,

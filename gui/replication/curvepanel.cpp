@@ -38,7 +38,6 @@ CurvePanel::CurvePanel(const Theme &theme, QWidget *parent)
     m_side->setLayout(inColumn({{m_legend, 1}, m_size}, 4));
     QLayout *plots = inColumn({{m_plot, 3}, {m_ratePlot, 2}}, 0);
     setLayout(inColumn({m_toolbar, {inRow({{plots, 1}, m_side}), 1}}, 4));
-    setFocusProxy(m_plot);
     connectControls();
     connectPlots(*m_plot, *m_ratePlot);
     connectPlots(*m_ratePlot, *m_plot);

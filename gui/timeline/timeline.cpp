@@ -175,7 +175,7 @@ void Timeline::paintGrid(QPainter &painter) const
         const qreal x = std::round(xOf(time)) + 0.5;
         painter.setPen(QPen(c.border, 1));
         painter.drawLine(QPointF(x, axis().top()), QPointF(x, axis().bottom()));
-        if (axis().right() - x < 72 || x - axis().left() < 16)
+        if (axis().right() - x < 60 || x - axis().left() < 16)
             continue; // would stand on "now" or on the titles
         painter.setPen(c.muted);
         drawTabular(painter, QRectF(x - 32, axis().bottom() + 4, 64, 16),
@@ -218,7 +218,7 @@ void Timeline::paintNow(QPainter &painter) const
     painter.drawEllipse(QPointF(x, axis().top()), 3.5, 3.5);
     painter.setPen(c.text);
     painter.setFont(m_theme.font(TextSize::Small));
-    drawTabular(painter, QRectF(x - 36, axis().bottom() + 4, 64, 16),
+    drawTabular(painter, QRectF(x - 60, axis().bottom() + 4, 64, 16),
                 Qt::AlignRight | Qt::AlignVCenter, Words::clockMinutes(m_now));
 }
 } // namespace Gui

@@ -10,6 +10,7 @@
 #include "gui/configuration/confrecipedialog.h"
 #include "gui/inspector/inspector.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/menuentries.h"
 #include "tests/gui/confsource.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/testmain.h"
@@ -513,9 +514,10 @@ void TstConfPanel::aGuestsMenuOpensItsRecipe()
     desk.window.selection().select(guestSubject(guest.id));
     QMenu menu;
     emit desk.window.inspector().menuWanted(menu);
+    const VerbKind kind = guest.highlyAvailable ? VerbKind::ReleaseGuest : VerbKind::ManageGuest;
     QAction *wish = nullptr;
-    for (QAction *action : menu.actions()) {
-        if (action->text() == rendered(haRequestOf(guest)) + u'…')
+    for (QAction *action : menu.findChildren<QAction *>()) {
+        if (action->text() == MenuEntries::name({.kind = kind}, view))
             wish = action;
     }
     QVERIFY(wish && wish->isEnabled());

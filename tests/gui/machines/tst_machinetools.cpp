@@ -331,7 +331,7 @@ void TstMachineTools::withoutAWayTheSerialConsoleSaysWhy()
     Desk unknown(&hand);
     QAction *serial = unknown.offer(machineSubject(SampleCluster::node(2)), u"Serial console"_s);
     QVERIFY(serial && !serial->isEnabled());
-    QVERIFY(serial->toolTip().contains(u"BMC"_s));
+    QVERIFY(serial->toolTip().contains(u"No IPMI address"_s));
     ClusterSnapshot snapshot = withBmc(SampleCluster::healthy());
     snapshot.machines[SampleCluster::node(1)].contact.state = ContactState::Lost;
     Desk silent(&hand, snapshot);

@@ -191,7 +191,7 @@ private slots:
         const QAction *reconnect = desk.window.actions().action(ActionId::Reconnect);
         desk.window.selection().select(machineSubject(SampleCluster::node(1)));
         QVERIFY(!reconnect->isEnabled());
-        QCOMPARE(reconnect->toolTip(), QStringLiteral("node1 answers."));
+        QCOMPARE(reconnect->toolTip(), QStringLiteral("node1 is already connected."));
         desk.source.publish(SampleCluster::fencedNode2());
         desk.window.selection().select(machineSubject(SampleCluster::node(2)));
         QVERIFY(reconnect->isEnabled());
