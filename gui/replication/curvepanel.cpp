@@ -161,7 +161,8 @@ void CurvePanel::showGroup(CurveGroup group)
     if ((group == CurveGroup::Interfaces) != (m_group == CurveGroup::Interfaces))
         m_subject.clear();
     m_group = group;
-    m_chosenByUser = true;
+    // Until DRBD is seen there is only one group, which must not keep a later resync from opening.
+    m_chosenByUser = m_source && !Core::replicationOf(*m_source->snapshot()).isEmpty();
     changeView();
 }
 
