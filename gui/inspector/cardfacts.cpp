@@ -5,6 +5,7 @@
 #include "core/model/clusterkind.h"
 #include "core/model/freshfacts.h"
 #include "core/model/powerproof.h"
+#include "core/stack/resourcetree.h"
 #include "gui/base/words.h"
 #include "gui/inspector/pacemakerchips.h"
 
@@ -224,7 +225,7 @@ bool isShownOn(const Core::GuestView &guest, const Core::NodeName &node, const C
     if (!guest.home.isEmpty())
         return guest.home == node;
     // Pacemaker reports no node for a stopped resource.
-    const Core::NodeName withGroup = nodeOfGroup(guest.id, *view.snapshot);
+    const Core::NodeName withGroup = Core::nodeOfGroup(guest.id, *view.snapshot);
     return node == (withGroup.isEmpty() ? view.homes.value(guest.id).now : withGroup);
 }
 

@@ -10,6 +10,4 @@ namespace Gui
 // clone. Returns the chips unchanged on other stacks.
 QList<ChipFacts> withGroupsAndClones(const QList<ChipFacts> &guests, const Core::NodeName &node,
                                      const Core::ClusterSnapshot &snapshot);
-// The node that runs the group of a stopped resource. Empty: there is none.
-Core::NodeName nodeOfGroup(int guest, const Core::ClusterSnapshot &snapshot);
 } // namespace Gui

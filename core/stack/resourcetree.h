@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/clustersnapshot.h"
+#include "core/model/verdict.h"
+
+#include <optional>
+
+// Groups and clones, on the stacks that have them. Pure; any thread.
+namespace Core
+{
+struct TreeResource {
+    QString name;
+    QString group = {}; // empty: in no group
+    bool clone = false;
+    QString role = {}; // of a clone's instance on the node, in the stack's own word
+    std::optional<VerdictState> state = {}; // of that instance; nullopt: stopped
+};
+
+// All resources in start order, then the clones as they are on the node. Empty on other stacks.
+QList<TreeResource> resourceTree(const NodeName &node, const ClusterSnapshot &snapshot);
+// The node that runs the group of a stopped resource. Empty: there is none.
+NodeName nodeOfGroup(int guest, const ClusterSnapshot &snapshot);
+} // namespace Core
