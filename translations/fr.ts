@@ -14256,8 +14256,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>BMC</translation>
     </message>
     <message>
-        <source>Preferred node</source>
-        <translation>Nœud préféré</translation>
+        <source>Usual node</source>
+        <translation>Nœud habituel</translation>
     </message>
     <message>
         <source>HA service</source>
@@ -14416,8 +14416,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Autres actions</translation>
     </message>
     <message>
-        <source>%1 since %2 (preferred node: %3)</source>
-        <translation>%1 depuis le %2 (nœud préféré&#xa0;: %3)</translation>
+        <source>%1 since %2 (usual node: %3)</source>
+        <translation>%1 depuis le %2 (nœud habituel&#xa0;: %3)</translation>
     </message>
     <message>
         <source>Quorum server</source>

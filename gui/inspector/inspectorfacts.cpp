@@ -149,9 +149,9 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
     facts.tone = guestTone(guest);
     facts.note = guestWord(guest);
     if (const Core::GuestHome *home = awayOf(view, guest))
-        facts.note = InspectorText::tr("%1 since %2 (preferred node: %3)")
+        facts.note = InspectorText::tr("%1 since %2 (usual node: %3)")
                          .arg(facts.note, Words::moment(home->since), home->node.text());
-    add(facts, InspectorText::tr("Preferred node"),
+    add(facts, InspectorText::tr("Usual node"),
         view.homes.value(guest.id, {guest.home, {}, {}}).node.text());
     if (guest.service) {
         add(facts, InspectorText::tr("HA service"), guest.service->name.text());

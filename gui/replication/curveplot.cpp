@@ -111,6 +111,7 @@ CurvePlot::CurvePlot(const Theme &theme, QWidget *parent)
     m_time->setPadding(QMargins(4, 2, 4, 2));
     m_message->position->setType(QCPItemPosition::ptAxisRectRatio);
     m_message->position->setCoords(0.5, 0.5);
+    m_message->setText({}); // the default is "text"
     restyle();
 }
 

@@ -116,7 +116,7 @@ void TstMainOffers::aGuestAwayFromHomeHasTheWayBack()
     const QStringList buttons{u"Back to node1…"_s, u"Shut down…"_s};
     QCOMPARE(desk.buttonsOf(guestSubject(100)), buttons);
     const QString told = desk.window.inspector().asText();
-    QVERIFY2(told.contains(u"(preferred node: node1)"_s), qPrintable(told));
+    QVERIFY2(told.contains(u"(usual node: node1)"_s), qPrintable(told));
 }
 
 void TstMainOffers::aGuestOutsideHaIsQuotedFromQm()
