@@ -18,7 +18,7 @@
 namespace
 {
 constexpr int pageWidth = 736; // px that a page of the manual has for a picture
-constexpr QSize narrow(1100, 640);
+constexpr QSize narrow(1280, 720);
 
 // The colours that most pixels have: a panel has few, and the rest are edges of letters.
 QList<QRgb> colours(const QImage &picture)
@@ -103,7 +103,7 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     for (const QString &panel : Gui::MainWindow::panelIds().mid(1)) {
         if (panel == QStringLiteral("failover")) // the other samples leave requirements unchecked
             source.publish(Sample::proven());
-        else if (panel == QStringLiteral("replication"))
+        else
             source.publish(SampleCluster::resyncing());
         window.showPanel(panel);
         if (panel == QStringLiteral("configuration"))
