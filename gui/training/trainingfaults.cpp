@@ -54,7 +54,7 @@ LabCable labCableOf(const Core::Link &link, const Core::ClusterSnapshot &snapsho
 
 FaultOffer plugOffer(const Core::NodeName &machine, bool plugged)
 {
-    const QString name = machine.text();
+    const QString &name = machine.text();
     if (plugged)
         return {machineSubject(machine),
                 TrainingFaults::tr("Pull the plug"),
