@@ -6,6 +6,7 @@
 #include "tests/place.h"
 #include "tests/testmain.h"
 
+#include <QJsonDocument>
 #include <QSignalSpy>
 
 #include <algorithm>
@@ -24,6 +25,16 @@ Past storedPast()
 bool isStored(const QString &subject)
 {
     return std::ranges::count(storedPast().notes, subject, &PastNote::subject) > 0;
+}
+
+bool reportsCriticalIncident(QProcess &watch)
+{
+    while (watch.canReadLine()) {
+        const QJsonDocument status = QJsonDocument::fromJson(watch.readLine());
+        if (status[u"incident"_s][u"verdict"_s].toString() == u"bad"_s)
+            return true;
+    }
+    return false;
 }
 
 QByteArray timelineIn(const QString &bundle)
@@ -57,7 +68,12 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
     QProcess watch;
     watch.start(program("binomectl"), {u"status"_s, profile, u"--watch"_s});
     QVERIFY(OpenLab::within([&] { return watch.canReadLine(); }));
-    QVERIFY2(lab.lab({u"kill"_s, u"node1"_s}), lab.said().constData());
+    // Only a critical incident is stored. Without its BMC, node1 cannot be fenced between two
+    // polls.
+    QVERIFY2(lab.lab({u"do"_s, u"bmc-cut"_s, u"node1"_s}), lab.said().constData());
+    QVERIFY2(lab.lab({u"power-cut"_s, u"node1"_s}), lab.said().constData());
+    QVERIFY(OpenLab::within([&] { return reportsCriticalIncident(watch); }));
+    QVERIFY2(lab.lab({u"do"_s, u"bmc-heal"_s, u"node1"_s}), lab.said().constData());
     QVERIFY(OpenLab::labSays([] { return isStored(u"incident"_s); }));
     watch.kill(); // it has no chance to flush anything
     QVERIFY(watch.waitForFinished());
@@ -88,7 +104,11 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
             continue;
         const Event &event = timed.event;
         lostNode1 = lostNode1 || (event.kind == EventKind::Membership && event.subject == u"node1");
-        QVERIFY2(timeline.contains(logText(event.text).toUtf8()), timeline.constData());
+        // binomectl loads the English catalog, which has the plurals; this program does not.
+        const QByteArray text
+            = logText(event.text).toUtf8().replace("2 guest(s) down", "2 guests down");
+        QVERIFY2(timeline.contains(text),
+                 QByteArray(text + "\nnot in\n" + timeline.right(700)).constData());
     }
     QVERIFY(lostNode1);
 }
