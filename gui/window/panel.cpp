@@ -50,11 +50,16 @@ PanelBadge diagnosisBadge(const OpenCluster &cluster)
         badge.tone = findings.first().severity >= Core::Severity::Error ? Tone::Bad : Tone::Warning;
     return badge;
 }
-} // namespace
 
-const QList<Panel> &Panel::all()
+struct PanelList {
+    static QList<Panel> clusterPages();
+    static QList<Panel> toolPages();
+    Q_DECLARE_TR_FUNCTIONS(Gui::Panel)
+};
+
+QList<Panel> PanelList::clusterPages()
 {
-    static const QList<Panel> panels{
+    return {
         {.id = QStringLiteral("topology"),
          .title = QT_TR_NOOP("Overview"),
          .inMenu = QT_TR_NOOP("&Overview"),
@@ -72,7 +77,10 @@ const QList<Panel> &Panel::all()
          .keys = "Ctrl+3",
          .icon = "vm",
          .inspects = true,
-         .table = {made<GuestModel>, QT_TR_NOOP("No guests found.\nThey appear once a node reports them. If some are missing, check the connections on the Machines page."), GuestModel::State}},
+         .table = {made<GuestModel>,
+                   QT_TR_NOOP("No guests found.\nThey appear once a node reports them. If some are "
+                              "missing, check the connections on the Machines page."),
+                   GuestModel::State}},
         {.id = QStringLiteral("replication"),
          .title = QT_TR_NOOP("Replication"),
          .inMenu = QT_TR_NOOP("&Replication"),
@@ -85,24 +93,33 @@ const QList<Panel> &Panel::all()
          .keys = "Ctrl+4",
          .icon = "node",
          .inspects = true,
-         .table = {made<NodeModel>, QT_TR_NOOP("No machines.\nEdit the cluster to add its nodes."), NodeModel::State}},
+         .table = {made<NodeModel>, QT_TR_NOOP("No machines.\nEdit the cluster to add its nodes."),
+                   NodeModel::State}},
         {.id = QStringLiteral("power"),
          .title = QT_TR_NOOP("Power and fencing"),
          .inMenu = QT_TR_NOOP("&Power and fencing"),
          .keys = "Ctrl+5",
          .icon = "power",
          .inspects = true,
-         .table
-         = {made<PowerModel>,
-            QT_TR_NOOP("No BMC has been checked.\nBMC addresses come from the fencing configuration. To add one yourself, edit the cluster.")}},
+         .table = {made<PowerModel>,
+                   QT_TR_NOOP("No BMC has been checked.\nBMC addresses come from the fencing "
+                              "configuration. To add one yourself, edit the cluster.")}},
+    };
+}
+
+QList<Panel> PanelList::toolPages()
+{
+    return {
         {.id = QStringLiteral("events"),
          .title = QT_TR_NOOP("Events"),
          .inMenu = QT_TR_NOOP("&Events"),
          .keys = "Ctrl+7",
          .icon = "clock",
          .inspects = true,
-         .table
-         = {made<EventModel>, QT_TR_NOOP("No events yet.\nState changes of nodes, guests and replication are listed here while the cluster is open."), EventModel::Event}},
+         .table = {made<EventModel>,
+                   QT_TR_NOOP("No events yet.\nState changes of nodes, guests and replication are "
+                              "listed here while the cluster is open."),
+                   EventModel::Event}},
         {.id = QStringLiteral("diagnosis"),
          .title = QT_TR_NOOP("Health checks"),
          .inMenu = QT_TR_NOOP("&Health checks"),
@@ -110,8 +127,10 @@ const QList<Panel> &Panel::all()
          .icon = "evidence",
          .inspects = true,
          .badge = diagnosisBadge,
-         .table
-         = {made<FindingModel>, QT_TR_NOOP("No errors or warnings.\nChecks run automatically on the data that the nodes report."), FindingModel::Result}},
+         .table = {made<FindingModel>,
+                   QT_TR_NOOP("No errors or warnings.\nChecks run automatically on the data that "
+                              "the nodes report."),
+                   FindingModel::Result}},
         {.id = QStringLiteral("configuration"),
          .title = QT_TR_NOOP("Configuration"),
          .inMenu = QT_TR_NOOP("&Configuration"),
@@ -129,6 +148,12 @@ const QList<Panel> &Panel::all()
          .icon = "training",
          .inspects = true},
     };
+}
+} // namespace
+
+const QList<Panel> &Panel::all()
+{
+    static const QList<Panel> panels = PanelList::clusterPages() + PanelList::toolPages();
     return panels;
 }
 
