@@ -12100,7 +12100,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Version to compare to</source>
-        <translation>Version d’arrivée</translation>
+        <translation>Version cible</translation>
     </message>
     <message>
         <source>Side by side</source>

@@ -14,19 +14,20 @@ namespace
 {
 constexpr auto readme = R"(Diagnostic bundle of Binome.
 
-versions.txt     the program and this computer
-profile.json     how the cluster is reached
-snapshot.binrec  what was known at that moment, by whom: binome --replay snapshot.binrec
-timeline.txt     what changed since the program opened the cluster
-journal.txt      what was done from this computer
-program.log      what the program itself noted
-evidence/        the last output of each question, by machine
-cluster.conf/    the configuration as it lies on the nodes
+versions.txt     versions of the program and of this computer
+profile.json     connection settings of the cluster
+snapshot.binrec  the cluster state at that moment: binome --replay snapshot.binrec
+timeline.txt     recorded events
+journal.txt      audit log of the actions run from this computer
+program.log      program log
+evidence/        the last output of each probe, by machine
+cluster.conf/    the configuration files on the nodes
 
-Binome opens the recording on any computer, without a cluster. Who has no Binome reads the same
-answers in evidence/, in the words of the tools.
+Binome can replay the snapshot on any computer, without a cluster. The same outputs are in
+evidence/ as plain text.
 
-Passwords are replaced by ***. Look through it before you hand it on: names and addresses are in it.
+Passwords are replaced by ***. The bundle contains host names and addresses: review it before you
+share it.
 )";
 
 QByteArray when(const QDateTime &at)
