@@ -122,6 +122,7 @@ void TstIpmiErrors::namesTheBmc()
 void TstIpmiErrors::aPasswordIsOverwritten()
 {
     Password password("hunter2");
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the copy is under test
     const Password copy = password;
     Password::overwrite(const_cast<char *>(password.view().data()), size_t(password.view().size()));
     QCOMPARE(password.view().toByteArray(), QByteArray(7, '\0'));

@@ -9,6 +9,7 @@
 #include "tests/testmain.h"
 
 #include <QAction>
+#include <QClipboard>
 #include <QDesktopServices>
 #include <QFile>
 #include <QFileDialog>
