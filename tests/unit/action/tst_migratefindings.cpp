@@ -29,82 +29,94 @@ private slots:
     void oneThatCannotGoBlocksTheWhole();
 };
 
-void TstMigrateFindings::whatStandsInTheWay_data()
+namespace
 {
-    QTest::addColumn<Change>("change");
-    QTest::addColumn<QString>("finding");
-    const auto row = [](const char *name, const char *finding, const Change &change) {
-        QTest::newRow(name) << change << QString::fromLatin1(finding);
-    };
-    row("target silent", "node.unsound", [](ClusterSnapshot &s) { silence(s, 2); });
-    row("target without quorum", "node.unsound",
-        [](ClusterSnapshot &s) { s.machines[node(2)].quorum.value->quorate = false; });
-    row("somebody is fenced", "fencing.now",
-        [](ClusterSnapshot &s) { s.machines[node(1)].fenceDomain.value->victimNow = 2; });
-    row("does not run", "guest.stopped", [](ClusterSnapshot &s) { stopGuests(s, 1); });
-    row("container", "migrate.container", [](ClusterSnapshot &s) {
-        for (const int id : {1, 2})
-            s.machines[node(id)].placements.value->first().container = true;
-    });
-    row("runs twice", "guest.twice",
-        [](ClusterSnapshot &s) { s.machines[node(2)].running.value->ids << 100; });
-    row("service not started", "migrate.service", [](ClusterSnapshot &s) {
-        for (const int id : {1, 2})
-            s.machines[node(id)].ha.value->services[0].state = ServiceState::Stopping;
-    });
-    row("frozen", "migrate.frozen", [](ClusterSnapshot &s) {
-        for (const int id : {1, 2})
-            s.machines[node(id)].ha.value->services[0].frozen = true;
-    });
-    row("no rgmanager there", "migrate.rgmanager", [](ClusterSnapshot &s) {
-        for (const int id : {1, 2})
-            s.machines[node(id)].ha.value->nodes.clear();
-    });
-    row("not connected", "migrate.connected", [](ClusterSnapshot &s) {
-        part(s, 1, DrbdConnection::WFConnection, DrbdConnection::WFConnection);
-    });
-    row("not up to date", "migrate.disk",
-        [](ClusterSnapshot &s) { setDisks(s, 1, DiskState::UpToDate, DiskState::Inconsistent); });
-    row("one Secondary", "migrate.primary",
-        [](ClusterSnapshot &s) { setRoles(s, 1, Role::Primary, Role::Secondary); });
-    row("protocol A", "migrate.protocol", [](ClusterSnapshot &s) { drbd(s, 1, 1).protocol = 'A'; });
-    row("local disk", "migrate.local", [](ClusterSnapshot &s) {
+void obstacle(const char *name, const char *finding, const Change &change)
+{
+    QTest::newRow(name) << change << QString::fromLatin1(finding);
+}
+
+void addStorageObstacles()
+{
+    obstacle("local disk", "migrate.local", [](ClusterSnapshot &s) {
         s.machines[node(1)].guestStorage.value->disks
             << GuestDisk{100, u"virtio1"_s, u"local"_s, u"100/vm-100-disk-2.raw"_s};
     });
-    row("ISO in the drive", "migrate.local", [](ClusterSnapshot &s) {
+    obstacle("ISO in the drive", "migrate.local", [](ClusterSnapshot &s) {
         s.machines[node(1)].guestStorage.value->disks
             << GuestDisk{100, u"ide2"_s, u"local"_s, u"iso/debian.iso"_s};
     });
-    row("local LVM", "migrate.local", [](ClusterSnapshot &s) {
+    obstacle("local LVM", "migrate.local", [](ClusterSnapshot &s) {
         GuestStorage &files = *s.machines[node(1)].guestStorage.value;
         files.storages << Storage{u"pve"_s, u"lvm"_s, u"pve"_s};
         files.disks << GuestDisk{100, u"virtio1"_s, u"pve"_s, u"vm-100-disk-1"_s};
     });
-    row("storage kept from the target", "migrate.storage", [](ClusterSnapshot &s) {
+    obstacle("storage kept from the target", "migrate.storage", [](ClusterSnapshot &s) {
         s.machines[node(1)].guestStorage.value->storages[0].nodes = {node(1)};
     });
-    row("storage disabled", "migrate.storage", [](ClusterSnapshot &s) {
+    obstacle("storage disabled", "migrate.storage", [](ClusterSnapshot &s) {
         s.machines[node(1)].guestStorage.value->storages[0].disabled = true;
     });
-    row("named by nothing", "migrate.kept", [](ClusterSnapshot &s) {
+    obstacle("named by nothing", "migrate.kept", [](ClusterSnapshot &s) {
         s.machines[node(1)].guestStorage.value->storages << Storage{u"pve"_s, u"lvm"_s, u"pve"_s};
         *s.machines[node(1)].logicalVolumes.value << logicalVolume("vm-1000-disk-1", "pve", false)
                                                   << logicalVolume("vm-100-disk-7", "pve", false);
     });
-    row("storage not marked as shared", "migrate.unshared", [](ClusterSnapshot &s) {
+    obstacle("storage not marked as shared", "migrate.unshared", [](ClusterSnapshot &s) {
         s.machines[node(1)].guestStorage.value->storages[0].shared = false;
     });
-    row("disk by its path", "migrate.path", [](ClusterSnapshot &s) {
+    obstacle("disk by its path", "migrate.path", [](ClusterSnapshot &s) {
         s.machines[node(1)].guestStorage.value->disks
             << GuestDisk{100, u"virtio1"_s, {}, u"/dev/drbd1"_s};
     });
-    row("left over on the node", "migrate.kept", [](ClusterSnapshot &s) {
+    obstacle("left over on the node", "migrate.kept", [](ClusterSnapshot &s) {
         s.machines[node(1)].guestStorage.value->kept
             << GuestDisk{100, u"unused0"_s, u"local"_s, u"100/vm-100-disk-9.raw"_s};
     });
-    row("disks not known", "migrate.disks",
-        [](ClusterSnapshot &s) { s.machines[node(1)].guestStorage = {}; });
+    obstacle("disks not known", "migrate.disks",
+             [](ClusterSnapshot &s) { s.machines[node(1)].guestStorage = {}; });
+}
+} // namespace
+
+void TstMigrateFindings::whatStandsInTheWay_data()
+{
+    QTest::addColumn<Change>("change");
+    QTest::addColumn<QString>("finding");
+    obstacle("target silent", "node.unsound", [](ClusterSnapshot &s) { silence(s, 2); });
+    obstacle("target without quorum", "node.unsound",
+             [](ClusterSnapshot &s) { s.machines[node(2)].quorum.value->quorate = false; });
+    obstacle("somebody is fenced", "fencing.now",
+             [](ClusterSnapshot &s) { s.machines[node(1)].fenceDomain.value->victimNow = 2; });
+    obstacle("does not run", "guest.stopped", [](ClusterSnapshot &s) { stopGuests(s, 1); });
+    obstacle("container", "migrate.container", [](ClusterSnapshot &s) {
+        for (const int id : {1, 2})
+            s.machines[node(id)].placements.value->first().container = true;
+    });
+    obstacle("runs twice", "guest.twice",
+             [](ClusterSnapshot &s) { s.machines[node(2)].running.value->ids << 100; });
+    obstacle("service not started", "migrate.service", [](ClusterSnapshot &s) {
+        for (const int id : {1, 2})
+            s.machines[node(id)].ha.value->services[0].state = ServiceState::Stopping;
+    });
+    obstacle("frozen", "migrate.frozen", [](ClusterSnapshot &s) {
+        for (const int id : {1, 2})
+            s.machines[node(id)].ha.value->services[0].frozen = true;
+    });
+    obstacle("no rgmanager there", "migrate.rgmanager", [](ClusterSnapshot &s) {
+        for (const int id : {1, 2})
+            s.machines[node(id)].ha.value->nodes.clear();
+    });
+    obstacle("not connected", "migrate.connected", [](ClusterSnapshot &s) {
+        part(s, 1, DrbdConnection::WFConnection, DrbdConnection::WFConnection);
+    });
+    obstacle("not up to date", "migrate.disk", [](ClusterSnapshot &s) {
+        setDisks(s, 1, DiskState::UpToDate, DiskState::Inconsistent);
+    });
+    obstacle("one Secondary", "migrate.primary",
+             [](ClusterSnapshot &s) { setRoles(s, 1, Role::Primary, Role::Secondary); });
+    obstacle("protocol A", "migrate.protocol",
+             [](ClusterSnapshot &s) { drbd(s, 1, 1).protocol = 'A'; });
+    addStorageObstacles();
 }
 
 void TstMigrateFindings::whatStandsInTheWay()

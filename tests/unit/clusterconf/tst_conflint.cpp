@@ -77,182 +77,198 @@ void TstConflint::howToPassesWithWarnings()
     QVERIFY(finding(result, QStringLiteral("C11"))->fix);
 }
 
+namespace
+{
+void mistake(const char *name, const QByteArray &text, const char *ids)
+{
+    QTest::newRow(name) << text << QString::fromLatin1(ids);
+}
+
+void addDaemonAndFormatMistakes()
+{
+    mistake("C11 nobody wins", without(" master_wins=\"1\""), "C11");
+    mistake("C11 qdiskd turns it on", with("votes=\"1\" master_wins=\"1\"", "master_wins=\"0\""),
+            "");
+    mistake("C11 with a heuristic",
+            with("master_wins=\"1\"/>", "master_wins=\"1\"><heuristic program=\"/x\"/></quorumd>"),
+            "C11");
+    mistake("C12 ping without end",
+            with(" master_wins=\"1\"/>", "><heuristic program=\"ping -c1 a\"/></quorumd>"), "C12");
+    mistake("C12 one answer",
+            with(" master_wins=\"1\"/>",
+                 "><heuristic program=\"ping -c1 -w1 a\" tko=\"1\"/></quorumd>"),
+            "C12");
+    mistake("C13 label and device", with("<quorumd ", "<quorumd device=\"/dev/x\" "), "C13");
+    mistake("C13 status_file", with("<quorumd ", "<quorumd status_file=\"/t\" "), "C13");
+    mistake("C13 reboot", with("<quorumd ", "<quorumd reboot=\"0\" "), "C13");
+    mistake("C13 allow_kill", with("<quorumd ", "<quorumd allow_kill=\"0\" "), "C13");
+    mistake("C14 clean_start", with("<fence_daemon ", "<fence_daemon clean_start=\"1\" "), "C14");
+    mistake("C14 post_fail_delay", with("<fence_daemon ", "<fence_daemon post_fail_delay=\"5\" "),
+            "C14");
+    mistake("C14 post_join_delay", with("\"60\"", "\"3\""), "C14");
+    mistake("C14 for ever", with("\"60\"", "\"-1\""), "");
+    mistake("C26 on DRBD", with("label=\"ballot\"", "device=\"/dev/drbd5\""), "C26");
+    mistake("C27 a password",
+            with("agent=\"fence_apc_snmp\"", "agent=\"fence_apc_snmp\" passwd=\"x\""), "C27");
+    mistake("large", with("</cluster>", "<!--" + QByteArray(130'000, ' ') + "--></cluster>"),
+            "conf.comments conf.size");
+    mistake("latin 1",
+            QByteArray(good)
+                .replace("version=\"1.0\"", "version=\"1.0\" encoding=\"ISO-8859-1\"")
+                .replace("login=\"f\"", "login=\"\xE9\""),
+            "conf.encoding");
+    mistake("UTF-16", inUtf16(good), "conf.encoding");
+    mistake("an encoding of another name", with("\"?>", "\" encoding=\"UTF8\"?>"), "");
+    mistake("an encoding that nobody knows", with("\"?>", "\" encoding=\"UFT-8\"?>"), "C01");
+    mistake("a value over two lines", with("name=\"beta\" nodeid", "name=\"be\nta\" nodeid"),
+            "conf.break");
+    mistake("indented by no-break spaces", with("  <rm>", "\xC2\xA0 <rm>"), "C01 conf.space");
+    mistake("byte order mark", "\xEF\xBB\xBF" + good, "conf.mark");
+    mistake("CR LF", QByteArray(good).replace("\n", "\r\n"), "conf.lineends");
+    mistake("document type",
+            with("?>\n", "?>\n<!DOCTYPE cluster SYSTEM \"http://127.0.0.1:1/x.dtd\">\n"),
+            "conf.doctype");
+    mistake("a comment", with("<rm>", "<rm><!-- x -->"), "conf.comments");
+    mistake("an ampersand", with("keyfile=\"", "keyfile=\"&amp;"), "conf.escape");
+    mistake("a name of PVE's", with("<pvevm ", "<pvevm text=\"1\" "), "C01 conf.reserved");
+    mistake("a node twice", with("name=\"beta\"", "name=\"alpha\""), "conf.node.name");
+    mistake("an id twice", with("nodeid=\"2\"", "nodeid=\"1\""), "conf.node.id");
+    mistake("ids in gaps", with("nodeid=\"2\"", "nodeid=\"9\""), "conf.node.gap");
+    mistake("an id beyond the disk", with("nodeid=\"2\"", "nodeid=\"17\""),
+            "conf.node.disk conf.node.gap");
+    mistake("localhost", with("name=\"beta\" nodeid", "name=\"localhost\" nodeid"),
+            "conf.node.loopback");
+    mistake("votes beyond 255", with("nodeid=\"2\" votes=\"1\"", "nodeid=\"2\" votes=\"256\""),
+            "C09 C09 conf.votes");
+    mistake("no margin", twoNode("expected_votes=\"2\""), "conf.margin");
+    mistake("no margin for one",
+            twoNode("").replace("nodeid=\"2\" votes=\"1\"", "nodeid=\"2\" votes=\"2\""),
+            "conf.margin");
+    mistake("expected votes of nobody", twoNode("expected_votes=\"5\""),
+            "conf.expected conf.margin");
+    mistake("transport of totem", with("<totem ", "<totem transport=\"udpu\" "),
+            "C01 conf.transport");
+    mistake("a token of words",
+            twoNode("two_node=\"1\" expected_votes=\"1\"").replace("54000", "long"), "conf.token");
+    mistake("three rings",
+            with("<totem token=\"54000\"/>",
+                 "<totem token=\"54000\"><interface/><interface/><interface/></totem>"),
+            "conf.rings");
+    mistake("broadcast", with("<cman ", "<cman broadcast=\"yes\" transport=\"udpu\" "),
+            "conf.broadcast");
+    mistake(
+        "ttl",
+        with("<totem token=\"54000\"/>", "<totem token=\"54000\"><interface ttl=\"256\"/></totem>"),
+        "conf.ttl");
+    mistake("no label", without("label=\"ballot\" "), "qdisk.place");
+    mistake("a device name", with("label=\"ballot\"", "device=\"/dev/sdc1\""), "qdisk.device");
+    mistake("poll unlike token", with("<cman ", "<cman quorum_dev_poll=\"10000\" "), "qdisk.poll");
+    mistake("a number in words", with("interval=\"1\"", "interval=\"one\""), "qdisk.number");
+    mistake("a tko of 0", with("tko=\"10\"", "tko=\"0\""), "qdisk.number");
+    mistake("a short tko", with("tko=\"10\"", "tko=\"3\""), "qdisk.tko");
+    mistake("a score out of reach",
+            with("master_wins=\"1\"/>",
+                 "min_score=\"3\"><heuristic program=\"/x\" score=\"2\"/></quorumd>"),
+            "qdisk.score");
+    mistake("a slow heuristic",
+            with(" master_wins=\"1\"/>",
+                 "><heuristic program=\"/x\" interval=\"5\" tko=\"2\"/></quorumd>"),
+            "qdisk.heuristic");
+    mistake("an agent of no package", with("agent=\"fence_apc_snmp\"", "agent=\"fence_mine\""),
+            "fence.agent");
+    mistake("methods of one name",
+            with("<method name=\"pdu\"><device name=\"pdu\" port=\"2\"/>",
+                 "<method name=\"bmc\"><device name=\"pdu\" port=\"2\"/>"),
+            "fence.method");
+    mistake("one BMC for both", with("<device name=\"bmc2\"/>", "<device name=\"bmc1\"/>"),
+            "C07 fence.same fence.unused");
+    mistake("both supplies in turn",
+            with("<device name=\"pdu\" port=\"2\"/>",
+                 "<device name=\"pdu\" port=\"2\"/><device name=\"pdu\" port=\"3\"/>"),
+            "fence.supplies");
+    mistake("only on",
+            with("<device name=\"pdu\" port=\"2\"/>",
+                 "<device name=\"pdu\" port=\"2\" action=\"on\"/>"),
+            "fence.on");
+    mistake("no effect", with("<device name=\"bmc2\"/>", "<device name=\"bmc2\" login=\"g\"/>"),
+            "fence.override");
+    mistake("long arguments",
+            with("<device name=\"bmc2\"/>",
+                 "<device name=\"bmc2\" ssh_options=\"" + QByteArray(4'200, 'x') + "\"/>"),
+            "fence.arguments");
+    mistake("not IPMI 2", without(" lanplus=\"1\" delay=\"15\""), "C07 fence.lanplus");
+    mistake("IPMI 2 for one release only",
+            with("lanplus=\"1\" delay=\"15\"", "lanplus=\"0\" delay=\"15\""), "fence.lanplus");
+    mistake("IPMI 2 by suite 0", with("cipher=\"3\" ipaddr=\"10.9.8.1\"", "ipaddr=\"10.9.8.1\""),
+            "fence.cipher");
+    mistake("an iLO by suite 0",
+            with("agent=\"fence_ipmilan\" cipher=\"3\" ipaddr=\"10.9.8.2\"",
+                 "agent=\"fence_ilo4\" ipaddr=\"10.9.8.2\""),
+            "fence.cipher");
+    mistake("a device for nobody",
+            with("</fencedevices>", "<fencedevice name=\"z\" agent=\"fence_apc\"/></fencedevices>"),
+            "fence.unused");
+    mistake(
+        "a device twice",
+        with("</fencedevices>", "<fencedevice name=\"pdu\" agent=\"fence_apc\"/></fencedevices>"),
+        "C01");
+    mistake("no rgmanager",
+            QByteArray(good).replace(good.indexOf("  <rm>"),
+                                     good.indexOf("</rm>") + 6 - good.indexOf("  <rm>"), ""),
+            "rm.missing");
+    mistake("rgmanager off", with("<rm>", "<rm disabled=\"1\">"), "rm.disabled");
+    mistake("a guest twice", with("</rm>", "<pvevm vmid=\"100\"/></rm>"), "rm.vmid");
+    mistake("a guest without number", with("vmid=\"100\"", "vmid=\"web\""), "rm.vmid");
+    mistake("no such domain", with("domain=\"left\"", "domain=\"right\""), "rm.domain");
+    mistake("no such node", with("node name=\"alpha\" priority", "node name=\"gamma\" priority"),
+            "rm.domainnode");
+    mistake("priority 0", with("priority=\"1\"", "priority=\"200\""), "rm.priority");
+}
+} // namespace
+
 void TstConflint::eachMistakeHasItsFinding_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("ids");
-    const auto row = [](const char *name, const QByteArray &text, const char *ids) {
-        QTest::newRow(name) << text << QString::fromLatin1(ids);
-    };
-    row("C01 malformed", without("</rm>"), "C01");
-    row("C01 unknown element", with("<rm>", "<rm><dependencies/>"), "C01");
-    row("C01 unknown attribute", with("<rm>", "<rm color=\"1\">"), "C01");
-    row("C02 a word", with("\"14\"", "\"Next\""), "C02");
-    row("C02 zero", with("\"14\"", "\"0\""), "C02");
-    row("C02 beyond 2^31", with("\"14\"", "\"2147483648\""), "C02");
-    row("C02 a number and more", with("\"14\"", "\"14a\""), "C02");
-    row("C03 sixteen characters", with("\"pair\"", "\"pairpairpairpair\""), "C03");
-    row("C04 no method",
-        without("<method name=\"bmc\"><device name=\"bmc2\"/></method>\n        "
-                "<method name=\"pdu\"><device name=\"pdu\" port=\"2\"/></method>"),
-        "C04 fence.unused");
-    row("C04 no such device", with("<device name=\"bmc1\"/>", "<device name=\"bmc9\"/>"),
-        "C04 C05 C07 fence.unused");
-    row("C04 a method without devices", with("<device name=\"bmc1\"/>", ""),
-        "C04 C05 fence.unused");
-    row("C05 one way only",
-        without("<method name=\"pdu\"><device name=\"pdu\" port=\"2\"/></method>"), "C05");
-    row("C06 fence_manual", with("agent=\"fence_apc_snmp\"", "agent=\"fence_manual\""), "C06");
-    row("C06 cycle", with("delay=\"15\"", "delay=\"15\" method=\"cycle\""), "C06");
-    row("C07 no delay", without(" delay=\"15\""), "C07");
-    row("C07 the same delay", with("lanplus=\"1\"/>", "lanplus=\"1\" delay=\"15\"/>"), "C07");
-    row("C08 with a disk", with("<cman ", "<cman two_node=\"1\" "), "C08");
-    row("C08 expected votes", twoNode("two_node=\"1\" expected_votes=\"2\""), "C08");
-    row("C08 no expected votes", twoNode("two_node=\"1\""), "C08");
-    row("C08 votes",
-        QByteArray(twoNode("two_node=\"1\" expected_votes=\"1\""))
-            .replace("nodeid=\"2\" votes=\"1\"", "nodeid=\"2\" votes=\"2\""),
-        "C08");
-    row("C09 expected votes", with("expected_votes=\"3\"", "expected_votes=\"2\""), "C09");
-    row("C09 missing", without(" expected_votes=\"3\""), "C09");
-    row("C09 votes of the disk", with("votes=\"1\" master", "votes=\"2\" master"), "C09 C09");
-    row("C10 below 10 s", with("54000", "9000"), "C10");
-    row("C10 as long as the disk", with("54000", "17000"), "C10");
-    row("C10 below the laxer rule", with("54000", "17999"), "C10");
-    row("C10 between both rules", with("54000", "18000"), "C10");
-    row("C10 at the stricter rule", with("54000", "20000"), "C10");
-    row("C10 above both rules", with("54000", "20001"), "");
-    row("C11 nobody wins", without(" master_wins=\"1\""), "C11");
-    row("C11 qdiskd turns it on", with("votes=\"1\" master_wins=\"1\"", "master_wins=\"0\""), "");
-    row("C11 with a heuristic",
-        with("master_wins=\"1\"/>", "master_wins=\"1\"><heuristic program=\"/x\"/></quorumd>"),
-        "C11");
-    row("C12 ping without end",
-        with(" master_wins=\"1\"/>", "><heuristic program=\"ping -c1 a\"/></quorumd>"), "C12");
-    row("C12 one answer",
-        with(" master_wins=\"1\"/>",
-             "><heuristic program=\"ping -c1 -w1 a\" tko=\"1\"/></quorumd>"),
-        "C12");
-    row("C13 label and device", with("<quorumd ", "<quorumd device=\"/dev/x\" "), "C13");
-    row("C13 status_file", with("<quorumd ", "<quorumd status_file=\"/t\" "), "C13");
-    row("C13 reboot", with("<quorumd ", "<quorumd reboot=\"0\" "), "C13");
-    row("C13 allow_kill", with("<quorumd ", "<quorumd allow_kill=\"0\" "), "C13");
-    row("C14 clean_start", with("<fence_daemon ", "<fence_daemon clean_start=\"1\" "), "C14");
-    row("C14 post_fail_delay", with("<fence_daemon ", "<fence_daemon post_fail_delay=\"5\" "),
-        "C14");
-    row("C14 post_join_delay", with("\"60\"", "\"3\""), "C14");
-    row("C14 for ever", with("\"60\"", "\"-1\""), "");
-    row("C26 on DRBD", with("label=\"ballot\"", "device=\"/dev/drbd5\""), "C26");
-    row("C27 a password", with("agent=\"fence_apc_snmp\"", "agent=\"fence_apc_snmp\" passwd=\"x\""),
-        "C27");
-    row("large", with("</cluster>", "<!--" + QByteArray(130'000, ' ') + "--></cluster>"),
-        "conf.comments conf.size");
-    row("latin 1",
-        QByteArray(good)
-            .replace("version=\"1.0\"", "version=\"1.0\" encoding=\"ISO-8859-1\"")
-            .replace("login=\"f\"", "login=\"\xE9\""),
-        "conf.encoding");
-    row("UTF-16", inUtf16(good), "conf.encoding");
-    row("an encoding of another name", with("\"?>", "\" encoding=\"UTF8\"?>"), "");
-    row("an encoding that nobody knows", with("\"?>", "\" encoding=\"UFT-8\"?>"), "C01");
-    row("a value over two lines", with("name=\"beta\" nodeid", "name=\"be\nta\" nodeid"),
-        "conf.break");
-    row("indented by no-break spaces", with("  <rm>", "\xC2\xA0 <rm>"), "C01 conf.space");
-    row("byte order mark", "\xEF\xBB\xBF" + good, "conf.mark");
-    row("CR LF", QByteArray(good).replace("\n", "\r\n"), "conf.lineends");
-    row("document type",
-        with("?>\n", "?>\n<!DOCTYPE cluster SYSTEM \"http://127.0.0.1:1/x.dtd\">\n"),
-        "conf.doctype");
-    row("a comment", with("<rm>", "<rm><!-- x -->"), "conf.comments");
-    row("an ampersand", with("keyfile=\"", "keyfile=\"&amp;"), "conf.escape");
-    row("a name of PVE's", with("<pvevm ", "<pvevm text=\"1\" "), "C01 conf.reserved");
-    row("a node twice", with("name=\"beta\"", "name=\"alpha\""), "conf.node.name");
-    row("an id twice", with("nodeid=\"2\"", "nodeid=\"1\""), "conf.node.id");
-    row("ids in gaps", with("nodeid=\"2\"", "nodeid=\"9\""), "conf.node.gap");
-    row("an id beyond the disk", with("nodeid=\"2\"", "nodeid=\"17\""),
-        "conf.node.disk conf.node.gap");
-    row("localhost", with("name=\"beta\" nodeid", "name=\"localhost\" nodeid"),
-        "conf.node.loopback");
-    row("votes beyond 255", with("nodeid=\"2\" votes=\"1\"", "nodeid=\"2\" votes=\"256\""),
-        "C09 C09 conf.votes");
-    row("no margin", twoNode("expected_votes=\"2\""), "conf.margin");
-    row("no margin for one",
-        twoNode("").replace("nodeid=\"2\" votes=\"1\"", "nodeid=\"2\" votes=\"2\""), "conf.margin");
-    row("expected votes of nobody", twoNode("expected_votes=\"5\""), "conf.expected conf.margin");
-    row("transport of totem", with("<totem ", "<totem transport=\"udpu\" "), "C01 conf.transport");
-    row("a token of words", twoNode("two_node=\"1\" expected_votes=\"1\"").replace("54000", "long"),
-        "conf.token");
-    row("three rings",
-        with("<totem token=\"54000\"/>",
-             "<totem token=\"54000\"><interface/><interface/><interface/></totem>"),
-        "conf.rings");
-    row("broadcast", with("<cman ", "<cman broadcast=\"yes\" transport=\"udpu\" "),
-        "conf.broadcast");
-    row("ttl",
-        with("<totem token=\"54000\"/>", "<totem token=\"54000\"><interface ttl=\"256\"/></totem>"),
-        "conf.ttl");
-    row("no label", without("label=\"ballot\" "), "qdisk.place");
-    row("a device name", with("label=\"ballot\"", "device=\"/dev/sdc1\""), "qdisk.device");
-    row("poll unlike token", with("<cman ", "<cman quorum_dev_poll=\"10000\" "), "qdisk.poll");
-    row("a number in words", with("interval=\"1\"", "interval=\"one\""), "qdisk.number");
-    row("a tko of 0", with("tko=\"10\"", "tko=\"0\""), "qdisk.number");
-    row("a short tko", with("tko=\"10\"", "tko=\"3\""), "qdisk.tko");
-    row("a score out of reach",
-        with("master_wins=\"1\"/>",
-             "min_score=\"3\"><heuristic program=\"/x\" score=\"2\"/></quorumd>"),
-        "qdisk.score");
-    row("a slow heuristic",
-        with(" master_wins=\"1\"/>",
-             "><heuristic program=\"/x\" interval=\"5\" tko=\"2\"/></quorumd>"),
-        "qdisk.heuristic");
-    row("an agent of no package", with("agent=\"fence_apc_snmp\"", "agent=\"fence_mine\""),
-        "fence.agent");
-    row("methods of one name",
-        with("<method name=\"pdu\"><device name=\"pdu\" port=\"2\"/>",
-             "<method name=\"bmc\"><device name=\"pdu\" port=\"2\"/>"),
-        "fence.method");
-    row("one BMC for both", with("<device name=\"bmc2\"/>", "<device name=\"bmc1\"/>"),
-        "C07 fence.same fence.unused");
-    row("both supplies in turn",
-        with("<device name=\"pdu\" port=\"2\"/>",
-             "<device name=\"pdu\" port=\"2\"/><device name=\"pdu\" port=\"3\"/>"),
-        "fence.supplies");
-    row("only on",
-        with("<device name=\"pdu\" port=\"2\"/>",
-             "<device name=\"pdu\" port=\"2\" action=\"on\"/>"),
-        "fence.on");
-    row("no effect", with("<device name=\"bmc2\"/>", "<device name=\"bmc2\" login=\"g\"/>"),
-        "fence.override");
-    row("long arguments",
-        with("<device name=\"bmc2\"/>",
-             "<device name=\"bmc2\" ssh_options=\"" + QByteArray(4'200, 'x') + "\"/>"),
-        "fence.arguments");
-    row("not IPMI 2", without(" lanplus=\"1\" delay=\"15\""), "C07 fence.lanplus");
-    row("IPMI 2 for one release only",
-        with("lanplus=\"1\" delay=\"15\"", "lanplus=\"0\" delay=\"15\""), "fence.lanplus");
-    row("IPMI 2 by suite 0", with("cipher=\"3\" ipaddr=\"10.9.8.1\"", "ipaddr=\"10.9.8.1\""),
-        "fence.cipher");
-    row("an iLO by suite 0",
-        with("agent=\"fence_ipmilan\" cipher=\"3\" ipaddr=\"10.9.8.2\"",
-             "agent=\"fence_ilo4\" ipaddr=\"10.9.8.2\""),
-        "fence.cipher");
-    row("a device for nobody",
-        with("</fencedevices>", "<fencedevice name=\"z\" agent=\"fence_apc\"/></fencedevices>"),
-        "fence.unused");
-    row("a device twice",
-        with("</fencedevices>", "<fencedevice name=\"pdu\" agent=\"fence_apc\"/></fencedevices>"),
-        "C01");
-    row("no rgmanager",
-        QByteArray(good).replace(good.indexOf("  <rm>"),
-                                 good.indexOf("</rm>") + 6 - good.indexOf("  <rm>"), ""),
-        "rm.missing");
-    row("rgmanager off", with("<rm>", "<rm disabled=\"1\">"), "rm.disabled");
-    row("a guest twice", with("</rm>", "<pvevm vmid=\"100\"/></rm>"), "rm.vmid");
-    row("a guest without number", with("vmid=\"100\"", "vmid=\"web\""), "rm.vmid");
-    row("no such domain", with("domain=\"left\"", "domain=\"right\""), "rm.domain");
-    row("no such node", with("node name=\"alpha\" priority", "node name=\"gamma\" priority"),
-        "rm.domainnode");
-    row("priority 0", with("priority=\"1\"", "priority=\"200\""), "rm.priority");
+    mistake("C01 malformed", without("</rm>"), "C01");
+    mistake("C01 unknown element", with("<rm>", "<rm><dependencies/>"), "C01");
+    mistake("C01 unknown attribute", with("<rm>", "<rm color=\"1\">"), "C01");
+    mistake("C02 a word", with("\"14\"", "\"Next\""), "C02");
+    mistake("C02 zero", with("\"14\"", "\"0\""), "C02");
+    mistake("C02 beyond 2^31", with("\"14\"", "\"2147483648\""), "C02");
+    mistake("C02 a number and more", with("\"14\"", "\"14a\""), "C02");
+    mistake("C03 sixteen characters", with("\"pair\"", "\"pairpairpairpair\""), "C03");
+    mistake("C04 no method",
+            without("<method name=\"bmc\"><device name=\"bmc2\"/></method>\n        "
+                    "<method name=\"pdu\"><device name=\"pdu\" port=\"2\"/></method>"),
+            "C04 fence.unused");
+    mistake("C04 no such device", with("<device name=\"bmc1\"/>", "<device name=\"bmc9\"/>"),
+            "C04 C05 C07 fence.unused");
+    mistake("C04 a method without devices", with("<device name=\"bmc1\"/>", ""),
+            "C04 C05 fence.unused");
+    mistake("C05 one way only",
+            without("<method name=\"pdu\"><device name=\"pdu\" port=\"2\"/></method>"), "C05");
+    mistake("C06 fence_manual", with("agent=\"fence_apc_snmp\"", "agent=\"fence_manual\""), "C06");
+    mistake("C06 cycle", with("delay=\"15\"", "delay=\"15\" method=\"cycle\""), "C06");
+    mistake("C07 no delay", without(" delay=\"15\""), "C07");
+    mistake("C07 the same delay", with("lanplus=\"1\"/>", "lanplus=\"1\" delay=\"15\"/>"), "C07");
+    mistake("C08 with a disk", with("<cman ", "<cman two_node=\"1\" "), "C08");
+    mistake("C08 expected votes", twoNode("two_node=\"1\" expected_votes=\"2\""), "C08");
+    mistake("C08 no expected votes", twoNode("two_node=\"1\""), "C08");
+    mistake("C08 votes",
+            QByteArray(twoNode("two_node=\"1\" expected_votes=\"1\""))
+                .replace("nodeid=\"2\" votes=\"1\"", "nodeid=\"2\" votes=\"2\""),
+            "C08");
+    mistake("C09 expected votes", with("expected_votes=\"3\"", "expected_votes=\"2\""), "C09");
+    mistake("C09 missing", without(" expected_votes=\"3\""), "C09");
+    mistake("C09 votes of the disk", with("votes=\"1\" master", "votes=\"2\" master"), "C09 C09");
+    mistake("C10 below 10 s", with("54000", "9000"), "C10");
+    mistake("C10 as long as the disk", with("54000", "17000"), "C10");
+    mistake("C10 below the laxer rule", with("54000", "17999"), "C10");
+    mistake("C10 between both rules", with("54000", "18000"), "C10");
+    mistake("C10 at the stricter rule", with("54000", "20000"), "C10");
+    mistake("C10 above both rules", with("54000", "20001"), "");
+    addDaemonAndFormatMistakes();
 }
 
 void TstConflint::eachMistakeHasItsFinding()

@@ -144,6 +144,7 @@ void TstConfschema::manyThreadsAtOnce()
 {
     std::atomic<int> right = 0;
     std::vector<std::thread> threads;
+    threads.reserve(8);
     for (int i = 0; i < 8; ++i) {
         threads.emplace_back([&right, i] {
             for (int round = 0; round < 20; ++round)
