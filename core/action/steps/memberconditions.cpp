@@ -110,6 +110,8 @@ Step conditionStep(Message title, const char *preview, std::chrono::seconds time
                       .preview = QString::fromLatin1(preview),
                       .timeout = time,
                       .mayStopWatching = true},
-                     [=](Shell &shell) { return awaitCondition(shell, condition); });
+                     [condition = std::move(condition)](Shell &shell) {
+                         return awaitCondition(shell, condition);
+                     });
 }
 } // namespace Core

@@ -131,6 +131,10 @@ void addDaemonAndFormatMistakes()
     mistake("a comment", with("<rm>", "<rm><!-- x -->"), "conf.comments");
     mistake("an ampersand", with("keyfile=\"", "keyfile=\"&amp;"), "conf.escape");
     mistake("a name of PVE's", with("<pvevm ", "<pvevm text=\"1\" "), "C01 conf.reserved");
+}
+
+void addNodeAndVoteMistakes()
+{
     mistake("a node twice", with("name=\"beta\"", "name=\"alpha\""), "conf.node.name");
     mistake("an id twice", with("nodeid=\"2\"", "nodeid=\"1\""), "conf.node.id");
     mistake("ids in gaps", with("nodeid=\"2\"", "nodeid=\"9\""), "conf.node.gap");
@@ -180,6 +184,10 @@ void addDaemonAndFormatMistakes()
             with("<method name=\"pdu\"><device name=\"pdu\" port=\"2\"/>",
                  "<method name=\"bmc\"><device name=\"pdu\" port=\"2\"/>"),
             "fence.method");
+}
+
+void addFencingAndHaMistakes()
+{
     mistake("one BMC for both", with("<device name=\"bmc2\"/>", "<device name=\"bmc1\"/>"),
             "C07 fence.same fence.unused");
     mistake("both supplies in turn",
@@ -269,6 +277,8 @@ void TstConflint::eachMistakeHasItsFinding_data()
     mistake("C10 at the stricter rule", with("54000", "20000"), "C10");
     mistake("C10 above both rules", with("54000", "20001"), "");
     addDaemonAndFormatMistakes();
+    addNodeAndVoteMistakes();
+    addFencingAndHaMistakes();
 }
 
 void TstConflint::eachMistakeHasItsFinding()
