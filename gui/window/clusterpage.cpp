@@ -309,7 +309,7 @@ void ClusterPage::connectFailover()
 
 void ClusterPage::refreshFailover()
 {
-    // A trial goes on while another cluster is shown.
+    // A drill continues while another cluster is shown.
     const OpenCluster *training = m_clusters.training();
     if (training && training->view.snapshot)
         trial().follow(*training->view.snapshot, training->source->now());
