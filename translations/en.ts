@@ -686,10 +686,10 @@
 <context>
     <name>Gui::Tour</name>
     <message numerus="yes">
-        <source>%n picture(s) saved in %1</source>
+        <source>%n screenshot(s) saved in %1</source>
         <translation>
-            <numerusform>%n picture saved in %1</numerusform>
-            <numerusform>%n pictures saved in %1</numerusform>
+            <numerusform>%n screenshot saved in %1</numerusform>
+            <numerusform>%n screenshots saved in %1</numerusform>
         </translation>
     </message>
 </context>

@@ -91,8 +91,8 @@
         <translation>les VM en HA y sont arrêtées et /etc/pve est en lecture seule</translation>
     </message>
     <message>
-        <source>%1 left at %2 from %3</source>
-        <translation>reste %1 à %2 depuis %3</translation>
+        <source>%1 remaining at %2, syncing from %3</source>
+        <translation>%1 avant la fin, à %2, source : %3</translation>
     </message>
     <message>
         <source>%1 done</source>
@@ -131,7 +131,7 @@
     </message>
     <message>
         <source>%1: login refused</source>
-        <translation>%1&#xa0;: connexion refusée</translation>
+        <translation>%1 : accès refusé</translation>
     </message>
     <message>
         <source>quorum lost on %1</source>
@@ -303,7 +303,7 @@
         <translation>la version de DRBD ou un périphérique</translation>
     </message>
     <message>
-        <source>two states with a slash</source>
+        <source>two states separated by a slash</source>
         <translation>deux états séparés par une barre oblique</translation>
     </message>
     <message>
@@ -361,11 +361,11 @@
     </message>
     <message>
         <source>“&lt;” must be written “&amp;lt;” in a value, or a quote is missing before it</source>
-        <translation>«&#xa0;&lt;&#xa0;» s’écrit «&#xa0;&amp;lt;&#xa0;» dans une valeur, ou bien un guillemet manque avant</translation>
+        <translation>« &lt; » s’écrit « &amp;lt; » dans une valeur, ou il manque un guillemet avant ce caractère</translation>
     </message>
     <message>
         <source>this is not well-formed XML</source>
-        <translation>ce XML est mal formé</translation>
+        <translation>le document XML est mal formé</translation>
     </message>
     <message>
         <source>line %1, column %2: %3</source>
@@ -385,7 +385,7 @@
     </message>
     <message>
         <source>The command was killed on %1</source>
-        <translation>La commande a été tuée sur %1</translation>
+        <translation>La commande a été arrêtée de force sur %1</translation>
     </message>
     <message>
         <source>The command failed on %1 with exit status %2</source>
@@ -401,7 +401,7 @@
     </message>
     <message>
         <source>%1 is not in the fence domain, or fenced is not running</source>
-        <translation>%1 n’est pas dans le domaine de fencing, ou fenced ne tourne pas</translation>
+        <translation>%1 n’est pas dans le domaine de fencing, ou le démon fenced n’est pas démarré</translation>
     </message>
     <message>
         <source>LVM cannot read its volumes on %1</source>
@@ -416,8 +416,8 @@
         <translation>Impossible de lire /etc/pve/.vmlist sur %1</translation>
     </message>
     <message>
-        <source>The picture could not be written to %1</source>
-        <translation>L’image n’a pas pu être écrite dans %1</translation>
+        <source>Cannot save the image to %1</source>
+        <translation>Impossible d’enregistrer l’image dans %1</translation>
     </message>
     <message>
         <source>The BMC %1 refused the password.</source>
@@ -429,7 +429,7 @@
     </message>
     <message>
         <source>“%1” is not a machine name.</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas un nom de machine.</translation>
+        <translation>« %1 » n’est pas un nom de machine valide.</translation>
     </message>
     <message>
         <source>“%1” is not an address or a host name.</source>
@@ -437,15 +437,15 @@
     </message>
     <message>
         <source>“%1” must be empty or an absolute path.</source>
-        <translation>«&#xa0;%1&#xa0;» doit être vide ou un chemin absolu.</translation>
+        <translation>« %1 » doit être vide ou contenir un chemin absolu.</translation>
     </message>
     <message>
         <source>“%1” is neither a machine nor user@host:port.</source>
-        <translation>«&#xa0;%1&#xa0;» n’est ni une machine ni utilisateur@hôte:port.</translation>
+        <translation>« %1 » n’est ni une machine ni une adresse de la forme utilisateur@hôte:port.</translation>
     </message>
     <message>
         <source>“%1” is missing or empty.</source>
-        <translation>«&#xa0;%1&#xa0;» manque ou est vide.</translation>
+        <translation>« %1 » est absent ou vide.</translation>
     </message>
     <message>
         <source>This profile was written by a newer release.</source>
@@ -514,7 +514,7 @@
     </message>
     <message>
         <source>Reads FILE, or standard input when FILE is missing or -, and prints it as one JSON document.</source>
-        <translation>Lit FILE, ou l’entrée standard si FILE manque ou vaut -, et l’écrit en un document JSON.</translation>
+        <translation>Lit FILE, ou l’entrée standard si FILE est omis ou vaut -, et affiche son contenu sous forme de document JSON.</translation>
     </message>
     <message>
         <source>Usage:</source>
@@ -570,7 +570,7 @@
     </message>
     <message>
         <source>amounts like %1</source>
-        <translation>des quantités comme %1</translation>
+        <translation>des valeurs comme %1</translation>
     </message>
     <message>
         <source>a percentage like %1</source>
@@ -590,7 +590,7 @@
     </message>
     <message>
         <source>The connection to the machine was lost</source>
-        <translation>La connexion à la machine est perdue</translation>
+        <translation>La connexion à la machine a été perdue</translation>
     </message>
     <message>
         <source>The output is larger than %1</source>
@@ -728,7 +728,7 @@
     </message>
     <message>
         <source>paused on this side (pause-sync)</source>
-        <translation>mise en pause de ce côté (pause-sync)</translation>
+        <translation>mise en pause sur ce nœud (pause-sync)</translation>
     </message>
     <message>
         <source>paused on the other side (pause-sync)</source>
@@ -765,7 +765,7 @@
     </message>
     <message>
         <source>volume and its number</source>
-        <translation>volume et son numéro</translation>
+        <translation>le mot-clé volume et son numéro</translation>
     </message>
     <message>
         <source>the name of a node</source>
@@ -868,7 +868,7 @@
     </message>
     <message>
         <source>set %1 to %2</source>
-        <translation>définir %1 à %2</translation>
+        <translation>définir %1 sur %2</translation>
     </message>
     <message>
         <source>remove %1</source>
@@ -888,11 +888,11 @@
     </message>
     <message>
         <source>the delay protects %1, but the guests run on %2</source>
-        <translation>le délai protège %1, mais les VM tournent sur %2</translation>
+        <translation>le délai protège %1, mais les VM s’exécutent sur %2</translation>
     </message>
     <message>
         <source>%1 and %2 are fenced by the same BMC %3</source>
-        <translation>%1 et %2 sont fencés par la même carte IPMI %3</translation>
+        <translation>le fencing de %1 et de %2 utilise la même carte IPMI %3</translation>
     </message>
     <message>
         <source>no node uses the fence device “%1”</source>
@@ -940,7 +940,7 @@
     </message>
     <message>
         <source>“%1” must be a whole number, not “%2”</source>
-        <translation>«&#xa0;%1&#xa0;» doit être un nombre entier, pas «&#xa0;%2&#xa0;»</translation>
+        <translation>« %1 » doit être un nombre entier, et non « %2 »</translation>
     </message>
     <message>
         <source>there is no &lt;rm&gt;: rgmanager does not start, and no guest is highly available</source>
@@ -956,11 +956,11 @@
     </message>
     <message>
         <source>config_version “%1” is read as %2</source>
-        <translation>config_version «&#xa0;%1&#xa0;» est lu comme %2</translation>
+        <translation>config_version « %1 » est interprété comme %2</translation>
     </message>
     <message>
         <source>config_version %1 must be above %2</source>
-        <translation>config_version %1 doit dépasser %2</translation>
+        <translation>config_version %1 doit être supérieur à %2</translation>
     </message>
     <message>
         <source>the cluster has no name</source>
@@ -1100,7 +1100,7 @@
     </message>
     <message>
         <source>“%1” must be one of %2, not “%3”</source>
-        <translation>«&#xa0;%1&#xa0;» doit valoir l’une des valeurs %2, et non «&#xa0;%3&#xa0;»</translation>
+        <translation>« %1 » doit prendre l’une des valeurs %2, et non « %3 »</translation>
     </message>
     <message>
         <source>check a cluster.conf off line</source>
@@ -1167,15 +1167,15 @@
     </message>
     <message>
         <source>Repair the differing blocks of %1 on %2</source>
-        <translation>Réparer les blocs différents de %1 sur %2</translation>
+        <translation>Réparer les blocs désynchronisés de %1 sur %2</translation>
     </message>
     <message>
         <source>Make %1 Primary on %2</source>
-        <translation>Passer %1 Primary sur %2</translation>
+        <translation>Passer %1 en Primary sur %2</translation>
     </message>
     <message>
         <source>Make %1 Secondary on %2</source>
-        <translation>Passer %1 Secondary sur %2</translation>
+        <translation>Passer %1 en Secondary sur %2</translation>
     </message>
     <message>
         <source>Attach the disk of %1 on %2</source>
@@ -1223,11 +1223,11 @@
     </message>
     <message>
         <source>paused (flag u)</source>
-        <translation>suspendue (drapeau u)</translation>
+        <translation>suspendue (indicateur u)</translation>
     </message>
     <message>
         <source>not paused (no flag u)</source>
-        <translation>non suspendue (sans drapeau u)</translation>
+        <translation>non suspendue (pas d’indicateur u)</translation>
     </message>
     <message>
         <source>not known</source>
@@ -1259,7 +1259,7 @@
     </message>
     <message>
         <source>%1 of %2, %3, %4 remaining</source>
-        <translation>%1 sur %2, %3, encore %4</translation>
+        <translation>%1 sur %2, %3, temps restant : %4</translation>
     </message>
     <message>
         <source>%1 of %2, %3</source>
@@ -1475,7 +1475,7 @@
     </message>
     <message>
         <source>now: %1</source>
-        <translation>maintenant&#xa0;: %1</translation>
+        <translation>actuellement : %1</translation>
     </message>
     <message>
         <source>activated by %1 on %2, %3: %4</source>
@@ -1497,7 +1497,7 @@
     </message>
     <message>
         <source>missed intervals after which a node is declared dead</source>
-        <translation>intervalles manqués après lesquels un nœud est déclaré mort</translation>
+        <translation>nombre d’intervalles manqués au bout duquel un nœud est déclaré en panne</translation>
     </message>
     <message>
         <source>0: a node whose score is too low does not reboot</source>
@@ -1505,7 +1505,7 @@
     </message>
     <message>
         <source>seconds to wait before a failed node is fenced</source>
-        <translation>secondes d’attente avant de fencer un nœud en panne</translation>
+        <translation>délai, en secondes, avant le fencing d’un nœud en panne</translation>
     </message>
     <message>
         <source>the nodes of the cluster</source>
@@ -1537,7 +1537,7 @@
     </message>
     <message>
         <source>failover domain: which nodes may run it, and in which order</source>
-        <translation>domaine de bascule&#xa0;: nœuds autorisés à l’exécuter, par ordre de priorité</translation>
+        <translation>domaine de bascule : nœuds autorisés à exécuter le service, par ordre de priorité</translation>
     </message>
     <message>
         <source>This character cannot be encoded in ISO 8859-1, the encoding of this file</source>
@@ -1605,11 +1605,11 @@
     </message>
     <message>
         <source>%1 is not frozen</source>
-        <translation>%1 n’est pas gelé</translation>
+        <translation>Le service de %1 n’est pas gelé</translation>
     </message>
     <message>
         <source>%1 is %2, not failed</source>
-        <translation>%1 est %2, et non failed</translation>
+        <translation>%1 est dans l’état %2, et non failed</translation>
     </message>
     <message>
         <source>%1 is not under HA</source>
@@ -1641,11 +1641,11 @@
     </message>
     <message>
         <source>%1 sent, %2 of %3 left</source>
-        <translation>%1 envoyés, %2 sur %3 restants</translation>
+        <translation>%1 transférés, reste %2 sur %3</translation>
     </message>
     <message>
         <source>%1 sent, %2 of %3 left, %4, about %5</source>
-        <translation>%1 envoyés, %2 sur %3 restants, %4, encore %5 environ</translation>
+        <translation>%1 transférés, reste %2 sur %3, %4, environ %5</translation>
     </message>
     <message>
         <source>move running guests to the other node</source>
@@ -1664,8 +1664,8 @@
         <translation>les lignes de /proc/meminfo</translation>
     </message>
     <message>
-        <source>Take guest %1 out of HA</source>
-        <translation>Retirer la VM&#xa0;%1 de la HA</translation>
+        <source>Remove guest %1 from HA</source>
+        <translation>Retirer la VM %1 de la HA</translation>
     </message>
     <message>
         <source>Put guest %1 under HA</source>
@@ -1693,7 +1693,7 @@
     </message>
     <message>
         <source>No terminal program was found on this computer. Copy the command line and run it yourself</source>
-        <translation>Aucun terminal n’a été trouvé sur ce poste. Copiez la ligne de commande et lancez-la vous-même</translation>
+        <translation>Aucun terminal n’a été trouvé sur ce poste. Copiez la ligne de commande et exécutez-la manuellement</translation>
     </message>
     <message>
         <source>The terminal %1 did not start</source>
@@ -1708,12 +1708,12 @@
         <translation>Copier la ligne de commande ssh de&#xa0;%1</translation>
     </message>
     <message>
-        <source>Web page of Proxmox VE on %1</source>
-        <translation>Page web de Proxmox VE sur&#xa0;%1</translation>
+        <source>Proxmox VE web interface on %1</source>
+        <translation>Interface web de Proxmox VE sur %1</translation>
     </message>
     <message>
-        <source>Web page of the BMC of %1 (%2)</source>
-        <translation>Page web de la carte IPMI de&#xa0;%1 (%2)</translation>
+        <source>BMC web interface of %1 (%2)</source>
+        <translation>Interface web de la carte IPMI de %1 (%2)</translation>
     </message>
     <message>
         <source>temperature</source>
@@ -1756,8 +1756,8 @@
         <translation>baie de disque</translation>
     </message>
     <message>
-        <source>firmware start</source>
-        <translation>démarrage du micrologiciel</translation>
+        <source>firmware progress</source>
+        <translation>progression du micrologiciel</translation>
     </message>
     <message>
         <source>event log</source>
@@ -1933,7 +1933,7 @@
     </message>
     <message>
         <source>this computer</source>
-        <translation>cet ordinateur</translation>
+        <translation>ce poste</translation>
     </message>
     <message>
         <source>Serial console of %1 (BMC %2)</source>
@@ -1953,7 +1953,7 @@
     </message>
     <message>
         <source>No viewer connected within %1</source>
-        <translation>Aucun client VNC ne s’est connecté dans le délai de %1</translation>
+        <translation>Aucun client VNC ne s’est connecté dans un délai de %1</translation>
     </message>
     <message>
         <source>The console of guest %1 on %2 ended with an error</source>
@@ -1981,7 +1981,7 @@
     </message>
     <message>
         <source>The connection to %1 is not secure: TLS failed.</source>
-        <translation>La connexion à %1 n’est pas sûre&#xa0;: TLS a échoué.</translation>
+        <translation>La connexion à %1 n’est pas sécurisée : échec de TLS.</translation>
     </message>
     <message>
         <source>The redirect from %1 was refused: only https to https is followed.</source>
@@ -1996,16 +1996,16 @@
         <translation>%1 est injoignable. Vérifiez la connexion réseau.</translation>
     </message>
     <message>
-        <source>%1 took too long to answer.</source>
-        <translation>%1 a mis trop de temps à répondre.</translation>
+        <source>The request to %1 timed out.</source>
+        <translation>La requête vers %1 a expiré.</translation>
     </message>
     <message>
         <source>Cannot query %1: Qt has no TLS support on this system.</source>
         <translation>Impossible d’interroger %1&#xa0;: Qt ne prend pas en charge TLS sur ce système.</translation>
     </message>
     <message>
-        <source>%1 answered with the HTTP status %2.</source>
-        <translation>%1 a répondu par le statut HTTP %2.</translation>
+        <source>%1 returned HTTP status %2.</source>
+        <translation>%1 a renvoyé le code HTTP %2.</translation>
     </message>
     <message>
         <source>No longer watched, as it was asked: what was sent before goes on by itself, and nothing more is sent</source>
@@ -2034,7 +2034,7 @@
     </message>
     <message>
         <source>Estimated outage of each HA guest: %1 to %2</source>
-        <translation>Coupure estimée de chaque VM en HA&#xa0;: %1 à %2</translation>
+        <translation>Interruption estimée pour chaque VM en HA : de %1 à %2</translation>
     </message>
     <message>
         <source>%1 cannot be removed.</source>
@@ -2065,7 +2065,7 @@
     </message>
     <message>
         <source>a letter, a digit or one of / . _ -, or quotes</source>
-        <translation>une lettre, un chiffre ou l’un de / . _ -, ou des guillemets</translation>
+        <translation>une lettre, un chiffre, l’un des caractères / . _ -, ou des guillemets</translation>
     </message>
     <message>
         <source>a number of votes</source>
@@ -2236,7 +2236,7 @@
     </message>
     <message>
         <source>if %2 fails, nothing starts on %1</source>
-        <translation>si %2 tombe, rien ne démarre sur %1</translation>
+        <translation>en cas de panne de %2, aucune VM ne démarre sur %1</translation>
     </message>
     <message>
         <source>%1 is not in the fence domain</source>
@@ -2244,11 +2244,11 @@
     </message>
     <message>
         <source>if %2 fails, %1 does not fence it and starts nothing</source>
-        <translation>si %2 tombe, %1 ne le fence pas et ne démarre rien</translation>
+        <translation>en cas de panne de %2, %1 ne lance pas de fencing et ne démarre aucune VM</translation>
     </message>
     <message>
         <source>if %2 fails, its HA guests do not start on %1</source>
-        <translation>si %2 tombe, ses VM en HA ne démarrent pas sur %1</translation>
+        <translation>en cas de panne de %2, ses VM en HA ne démarrent pas sur %1</translation>
     </message>
     <message>
         <source>%1 is Primary on an incomplete copy: %2 missing, not replicating</source>
@@ -2256,7 +2256,7 @@
     </message>
     <message>
         <source>%1 is fencing %2</source>
-        <translation>%1 fence %2</translation>
+        <translation>fencing de %2 par %1 en cours</translation>
     </message>
     <message>
         <source>guest %1 is moving to %2</source>
@@ -2367,7 +2367,7 @@
     </message>
     <message>
         <source>cluster.conf has no fence device for %2</source>
-        <translation>cluster.conf n’a pas d’équipement de fencing pour %2</translation>
+        <translation>cluster.conf ne définit aucun équipement de fencing pour %2</translation>
     </message>
     <message>
         <source>restart on %1 with older data</source>
@@ -2546,15 +2546,15 @@
     </message>
     <message>
         <source>still running on %1: %2</source>
-        <translation>tournent encore sur %1&#xa0;: %2</translation>
+        <translation>encore en marche sur %1 : %2</translation>
     </message>
     <message>
-        <source>These guests move to %1, and back afterwards: %2</source>
-        <translation>Ces VM partent vers %1, et reviennent ensuite&#xa0;: %2</translation>
+        <source>These guests move to %1 and return to their original node afterwards: %2</source>
+        <translation>Ces VM sont déplacées vers %1 et reviennent ensuite sur leur nœud d’origine : %2</translation>
     </message>
     <message>
-        <source>Not under HA, so they stay on %1: %2</source>
-        <translation>Hors HA, elles restent donc sur %1&#xa0;: %2</translation>
+        <source>These guests are not under HA and stay on %1: %2</source>
+        <translation>Ces VM ne sont pas en HA et restent sur %1 : %2</translation>
     </message>
     <message>
         <source>%1 is not in maintenance</source>
@@ -2698,7 +2698,7 @@
     </message>
     <message>
         <source>the provider corosync_votequorum is missing in quorum</source>
-        <translation>le provider corosync_votequorum manque dans quorum</translation>
+        <translation>le provider corosync_votequorum est absent de la section quorum</translation>
     </message>
     <message>
         <source>the address of a link that runs cannot be changed from %1 to %2</source>
@@ -2726,11 +2726,11 @@
     </message>
     <message>
         <source>“%1” is not the login and address of a BMC.</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas le compte et l’adresse d’une carte IPMI.</translation>
+        <translation>« %1 » ne correspond pas à l’identifiant et à l’adresse d’une carte IPMI.</translation>
     </message>
     <message>
         <source>%1 runs version %2 of corosync.conf, and its file is version %3</source>
-        <translation>%1 utilise la version %2 de corosync.conf, et son fichier est en version %3</translation>
+        <translation>%1 utilise la version %2 de corosync.conf, alors que son fichier est en version %3</translation>
     </message>
     <message>
         <source>%3 differs between %1 and %2</source>
@@ -2774,7 +2774,7 @@
     </message>
     <message>
         <source>Put %1 under HA</source>
-        <translation>Mettre %1 sous HA</translation>
+        <translation>Mettre %1 en HA</translation>
     </message>
     <message>
         <source>HA is armed</source>
@@ -2790,8 +2790,8 @@
         <translation>Mettre Pacemaker en mode maintenance</translation>
     </message>
     <message>
-        <source>Pacemaker fences %1 at once</source>
-        <translation>Pacemaker fence %1 aussitôt</translation>
+        <source>Pacemaker will fence %1 immediately</source>
+        <translation>Pacemaker lancera immédiatement le fencing de %1</translation>
     </message>
     <message>
         <source>%1 fails: %2</source>
@@ -2880,15 +2880,15 @@
     </message>
     <message>
         <source>Pacemaker keeps every resource stopped (stop-all-resources=true)</source>
-        <translation>Pacemaker garde toutes les ressources arrêtées (stop-all-resources=true)</translation>
+        <translation>Pacemaker maintient toutes les ressources à l’arrêt (stop-all-resources=true)</translation>
     </message>
     <message>
         <source>The name is missing.</source>
         <translation>Le nom est obligatoire.</translation>
     </message>
     <message>
-        <source>DRBD&apos;s lines of a kernel log</source>
-        <translation>des lignes de DRBD dans un journal du noyau</translation>
+        <source>DRBD messages from a kernel log</source>
+        <translation>des messages DRBD d’un journal du noyau</translation>
     </message>
     <message>
         <source>%1 was down for %2</source>
@@ -2908,8 +2908,8 @@
         <translation>Arrêter %1, la déplacer sur %2 et l’y démarrer</translation>
     </message>
     <message>
-        <source>An earlier action was interrupted: %1. Checked now — %2</source>
-        <translation>Une action antérieure a été interrompue&#xa0;: %1. Vérifié à l’instant — %2</translation>
+        <source>An earlier action was interrupted: %1. Current state: %2</source>
+        <translation>Une action antérieure a été interrompue : %1. État actuel : %2</translation>
     </message>
     <message>
         <source>read by the daemon</source>
@@ -3508,19 +3508,19 @@
         <translation>Cette console a interrompu l’action, car %1 a repris son bail sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
-        <source>%1 has written %2 that %3 lacks. Once it is Secondary, DRBD may discard them as soon as the sides connect (%4).</source>
-        <translation>%1 a écrit %2 absents de %3. Une fois Secondary, DRBD peut les abandonner dès la reconnexion (%4).</translation>
+        <source>%1 has %2 of changes not replicated to %3. Once it is Secondary, DRBD may discard them on reconnection (%4).</source>
+        <translation>%1 a %2 de modifications non répliquées vers %3. Après son passage en Secondary, DRBD risque de les écraser dès la reconnexion (%4).</translation>
     </message>
     <message>
         <source>%1 is Secondary on %2. Make it Primary there first.</source>
-        <translation>%1 est Secondary sur %2. Passez-la d’abord Primary sur ce nœud.</translation>
+        <translation>%1 est Secondary sur %2. Passez-la d’abord en Primary sur ce nœud.</translation>
     </message>
     <message>
         <source>The volume groups on %1 and %2 differ</source>
         <translation>Les groupes de volumes diffèrent entre %1 et %2</translation>
     </message>
     <message>
-        <source>Compare the volume groups of both sides</source>
+        <source>Compare the volume groups on both nodes</source>
         <translation>Comparer les groupes de volumes des deux nœuds</translation>
     </message>
     <message>
@@ -3528,8 +3528,8 @@
         <translation>Reconnecter %1 à %2</translation>
     </message>
     <message>
-        <source>Guest %1 needs no saved copy after all. Finish the repair to restart it.</source>
-        <translation>La VM %1 n’a finalement pas besoin de sa copie de secours. Terminez la réparation pour la redémarrer.</translation>
+        <source>Guest %1 does not require a saved copy. Finish the repair to restart the guest.</source>
+        <translation>La VM %1 ne nécessite pas de copie de secours. Terminez la réparation pour la redémarrer.</translation>
     </message>
     <message>
         <source>Check the connection and record the end of the repair</source>
@@ -3568,7 +3568,7 @@
         <translation>Le dossier %1 sur %2 est absent ou en lecture seule. Créez-le ou choisissez-en un autre.</translation>
     </message>
     <message>
-        <source>%1 already exists on %2. Move it away or choose another folder.</source>
+        <source>%1 already exists on %2. Move the file or choose another folder.</source>
         <translation>%1 existe déjà sur %2. Déplacez ce fichier ou choisissez un autre dossier.</translation>
     </message>
     <message>
@@ -3580,20 +3580,20 @@
         <translation>Vérifier le dossier %1 sur %2</translation>
     </message>
     <message>
-        <source>%1 was written to on %2 during the repair, and no copy holds those writes. Nothing was discarded. Plan the repair again.</source>
-        <translation>Des écritures ont eu lieu dans %1 sur %2 pendant la réparation et ne figurent dans aucune copie. Rien n’a été écrasé. Relancez la réparation.</translation>
+        <source>%1 was modified on %2 during the repair, and the changes are not in any saved copy. Nothing was discarded. Plan the repair again.</source>
+        <translation>%1 a subi des modifications sur %2 pendant la réparation, qui ne figurent dans aucune copie de secours. Rien n’a été écrasé. Relancez la réparation.</translation>
     </message>
     <message>
         <source>The replication link is down: %1 cannot reach %2. Restore the link first.</source>
-        <translation>Le lien de réplication est coupé&#xa0;: %1 ne joint pas %2. Rétablissez d’abord le lien.</translation>
+        <translation>Le lien de réplication est coupé : %1 ne parvient pas à joindre %2. Rétablissez d’abord le lien.</translation>
     </message>
     <message>
-        <source>DRBD is overwriting %1 on %2, the side to keep, and the disconnect failed. Disconnect it by hand now.</source>
-        <translation>DRBD est en train d’écraser %1 sur %2, le nœud à conserver, et la déconnexion a échoué. Déconnectez la ressource à la main immédiatement.</translation>
+        <source>DRBD is overwriting %1 on %2, the node to keep, and the disconnect failed. Disconnect the resource manually now.</source>
+        <translation>DRBD est en train d’écraser %1 sur %2, le nœud à conserver, et la déconnexion a échoué. Déconnectez manuellement la ressource sans attendre.</translation>
     </message>
     <message>
-        <source>DRBD began to overwrite %1 on %2, the side to keep, and was disconnected. Check the data on %2 before you reconnect.</source>
-        <translation>DRBD a commencé à écraser %1 sur %2, le nœud à conserver, et a été déconnecté. Vérifiez les données de %2 avant de reconnecter.</translation>
+        <source>DRBD began to overwrite %1 on %2, the node to keep, and was disconnected. Check the data on %2 before you reconnect.</source>
+        <translation>DRBD a commencé à écraser %1 sur %2, le nœud à conserver, et a été déconnecté. Vérifiez les données de %2 avant de reconnecter la ressource.</translation>
     </message>
     <message>
         <source>%1 and not connected</source>
@@ -3601,10 +3601,10 @@
     </message>
     <message>
         <source>Mark %1 as Outdated on %2</source>
-        <translation>Marquer %1 Outdated sur %2</translation>
+        <translation>Marquer %1 comme Outdated sur %2</translation>
     </message>
     <message>
-        <source>Record the start of the discard</source>
+        <source>Record the start of the overwrite</source>
         <translation>Enregistrer le début de l’écrasement</translation>
     </message>
     <message>
@@ -3617,11 +3617,11 @@
     </message>
     <message>
         <source>The running option “%1” could make DRBD overwrite %2. Nothing was discarded. Finish the repair to use a full resync instead.</source>
-        <translation>L’option active «&#xa0;%1&#xa0;» pourrait amener DRBD à écraser %2. Rien n’a été écrasé. Terminez la réparation pour passer par une resynchronisation complète.</translation>
+        <translation>L’option active « %1 » pourrait amener DRBD à écraser %2. Rien n’a été écrasé. Terminez la réparation pour effectuer à la place une resynchronisation complète.</translation>
     </message>
     <message>
-        <source>The sides of %1 did not connect. Check the replication link and the kernel log, then finish the repair.</source>
-        <translation>Les deux côtés de %1 ne se sont pas connectés. Vérifiez le lien de réplication et le journal du noyau, puis terminez la réparation.</translation>
+        <source>Resource %1 failed to connect. Check the replication link and the kernel log, then finish the repair.</source>
+        <translation>La connexion de la ressource %1 a échoué. Vérifiez le lien de réplication et le journal du noyau, puis terminez la réparation.</translation>
     </message>
     <message>
         <source>Connect %1 and discard its changes</source>
@@ -3632,16 +3632,16 @@
         <translation>Tester le lien de réplication</translation>
     </message>
     <message>
-        <source>Wait until both sides are UpToDate</source>
+        <source>Wait until both nodes are UpToDate</source>
         <translation>Attendre que les deux nœuds soient UpToDate</translation>
     </message>
     <message>
-        <source>The files stay on %1 until you delete them: %2</source>
-        <translation>Les fichiers restent sur %1 jusqu’à ce que vous les supprimiez&#xa0;: %2</translation>
+        <source>The files are kept on %1 until you delete them: %2</source>
+        <translation>Les fichiers sont conservés sur %1 jusqu’à ce que vous les supprimiez : %2</translation>
     </message>
     <message>
-        <source>The disks mix two versions. Restore the copy again, unless you have repaired them by hand.</source>
-        <translation>Les disques mélangent deux versions. Relancez la restauration, sauf si vous les avez réparés à la main.</translation>
+        <source>The disks contain data from two versions. Restore the copy again, unless you have repaired them manually.</source>
+        <translation>Les disques contiennent des données de deux versions. Relancez la restauration, sauf si vous les avez réparés manuellement.</translation>
     </message>
     <message>
         <source>Drop the saved copy of guest %1</source>
@@ -3657,7 +3657,7 @@
     </message>
     <message>
         <source>Acknowledge the data warnings of %1</source>
-        <translation>Acquitter les alertes de données de %1</translation>
+        <translation>Acquitter les alertes sur les données de %1</translation>
     </message>
     <message>
         <source>%1 has no warning to acknowledge</source>
@@ -3684,19 +3684,19 @@
         <translation>La resynchronisation de %1 s’est faite dans le mauvais sens et a écrasé %2.</translation>
     </message>
     <message>
-        <source>%1 on %2 changed during the repair. Check whether something wrote to it, then finish the repair.</source>
-        <translation>%1 sur %2 a changé pendant la réparation. Vérifiez si quelque chose y a écrit, puis terminez la réparation.</translation>
+        <source>%1 on %2 changed during the repair. Check whether a process wrote to it, then finish the repair.</source>
+        <translation>%1 sur %2 a changé pendant la réparation. Vérifiez si un processus y a écrit, puis terminez la réparation.</translation>
     </message>
     <message>
-        <source>%2 was the source of the resync of %1. It is in use, so no checksum was compared.</source>
-        <translation>%2 a bien été la source de la resynchronisation de %1. Ses données sont en cours d’utilisation&#xa0;: aucune somme de contrôle n’a été comparée.</translation>
+        <source>%2 was the source of the resync of %1. The data is in use, so no checksums were compared.</source>
+        <translation>%2 a bien été la source de la resynchronisation de %1. Ses données sont en cours d’utilisation : aucune somme de contrôle n’a été comparée.</translation>
     </message>
     <message>
-        <source>%1 was the source of the resync. Unchanged by checksum: %2</source>
-        <translation>%1 a bien été la source de la resynchronisation. Sommes de contrôle inchangées&#xa0;: %2</translation>
+        <source>%1 was the source of the resync. Checksums unchanged: %2</source>
+        <translation>%1 a bien été la source de la resynchronisation. Sommes de contrôle inchangées : %2</translation>
     </message>
     <message>
-        <source>Checksum the idle data on %1</source>
+        <source>Compute checksums of inactive data on %1</source>
         <translation>Calculer les sommes de contrôle des données inactives de %1</translation>
     </message>
     <message>
@@ -3733,19 +3733,19 @@
     </message>
     <message>
         <source>Guest %1 runs on both nodes. It is stopped on %2 and keeps running on %3.</source>
-        <translation>La VM %1 tourne sur les deux nœuds. Elle est arrêtée sur %2 et continue sur %3.</translation>
+        <translation>La VM %1 s’exécute sur les deux nœuds. Elle sera arrêtée sur %2 et restera en marche sur %3.</translation>
     </message>
     <message>
         <source>Guest %1 is managed on %3, so its process on %2 is killed without a shutdown.</source>
-        <translation>La VM %1 est gérée sur %3&#xa0;: son processus sur %2 est tué sans arrêt propre.</translation>
+        <translation>La VM %1 est gérée sur %3 : son processus sur %2 sera arrêté de force, sans arrêt propre.</translation>
     </message>
     <message>
-        <source>%1 is Primary on %2. Stop or move what uses it there until it is Secondary.</source>
-        <translation>%1 est Primary sur %2. Arrêtez ou déplacez ce qui l’utilise, jusqu’à ce qu’elle soit Secondary.</translation>
+        <source>%1 is Primary on %2. Stop or move the services that use it until it is Secondary.</source>
+        <translation>%1 est Primary sur %2. Arrêtez ou déplacez les services qui l’utilisent jusqu’à ce qu’elle passe en Secondary.</translation>
     </message>
     <message>
-        <source>It is unknown which guests on %2 have disks on %1</source>
-        <translation>Impossible de savoir quelles VM de %2 ont des disques sur %1</translation>
+        <source>Cannot determine which guests on %2 have disks on %1</source>
+        <translation>Impossible de déterminer quelles VM de %2 ont des disques sur %1</translation>
     </message>
     <message>
         <source>Guest %1 is being migrated. Plan the repair again afterwards.</source>
@@ -3756,8 +3756,8 @@
         <translation>%2 détient peut-être une troisième copie de %1. La réparation ne gère que deux copies.</translation>
     </message>
     <message>
-        <source>%1 is in use on %2. Unmount it or stop what uses it.</source>
-        <translation>%1 est utilisé sur %2. Démontez-le ou arrêtez ce qui l’utilise.</translation>
+        <source>%1 is in use on %2. Unmount it or stop the processes that use it.</source>
+        <translation>%1 est utilisé sur %2. Démontez-le ou arrêtez les processus qui l’utilisent.</translation>
     </message>
     <message>
         <source>The volumes of %1 on %2 are unknown</source>
@@ -3769,11 +3769,11 @@
     </message>
     <message>
         <source>Not saved, because their guests have run on %2 only: %1</source>
-        <translation>Non sauvegardés, car leurs VM n’ont tourné que sur %2&#xa0;: %1</translation>
+        <translation>Volumes non sauvegardés, car leurs VM ne se sont exécutées que sur %2 : %1</translation>
     </message>
     <message>
         <source>%1 may hold writes that exist on %2 only. Choose a folder on %2 for the copies.</source>
-        <translation>%1 peut contenir des écritures présentes uniquement sur %2. Choisissez un dossier de %2 pour les copies.</translation>
+        <translation>%1 peut contenir des modifications présentes uniquement sur %2. Choisissez un dossier sur %2 pour les copies.</translation>
     </message>
     <message>
         <source>Saved to %3 on %2 first: %1</source>
@@ -3781,7 +3781,7 @@
     </message>
     <message>
         <source>Whole disks are saved, because %1. Binôme cannot restore a single guest from such a copy.</source>
-        <translation>Les disques entiers sont sauvegardés, car %1. Binôme ne peut pas restaurer une VM seule depuis une telle copie.</translation>
+        <translation>Les disques sont sauvegardés en entier, car %1. Binôme ne peut pas restaurer une VM individuellement à partir d’une telle copie.</translation>
     </message>
     <message>
         <source>Guest %1 cannot be restored, because only some of its disks are saved.</source>
@@ -3789,19 +3789,19 @@
     </message>
     <message>
         <source>%1 has written nothing since the split</source>
-        <translation>%1 n’a rien écrit depuis la coupure</translation>
+        <translation>Aucune écriture sur %1 depuis la coupure</translation>
     </message>
     <message>
         <source>Up to %1 written on %2 since the split are overwritten</source>
         <translation>Jusqu’à %1 écrits sur %2 depuis la coupure seront écrasés</translation>
     </message>
     <message>
-        <source>No side is recommended: each has writes that the other lacks</source>
-        <translation>Aucun nœud n’est recommandé&#xa0;: chacun a des écritures qui manquent à l’autre</translation>
+        <source>No recommendation: both nodes have unreplicated changes</source>
+        <translation>Aucune recommandation : les deux nœuds ont des modifications non répliquées</translation>
     </message>
     <message>
         <source>The after-sb options of %1 differ between the nodes, so DRBD would refuse to connect. Make them the same first.</source>
-        <translation>Les options after-sb de %1 diffèrent entre les nœuds&#xa0;: DRBD refuserait la connexion. Alignez-les d’abord.</translation>
+        <translation>Les options after-sb de %1 diffèrent entre les nœuds : DRBD refuserait la connexion. Harmonisez-les d’abord.</translation>
     </message>
     <message>
         <source>DRBD&apos;s after-sb policy is unknown and could overwrite %1. To prevent that, %2 is invalidated and gets a full resync.</source>
@@ -3816,24 +3816,24 @@
         <translation>%1 n’a pas de disque à resynchroniser (%2)</translation>
     </message>
     <message>
-        <source>The disk of %1 is %2, so it cannot be the side that is kept</source>
-        <translation>Le disque de %1 est %2&#xa0;: ce nœud ne peut pas être conservé</translation>
+        <source>The disk of %1 is %2, so its data cannot be kept</source>
+        <translation>Le disque de %1 est %2 : ses données ne peuvent pas être conservées</translation>
     </message>
     <message>
         <source>The replication link is down. Restore it first.</source>
         <translation>Le lien de réplication est coupé. Rétablissez-le d’abord.</translation>
     </message>
     <message>
-        <source>The discard cannot be undone: the data on %1 is overwritten with that of %2</source>
-        <translation>Opération irréversible&#xa0;: les données de %1 sont écrasées par celles de %2</translation>
+        <source>This cannot be undone: the data on %1 is overwritten with the data from %2</source>
+        <translation>Opération irréversible : les données de %1 sont écrasées par celles de %2</translation>
     </message>
     <message>
-        <source>Stopped until you restore or drop their saved copies: %1</source>
-        <translation>Arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours&#xa0;: %1</translation>
+        <source>These guests remain stopped until you restore or drop their saved copies: %1</source>
+        <translation>Ces VM restent arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours : %1</translation>
     </message>
     <message>
-        <source>Restarted at the end on the data of %2: %1</source>
-        <translation>Redémarrées à la fin avec les données de %2&#xa0;: %1</translation>
+        <source>Guests restarted after the repair with the data from %2: %1</source>
+        <translation>VM redémarrées en fin de réparation avec les données de %2 : %1</translation>
     </message>
     <message>
         <source>Guests stopped on %2: %1</source>
@@ -3846,11 +3846,11 @@
     </message>
     <message>
         <source>Make %1 Primary on %2 to list its volumes</source>
-        <translation>Passer %1 Primary sur %2 pour lister ses volumes</translation>
+        <translation>Passer %1 en Primary sur %2 pour lister ses volumes</translation>
     </message>
     <message>
-        <source>Both sides of %1 are Secondary, so LVM cannot list the volumes. Nothing is discarded yet. Plan the repair again afterwards.</source>
-        <translation>%1 est Secondary sur les deux nœuds&#xa0;: LVM ne peut pas lister les volumes. Rien n’est écrasé pour l’instant. Relancez la réparation ensuite.</translation>
+        <source>%1 is Secondary on both nodes, so LVM cannot list the volumes. Nothing is discarded yet. Plan the repair again afterwards.</source>
+        <translation>%1 est Secondary sur les deux nœuds : LVM ne peut pas lister les volumes. Rien n’est écrasé pour l’instant. Relancez la réparation ensuite.</translation>
     </message>
     <message>
         <source>Repair %1: keep %2, discard %3</source>
@@ -3858,11 +3858,11 @@
     </message>
     <message>
         <source>There is no evidence of a split brain: %1</source>
-        <translation>Rien ne prouve un split-brain&#xa0;: %1</translation>
+        <translation>Aucun signe de split-brain : %1</translation>
     </message>
     <message>
-        <source>%1 was reconnected outside this repair, so Binôme cannot verify which side was kept.</source>
-        <translation>%1 a été reconnectée en dehors de cette réparation&#xa0;: Binôme ne peut pas vérifier quel nœud a été conservé.</translation>
+        <source>%1 was reconnected outside this repair, so Binôme cannot verify which copy was kept.</source>
+        <translation>%1 a été reconnectée en dehors de cette réparation : Binôme ne peut pas vérifier quelle copie a été conservée.</translation>
     </message>
     <message>
         <source>Record the repair on both nodes</source>
@@ -3870,19 +3870,19 @@
     </message>
     <message>
         <source>%1 has no split brain and no unfinished repair</source>
-        <translation>%1 n’a ni split-brain ni réparation inachevée</translation>
+        <translation>Aucun split-brain ni réparation inachevée sur %1</translation>
     </message>
     <message>
         <source>%1 is disconnected. Reconnect it first.</source>
         <translation>%1 est déconnectée. Reconnectez-la d’abord.</translation>
     </message>
     <message>
-        <source>%1 has a new split brain. Choose the side to discard.</source>
-        <translation>%1 est de nouveau en split-brain. Choisissez le nœud à écraser.</translation>
+        <source>%1 has a new split brain. Choose the node whose changes to discard.</source>
+        <translation>%1 est de nouveau en split-brain. Choisissez le nœud dont les données seront écrasées.</translation>
     </message>
     <message>
         <source>Guest %1 is not restarted, because its storage is not usable on its node. Make DRBD Primary there, then start the guest.</source>
-        <translation>La VM %1 n’est pas redémarrée, car son stockage est inutilisable sur son nœud. Passez-y DRBD Primary, puis démarrez la VM.</translation>
+        <translation>La VM %1 n’est pas redémarrée, car son stockage est inutilisable sur son nœud. Passez DRBD en Primary sur ce nœud, puis démarrez la VM.</translation>
     </message>
     <message>
         <source>Guest %1 has a saved copy. Restore it or drop it first.</source>
@@ -3894,7 +3894,7 @@
     </message>
     <message>
         <source>%1 holds the copy and is unreachable</source>
-        <translation>%1 détient la copie et est injoignable</translation>
+        <translation>%1, qui détient la copie, est injoignable</translation>
     </message>
     <message>
         <source>%1 is unreachable, and may have the volumes open</source>
@@ -3902,7 +3902,7 @@
     </message>
     <message>
         <source>Guest %1 is running on %2. Stop it first.</source>
-        <translation>La VM %1 tourne sur %2. Arrêtez-la d’abord.</translation>
+        <translation>La VM %1 est en cours d’exécution sur %2. Arrêtez-la d’abord.</translation>
     </message>
     <message>
         <source>HA could start guest %1 during the restore. Disable it first.</source>
@@ -3918,15 +3918,15 @@
     </message>
     <message>
         <source>Restored: %1, saved from %2 on %3</source>
-        <translation>Restauration de %1, sauvegarde de %2 du %3</translation>
+        <translation>Restauration de %1 (sauvegarde effectuée depuis %2 le %3)</translation>
     </message>
     <message>
-        <source>Replaced, after being saved beside the copy: the current version (%1)</source>
-        <translation>La version actuelle (%1) est sauvegardée à côté de la copie, puis remplacée</translation>
+        <source>The current version (%1) is saved in the same folder as the copy, then replaced</source>
+        <translation>La version actuelle (%1) est sauvegardée dans le même dossier que la copie, puis remplacée</translation>
     </message>
     <message>
-        <source>The older copy of %1 is no longer tracked. Its files stay: %2</source>
-        <translation>L’ancienne copie du %1 n’est plus suivie. Ses fichiers sont conservés&#xa0;: %2</translation>
+        <source>The older copy from %1 is no longer tracked. Its files are not deleted: %2</source>
+        <translation>L’ancienne copie du %1 n’est plus référencée. Ses fichiers ne sont pas supprimés : %2</translation>
     </message>
     <message>
         <source>%1 is not UpToDate on %2. Wait for the resync.</source>
@@ -3934,7 +3934,7 @@
     </message>
     <message>
         <source>%1 must be Primary on %2, which holds the copy. Make it Secondary on %3 first.</source>
-        <translation>%1 doit être Primary sur %2, qui détient la copie. Passez-la d’abord Secondary sur %3.</translation>
+        <translation>%1 doit être Primary sur %2, qui détient la copie. Passez-la d’abord en Secondary sur %3.</translation>
     </message>
     <message>
         <source>Restore guest %1 from its saved copy</source>
@@ -3954,11 +3954,11 @@
     </message>
     <message>
         <source>%1 now has a snapshot or is a thin volume, which a restore could overflow. Remove the snapshot or restore it by hand.</source>
-        <translation>%1 a désormais un snapshot ou est un volume thin, qu’une restauration pourrait saturer. Supprimez le snapshot ou restaurez à la main.</translation>
+        <translation>%1 a désormais un snapshot ou est un volume thin, qu’une restauration pourrait saturer. Supprimez le snapshot ou effectuez la restauration manuellement.</translation>
     </message>
     <message>
         <source>The volume group %1 needs %2 for the restored volumes, but only %3 are free.</source>
-        <translation>Le groupe de volumes %1 a besoin de %2 pour les volumes restaurés, mais n’a que %3 de libres.</translation>
+        <translation>Espace insuffisant dans le groupe de volumes %1 pour les volumes restaurés : %2 nécessaires, %3 libres.</translation>
     </message>
     <message>
         <source>Check that the volumes are not in use</source>
@@ -3994,7 +3994,7 @@
     </message>
     <message>
         <source>Create or extend %1 if it is smaller than %2</source>
-        <translation>Créer ou agrandir %1 s’il fait moins de %2</translation>
+        <translation>Créer %1, ou l’agrandir si sa taille est inférieure à %2</translation>
     </message>
     <message>
         <source>%1 differs from its saved copy after the restore</source>
@@ -4014,7 +4014,7 @@
     </message>
     <message>
         <source>Find the backing disk of %1 on %2</source>
-        <translation>Trouver le disque sous-jacent de %1 sur %2</translation>
+        <translation>Identifier le disque sous-jacent de %1 sur %2</translation>
     </message>
     <message>
         <source>%1 on %2 has changed since the plan was made. Plan the repair again.</source>
@@ -4061,16 +4061,16 @@
         <translation>le groupe de volumes contient des snapshots ou des volumes thin</translation>
     </message>
     <message>
-        <source>this side cannot safely be promoted to read its volumes</source>
-        <translation>ce nœud ne peut pas passer Primary sans risque pour lire ses volumes</translation>
+        <source>this node cannot safely be promoted to read its volumes</source>
+        <translation>ce nœud ne peut pas être passé en Primary sans risque pour lire ses volumes</translation>
     </message>
     <message>
         <source>The amount written on %1 since the split is unknown</source>
-        <translation>Le volume écrit sur %1 depuis la coupure est inconnu</translation>
+        <translation>La quantité de données écrites sur %1 depuis la coupure est inconnue</translation>
     </message>
     <message>
         <source>nothing: %1 has not written since the split</source>
-        <translation>rien&#xa0;: %1 n’a pas écrit depuis la coupure</translation>
+        <translation>rien : aucune écriture sur %1 depuis la coupure</translation>
     </message>
     <message>
         <source>%1 written on %2 since the split</source>
@@ -4085,16 +4085,16 @@
         <translation>La VM %1 démarrerait sans les données sauvegardées depuis %2 le %3. Restaurez ou abandonnez d’abord cette copie.</translation>
     </message>
     <message>
-        <source>When %1 rejoins, DRBD may discard what %2 has written to %3 since the link was lost, without a copy (%4). Repair or reconnect %3 first.</source>
-        <translation>Au retour de %1, DRBD peut abandonner sans copie ce que %2 a écrit dans %3 depuis la coupure du lien (%4). Réparez ou reconnectez d’abord %3.</translation>
+        <source>When %1 rejoins, DRBD may discard the changes made by %2 to %3 since the link was lost, without saving them (%4). Repair or reconnect %3 first.</source>
+        <translation>À la réintégration de %1, DRBD risque d’écraser, sans les sauvegarder, les modifications apportées par %2 à %3 depuis la coupure du lien (%4). Réparez ou reconnectez d’abord %3.</translation>
     </message>
     <message>
         <source>show and repair a split brain, and restore saved copies</source>
         <translation>afficher et réparer un split-brain, restaurer les copies de secours</translation>
     </message>
     <message>
-        <source>With CLUSTER alone, lists split brains, unfinished repairs and saved copies; exit status 1 means that a resource is disconnected. --discard saves the volumes of NODE to FOLDER on that node, overwrites them from the other node, and verifies that the other node did not change. --save adds volumes and --give-up leaves them out (GROUP/VOLUME, separated by commas). A guest whose data was saved stays stopped until --restore writes its copy back or --drop gives it up; NAME is a guest ID or a volume. --force proceeds when that is not recommended. --finish resumes an interrupted repair. --acknowledge clears the warning about writes that DRBD discarded. --leave-copies is the default.</source>
-        <translation>Avec CLUSTER seul, liste les split-brains, les réparations inachevées et les copies de secours&#xa0;; le code de retour 1 signale une ressource déconnectée. --discard sauvegarde les volumes de NODE dans FOLDER sur ce nœud, les écrase depuis l’autre nœud et vérifie que celui-ci n’a pas changé. --save ajoute des volumes et --give-up en exclut (GROUP/VOLUME, séparés par des virgules). Une VM dont les données ont été sauvegardées reste arrêtée jusqu’à ce que --restore réécrive sa copie ou que --drop l’abandonne&#xa0;; NAME est un numéro de VM ou un volume. --force passe outre lorsque l’opération est déconseillée. --finish reprend une réparation interrompue. --acknowledge acquitte l’alerte sur les écritures abandonnées par DRBD. --leave-copies est le comportement par défaut.</translation>
+        <source>With CLUSTER alone, lists split brains, unfinished repairs and saved copies; exit status 1 means that a resource is disconnected. --discard saves the volumes of NODE to FOLDER on that node, overwrites them from the other node, and verifies that the other node did not change. --save adds volumes and --give-up excludes them (GROUP/VOLUME, separated by commas). A guest whose data was saved stays stopped until --restore restores its copy or --drop abandons it; NAME is a guest ID or a volume. --force proceeds even if the operation is not recommended. --finish resumes an interrupted repair. --acknowledge clears the warning about writes that DRBD discarded. --leave-copies is the default.</source>
+        <translation>Avec CLUSTER seul, liste les split-brains, les réparations inachevées et les copies de secours ; le code de sortie 1 signale une ressource déconnectée. --discard sauvegarde les volumes de NODE dans FOLDER sur ce nœud, les écrase depuis l’autre nœud et vérifie que celui-ci n’a pas changé. --save ajoute des volumes et --give-up en exclut (GROUP/VOLUME, séparés par des virgules). Une VM dont les données ont été sauvegardées reste arrêtée jusqu’à ce que --restore restaure sa copie ou que --drop l’abandonne ; NAME est un numéro de VM ou un volume. --force passe outre lorsque l’opération est déconseillée. --finish reprend une réparation interrompue. --acknowledge acquitte l’alerte sur les écritures abandonnées par DRBD. --leave-copies est le comportement par défaut.</translation>
     </message>
     <message>
         <source>%1: copy saved from %2 on %3</source>
@@ -4110,11 +4110,11 @@
     </message>
     <message>
         <source>give only one of --discard, --finish, --acknowledge, --restore and --drop</source>
-        <translation>une seule option parmi --discard, --finish, --acknowledge, --restore et --drop</translation>
+        <translation>indiquez une seule option parmi --discard, --finish, --acknowledge, --restore et --drop</translation>
     </message>
     <message>
         <source>expected CLUSTER, and a RESOURCE with --discard, --finish or --acknowledge</source>
-        <translation>CLUSTER est attendu, ainsi que RESOURCE avec --discard, --finish ou --acknowledge</translation>
+        <translation>arguments attendus : CLUSTER, ainsi que RESOURCE avec --discard, --finish ou --acknowledge</translation>
     </message>
     <message>
         <source>--force and --from require --restore or --drop</source>
@@ -4122,7 +4122,7 @@
     </message>
     <message>
         <source>overwritten if discarded: %1</source>
-        <translation>écrasé si ce nœud est sacrifié&#xa0;: %1</translation>
+        <translation>données écrasées si ce nœud est sacrifié : %1</translation>
     </message>
     <message>
         <source>running guests: %1</source>
@@ -4142,7 +4142,7 @@
     </message>
     <message>
         <source>Recommended side to discard: %1</source>
-        <translation>Nœud à écraser recommandé&#xa0;: %1</translation>
+        <translation>Nœud qu’il est recommandé de sacrifier : %1</translation>
     </message>
     <message>
         <source>Restore the replication link, then choose the side to keep</source>
@@ -4157,16 +4157,16 @@
         <translation>%1&#xa0;: restauration partielle</translation>
     </message>
     <message>
-        <source>Its disks mix two versions. Restore it again.</source>
-        <translation>Ses disques mélangent deux versions. Relancez la restauration.</translation>
+        <source>The disks contain a mix of two versions. Run the restore again.</source>
+        <translation>Les disques contiennent un mélange de deux versions. Relancez la restauration.</translation>
     </message>
     <message>
         <source>%1 has unrestored writes</source>
         <translation>%1&#xa0;: écritures non restaurées</translation>
     </message>
     <message>
-        <source>It is in use without the writes saved from %1 on %2. Recover what you need, then drop the copy.</source>
-        <translation>En service sans les écritures sauvegardées depuis %1 le %2. Récupérez ce qu’il vous faut, puis abandonnez la copie.</translation>
+        <source>The data in use lacks the writes saved from %1 on %2. Recover the data you need, then drop the copy.</source>
+        <translation>Les données en service ne contiennent pas les écritures sauvegardées depuis %1 le %2. Récupérez les données utiles, puis abandonnez la copie.</translation>
     </message>
     <message>
         <source>%1 has newer saved data</source>
@@ -4181,8 +4181,8 @@
         <translation>La copie a été sauvegardée depuis %1 le %2. Restaurez-la ou abandonnez-la.</translation>
     </message>
     <message>
-        <source>If no console is running it, finish the repair.</source>
-        <translation>Si aucune console ne l’exécute, terminez la réparation.</translation>
+        <source>If the repair is not running in any console, finish it.</source>
+        <translation>Si la réparation n’est en cours sur aucune console, terminez-la.</translation>
     </message>
     <message>
         <source>Stopped guests: %1. If no console is running it, finish the repair.</source>
@@ -4190,8 +4190,8 @@
         <translation>VM arrêtées&#xa0;: %1. Si aucune console ne l’exécute, terminez la réparation.</translation>
     </message>
     <message>
-        <source>Kept data of %1 changed</source>
-        <translation>Données conservées de %1 modifiées</translation>
+        <source>Retained copy of %1 changed</source>
+        <translation>Copie conservée de %1 modifiée</translation>
     </message>
     <message>
         <source>The data on %1 differs from before the repair. Check it, then acknowledge this warning.</source>
@@ -4202,12 +4202,12 @@
         <translation>Réparation de %1 inachevée</translation>
     </message>
     <message>
-        <source>Its after-sb policy overwrote up to %1 of %2 on %3, without a copy. Check the guests, then acknowledge this warning.</source>
-        <translation>Sa politique after-sb a écrasé sans copie jusqu’à %1 de %2 le %3. Vérifiez les VM, puis acquittez cette alerte.</translation>
+        <source>The after-sb policy overwrote up to %1 of %2 on %3, without a backup. Check the guests, then acknowledge this warning.</source>
+        <translation>La politique after-sb a écrasé sans sauvegarde jusqu’à %1 de %2 le %3. Vérifiez les VM, puis acquittez cette alerte.</translation>
     </message>
     <message>
-        <source>Its after-sb policy overwrote up to %1 of %2, without a copy. Check the guests, then acknowledge this warning.</source>
-        <translation>Sa politique after-sb a écrasé sans copie jusqu’à %1 de %2. Vérifiez les VM, puis acquittez cette alerte.</translation>
+        <source>The after-sb policy overwrote up to %1 of %2, without a backup. Check the guests, then acknowledge this warning.</source>
+        <translation>La politique after-sb a écrasé sans sauvegarde jusqu’à %1 de %2. Vérifiez les VM, puis acquittez cette alerte.</translation>
     </message>
     <message>
         <source>DRBD discarded writes of %1</source>
@@ -4219,7 +4219,7 @@
     </message>
     <message>
         <source>The copy is an image of the whole disk. Extract the data you need by hand, then drop the copy.</source>
-        <translation>La copie est une image du disque entier. Extrayez-en à la main les données utiles, puis abandonnez-la.</translation>
+        <translation>La copie est une image du disque entier. Extrayez-en manuellement les données utiles, puis abandonnez-la.</translation>
     </message>
     <message>
         <source>%1 was not saved, so a restore would mix old and new disks.</source>
@@ -4227,31 +4227,31 @@
     </message>
     <message>
         <source>The disks have been in use since the repair. A restore replaces those newer writes.</source>
-        <translation>Les disques ont servi depuis la réparation. Une restauration remplace ces écritures plus récentes.</translation>
+        <translation>Les disques ont été utilisés depuis la réparation. Une restauration écrase ces écritures plus récentes.</translation>
     </message>
     <message>
-        <source>The guest&apos;s HA state has changed since the repair, so it may have run again.</source>
-        <translation>L’état HA de la VM a changé depuis la réparation&#xa0;: elle a peut-être tourné entre-temps.</translation>
+        <source>The guest's HA state has changed since the repair, so it may have run again.</source>
+        <translation>L’état HA de la VM a changé depuis la réparation : elle a peut-être été démarrée entre-temps.</translation>
     </message>
     <message>
-        <source>There is no evidence that it was written on %1 only. The version from %2 may be newer.</source>
-        <translation>Rien ne prouve que les écritures n’ont eu lieu que sur %1. La version de %2 est peut-être plus récente.</translation>
+        <source>There is no evidence that writes occurred only on %1. The version from %2 may be newer.</source>
+        <translation>Rien ne prouve que les écritures ont eu lieu uniquement sur %1. La version de %2 est peut-être plus récente.</translation>
     </message>
     <message>
         <source>The repair recorded no checksum, so later writes to the disks cannot be ruled out.</source>
         <translation>La réparation n’a pas enregistré de somme de contrôle&#xa0;: des écritures ultérieures ne sont pas exclues.</translation>
     </message>
     <message>
-        <source>Both nodes hold a saved copy of it.</source>
-        <translation>Les deux nœuds en détiennent une copie de secours.</translation>
+        <source>Both nodes hold a saved copy of this data.</source>
+        <translation>Les deux nœuds détiennent une copie de secours de ces données.</translation>
     </message>
     <message>
         <source>Guest %1</source>
         <translation>VM %1</translation>
     </message>
     <message>
-        <source>a mixture left by an interrupted restore</source>
-        <translation>mélange laissé par une restauration interrompue</translation>
+        <source>mixed data from an interrupted restore</source>
+        <translation>données mélangées après une restauration interrompue</translation>
     </message>
     <message>
         <source>written after %1</source>
@@ -4263,11 +4263,11 @@
     </message>
     <message>
         <source>from %1, as of the split on %2</source>
-        <translation>celle de %1, à la coupure du %2</translation>
+        <translation>celle de %1, lors de la coupure du %2</translation>
     </message>
     <message>
         <source>from %1, as of the repair on %2</source>
-        <translation>celle de %1, à la réparation du %2</translation>
+        <translation>celle de %1, lors de la réparation du %2</translation>
     </message>
     <message>
         <source>a row of “df -P -T -k”</source>
@@ -4279,7 +4279,7 @@
     </message>
     <message>
         <source>a task ID that starts with “UPID:”</source>
-        <translation>un identifiant de tâche au format UPID</translation>
+        <translation>un identifiant de tâche commençant par « UPID: »</translation>
     </message>
     <message>
         <source>No node reports its repair records</source>
@@ -4295,11 +4295,11 @@
     </message>
     <message>
         <source>Guest %1 starts when %2 boots, without the data in its saved copy. Restore or drop the copy first.</source>
-        <translation>La VM %1 démarre avec %2, sans les données de sa copie de secours. Restaurez ou abandonnez d’abord la copie.</translation>
+        <translation>La VM %1 sera lancée au démarrage de %2, sans les données de sa copie de secours. Restaurez ou abandonnez d’abord la copie.</translation>
     </message>
     <message>
         <source>The state of DRBD cannot be read on %1</source>
-        <translation>L’état de DRBD est illisible sur %1</translation>
+        <translation>Impossible de lire l’état de DRBD sur %1</translation>
     </message>
     <message>
         <source>the repair records could not be read</source>
@@ -4324,7 +4324,7 @@
     </message>
     <message>
         <source>An accepted risk stays listed, but the Failover verdict no longer counts it. The status command shows the ID of each risk. Only the profile is changed.</source>
-        <translation>Un risque accepté reste affiché, mais le verdict Bascule ne le compte plus. La commande status donne l’ID de chaque risque. Seul le profil est modifié.</translation>
+        <translation>Un risque accepté reste affiché, mais le verdict Bascule n’en tient plus compte. La commande status donne l’ID de chaque risque. Seul le profil est modifié.</translation>
     </message>
     <message>
         <source>expected a CLUSTER, accept or reopen, and an ID</source>
@@ -4356,10 +4356,10 @@
     </message>
     <message>
         <source>%1 has no quorum until it has seen the other node</source>
-        <translation>%1 n’a pas le quorum tant qu’il n’a pas vu l’autre nœud</translation>
+        <translation>%1 n’a pas le quorum tant qu’il n’a pas détecté l’autre nœud</translation>
     </message>
     <message>
-        <source>the cluster continues over another link</source>
+        <source>the cluster uses another link</source>
         <translation>le cluster utilise un autre lien</translation>
     </message>
     <message>
@@ -4368,7 +4368,7 @@
     </message>
     <message>
         <source>No failover if the cluster link fails: %1</source>
-        <translation>Pas de bascule si le lien du cluster tombe&#xa0;: %1</translation>
+        <translation>Pas de bascule si le lien du cluster est coupé : %1</translation>
     </message>
     <message>
         <source>I/O suspended on %1</source>
@@ -4407,15 +4407,15 @@
     </message>
     <message>
         <source>no guest restarts if its node fails</source>
-        <translation>aucune VM ne redémarre si son nœud tombe</translation>
+        <translation>aucune VM ne redémarre en cas de panne de son nœud</translation>
     </message>
     <message>
         <source>both nodes keep quorum; %1 survives because its fencing is delayed</source>
-        <translation>les deux nœuds gardent le quorum&#xa0;; %1 survit car son fencing est retardé</translation>
+        <translation>les deux nœuds gardent le quorum ; %1 survit grâce à son délai avant fencing</translation>
     </message>
     <message>
-        <source>the cluster&apos;s rules allow it on %1</source>
-        <translation>les règles du cluster l’autorisent sur %1</translation>
+        <source>the cluster's rules allow the guest on %1</source>
+        <translation>les règles du cluster autorisent la VM sur %1</translation>
     </message>
     <message>
         <source>%1 runs configuration version %2</source>
@@ -4427,7 +4427,7 @@
     </message>
     <message>
         <source>The section “%1” is missing</source>
-        <translation>La section «&#xa0;%1&#xa0;» manque</translation>
+        <translation>La section « %1 » est absente</translation>
     </message>
     <message>
         <source>Moved with an outage: %1</source>
@@ -4449,8 +4449,8 @@
         <translation>Démarrage&#xa0;: %1</translation>
     </message>
     <message>
-        <source>This causes a lasting outage that you did not request: %1</source>
-        <translation>Cette action provoque un arrêt durable que vous n’avez pas demandé&#xa0;: %1</translation>
+        <source>This action causes an unrequested, lasting outage: %1</source>
+        <translation>Cette action provoque un arrêt durable non demandé : %1</translation>
     </message>
     <message>
         <source>Remove the location constraint if the move failed</source>
@@ -4465,12 +4465,12 @@
         <translation>L’effet sur les autres ressources est inconnu, car la simulation a échoué&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Pacemaker would not carry this out: %1</source>
-        <translation>Pacemaker n’appliquerait pas cette action&#xa0;: %1</translation>
+        <source>Pacemaker would not perform this action: %1</source>
+        <translation>Pacemaker n’appliquerait pas cette action : %1</translation>
     </message>
     <message>
         <source>A location constraint stays in place, because %1 would move back without it</source>
-        <translation>Une contrainte de placement reste en place, car sans elle %1 reviendrait en arrière</translation>
+        <translation>Une contrainte de placement est conservée pour éviter le retour de %1 sur son nœud d’origine</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -4500,8 +4500,8 @@
         </translation>
     </message>
     <message>
-        <source>Pacemaker has settled in another state: %1</source>
-        <translation>Pacemaker s’est stabilisé dans un autre état&#xa0;: %1</translation>
+        <source>Pacemaker has reached a different stable state: %1</source>
+        <translation>Pacemaker s’est stabilisé dans un autre état : %1</translation>
     </message>
     <message>
         <source>Pacemaker is still busy</source>
@@ -4513,7 +4513,7 @@
     </message>
     <message>
         <source>%1 fences %2 with %3</source>
-        <translation>%1 fence %2 avec %3</translation>
+        <translation>%1 effectue le fencing de %2 avec %3</translation>
     </message>
     <message>
         <source>%1 waits until the SBD watchdog has reset %2</source>
@@ -4533,7 +4533,7 @@
     </message>
     <message>
         <source>The last attempt to fence %1 failed. Fix the device, then fence the node again or run “stonith_admin --cleanup --history %1”.</source>
-        <translation>La dernière tentative de fencing de %1 a échoué. Réparez l’équipement, puis fencez de nouveau le nœud ou lancez «&#xa0;stonith_admin --cleanup --history %1&#xa0;».</translation>
+        <translation>La dernière tentative de fencing de %1 a échoué. Réparez l’équipement, puis relancez le fencing du nœud ou exécutez « stonith_admin --cleanup --history %1 ».</translation>
     </message>
     <message>
         <source>%1 has reached its migration-threshold on %2 and needs a cleanup</source>
@@ -4548,8 +4548,8 @@
         <translation>%1 est déjà à l’arrêt</translation>
     </message>
     <message>
-        <source>%1 keeps running</source>
-        <translation>%1 continue de tourner</translation>
+        <source>%1 is still running</source>
+        <translation>%1 est toujours en marche</translation>
     </message>
     <message>
         <source>%1 stays stopped (%2)</source>
@@ -4561,23 +4561,23 @@
     </message>
     <message>
         <source>%1 is already running</source>
-        <translation>%1 tourne déjà</translation>
+        <translation>%1 est déjà en marche</translation>
     </message>
     <message>
         <source>%1 does not move to %2; check its constraints and dependencies</source>
-        <translation>%1 ne se déplace pas vers %2&#xa0;; vérifiez ses contraintes et ses dépendances</translation>
+        <translation>Pacemaker ne déplace pas %1 vers %2 ; vérifiez ses contraintes et ses dépendances</translation>
     </message>
     <message>
         <source>%1 does not move to %2 (%3)</source>
-        <translation>%1 ne se déplace pas vers %2 (%3)</translation>
+        <translation>Pacemaker ne déplace pas %1 vers %2 (%3)</translation>
     </message>
     <message>
         <source>%1 cannot be moved, because it does not run on exactly one node</source>
-        <translation>Impossible de déplacer %1, qui doit tourner sur un nœud et un seul</translation>
+        <translation>Impossible de déplacer %1, qui doit s’exécuter sur exactement un nœud</translation>
     </message>
     <message>
         <source>%1 may start, or move back to the node on which it failed</source>
-        <translation>%1 peut démarrer, ou revenir sur le nœud de son échec</translation>
+        <translation>%1 peut démarrer, ou revenir sur le nœud où l’échec s’est produit</translation>
     </message>
     <message>
         <source>%1 has no failed action and no fail count</source>
@@ -4608,8 +4608,8 @@
         <translation>%1 n’est pas en standby</translation>
     </message>
     <message>
-        <source>Pacemaker would fence %1, which is outside the cluster and still runs %2. Let it join first.</source>
-        <translation>Pacemaker fencerait %1, qui est hors du cluster et exécute encore %2. Faites-le d’abord rejoindre le cluster.</translation>
+        <source>Pacemaker would fence %1, which is outside the cluster and still runs %2. Wait for the node to join first.</source>
+        <translation>Pacemaker lancerait le fencing de %1, qui est hors du cluster et exécute encore %2. Attendez d’abord que ce nœud rejoigne le cluster.</translation>
     </message>
     <message>
         <source>Pacemaker would not promote it on %1; check its promotion score and constraints</source>
@@ -4624,12 +4624,12 @@
         <translation>arrêt par Pacemaker sur %1</translation>
     </message>
     <message>
-        <source>restart on %1 after a resource that it depends on</source>
-        <translation>redémarrage sur %1 à la suite d’une dépendance</translation>
+        <source>restart on %1 because a dependency restarts</source>
+        <translation>redémarrage sur %1 entraîné par celui d’une dépendance</translation>
     </message>
     <message>
-        <source>move to %1, which still has the network</source>
-        <translation>déplacement vers %1, qui a toujours le réseau</translation>
+        <source>move to %1, which still has network connectivity</source>
+        <translation>déplacement vers %1, toujours connecté au réseau</translation>
     </message>
     <message>
         <source>crm_simulate failed on %1</source>
@@ -4637,11 +4637,11 @@
     </message>
     <message>
         <source>Pacemaker does not recover it until it is cleaned up</source>
-        <translation>Pacemaker attend un nettoyage pour la rétablir</translation>
+        <translation>Pacemaker ne la relance qu’après l’effacement de ses échecs (cleanup)</translation>
     </message>
     <message>
         <source>Pacemaker is recovering it</source>
-        <translation>Pacemaker est en train de la rétablir</translation>
+        <translation>Reprise par Pacemaker en cours</translation>
     </message>
     <message>
         <source>Stopped on every node: %1</source>
@@ -4667,16 +4667,16 @@
         <translation>Vérification…</translation>
     </message>
     <message>
-        <source>Stopped until you extract their data by hand and drop the saved copies: %1</source>
-        <translation>Arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours&#xa0;: %1</translation>
+        <source>These guests remain stopped until you extract their data manually and drop the saved copies: %1</source>
+        <translation>Ces VM restent arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours : %1</translation>
     </message>
     <message>
         <source>Nothing is replaced, because the data existed on %1 only</source>
         <translation>Rien n’est remplacé, car les données n’existaient que sur %1</translation>
     </message>
     <message>
-        <source>If no console is running it, plan the repair again, or finish it with the same choices.</source>
-        <translation>Si aucune console ne l’exécute, planifiez de nouveau la réparation ou terminez-la avec les mêmes choix.</translation>
+        <source>If the repair is not running in any console, plan it again or finish it with the same options.</source>
+        <translation>Si la réparation n’est en cours sur aucune console, planifiez-la de nouveau ou terminez-la avec les mêmes options.</translation>
     </message>
     <message>
         <source>Stopped guests: %1. %2</source>
@@ -4687,8 +4687,8 @@
         <translation>La réparation de %1 est inachevée.</translation>
     </message>
     <message>
-        <source>The guest may not have run since an earlier copy, which then holds its last writes: %1</source>
-        <translation>La VM n’a peut-être pas tourné depuis une copie antérieure, qui contient alors ses dernières écritures&#xa0;: %1</translation>
+        <source>An earlier copy holds the guest's last writes if the guest has not run since: %1</source>
+        <translation>Une copie antérieure contient les dernières écritures de la VM si celle-ci n’a pas été démarrée depuis : %1</translation>
     </message>
     <message>
         <source>%1 has %2 of %3 votes</source>
@@ -4715,8 +4715,8 @@
         <translation>les sections sont imbriquées sur plus de %1 niveaux</translation>
     </message>
     <message>
-        <source>this file keeps none of the running links</source>
-        <translation>ce fichier ne conserve aucun des liens en service</translation>
+        <source>this file removes all active links</source>
+        <translation>ce fichier supprime tous les liens actifs</translation>
     </message>
     <message>
         <source>%1 of %2 cannot be changed on a running link</source>
@@ -4759,8 +4759,8 @@
         <translation>sous corosync 3&#xa0;: %1</translation>
     </message>
     <message>
-        <source>this file was checked for corosync 2, whose keys it uses; corosync 3 does not start with it</source>
-        <translation>ce fichier a été vérifié pour corosync 2, dont il utilise les clés&#xa0;; corosync 3 ne démarre pas avec lui</translation>
+        <source>this file uses corosync 2 keys and was checked for that version; corosync 3 does not start with it</source>
+        <translation>ce fichier utilise des clés de corosync 2 et a été vérifié pour cette version ; il empêche le démarrage de corosync 3</translation>
     </message>
     <message>
         <source>secauth, crypto_cipher and crypto_hash require the transport knet</source>
@@ -4840,7 +4840,7 @@
     </message>
     <message>
         <source>a running corosync disables the quorum device, and its next start fails</source>
-        <translation>un corosync en service désactive le QDevice, et son prochain démarrage échoue</translation>
+        <translation>s’il est en cours d’exécution, corosync désactive le QDevice, et son prochain démarrage échoue</translation>
     </message>
     <message>
         <source>the algorithm ffsplit requires “votes: 1” in device</source>
@@ -4884,7 +4884,7 @@
     </message>
     <message>
         <source>if this file is for Proxmox VE: its nodes fence themselves when they lose quorum, and with two_node they never lose it</source>
-        <translation>si ce fichier est destiné à Proxmox VE&#xa0;: ses nœuds se réinitialisent quand ils perdent le quorum, et avec two_node ils ne le perdent jamais</translation>
+        <translation>si ce fichier est destiné à Proxmox VE : les nœuds se réinitialisent (self-fencing) à la perte du quorum, ce qui n’arrive jamais avec two_node</translation>
     </message>
     <message>
         <source>corosync ignores two_node when auto_tie_breaker is set</source>
@@ -4912,7 +4912,7 @@
     </message>
     <message>
         <source>without a nodelist, quorum requires expected_votes</source>
-        <translation>sans nodelist, quorum exige expected_votes</translation>
+        <translation>sans nodelist, la section quorum exige expected_votes</translation>
     </message>
     <message>
         <source>%1 must be %2 or a number, not “%3”</source>
@@ -4964,7 +4964,7 @@
     </message>
     <message>
         <source>this is neither a cluster.conf (XML) nor a corosync.conf</source>
-        <translation>ce n’est ni un cluster.conf (XML) ni un corosync.conf</translation>
+        <translation>le fichier n’est ni un cluster.conf (XML) ni un corosync.conf</translation>
     </message>
     <message>
         <source>to check a DRBD file, run “binomectl parse drbd-conf FILE”</source>
@@ -5024,7 +5024,7 @@
     </message>
     <message>
         <source>%1 is a member but is unreachable from here, so the nodes would run different files. Reconnect to it first</source>
-        <translation>%1 est membre mais injoignable d’ici&#xa0;: les nœuds utiliseraient des fichiers différents. Rétablissez d’abord la connexion</translation>
+        <translation>%1 est membre mais injoignable depuis ce poste : les nœuds utiliseraient des fichiers différents. Rétablissez d’abord la connexion</translation>
     </message>
     <message>
         <source>The link status of %1 is unknown, so no link can be removed. Check “corosync-cfgtool -s” there</source>
@@ -5056,11 +5056,11 @@
     </message>
     <message>
         <source>corosync on %1 has not loaded the change of %2. Check “journalctl -u corosync” there</source>
-        <translation>corosync sur %1 n’a pas chargé la modification de %2. Consultez «&#xa0;journalctl -u corosync&#xa0;» sur ce nœud</translation>
+        <translation>Sur %1, corosync n’a pas chargé la modification de %2. Consultez « journalctl -u corosync » sur ce nœud</translation>
     </message>
     <message>
         <source>Check that corosync on %1 has loaded the changes</source>
-        <translation>Vérifier que corosync sur %1 a chargé les modifications</translation>
+        <translation>Vérifier que corosync a chargé les modifications sur %1</translation>
     </message>
     <message>
         <source>The cluster is split: %1 no longer lists %2 as a member</source>
@@ -5175,11 +5175,11 @@
     </message>
     <message>
         <source>%1 is not running on %2</source>
-        <translation>%1 ne tourne pas sur %2</translation>
+        <translation>%1 n’est pas en cours d’exécution sur %2</translation>
     </message>
     <message>
         <source>pve-ha-lrm on %1 has not reported for %2</source>
-        <translation>pve-ha-lrm sur %1 n’a pas écrit son état depuis %2</translation>
+        <translation>pve-ha-lrm sur %1 n’a pas signalé son état depuis %2</translation>
     </message>
     <message>
         <source>pve-ha-lrm on %1 has lost its lock</source>
@@ -5195,7 +5195,7 @@
     </message>
     <message>
         <source>the HA manager is idle: no guest is under HA</source>
-        <translation>le gestionnaire HA est inactif&#xa0;: aucune VM n’est sous HA</translation>
+        <translation>le gestionnaire HA est inactif : aucune VM n’est en HA</translation>
     </message>
     <message>
         <source>the HA manager does not count %1 as online</source>
@@ -5203,7 +5203,7 @@
     </message>
     <message>
         <source>the HA services are running on %1</source>
-        <translation>les services HA tournent sur %1</translation>
+        <translation>les services HA sont actifs sur %1</translation>
     </message>
     <message>
         <source>%1 is moving from %2 to %3</source>
@@ -5242,12 +5242,12 @@
         <translation>Si %1 ne s’est pas arrêtée après 60 s, la HA l’éteint, et les données non enregistrées sont perdues</translation>
     </message>
     <message>
-        <source>HA would move %1 straight back, because group %3 prefers %2. Change its priorities or set nofailback</source>
-        <translation>La HA ramènerait aussitôt %1, car le groupe %3 préfère %2. Modifiez ses priorités ou activez nofailback</translation>
+        <source>HA would immediately migrate %1 back, because group %3 prefers %2. Change the group's priorities or set nofailback</source>
+        <translation>La HA ramènerait aussitôt %1, car le groupe %3 donne la priorité à %2. Modifiez les priorités du groupe ou activez nofailback</translation>
     </message>
     <message>
-        <source>HA would move %1 straight back, because rule %3 prefers %2. Change its priorities or disable failback</source>
-        <translation>La HA ramènerait aussitôt %1, car la règle %3 préfère %2. Modifiez ses priorités ou désactivez failback</translation>
+        <source>HA would immediately migrate %1 back, because rule %3 prefers %2. Change the rule's priorities or disable failback</source>
+        <translation>La HA ramènerait aussitôt %1, car la règle %3 donne la priorité à %2. Modifiez les priorités de la règle ou désactivez failback</translation>
     </message>
     <message>
         <source>Shut down and restarted on %1: %2</source>
@@ -5259,16 +5259,16 @@
         <translation>%1 est une ressource HA dans l’état «&#xa0;ignored&#xa0;». Pour la gérer de nouveau, lancez&#xa0;: ha-manager set %2 --state started</translation>
     </message>
     <message>
-        <source>%1 is removed from HA rule %2. Adding the guest again does not restore that</source>
-        <translation>%1 est retirée de la règle HA %2. La remettre sous HA ne l’y replace pas</translation>
+        <source>%1 is removed from HA rule %2. Adding the guest to HA again does not restore its rule membership</source>
+        <translation>%1 est retirée de la règle HA %2. La remettre en HA ne la réintègre pas dans cette règle</translation>
     </message>
     <message>
-        <source>%1 is removed from HA group %2. Adding the guest again does not restore that</source>
-        <translation>%1 est retirée du groupe HA %2. La remettre sous HA ne l’y replace pas</translation>
+        <source>%1 is removed from HA group %2. Adding the guest to HA again does not restore its group membership</source>
+        <translation>%1 est retirée du groupe HA %2. La remettre en HA ne la réintègre pas dans ce groupe</translation>
     </message>
     <message>
         <source>HA rule %2 is deleted, because %1 is its only resource. Adding the guest again does not restore it</source>
-        <translation>La règle HA %2 est supprimée, car %1 en est la seule ressource. Remettre la VM sous HA ne la rétablit pas</translation>
+        <translation>La règle HA %2 est supprimée, car %1 en est la seule ressource. Remettre la VM en HA ne rétablit pas la règle</translation>
     </message>
     <message>
         <source>HA rules keep these guests running on %1: %2</source>
@@ -5283,12 +5283,12 @@
         <translation>%1 démarre depuis son réplica et perd les modifications faites depuis la dernière réplication. Migrez-la d’abord pour les conserver</translation>
     </message>
     <message>
-        <source>Shut down, and HA cannot start them on %1: %2</source>
-        <translation>Arrêt, sans que la HA puisse les démarrer sur %1&#xa0;: %2</translation>
+        <source>These guests are shut down, and HA cannot start them on %1: %2</source>
+        <translation>Ces VM sont arrêtées et la HA ne peut pas les démarrer sur %1 : %2</translation>
     </message>
     <message>
-        <source>Shut down, and started on %1 about 2 minutes later: %2</source>
-        <translation>Arrêt, puis démarrage sur %1 environ 2 minutes plus tard&#xa0;: %2</translation>
+        <source>These guests are shut down, then started on %1 about 2 minutes later: %2</source>
+        <translation>Ces VM sont arrêtées, puis démarrées sur %1 environ 2 minutes plus tard : %2</translation>
     </message>
     <message>
         <source>With shutdown policy “migrate”, %1 would wait forever for guests that HA rules keep there. Stop them first: %2</source>
@@ -5300,11 +5300,11 @@
     </message>
     <message>
         <source>Wait until the HA guests of %1 are running</source>
-        <translation>Attendre que les VM sous HA de %1 soient en marche</translation>
+        <translation>Attendre que les VM en HA de %1 soient en marche</translation>
     </message>
     <message>
-        <source>The login on %1 may not read /etc/pve, so the state of the cluster is unknown. Log in as root, or allow this user to use sudo</source>
-        <translation>Le compte utilisé sur %1 ne peut pas lire /etc/pve&#xa0;: l’état du cluster est inconnu. Connectez-vous en root, ou autorisez ce compte à utiliser sudo</translation>
+        <source>The user on %1 has no permission to read /etc/pve, so the cluster state is unknown. Log in as root, or allow this user to use sudo</source>
+        <translation>Le compte utilisé sur %1 ne peut pas lire /etc/pve : l’état du cluster est inconnu. Connectez-vous en root, ou autorisez ce compte à utiliser sudo</translation>
     </message>
     <message>
         <source>HA cannot recover guests on %1: %2</source>
@@ -5312,7 +5312,7 @@
     </message>
     <message>
         <source>The HA manager is not active. It needs quorum and a running pve-ha-crm</source>
-        <translation>Le gestionnaire HA n’est pas actif. Il lui faut le quorum et un pve-ha-crm en marche</translation>
+        <translation>Le gestionnaire HA n’est pas actif. Il nécessite le quorum et un service pve-ha-crm démarré</translation>
     </message>
     <message>
         <source>HA would not carry out the command: %1</source>
@@ -5368,7 +5368,7 @@
     </message>
     <message>
         <source>not predicted</source>
-        <translation>sans prévision</translation>
+        <translation>aucune prévision</translation>
     </message>
     <message>
         <source>not running</source>
@@ -5391,7 +5391,7 @@
     </message>
     <message>
         <source>%1 (not predicted: %2)</source>
-        <translation>%1 (sans prévision&#xa0;: %2)</translation>
+        <translation>%1 (aucune prévision pour %2)</translation>
     </message>
     <message>
         <source>running on either node</source>
@@ -5430,7 +5430,7 @@
     </message>
     <message>
         <source>Down until the saved copy is restored or dropped: %1</source>
-        <translation>Arrêt jusqu’à la restauration ou l’abandon de la copie sauvegardée&#xa0;: %1</translation>
+        <translation>Arrêt jusqu’à la restauration ou l’abandon de la copie de secours : %1</translation>
     </message>
     <message>
         <source>Restarted: %1</source>
@@ -5469,16 +5469,16 @@
         <translation>La HA démarre les VM à l’arrêt</translation>
     </message>
     <message>
-        <source>This user may not read the cluster configuration. Log in as root, or turn on sudo.</source>
-        <translation>Cet utilisateur n’a pas le droit de lire la configuration du cluster. Connectez-vous en root, ou activez sudo.</translation>
+        <source>This user is not allowed to read the cluster configuration. Log in as root, or enable sudo.</source>
+        <translation>Cet utilisateur n’est pas autorisé à lire la configuration du cluster. Connectez-vous en tant que root ou activez sudo.</translation>
     </message>
     <message>
-        <source>Pacemaker rejects this change as invalid for the CIB&apos;s schema. Check it with crm_verify, or update it with cibadmin --upgrade.</source>
+        <source>Pacemaker rejects this change as invalid for the CIB's schema. Check the CIB with crm_verify, or upgrade it with cibadmin --upgrade.</source>
         <translation>Pacemaker rejette cette modification, non conforme au schéma de la CIB. Vérifiez la CIB avec crm_verify, ou mettez-la à niveau avec cibadmin --upgrade.</translation>
     </message>
     <message>
-        <source>Pacemaker changes its decision for %1 at its next recheck. The plan shows the worse of the two outcomes.</source>
-        <translation>Pacemaker reverra sa décision pour %1 à son prochain contrôle périodique. Le plan montre la pire des deux issues.</translation>
+        <source>Pacemaker will change its decision for %1 at the next cluster recheck. The plan shows the worse of the two outcomes.</source>
+        <translation>Pacemaker modifiera sa décision pour %1 lors de sa prochaine réévaluation du cluster. Le plan présente le plus défavorable des deux résultats.</translation>
     </message>
     <message>
         <source>Restarted, with an outage: %1</source>
@@ -5534,7 +5534,7 @@
     </message>
     <message>
         <source>No guest was down.</source>
-        <translation>Aucune VM n’a été à l’arrêt.</translation>
+        <translation>Aucune VM n’a été arrêtée.</translation>
     </message>
     <message>
         <source>Guests down:</source>
@@ -5566,11 +5566,11 @@
     </message>
     <message>
         <source>it will not be recovered if its node fails</source>
-        <translation>elle ne sera pas relancée si son nœud tombe</translation>
+        <translation>elle ne sera pas relancée en cas de panne de son nœud</translation>
     </message>
     <message>
         <source>No guests expected to run</source>
-        <translation>Aucune VM censée être en marche</translation>
+        <translation>Aucune VM attendue en marche</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %n guest(s) running</source>
@@ -5609,11 +5609,11 @@
     </message>
     <message>
         <source>no valid copy: both sides are Inconsistent</source>
-        <translation>aucune copie valide&#xa0;: les deux côtés sont Inconsistent</translation>
+        <translation>aucune copie valide : les deux nœuds sont à l’état Inconsistent</translation>
     </message>
     <message>
         <source>the copy on %1 is %2</source>
-        <translation>la copie de %1 est %2</translation>
+        <translation>la copie de %1 est à l’état %2</translation>
     </message>
     <message>
         <source>connected, but %1 out of sync</source>
@@ -5633,7 +5633,7 @@
     </message>
     <message>
         <source>no node with this resource is reachable</source>
-        <translation>aucun nœud portant cette ressource n’est joignable</translation>
+        <translation>aucun nœud hébergeant cette ressource n’est joignable</translation>
     </message>
     <message>
         <source>%1 is reachable</source>
@@ -5673,15 +5673,15 @@
     </message>
     <message>
         <source>guest %1 is now running on %2</source>
-        <translation>la VM %1 tourne maintenant sur %2</translation>
+        <translation>la VM %1 s’exécute désormais sur %2</translation>
     </message>
     <message>
         <source>guest %1 is running on %2</source>
-        <translation>la VM %1 tourne sur %2</translation>
+        <translation>la VM %1 s’exécute sur %2</translation>
     </message>
     <message>
         <source>guest %1 is not running on any node</source>
-        <translation>la VM %1 ne tourne sur aucun nœud</translation>
+        <translation>la VM %1 ne s’exécute sur aucun nœud</translation>
     </message>
     <message>
         <source>the state of guest %1 is unknown</source>
@@ -5721,7 +5721,7 @@
     </message>
     <message>
         <source>this is not XML</source>
-        <translation>ce n’est pas du XML</translation>
+        <translation>le contenu n’est pas au format XML</translation>
     </message>
     <message>
         <source>unexpected “&lt;/%1&gt;”: the tag in line %2 already ends with “/&gt;”</source>
@@ -5745,7 +5745,7 @@
     </message>
     <message>
         <source>The command timed out on %1</source>
-        <translation>La commande a dépassé le délai sur %1</translation>
+        <translation>Le délai d’exécution de la commande a expiré sur %1</translation>
     </message>
     <message>
         <source>Cannot read cluster.conf on %1</source>
@@ -5813,7 +5813,7 @@
     </message>
     <message>
         <source>The BMC %1 did not respond to the power command. The command may or may not have been executed.</source>
-        <translation>La carte IPMI %1 n’a pas répondu à la commande d’alimentation. Celle-ci a peut-être été exécutée.</translation>
+        <translation>La carte IPMI %1 n’a pas répondu à la commande d’alimentation. Impossible de savoir si la commande a été exécutée.</translation>
     </message>
     <message>
         <source>Cancelled. No power command was sent to the BMC %1.</source>
@@ -5837,7 +5837,7 @@
     </message>
     <message>
         <source>“%1” duplicates the name of another machine.</source>
-        <translation>«&#xa0;%1&#xa0;» reprend le nom d’une autre machine.</translation>
+        <translation>« %1 » est déjà le nom d’une autre machine.</translation>
     </message>
     <message>
         <source>“%1” creates a loop of jump hosts.</source>
@@ -5909,7 +5909,7 @@
     </message>
     <message>
         <source>No response within %1</source>
-        <translation>Pas de réponse en %1</translation>
+        <translation>Aucune réponse dans un délai de %1</translation>
     </message>
     <message>
         <source>No response</source>
@@ -6061,7 +6061,7 @@
     </message>
     <message>
         <source>%1 detected unrelated data: one side needs a full sync, and discarding its changes is not enough</source>
-        <translation>%1 a détecté des données sans origine commune&#xa0;: un côté doit être entièrement resynchronisé, abandonner ses écritures ne suffit pas</translation>
+        <translation>%1 a détecté des données sans origine commune : l’un des nœuds doit être entièrement resynchronisé, abandonner ses écritures ne suffit pas</translation>
     </message>
     <message>
         <source>split brain: both copies have changed since their last common data generation</source>
@@ -6081,7 +6081,7 @@
     </message>
     <message>
         <source>%1 allows dual-primary without DRBD fencing, so both nodes keep writing if the replication link fails. Use fencing resource-and-stonith with a tested fence-peer handler</source>
-        <translation>%1 autorise le double primaire sans fencing DRBD&#xa0;: les deux nœuds continuent d’écrire si le lien de réplication tombe. Utilisez fencing resource-and-stonith avec un handler fence-peer testé</translation>
+        <translation>%1 autorise le double primaire sans fencing DRBD : les deux nœuds continuent d’écrire en cas de coupure du lien de réplication. Utilisez fencing resource-and-stonith avec un handler fence-peer testé</translation>
     </message>
     <message>
         <source>%1 allows dual-primary with protocol %2. Only protocol C keeps both copies identical</source>
@@ -6097,15 +6097,15 @@
     </message>
     <message>
         <source>%1 is the only resource and guests run on both nodes, so any split-brain recovery loses writes. Use one resource per node</source>
-        <translation>%1 est la seule ressource et des VM tournent sur les deux nœuds&#xa0;: toute réparation d’un split-brain perd des écritures. Utilisez une ressource par nœud</translation>
+        <translation>%1 est la seule ressource et des VM s’exécutent sur les deux nœuds : toute réparation d’un split-brain entraîne une perte d’écritures. Utilisez une ressource par nœud</translation>
     </message>
     <message>
         <source>protocol A: a write completes once it is sent; the latest writes can be lost if a node fails</source>
-        <translation>protocole A&#xa0;: une écriture est validée dès son envoi&#xa0;; les dernières peuvent être perdues si un nœud tombe</translation>
+        <translation>protocole A : une écriture est validée dès son envoi ; les dernières peuvent être perdues en cas de panne d’un nœud</translation>
     </message>
     <message>
         <source>protocol C: a write completes once it is on both disks</source>
-        <translation>protocole C&#xa0;: une écriture est validée une fois sur les deux disques</translation>
+        <translation>protocole C : une écriture est validée une fois effectuée sur les deux disques</translation>
     </message>
     <message>
         <source>split brain, no Primary: the nodes stay disconnected</source>
@@ -6347,7 +6347,7 @@
     </message>
     <message>
         <source>The currently committed cluster.conf is unknown</source>
-        <translation>Le cluster.conf actuellement validé est inconnu</translation>
+        <translation>La version validée de cluster.conf est inconnue</translation>
     </message>
     <message>
         <source>cluster.conf on %1 has been modified by someone else since it was opened</source>
@@ -6499,11 +6499,11 @@
     </message>
     <message>
         <source>%1 cannot be fenced: no method uses a defined device</source>
-        <translation>%1 ne peut pas être fencé&#xa0;: aucune méthode n’utilise un équipement défini</translation>
+        <translation>le fencing de %1 est impossible : aucune méthode n’utilise un équipement défini</translation>
     </message>
     <message>
         <source>if this node fails, fenced retries indefinitely, and no guest fails over until you run fence_ack_manual</source>
-        <translation>si ce nœud tombe, fenced réessaie indéfiniment, et aucune VM ne bascule avant l’exécution de fence_ack_manual</translation>
+        <translation>si ce nœud tombe en panne, fenced réessaie indéfiniment, et aucune VM ne bascule avant l’exécution de fence_ack_manual</translation>
     </message>
     <message>
         <source>%1 has no fallback fence method: it depends on %2</source>
@@ -6511,7 +6511,7 @@
     </message>
     <message>
         <source>if the server loses power, so does its BMC: fencing fails and the guests stay down; add a switched PDU as a second method</source>
-        <translation>si le serveur n’est plus alimenté, sa carte IPMI non plus&#xa0;: le fencing échoue et les VM restent arrêtées&#xa0;; ajoutez un PDU en seconde méthode</translation>
+        <translation>une coupure d’alimentation du serveur éteint aussi sa carte IPMI : le fencing échoue et les VM restent arrêtées ; ajoutez un PDU commandé comme seconde méthode</translation>
     </message>
     <message>
         <source>fence_manual does not fence the node</source>
@@ -6535,11 +6535,11 @@
     </message>
     <message>
         <source>if only the cluster network fails, the nodes may power each other off at the same time (fence race)</source>
-        <translation>si seul le réseau du cluster tombe, les nœuds peuvent s’éteindre mutuellement au même instant (duel de fencing)</translation>
+        <translation>si seul le réseau du cluster tombe en panne, les nœuds peuvent s’éteindre mutuellement au même instant (duel de fencing)</translation>
     </message>
     <message>
         <source>after a network split, the node running the guests is the one that gets fenced</source>
-        <translation>après une coupure réseau, c’est le nœud qui héberge les VM qui est fencé</translation>
+        <translation>après une coupure réseau, le fencing vise le nœud qui héberge les VM</translation>
     </message>
     <message>
         <source>a BMC controls a single server, so the wrong node could be powered off</source>
@@ -6551,7 +6551,7 @@
     </message>
     <message>
         <source>the password is sent with little protection, and many BMCs no longer support IPMI 1.5</source>
-        <translation>le mot de passe circule presque sans protection, et beaucoup de cartes ne prennent plus en charge IPMI 1.5</translation>
+        <translation>le mot de passe est transmis avec une protection faible, et de nombreuses cartes IPMI ne prennent plus en charge IPMI 1.5</translation>
     </message>
     <message>
         <source>fenced looks up methods by name, so the second would use the devices of the first</source>
@@ -6607,7 +6607,7 @@
     </message>
     <message>
         <source>at startup, a node waits %1 s for its peer before fencing it</source>
-        <translation>au démarrage, un nœud attend l’autre %1 s avant de le fencer</translation>
+        <translation>au démarrage, un nœud attend %1 s avant de lancer le fencing de l’autre</translation>
     </message>
     <message>
         <source>the second node was observed to join %1 s after the first</source>
@@ -6615,11 +6615,11 @@
     </message>
     <message>
         <source>boot times often differ by more than that, so the first node up fences the other</source>
-        <translation>l’écart entre les démarrages est souvent plus grand&#xa0;: le premier nœud prêt fence alors l’autre</translation>
+        <translation>l’écart entre les temps de démarrage est souvent supérieur : le premier nœud démarré lance alors le fencing de l’autre</translation>
     </message>
     <message>
         <source>the file size is %1, above the safe pmxcfs limit of %2</source>
-        <translation>le fichier fait %1, au-delà de la limite garantie par pmxcfs (%2)</translation>
+        <translation>la taille du fichier (%1) dépasse la limite garantie par pmxcfs (%2)</translation>
     </message>
     <message>
         <source>/etc/pve may truncate or reject it</source>
@@ -6631,7 +6631,7 @@
     </message>
     <message>
         <source>Proxmox VE reads it and writes it back as UTF-8</source>
-        <translation>Proxmox VE le lit et le réécrit comme de l’UTF-8</translation>
+        <translation>Proxmox VE le lit et le réécrit en UTF-8</translation>
     </message>
     <message>
         <source>some programs that read cluster.conf may not support it</source>
@@ -6699,11 +6699,11 @@
     </message>
     <message>
         <source>ttl must be from 0 to 255, not %1</source>
-        <translation>ttl doit être compris entre 0 et 255, et non valoir %1</translation>
+        <translation>ttl doit être compris entre 0 et 255 (valeur actuelle : %1)</translation>
     </message>
     <message>
         <source>%1 on %2 carries the cluster network in mode %3</source>
-        <translation>%1 sur %2 porte le réseau du cluster en mode %3</translation>
+        <translation>sur %2, le réseau du cluster passe par %1 en mode %3</translation>
     </message>
     <message>
         <source>a NIC that drops packets while its link is up can cause inconsistent membership; active-backup avoids this</source>
@@ -6818,7 +6818,7 @@
     </message>
     <message>
         <source>a node would be declared dead before it detects that its heuristic failed</source>
-        <translation>un nœud serait déclaré mort avant de détecter l’échec de son heuristique</translation>
+        <translation>un nœud serait déclaré en panne avant de détecter l’échec de son heuristique</translation>
     </message>
     <message>
         <source>qdiskd supports at most %1 heuristics</source>
@@ -6858,7 +6858,7 @@
     </message>
     <message>
         <source>a node is declared dead after %1 missed intervals: qdiskd warns below 4</source>
-        <translation>un nœud est déclaré mort après %1 intervalles manqués&#xa0;: qdiskd émet un avertissement en dessous de 4</translation>
+        <translation>un nœud est déclaré en panne après %1 intervalles manqués : qdiskd émet un avertissement en dessous de 4</translation>
     </message>
     <message>
         <source>a brief disk delay is enough to evict a node</source>
@@ -6882,7 +6882,7 @@
     </message>
     <message>
         <source>the service can run on any node, with no preference</source>
-        <translation>le service peut tourner sur n’importe quel nœud, sans préférence</translation>
+        <translation>le service peut s’exécuter sur n’importe quel nœud, sans préférence</translation>
     </message>
     <message>
         <source>failover domain “%1” lists %2, which is not a cluster node</source>
@@ -6918,7 +6918,7 @@
     </message>
     <message>
         <source>cman keeps the old version, even though the activation reports OK</source>
-        <translation>cman garde l’ancienne version, bien que l’activation réponde OK</translation>
+        <translation>cman conserve l’ancienne version, bien que l’activation renvoie OK</translation>
     </message>
     <message>
         <source>the cluster name “%1” is longer than %2 characters</source>
@@ -6964,8 +6964,8 @@
         <translation>une partie des nœuds peut obtenir le quorum avant l’arrivée des autres</translation>
     </message>
     <message>
-        <source>more votes are expected than exist</source>
-        <translation>les votes attendus dépassent les votes existants</translation>
+        <source>expected votes exceed the total votes</source>
+        <translation>le nombre de votes attendus dépasse le total des votes</translation>
     </message>
     <message>
         <source>with this quorum disk, expected_votes must be %1: %2 for the nodes and %3 for the disk</source>
@@ -6985,7 +6985,7 @@
     </message>
     <message>
         <source>a node could have quorum without its peer and the disk, or both nodes could lose quorum without the disk</source>
-        <translation>un nœud pourrait avoir le quorum sans l’autre ni le disque, ou les deux ne l’auraient plus sans le disque</translation>
+        <translation>un nœud pourrait avoir le quorum sans l’autre nœud ni le disque, ou les deux nœuds pourraient le perdre en l’absence du disque</translation>
     </message>
     <message>
         <source>without a vote, the disk has no effect</source>
@@ -6997,7 +6997,7 @@
     </message>
     <message>
         <source>two nodes without two_node or a quorum disk: if either fails, the other stops</source>
-        <translation>deux nœuds sans two_node ni disque de quorum&#xa0;: si l’un tombe, l’autre s’arrête</translation>
+        <translation>deux nœuds sans two_node ni disque de quorum : si l’un tombe en panne, l’autre s’arrête</translation>
     </message>
     <message>
         <source>rgmanager stops all services when quorum is lost</source>
@@ -7057,7 +7057,7 @@
     </message>
     <message>
         <source>Reports each problem in a cluster.conf with its location and cause. RUNNING is the active file: the new version number must be higher, and each change is listed with when it takes effect. Exit status 1 means that an error was found.</source>
-        <translation>Signale chaque problème d’un cluster.conf, avec son emplacement et sa cause. RUNNING est le fichier en service&#xa0;: le nouveau numéro de version doit être supérieur, et chaque changement est listé avec sa prise d’effet. Le code de sortie 1 signale une erreur.</translation>
+        <translation>Signale chaque problème d’un cluster.conf, avec son emplacement et sa cause. RUNNING est le fichier en service : le nouveau numéro de version doit être supérieur, et chaque changement est listé avec le moment où il prend effet. Le code de sortie 1 signale une erreur.</translation>
     </message>
     <message>
         <source>The configurations are equivalent.</source>
@@ -7093,7 +7093,7 @@
     </message>
     <message>
         <source>a node that boots alone fences its peer, which then does the same (fence loop)</source>
-        <translation>un nœud qui démarre seul fence l’autre, qui fait de même à son tour (boucle de fencing)</translation>
+        <translation>un nœud qui démarre seul lance le fencing de l’autre, qui fait de même à son tour (boucle de fencing)</translation>
     </message>
     <message>
         <source>activate this configuration, and check its version on each node</source>
@@ -7109,7 +7109,7 @@
     </message>
     <message>
         <source>from the other node, query the power state of %2 from its BMC %1 with fence_ipmilan -o status</source>
-        <translation>depuis l’autre nœud, interroger la carte IPMI %1 de %2 avec fence_ipmilan -o status</translation>
+        <translation>depuis l’autre nœud, interroger l’état d’alimentation de %2 sur sa carte IPMI %1 avec fence_ipmilan -o status</translation>
     </message>
     <message>
         <source>join each node to the fence domain (fence_tool join), and check that fence_tool ls lists both</source>
@@ -7129,7 +7129,7 @@
     </message>
     <message>
         <source>%1 cannot be fenced yet: configure its fencing first</source>
-        <translation>%1 ne peut pas encore être fencé&#xa0;: configurez d’abord son fencing</translation>
+        <translation>le fencing de %1 n’est pas encore possible : configurez-le d’abord</translation>
     </message>
     <message>
         <source>check with mkqdisk -L that both nodes show the label %1</source>
@@ -7141,7 +7141,7 @@
     </message>
     <message>
         <source>before any restart, check on both nodes that qdiskd is running and cman_tool status shows “Quorum device votes: 1”</source>
-        <translation>avant tout redémarrage, vérifier sur les deux nœuds que qdiskd tourne et que cman_tool status affiche «&#xa0;Quorum device votes&#xa0;» à 1</translation>
+        <translation>avant tout redémarrage, vérifier sur les deux nœuds que qdiskd est actif et que cman_tool status affiche « Quorum device votes » à 1</translation>
     </message>
     <message>
         <source>on %1, stop rgmanager and cman, start both again (never cman reload), and check that both nodes show 3 of 3 votes before you continue</source>
@@ -7169,11 +7169,11 @@
     </message>
     <message>
         <source>check that guest %1 is still running, and start it if not: rgmanager may stop a guest that is removed from HA</source>
-        <translation>vérifier que la VM %1 tourne encore, sinon la démarrer&#xa0;: rgmanager peut arrêter une VM retirée de la HA</translation>
+        <translation>vérifier que la VM %1 est toujours en marche, sinon la démarrer : rgmanager peut arrêter une VM retirée de la HA</translation>
     </message>
     <message>
         <source>update the delay when the guests move: it protects %1 regardless of where they run</source>
-        <translation>adapter le délai si les VM changent de nœud&#xa0;: il protège %1, où qu’elles tournent</translation>
+        <translation>adapter le délai si les VM changent de nœud : il protège %1, quel que soit leur emplacement</translation>
     </message>
     <message>
         <source>from both nodes, query each outlet of each PDU, and check that the outlets feed the right server</source>
@@ -7233,11 +7233,11 @@
     </message>
     <message>
         <source>%1 may also be Primary on %2. With both nodes Primary, this would cause a split brain</source>
-        <translation>%1 est peut-être aussi Primary sur %2. En double primaire, cette opération provoquerait un split-brain</translation>
+        <translation>%1 est peut-être aussi Primary sur %2. En mode double primaire, cette opération provoquerait un split-brain</translation>
     </message>
     <message>
         <source>%1 is Primary on both nodes, so this would cause a split brain, even without writes. First migrate the guests off one node, deactivate its volumes (vgchange -an) and make it Secondary</source>
-        <translation>%1 est Primary sur les deux nœuds&#xa0;: cette opération provoquerait un split-brain, même sans écriture. Évacuez d’abord les VM d’un nœud, désactivez ses volumes (vgchange -an) et passez-le Secondary</translation>
+        <translation>%1 est Primary sur les deux nœuds : cette opération provoquerait un split-brain, même sans écriture. Évacuez d’abord les VM d’un nœud, désactivez ses volumes (vgchange -an) et passez-le en Secondary</translation>
     </message>
     <message>
         <source>%1 is not connected to an UpToDate copy on %2. Detaching this disk would make the data unavailable</source>
@@ -7249,7 +7249,7 @@
     </message>
     <message>
         <source>The connection or disk configuration has changed. Adjusting would disconnect the resource while both nodes are Primary and cause a split brain</source>
-        <translation>La configuration de la connexion ou du disque a changé. L’appliquer déconnecterait la ressource en double primaire et provoquerait un split-brain</translation>
+        <translation>La configuration de la connexion ou du disque a changé. L’appliquer déconnecterait la ressource alors que les deux nœuds sont Primary, ce qui provoquerait un split-brain</translation>
     </message>
     <message>
         <source>Blocks changed in the meantime are resynced from the peer</source>
@@ -7261,7 +7261,7 @@
     </message>
     <message>
         <source>%1 will access the only remaining copy over the network. If %2 or the replication link fails, its guests stop</source>
-        <translation>%1 accédera par le réseau à la seule copie restante. Si %2 ou le lien de réplication tombe, ses VM s’arrêtent</translation>
+        <translation>%1 accédera par le réseau à la seule copie restante. En cas de panne de %2 ou du lien de réplication, ses VM s’arrêteront</translation>
     </message>
     <message>
         <source>the configuration of %1 on %2 is unknown</source>
@@ -7273,7 +7273,7 @@
     </message>
     <message>
         <source>Both nodes may be Primary. The action aborts if it would close the connection</source>
-        <translation>Les deux nœuds sont peut-être Primary. L’action est abandonnée si elle doit fermer la connexion</translation>
+        <translation>Les deux nœuds sont peut-être Primary. L’action est interrompue si elle implique une déconnexion</translation>
     </message>
     <message>
         <source>The copies of %1 have diverged (%2). Repair the split brain to choose which copy to keep</source>
@@ -7309,7 +7309,7 @@
     </message>
     <message>
         <source>No resync is running. The rate applies to the next one, until the resource is adjusted</source>
-        <translation>Aucune resynchronisation en cours. Le débit s’appliquera à la suivante, jusqu’au prochain «&#xa0;adjust&#xa0;»</translation>
+        <translation>Aucune resynchronisation en cours. Le débit s’appliquera à la suivante, jusqu’à la prochaine application de la configuration (adjust)</translation>
     </message>
     <message>
         <source>At %1, the remaining %2 will take %3 instead of %4</source>
@@ -7333,15 +7333,15 @@
     </message>
     <message>
         <source>Dual-primary mode requires protocol C</source>
-        <translation>Le double primaire nécessite le protocole C</translation>
+        <translation>Le mode double primaire nécessite le protocole C</translation>
     </message>
     <message>
         <source>Dual-primary mode requires two UpToDate copies. Wait for the resync to finish</source>
-        <translation>Le double primaire nécessite deux copies UpToDate. Attendez la fin de la resynchronisation</translation>
+        <translation>Le mode double primaire nécessite deux copies UpToDate. Attendez la fin de la resynchronisation</translation>
     </message>
     <message>
         <source>%1 may be Primary on %2. While disconnected, both nodes would write independently</source>
-        <translation>%1 est peut-être Primary sur %2. Sans connexion, chaque nœud écrirait de son côté</translation>
+        <translation>%1 est peut-être Primary sur %2. Sans connexion, les deux nœuds écriraient indépendamment l’un de l’autre</translation>
     </message>
     <message>
         <source>%1 is Primary on %2 and disconnected, so this would cause a split brain. Connect it first</source>
@@ -7353,7 +7353,7 @@
     </message>
     <message>
         <source>The resource is disconnected. Writes on this node are not replicated, and the copies diverge if %1 also becomes Primary</source>
-        <translation>La ressource est déconnectée. Les écritures de ce nœud ne sont pas répliquées, et les copies divergeront si %1 passe aussi Primary</translation>
+        <translation>La ressource est déconnectée. Les écritures de ce nœud ne sont pas répliquées, et les copies divergeront si %1 passe aussi en Primary</translation>
     </message>
     <message>
         <source>No UpToDate copy: the copy on %1 is %2</source>
@@ -7365,7 +7365,7 @@
     </message>
     <message>
         <source>Guest %1 is running on %2 and writes to this resource. Migrate or stop it first</source>
-        <translation>La VM %1 tourne sur %2 et écrit sur cette ressource. Migrez-la ou arrêtez-la d’abord</translation>
+        <translation>La VM %1 s’exécute sur %2 et écrit sur cette ressource. Migrez-la ou arrêtez-la d’abord</translation>
     </message>
     <message>
         <source>volumes on %1 may be active. If the device is in use, DRBD rejects the command and no data is lost</source>
@@ -7377,7 +7377,7 @@
     </message>
     <message>
         <source>%1 is Primary on %2 and may be in use. Make it Secondary first</source>
-        <translation>%1 est Primary sur %2 et peut être en cours d’utilisation. Passez-la d’abord Secondary</translation>
+        <translation>%1 est Primary sur %2 et peut-être en cours d’utilisation. Passez-la d’abord en Secondary</translation>
     </message>
     <message>
         <source>%1 must be Connected, with no other operation running. Its state is %2</source>
@@ -7385,7 +7385,7 @@
     </message>
     <message>
         <source>The copy on %1 is not confirmed UpToDate. This copy may be the only valid one</source>
-        <translation>L’état UpToDate de la copie de %1 n’est pas confirmé. Cette copie-ci est peut-être la seule valide</translation>
+        <translation>L’état UpToDate de la copie de %1 n’est pas confirmé. La copie à invalider est peut-être la seule valide</translation>
     </message>
     <message>
         <source>The entire copy on %1 (%2) is discarded and resynced from %3. Only one copy is valid until the resync ends</source>
@@ -7405,11 +7405,11 @@
     </message>
     <message>
         <source>Promote to Primary on %1</source>
-        <translation>Passer Primary sur %1</translation>
+        <translation>Passer en Primary sur %1</translation>
     </message>
     <message>
         <source>Demote to Secondary on %1</source>
-        <translation>Passer Secondary sur %1</translation>
+        <translation>Passer en Secondary sur %1</translation>
     </message>
     <message>
         <source>Wait until both copies are in sync</source>
@@ -7437,7 +7437,7 @@
     </message>
     <message>
         <source>%1 is Primary on %2, where blocks would be overwritten. Make it Secondary, or repair the other node</source>
-        <translation>%1 est Primary sur %2, dont les blocs seraient écrasés. Passez-la Secondary ou réparez l’autre nœud</translation>
+        <translation>%1 est Primary sur %2, dont les blocs seraient écrasés. Passez-la en Secondary ou réparez l’autre nœud</translation>
     </message>
     <message>
         <source>%1 is not Primary on %2. Without a Primary, DRBD does not resync on reconnection</source>
@@ -7445,7 +7445,7 @@
     </message>
     <message>
         <source>the out-of-sync amount of %1 is unknown</source>
-        <translation>le volume désynchronisé de %1 est inconnu</translation>
+        <translation>la quantité de données désynchronisées de %1 est inconnue</translation>
     </message>
     <message>
         <source>No blocks of %1 are marked out of sync. Verify it first</source>
@@ -7457,7 +7457,7 @@
     </message>
     <message>
         <source>Reconnect and overwrite the differing blocks on %1</source>
-        <translation>Reconnecter et écraser les blocs différents sur %1</translation>
+        <translation>Reconnecter et écraser les blocs désynchronisés sur %1</translation>
     </message>
     <message>
         <source>Nothing to do: %1 is already paused on %2</source>
@@ -7465,11 +7465,11 @@
     </message>
     <message>
         <source>Only one copy is valid while the resync is paused. If its node fails, the other node cannot take over</source>
-        <translation>Une seule copie est valide tant que la resynchronisation est suspendue. Si son nœud tombe, aucune bascule n’est possible</translation>
+        <translation>Une seule copie est valide tant que la resynchronisation est suspendue. En cas de panne de son nœud, aucune bascule n’est possible</translation>
     </message>
     <message>
         <source>No resync is running. The next one will start paused</source>
-        <translation>Aucune resynchronisation en cours. La prochaine sera suspendue</translation>
+        <translation>Aucune resynchronisation en cours. La prochaine sera suspendue dès son démarrage</translation>
     </message>
     <message>
         <source>Nothing to do: %1 was not paused on %2</source>
@@ -7525,11 +7525,11 @@
     </message>
     <message>
         <source>the guests running on %1 are unknown</source>
-        <translation>les VM en marche sur %1 sont inconnues</translation>
+        <translation>la liste des VM en cours d’exécution sur %1 est inconnue</translation>
     </message>
     <message>
         <source>Guest %1 is not running on %2 yet</source>
-        <translation>La VM %1 ne tourne pas encore sur %2</translation>
+        <translation>La VM %1 n’est pas encore démarrée sur %2</translation>
     </message>
     <message>
         <source>Guest %1 has not stopped on %2 yet</source>
@@ -7541,7 +7541,7 @@
     </message>
     <message>
         <source>no differing blocks</source>
-        <translation>aucun bloc différent</translation>
+        <translation>aucun bloc désynchronisé</translation>
     </message>
     <message numerus="yes">
         <source>%1 out of sync in %n range(s)</source>
@@ -7612,7 +7612,7 @@
     </message>
     <message>
         <source>%1 is a cluster member. The other node would treat it as failed and fence it, and a reboot action would power it on again. Make it leave the cluster first, or fence it</source>
-        <translation>%1 est membre du cluster. L’autre nœud le considérerait en panne et le fencerait, et une action reboot le rallumerait. Faites-le d’abord sortir du cluster, ou fencez-le</translation>
+        <translation>%1 est membre du cluster. L’autre nœud le considérerait en panne et lancerait son fencing, et une action reboot le rallumerait. Faites-le d’abord sortir du cluster, ou lancez son fencing</translation>
     </message>
     <message>
         <source>The cluster membership of %1 is unknown</source>
@@ -7652,7 +7652,7 @@
     </message>
     <message>
         <source>%1 is already fencing a node. Only one node can be fenced at a time, never both</source>
-        <translation>%1 est déjà en train de fencer un nœud. Un seul nœud peut être fencé à la fois, jamais les deux</translation>
+        <translation>%1 effectue déjà le fencing d’un nœud. Le fencing ne peut viser qu’un nœud à la fois, jamais les deux</translation>
     </message>
     <message>
         <source>%1 has the only valid copy of %2. Without this node, the data is unavailable</source>
@@ -7668,7 +7668,7 @@
     </message>
     <message>
         <source>fence a node through the cluster</source>
-        <translation>fencer un nœud via le cluster</translation>
+        <translation>lancer le fencing d’un nœud via le cluster</translation>
     </message>
     <message>
         <source>expected CLUSTER and NODE</source>
@@ -7680,19 +7680,19 @@
     </message>
     <message>
         <source>cman is not running on %1, so its expected votes cannot be lowered</source>
-        <translation>cman ne tourne pas sur %1&#xa0;: ses votes attendus ne peuvent pas être abaissés</translation>
+        <translation>cman n’est pas démarré sur %1 : son nombre de votes attendus ne peut pas être réduit</translation>
     </message>
     <message>
         <source>Once quorate, %1 fences the missing node and starts the HA guests. Fencing by reboot powers the other node back on</source>
-        <translation>Une fois le quorum atteint, %1 fence le nœud absent et démarre les VM en HA. Un fencing par reboot rallume l’autre nœud</translation>
+        <translation>Une fois le quorum atteint, %1 lance le fencing du nœud absent et démarre les VM en HA. Un fencing par redémarrage (reboot) rallume l’autre nœud</translation>
     </message>
     <message>
         <source>cman is running on %1. Stop rgmanager and cman there first, or its pmxcfs will conflict with the other nodes</source>
-        <translation>cman tourne sur %1. Arrêtez-y d’abord rgmanager et cman, sinon son pmxcfs entrera en conflit avec les autres nœuds</translation>
+        <translation>cman est démarré sur %1. Arrêtez d’abord rgmanager et cman sur ce nœud, sinon son pmxcfs entrera en conflit avec les autres nœuds</translation>
     </message>
     <message>
         <source>%1 is unreachable. It needs the same /etc/cluster/cluster.conf before cman starts there, and without it %2 may not gain quorum</source>
-        <translation>%1 est injoignable. Il lui faut le même /etc/cluster/cluster.conf avant le démarrage de cman, et sans lui %2 risque de rester sans quorum</translation>
+        <translation>%1 est injoignable. Ce nœud doit avoir le même /etc/cluster/cluster.conf avant le démarrage de cman, et sans lui %2 risque de rester sans quorum</translation>
     </message>
     <message>
         <source>While pmxcfs is stopped, /etc/pve is unavailable on %1. Running guests are not affected, but none can be started or moved</source>
@@ -7720,7 +7720,7 @@
     </message>
     <message>
         <source>Lower the expected votes so that %1 has quorum alone and can write</source>
-        <translation>Abaisser les votes attendus pour que %1 ait seul le quorum et puisse écrire</translation>
+        <translation>Abaisser les votes attendus pour que %1 atteigne le quorum à lui seul et puisse écrire</translation>
     </message>
     <message>
         <source>Validate the new file on %1</source>
@@ -7760,7 +7760,7 @@
     </message>
     <message>
         <source>%1 is not in any file on the nodes, and passwords are not stored. Roll back in the graphical interface, which prompts for it</source>
-        <translation>%1 n’est dans aucun fichier des nœuds, et les mots de passe ne sont pas conservés. Restaurez cette version dans l’interface graphique, qui le demandera</translation>
+        <translation>%1 ne figure dans aucun fichier des nœuds, et les mots de passe ne sont pas conservés. Restaurez cette version dans l’interface graphique, qui demandera ce mot de passe</translation>
     </message>
     <message>
         <source>expected CLUSTER and VERSION</source>
@@ -7788,7 +7788,7 @@
     </message>
     <message>
         <source>%1 different files had version %2; specify one of %3</source>
-        <translation>%1 fichiers différents ont porté la version %2&#xa0;; indiquez l’un de ceux-ci&#xa0;: %3</translation>
+        <translation>%1 fichiers différents ont porté le numéro de version %2 ; précisez lequel parmi %3</translation>
     </message>
     <message>
         <source>%1 is damaged and cannot be renamed</source>
@@ -7824,7 +7824,7 @@
     </message>
     <message>
         <source>total votes of all nodes and the quorum disk; quorum requires more than half</source>
-        <translation>total des votes des nœuds et du disque de quorum&#xa0;; le quorum en exige plus de la moitié</translation>
+        <translation>total des votes des nœuds et du disque de quorum ; il en faut plus de la moitié pour atteindre le quorum</translation>
     </message>
     <message>
         <source>cluster transport: udp (multicast), udpu (unicast), udpb (broadcast)</source>
@@ -7844,7 +7844,7 @@
     </message>
     <message>
         <source>milliseconds without a response before a node is declared failed</source>
-        <translation>millisecondes sans réponse avant qu’un nœud soit déclaré en panne</translation>
+        <translation>délai sans réponse, en millisecondes, au-delà duquel un nœud est déclaré en panne</translation>
     </message>
     <message>
         <source>quorum disk: a small shared disk that provides votes</source>
@@ -7876,7 +7876,7 @@
     </message>
     <message>
         <source>seconds to wait for a booting node before fencing it</source>
-        <translation>secondes d’attente avant de fencer un nœud en cours de démarrage</translation>
+        <translation>délai, en secondes, avant le fencing d’un nœud en cours de démarrage</translation>
     </message>
     <message>
         <source>a node and its fencing configuration</source>
@@ -7896,7 +7896,7 @@
     </message>
     <message>
         <source>a fence method; all its devices must succeed</source>
-        <translation>méthode de fencing&#xa0;; tous ses équipements doivent réussir</translation>
+        <translation>méthode de fencing ; l’opération doit réussir sur tous ses équipements</translation>
     </message>
     <message>
         <source>name of the method, unique for this node</source>
@@ -7948,15 +7948,15 @@
     </message>
     <message>
         <source>seconds to wait after a power command before reading the state</source>
-        <translation>secondes d’attente entre une commande d’alimentation et la lecture de l’état</translation>
+        <translation>délai, en secondes, entre une commande d’alimentation et la lecture de l’état</translation>
     </message>
     <message>
         <source>seconds to wait before fencing; the node with the delay wins a fence race</source>
-        <translation>secondes d’attente avant le fencing&#xa0;; le nœud qui a ce délai remporte un duel de fencing</translation>
+        <translation>délai avant fencing, en secondes ; le nœud auquel il s’applique l’emporte en cas de duel de fencing</translation>
     </message>
     <message>
         <source>reboot (usual) or off: whether the fenced node is powered on again</source>
-        <translation>reboot (habituel) ou off&#xa0;: indique si le nœud fencé est rallumé</translation>
+        <translation>reboot (valeur habituelle) ou off : indique si le nœud est rallumé après le fencing</translation>
     </message>
     <message>
         <source>resources and services managed by rgmanager</source>
@@ -7984,7 +7984,7 @@
     </message>
     <message>
         <source>1: the service does not fail back when a preferred node rejoins</source>
-        <translation>1&#xa0;: le service ne revient pas sur un nœud prioritaire à son retour</translation>
+        <translation>1 : pas de retour automatique du service lorsqu’un nœud prioritaire réintègre le cluster</translation>
     </message>
     <message>
         <source>logging settings of the daemons</source>
@@ -8012,11 +8012,11 @@
     </message>
     <message>
         <source>%1 does not report its guests</source>
-        <translation>%1 n’indique pas ses VM</translation>
+        <translation>%1 ne fournit pas la liste de ses VM</translation>
     </message>
     <message>
         <source>no guests are running on %1</source>
-        <translation>aucune VM ne tourne sur %1</translation>
+        <translation>aucune VM n’est en cours d’exécution sur %1</translation>
     </message>
     <message>
         <source>guests still running on %1: %2</source>
@@ -8028,11 +8028,11 @@
     </message>
     <message>
         <source>guest %1 is not running on any node (HA service: %2)</source>
-        <translation>la VM %1 ne tourne sur aucun nœud (service HA&#xa0;: %2)</translation>
+        <translation>la VM %1 ne s’exécute sur aucun nœud (service HA : %2)</translation>
     </message>
     <message>
         <source>guest %1 is running on %2 (HA service: %3)</source>
-        <translation>la VM %1 tourne sur %2 (service HA&#xa0;: %3)</translation>
+        <translation>la VM %1 s’exécute sur %2 (service HA : %3)</translation>
     </message>
     <message>
         <source>rgmanager aborted: the service has failed</source>
@@ -8052,7 +8052,7 @@
     </message>
     <message>
         <source>rgmanager is not running on the target node</source>
-        <translation>rgmanager ne tourne pas sur le nœud cible</translation>
+        <translation>rgmanager n’est pas démarré sur le nœud cible</translation>
     </message>
     <message>
         <source>fencing is still in progress</source>
@@ -8060,11 +8060,11 @@
     </message>
     <message>
         <source>the service is exclusive and must run alone on its node</source>
-        <translation>le service est exclusif et doit tourner seul sur son nœud</translation>
+        <translation>le service est exclusif et doit s’exécuter seul sur son nœud</translation>
     </message>
     <message>
         <source>the operation failed on the target; the service is still running on its original node</source>
-        <translation>l’opération a échoué sur la cible&#xa0;; le service tourne toujours sur son nœud d’origine</translation>
+        <translation>l’opération a échoué sur la cible ; le service reste actif sur son nœud d’origine</translation>
     </message>
     <message>
         <source>rgmanager requires root for this operation</source>
@@ -8088,11 +8088,11 @@
     </message>
     <message>
         <source>The location of %1 is unknown: not all nodes report their guests</source>
-        <translation>L’emplacement de %1 est inconnu&#xa0;: certains nœuds n’indiquent pas leurs VM</translation>
+        <translation>L’emplacement de %1 est inconnu : certains nœuds ne fournissent pas la liste de leurs VM</translation>
     </message>
     <message>
         <source>%1 is running on several nodes: %2</source>
-        <translation>%1 tourne sur plusieurs nœuds&#xa0;: %2</translation>
+        <translation>%1 s’exécute sur plusieurs nœuds : %2</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -8100,7 +8100,7 @@
     </message>
     <message>
         <source>%1 is already running on %2</source>
-        <translation>%1 tourne déjà sur %2</translation>
+        <translation>%1 s’exécute déjà sur %2</translation>
     </message>
     <message>
         <source>the state of %1 is unknown</source>
@@ -8160,19 +8160,19 @@
     </message>
     <message>
         <source>%1 is %2 and must be disabled before rgmanager can start it</source>
-        <translation>%1 est %2&#xa0;: son service doit être désactivé pour que rgmanager puisse le démarrer</translation>
+        <translation>%1 est dans l’état %2 : son service doit être désactivé pour que rgmanager puisse le démarrer</translation>
     </message>
     <message>
         <source>%1 is already %2</source>
-        <translation>%1 est déjà %2</translation>
+        <translation>%1 est déjà dans l’état %2</translation>
     </message>
     <message>
         <source>%1 is %2. Reset the failed HA service instead</source>
-        <translation>%1 est %2. Réinitialisez plutôt le service HA en échec</translation>
+        <translation>%1 est dans l’état %2. Réinitialisez plutôt le service HA en échec</translation>
     </message>
     <message>
         <source>%1 is %2. Only a started service can be relocated</source>
-        <translation>%1 est %2. Seul un service démarré peut être déplacé</translation>
+        <translation>%1 est dans l’état %2. Seul un service démarré peut être déplacé</translation>
     </message>
     <message>
         <source>%1 is shut down and started on the other node, with an outage. Live migration avoids this</source>
@@ -8184,7 +8184,7 @@
     </message>
     <message>
         <source>%1 is %2. Only a started service can be restarted</source>
-        <translation>%1 est %2. Seul un service démarré peut être redémarré</translation>
+        <translation>%1 est dans l’état %2. Seul un service démarré peut être redémarré</translation>
     </message>
     <message>
         <source>%1 is shut down and started again, with an outage</source>
@@ -8192,15 +8192,15 @@
     </message>
     <message>
         <source>Restart %1 in place through rgmanager</source>
-        <translation>Redémarrer %1 sur place via rgmanager</translation>
+        <translation>Redémarrer %1 sur le même nœud via rgmanager</translation>
     </message>
     <message>
         <source>%1 is already frozen</source>
-        <translation>%1 est déjà gelé</translation>
+        <translation>Le service de %1 est déjà gelé</translation>
     </message>
     <message>
         <source>While %1 is frozen, rgmanager does not monitor it or recover it if its node fails</source>
-        <translation>Tant que le service est gelé, rgmanager ne surveille pas %1 et ne la relance pas si son nœud tombe</translation>
+        <translation>Tant que le service est gelé, rgmanager ne surveille pas %1 et ne la relance pas en cas de panne de son nœud</translation>
     </message>
     <message>
         <source>Freeze %1 in rgmanager</source>
@@ -8212,11 +8212,11 @@
     </message>
     <message>
         <source>Check that %1 is not running on any node</source>
-        <translation>Vérifier que %1 ne tourne sur aucun nœud</translation>
+        <translation>Vérifier que %1 n’est en marche sur aucun nœud</translation>
     </message>
     <message>
         <source>No node reports a remaining process of %1. The service will be disabled, checked again and enabled</source>
-        <translation>Aucun nœud ne signale de processus restant de %1. Le service sera désactivé, vérifié de nouveau, puis activé</translation>
+        <translation>Aucun nœud ne signale de processus résiduel de %1. Le service sera désactivé, vérifié de nouveau, puis activé</translation>
     </message>
     <message>
         <source>The state of %1 is unknown: rgmanager returned no status</source>
@@ -8224,7 +8224,7 @@
     </message>
     <message>
         <source>rgmanager is not running on any reachable node with quorum</source>
-        <translation>rgmanager ne tourne sur aucun nœud joignable ayant le quorum</translation>
+        <translation>rgmanager n’est démarré sur aucun nœud joignable ayant le quorum</translation>
     </message>
     <message>
         <source>%1 must be Primary on both nodes for a live migration</source>
@@ -8268,11 +8268,11 @@
     </message>
     <message>
         <source>The guests running on %1 are unknown</source>
-        <translation>Les VM en marche sur %1 sont inconnues</translation>
+        <translation>La liste des VM en cours d’exécution sur %1 est inconnue</translation>
     </message>
     <message>
         <source>No guests are running on %1</source>
-        <translation>Aucune VM ne tourne sur %1</translation>
+        <translation>Aucune VM n’est en cours d’exécution sur %1</translation>
     </message>
     <message>
         <source>%1 uses local devices of %2: %3</source>
@@ -8280,11 +8280,11 @@
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: host), and the nodes have different CPUs: %2, %3</source>
-        <translation>%1 utilise le processeur de l’hôte («&#xa0;host&#xa0;»), or ceux des nœuds diffèrent&#xa0;: %2, %3</translation>
+        <translation>%1 utilise le processeur de l’hôte (« host »), mais les nœuds ont des processeurs différents : %2, %3</translation>
     </message>
     <message>
         <source>%1 has %2 of free memory, but %3 is required</source>
-        <translation>%1 a %2 de mémoire libre pour %3 nécessaires</translation>
+        <translation>Mémoire libre insuffisante sur %1 : %2 disponibles, %3 nécessaires</translation>
     </message>
     <message>
         <source>Check locks, devices and CPU on %1, and free memory on %2</source>
@@ -8292,7 +8292,7 @@
     </message>
     <message>
         <source>Not converging: the guest writes %1, the link transfers %2, %3 remaining</source>
-        <translation>La migration ne converge pas&#xa0;: la VM écrit %1, le lien transfère %2, il reste %3</translation>
+        <translation>La migration ne converge pas : écritures de la VM à %1, transfert à %2, reste %3</translation>
     </message>
     <message>
         <source>Power cycle %1</source>
@@ -8336,7 +8336,7 @@
     </message>
     <message>
         <source>check that qdiskd is running on both nodes and that cman_tool status shows “Quorum device votes: 1” on the master (with master_wins, the other node does not get this vote)</source>
-        <translation>vérifier que qdiskd tourne sur les deux nœuds et que cman_tool status affiche «&#xa0;Quorum device votes&#xa0;» à 1 sur le maître (avec master_wins, l’autre nœud n’a pas ce vote)</translation>
+        <translation>vérifier que qdiskd est actif sur les deux nœuds et que cman_tool status affiche « Quorum device votes » à 1 sur le maître (avec master_wins, l’autre nœud n’a pas ce vote)</translation>
     </message>
     <message>
         <source>on the node that is not the master, stop rgmanager and cman, start both again (never cman reload), and check that both nodes have quorum</source>
@@ -8376,7 +8376,7 @@
     </message>
     <message>
         <source>predictive failure</source>
-        <translation>panne imminente</translation>
+        <translation>panne prévisible</translation>
     </message>
     <message>
         <source>configuration error</source>
@@ -8388,11 +8388,11 @@
     </message>
     <message>
         <source>cleared: %1</source>
-        <translation>terminé&#xa0;:&#xa0;%1</translation>
+        <translation>fin d’alerte : %1</translation>
     </message>
     <message>
         <source>state %1 cleared (%2)</source>
-        <translation>état&#xa0;%1 terminé (%2)</translation>
+        <translation>fin de l’état %1 (%2)</translation>
     </message>
     <message>
         <source>This BMC connection can only read the power state</source>
@@ -8400,7 +8400,7 @@
     </message>
     <message>
         <source>This computer has no direct access to the BMC of %1</source>
-        <translation>Cet ordinateur n’a pas d’accès direct à la carte IPMI de %1</translation>
+        <translation>Ce poste n’a pas d’accès direct à la carte IPMI de %1</translation>
     </message>
     <message>
         <source>This computer has no access to the BMC of %1. No command was sent</source>
@@ -8412,11 +8412,11 @@
     </message>
     <message>
         <source>rgmanager is not running on %1</source>
-        <translation>rgmanager ne tourne pas sur %1</translation>
+        <translation>rgmanager n’est pas démarré sur %1</translation>
     </message>
     <message>
         <source>Guest %1 is still running on %2</source>
-        <translation>La VM %1 tourne encore sur %2</translation>
+        <translation>La VM %1 est encore en marche sur %2</translation>
     </message>
     <message>
         <source>This computer cannot reach the BMC of %1, so the power-off will not be confirmed</source>
@@ -8431,7 +8431,7 @@
     </message>
     <message>
         <source>Check that no guest is running on either node</source>
-        <translation>Vérifier qu’aucune VM ne tourne sur les deux nœuds</translation>
+        <translation>Vérifier qu’aucune VM n’est en marche sur l’un ou l’autre nœud</translation>
     </message>
     <message>
         <source>The power state of %1 is unknown. While both nodes are down, only this computer can query its BMC</source>
@@ -8439,11 +8439,11 @@
     </message>
     <message>
         <source>%1 is unreachable but its BMC reports power on. It is booting or hung</source>
-        <translation>%1 est injoignable, mais allumé selon sa carte IPMI. Il démarre ou il est figé</translation>
+        <translation>%1 est injoignable, mais allumé selon sa carte IPMI. Il est en cours de démarrage ou bloqué</translation>
     </message>
     <message>
         <source>The node that stopped last has the newest data and is powered on first. The other follows immediately, so that it is not fenced while booting</source>
-        <translation>Le nœud arrêté en dernier a les données les plus récentes et est allumé en premier. L’autre suit aussitôt, pour ne pas être fencé pendant son démarrage</translation>
+        <translation>Le nœud arrêté en dernier a les données les plus récentes et est allumé en premier. L’autre est allumé aussitôt après, pour éviter son fencing pendant le démarrage</translation>
     </message>
     <message>
         <source>Wait for %1 and %2 to form a quorate cluster</source>
@@ -8458,11 +8458,11 @@
         <translation>Terminer la maintenance de %1</translation>
     </message>
     <message>
-        <source>Leave the cluster on %1</source>
+        <source>Make %1 leave the cluster</source>
         <translation>Faire sortir %1 du cluster</translation>
     </message>
     <message>
-        <source>Rejoin the cluster on %1</source>
+        <source>Rejoin %1 to the cluster</source>
         <translation>Réintégrer %1 au cluster</translation>
     </message>
     <message>
@@ -8487,11 +8487,11 @@
     </message>
     <message>
         <source>%1 is already in the cluster and the fence domain, and rgmanager is running</source>
-        <translation>%1 est déjà dans le cluster et le domaine de fencing, et rgmanager tourne</translation>
+        <translation>%1 est déjà dans le cluster et le domaine de fencing, et rgmanager est démarré</translation>
     </message>
     <message>
         <source>rgmanager is already running on %1</source>
-        <translation>rgmanager tourne déjà sur %1</translation>
+        <translation>rgmanager est déjà démarré sur %1</translation>
     </message>
     <message>
         <source>%1 is already a member of the cluster and the fence domain</source>
@@ -8528,17 +8528,17 @@
     <message numerus="yes">
         <source>On startup, rgmanager will stop %n guest(s) running on %1 outside its control: %2</source>
         <translation>
-            <numerusform>Au démarrage, rgmanager arrêtera %n VM qui tourne sur %1 hors de son contrôle&#xa0;: %2</numerusform>
-            <numerusform>Au démarrage, rgmanager arrêtera %n VM qui tournent sur %1 hors de son contrôle&#xa0;: %2</numerusform>
+            <numerusform>Au démarrage, rgmanager arrêtera %n VM en marche sur %1 hors de son contrôle : %2</numerusform>
+            <numerusform>Au démarrage, rgmanager arrêtera %n VM en marche sur %1 hors de son contrôle : %2</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 is not active on %2</source>
-        <translation>%1 ne tourne pas sur %2</translation>
+        <translation>%1 ne s’exécute pas sur %2</translation>
     </message>
     <message>
         <source>%1 is still running on %2</source>
-        <translation>%1 tourne encore sur %2</translation>
+        <translation>%1 est encore en cours d’exécution sur %2</translation>
     </message>
     <message>
         <source>rgmanager still has services on %1: %2</source>
@@ -8546,7 +8546,7 @@
     </message>
     <message>
         <source>rgmanager is still running on %1</source>
-        <translation>rgmanager tourne encore sur %1</translation>
+        <translation>rgmanager est encore actif sur %1</translation>
     </message>
     <message>
         <source>Shut down %1 and wait for power-off</source>
@@ -8554,7 +8554,7 @@
     </message>
     <message>
         <source>Reboot %1 from its operating system</source>
-        <translation>Redémarrer %1 depuis son système</translation>
+        <translation>Redémarrer %1 depuis son système d’exploitation</translation>
     </message>
     <message>
         <source>%1 is a reachable cluster member. Restart it cleanly instead</source>
@@ -8566,7 +8566,7 @@
     </message>
     <message>
         <source>The node shuts down only if it handles ACPI power button events. acpid should be disabled on nodes that can be fenced, in which case nothing happens</source>
-        <translation>Le nœud ne s’arrête que s’il gère le bouton d’alimentation ACPI. acpid devrait être désactivé sur un nœud pouvant être fencé, auquel cas rien ne se passe</translation>
+        <translation>Le nœud ne s’arrête que s’il gère le bouton d’alimentation ACPI. acpid devrait être désactivé sur un nœud soumis au fencing, auquel cas la commande est sans effet</translation>
     </message>
     <message>
         <source>The BMC accepted the command. The LED can only be checked on the machine itself</source>
@@ -8574,7 +8574,7 @@
     </message>
     <message>
         <source>Using ipmitool on %1, because this computer cannot reach the BMC: %2</source>
-        <translation>Via ipmitool sur %1, car ce poste ne joint pas la carte IPMI&#xa0;: %2</translation>
+        <translation>Via ipmitool sur %1, car la carte IPMI est injoignable depuis ce poste : %2</translation>
     </message>
     <message>
         <source>Using ipmitool on %1, because this computer is not set up for direct BMC access</source>
@@ -8634,7 +8634,7 @@
     </message>
     <message>
         <source>No BMC reports the power state of %1. You confirm that you have seen it powered off or unplugged. If it is still running, both nodes will write to the same disks</source>
-        <translation>Aucune carte IPMI n’indique l’état de %1. Vous attestez l’avoir vu éteint ou débranché. S’il tourne encore, les deux nœuds écriront sur les mêmes disques</translation>
+        <translation>Aucune carte IPMI n’indique l’état d’alimentation de %1. Vous confirmez avoir constaté qu’il est éteint ou débranché. S’il est encore en marche, les deux nœuds écriront sur les mêmes disques</translation>
     </message>
     <message>
         <source>No node reports a pending fencing of %1, so there is nothing to acknowledge</source>
@@ -8642,19 +8642,19 @@
     </message>
     <message>
         <source>%1 is waiting for quorum before fencing and cannot accept an acknowledgement yet</source>
-        <translation>%1 attend le quorum avant de fencer et ne peut pas encore accepter d’acquittement</translation>
+        <translation>%1 attend le quorum pour lancer le fencing et ne peut pas encore accepter d’acquittement</translation>
     </message>
     <message>
         <source>%1 will treat %2 as fenced and start its HA guests. If fencing succeeds first, nothing is acknowledged</source>
-        <translation>%1 considérera %2 comme fencé et démarrera ses VM sous HA. Si le fencing réussit entre-temps, rien n’est acquitté</translation>
+        <translation>%1 considérera le fencing de %2 comme effectué et démarrera ses VM en HA. Si le fencing réussit entre-temps, rien n’est acquitté</translation>
     </message>
     <message>
-        <source>fenced on %1 did not accept the acknowledgement within %2. Either it has already fenced %3, or its agent is hung</source>
-        <translation>fenced sur %1 n’a pas accepté l’acquittement en %2. Soit il a déjà fencé %3, soit son agent est bloqué</translation>
+        <source>The fence daemon on %1 did not accept the acknowledgement within %2. Either it has already fenced %3, or the fence agent is hung</source>
+        <translation>Le démon fenced de %1 n’a pas accepté l’acquittement dans le délai de %2. Soit le fencing de %3 a déjà eu lieu, soit l’agent de fencing est bloqué</translation>
     </message>
     <message>
-        <source>Confirm to fenced on %1 that %2 is off</source>
-        <translation>Confirmer à fenced sur %1 que %2 est éteint</translation>
+        <source>Confirm to the fence daemon on %1 that %2 is off</source>
+        <translation>Confirmer au démon fenced de %1 que %2 est éteint</translation>
     </message>
     <message>
         <source>Manually acknowledge the fencing of %1</source>
@@ -8734,23 +8734,23 @@
     </message>
     <message>
         <source>%1 is locked (%2). The lock is released when its task ends. Only if no such task is running on either node, run: qm unlock %3</source>
-        <translation>%1 est verrouillée (%2). Le verrou est levé à la fin de sa tâche. Uniquement si cette tâche ne tourne plus sur aucun nœud, exécutez&#xa0;: qm unlock %3</translation>
+        <translation>%1 est verrouillée (%2). Le verrou est levé à la fin de la tâche correspondante. Si, et seulement si, cette tâche n’est en cours sur aucun nœud, exécutez : qm unlock %3</translation>
     </message>
     <message>
         <source>%1 uses local devices of %2: %3. Remove them from its hardware. If it needs them, it cannot be migrated</source>
-        <translation>%1 utilise des périphériques locaux de %2&#xa0;: %3. Retirez-les de son matériel. S’ils sont indispensables, la migration est impossible</translation>
+        <translation>%1 utilise des périphériques locaux de %2 : %3. Retirez-les de sa configuration matérielle. S’ils sont indispensables, la migration est impossible</translation>
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: %2), and the nodes have different CPUs: %3, %4. Set its CPU type to kvm64 (effective at its next start), or shut it down and start it on the target node</source>
-        <translation>%1 utilise le processeur de l’hôte (cpu&#xa0;: %2), or ceux des nœuds diffèrent&#xa0;: %3, %4. Choisissez le type kvm64 (pris en compte au prochain démarrage), ou arrêtez la VM et démarrez-la sur le nœud cible</translation>
+        <translation>%1 utilise le processeur de l’hôte (cpu : %2), mais les nœuds ont des processeurs différents : %3, %4. Choisissez le type kvm64 (pris en compte au prochain démarrage), ou arrêtez la VM et démarrez-la sur le nœud cible</translation>
     </message>
     <message>
         <source>%1 uses CPU type %2, and the nodes have different CPUs: %3, %4. The guest crashes if the target CPU lacks a feature of that type</source>
-        <translation>%1 utilise le type de processeur %2, or ceux des nœuds diffèrent&#xa0;: %3, %4. La VM plantera s’il manque au processeur cible une fonction de ce type</translation>
+        <translation>%1 utilise le type de processeur %2, mais les nœuds ont des processeurs différents : %3, %4. La VM plantera si le processeur cible ne prend pas en charge toutes les fonctionnalités de ce type</translation>
     </message>
     <message>
         <source>%1 has %2 of free memory, but %3 is required. Migrate fewer guests, or stop one on that node</source>
-        <translation>%1 a %2 de mémoire libre pour %3 nécessaires. Migrez moins de VM ou arrêtez-en une sur ce nœud</translation>
+        <translation>Mémoire libre insuffisante sur %1 : %2 disponibles, %3 nécessaires. Migrez moins de VM ou arrêtez-en une sur ce nœud</translation>
     </message>
     <message>
         <source>The first step rechecks locks, devices, CPUs and memory. The migration aborts if a pre-check fails</source>
@@ -8762,11 +8762,11 @@
     </message>
     <message>
         <source>Too late to cancel: the migration of %1 had completed, and %1 is running on %2</source>
-        <translation>Trop tard pour annuler&#xa0;: la migration de %1 était terminée, et %1 tourne sur %2</translation>
+        <translation>Annulation impossible : la migration de %1 était déjà terminée, et %1 s’exécute sur %2</translation>
     </message>
     <message>
         <source>Migration of %1 cancelled. The guest is running on %2 only and is not locked</source>
-        <translation>Migration de %1 annulée. La VM tourne uniquement sur %2 et n’est pas verrouillée</translation>
+        <translation>Migration de %1 annulée. La VM s’exécute uniquement sur %2 et n’est pas verrouillée</translation>
     </message>
     <message>
         <source>Migration of %1 cancelled, but the guest is not confirmed back to normal on %2: %3</source>
@@ -8774,11 +8774,11 @@
     </message>
     <message>
         <source>%1 is trying to fence %2. Continue only if that fails. A fence device set to reboot may power the node on again. %1 still waits for its own confirmation, so acknowledge the fencing manually once %2 is confirmed off</source>
-        <translation>%1 tente de fencer %2. Ne continuez qu’en cas d’échec. Un équipement de fencing réglé sur reboot peut rallumer le nœud. %1 attend toujours sa propre confirmation&#xa0;: acquittez manuellement le fencing une fois l’extinction de %2 confirmée</translation>
+        <translation>%1 tente le fencing de %2. Ne continuez qu’en cas d’échec. Un équipement de fencing réglé sur reboot peut rallumer le nœud. %1 attend toujours sa propre confirmation : acquittez manuellement le fencing une fois l’extinction de %2 confirmée</translation>
     </message>
     <message>
         <source>No console: guest %1 is not running on %2</source>
-        <translation>Console indisponible&#xa0;: la VM %1 ne tourne pas sur %2</translation>
+        <translation>Console indisponible : la VM %1 n’est pas en cours d’exécution sur %2</translation>
     </message>
     <message>
         <source>Guest %1 is no longer on %2</source>
@@ -8814,11 +8814,11 @@
     </message>
     <message>
         <source>The console of guest %1 on %2 did not respond with the VNC protocol</source>
-        <translation>La console de la VM %1 sur %2 ne répond pas selon le protocole VNC</translation>
+        <translation>La console de la VM %1 sur %2 n’a pas renvoyé de réponse VNC valide</translation>
     </message>
     <message>
         <source>The console of guest %1 on %2 does not support one-time passwords: qm predates Proxmox VE 3.3</source>
-        <translation>La console de la VM %1 sur %2 n’accepte pas les mots de passe à usage unique&#xa0;: qm est antérieur à Proxmox VE 3.3</translation>
+        <translation>La console de la VM %1 sur %2 ne prend pas en charge les mots de passe à usage unique : qm est antérieur à Proxmox VE 3.3</translation>
     </message>
     <message>
         <source>The response is larger than %1.</source>
@@ -8858,19 +8858,19 @@
     </message>
     <message>
         <source>%1 is powered off. Its fence action is reboot, which powers it on, possibly while someone is working on it</source>
-        <translation>%1 est éteint. Son action de fencing est reboot, ce qui l’allumera, peut-être en pleine intervention</translation>
+        <translation>%1 est éteint. Son action de fencing est reboot : il sera rallumé, alors qu’une intervention est peut-être en cours</translation>
     </message>
     <message>
         <source>%1 has already left the cluster, possibly for maintenance. No fencing is pending, and anything running on it will be stopped abruptly</source>
-        <translation>%1 a déjà quitté le cluster, peut-être pour maintenance. Aucun fencing n’est en attente, et tout ce qui y tourne sera arrêté brutalement</translation>
+        <translation>%1 a déjà quitté le cluster, peut-être pour maintenance. Aucun fencing n’est en attente, et tout ce qui s’y exécute sera arrêté brutalement</translation>
     </message>
     <message>
         <source>The cluster cannot fence without quorum. An administrator can reset %1 through its BMC</source>
-        <translation>Le cluster ne peut pas fencer sans quorum. Un administrateur peut réinitialiser %1 par sa carte IPMI</translation>
+        <translation>Le cluster ne peut pas lancer de fencing sans quorum. Un administrateur peut réinitialiser %1 par sa carte IPMI</translation>
     </message>
     <message>
         <source>Not all nodes report their guests, so the result for %1 cannot be confirmed</source>
-        <translation>Certains nœuds n’indiquent pas leurs VM&#xa0;: le résultat pour %1 ne pourra pas être confirmé</translation>
+        <translation>Certains nœuds ne fournissent pas la liste de leurs VM : le résultat pour %1 ne pourra pas être confirmé</translation>
     </message>
     <message>
         <source>No BMC confirms that %1 is off. You must have verified yourself that it is powered off or unplugged</source>
@@ -8914,7 +8914,7 @@
     </message>
     <message>
         <source>%1 would start on %2 with %3. %4 may have written to %5 since then</source>
-        <translation>%1 démarrerait sur %2 avec %3. %4 a peut-être écrit sur %5 depuis</translation>
+        <translation>%1 démarrerait sur %2 avec %3. %4 a peut-être écrit sur %5 entre-temps</translation>
     </message>
     <message>
         <source>%1 would start on %2 with %3, without the later writes of %4 to %5. Connect %5 first</source>
@@ -8922,7 +8922,7 @@
     </message>
     <message>
         <source>%1 would start on %2 with %3, without the later writes of %4 to %5. If %4 rejoins, only one of the two copies can be kept</source>
-        <translation>%1 démarrerait sur %2 avec %3, sans les écritures plus récentes de %4 sur %5. Si %4 revient, une seule des deux copies pourra être conservée</translation>
+        <translation>%1 démarrerait sur %2 avec %3, sans les écritures plus récentes de %4 sur %5. Si %4 réintègre le cluster, une seule des deux copies pourra être conservée</translation>
     </message>
     <message>
         <source>%1 may be stored on %2, which is not in sync</source>
@@ -8942,11 +8942,11 @@
     </message>
     <message>
         <source>The remaining node fences NODE. The command then checks that NODE leaves the cluster and either rejoins or stays off. --acknowledge confirms to the cluster that NODE is down (fence_ack_manual). Use it only when fencing is failing and you have verified that NODE is powered off.</source>
-        <translation>Le nœud restant fence NODE. La commande vérifie ensuite que NODE quitte le cluster, puis le rejoint ou reste éteint. --acknowledge confirme au cluster que NODE est hors service (fence_ack_manual). Ne l’utilisez que si le fencing échoue et après avoir vérifié que NODE est éteint.</translation>
+        <translation>Le nœud restant effectue le fencing de NODE. La commande vérifie ensuite que NODE quitte le cluster, puis le rejoint ou reste éteint. --acknowledge confirme au cluster que NODE est hors service (fence_ack_manual). Ne l’utilisez que si le fencing échoue et après avoir vérifié que NODE est éteint.</translation>
     </message>
     <message>
         <source>status queries the BMC directly from this computer and with ipmitool from every other node, and shows each result. Commands are sent from this computer, or with ipmitool from the other node if that fails; the power state is read twice. A cluster member is never powered off. reset is for a hung node, soft presses the power button, and identify turns on the identification LED.</source>
-        <translation>status interroge la carte IPMI directement depuis cet ordinateur et avec ipmitool depuis chaque autre nœud, puis affiche chaque résultat. Les commandes partent de cet ordinateur ou, en cas d’échec, de l’autre nœud avec ipmitool&#xa0;; l’état d’alimentation est lu deux fois. Un membre du cluster n’est jamais éteint. reset sert pour un nœud figé, soft appuie sur le bouton d’alimentation et identify allume le voyant d’identification.</translation>
+        <translation>status interroge la carte IPMI directement depuis ce poste et avec ipmitool depuis chaque autre nœud, puis affiche chaque résultat. Les commandes sont envoyées depuis ce poste ou, en cas d’échec, depuis l’autre nœud avec ipmitool ; l’état d’alimentation est lu deux fois. Un membre du cluster n’est jamais éteint. reset est destiné à un nœud figé, soft simule un appui sur le bouton d’alimentation et identify allume le voyant d’identification.</translation>
     </message>
     <message>
         <source>Migrates guests live, with rgmanager if it manages the guest and with qm otherwise. --empty migrates all guests running on NODE.</source>
@@ -8966,27 +8966,27 @@
     </message>
     <message>
         <source>No actions have been run on this cluster from this computer.</source>
-        <translation>Aucune action n’a été exécutée sur ce cluster depuis cet ordinateur.</translation>
+        <translation>Aucune action n’a été exécutée sur ce cluster depuis ce poste.</translation>
     </message>
     <message>
         <source>The host key of %1 does not match the one stored in %2. Stored: %3. Received: %4. This may be a man-in-the-middle attack, or the machine was reinstalled</source>
-        <translation>La clé d’hôte de %1 ne correspond pas à celle enregistrée dans %2. Enregistrée&#xa0;: %3. Reçue&#xa0;: %4. Il peut s’agir d’une attaque de l’homme du milieu ou d’une réinstallation de la machine</translation>
+        <translation>La clé d’hôte de %1 ne correspond pas à celle enregistrée dans %2. Enregistrée : %3. Reçue : %4. Il peut s’agir d’une attaque par interception (man-in-the-middle) ou d’une réinstallation de la machine</translation>
     </message>
     <message>
         <source>it was running on %1, which is powered off</source>
-        <translation>elle tournait sur %1, qui est éteint</translation>
+        <translation>elle s’exécutait sur %1, qui est éteint</translation>
     </message>
     <message>
         <source>The command was sent, but its completion was not confirmed (%1). The following checks show whether it succeeded</source>
         <translation>La commande a été envoyée, mais sa fin n’a pas été confirmée (%1). Les contrôles suivants indiquent si elle a abouti</translation>
     </message>
     <message>
-        <source>%1 has %2 of %3 votes: it keeps quorum without %4, but %4 stops if it fails</source>
-        <translation>%1 a %2 des %3 votes&#xa0;: il garde le quorum sans %4, mais sa panne arrête %4</translation>
+        <source>%1 has %2 of %3 votes: it keeps quorum without %4, but %4 stops if %1 fails</source>
+        <translation>%1 a %2 des %3 votes : il conserve le quorum sans %4, mais %4 s’arrête si %1 tombe en panne</translation>
     </message>
     <message>
         <source>this is a no-break space: replace it with a plain space</source>
-        <translation>ceci est une espace insécable&#xa0;: remplacez-la par une espace ordinaire</translation>
+        <translation>espace insécable : remplacez-la par une espace ordinaire</translation>
     </message>
     <message>
         <source>a regular space, but found a no-break space</source>
@@ -9002,11 +9002,11 @@
     </message>
     <message>
         <source>XML parsers read a space there, which changes the value</source>
-        <translation>les analyseurs XML y lisent une espace, ce qui modifie la valeur</translation>
+        <translation>les analyseurs XML remplacent ce caractère par une espace, ce qui modifie la valeur</translation>
     </message>
     <message>
         <source>milliseconds allowed to agree on membership; with two nodes, cman uses a fifth of the token timeout, from 200 to 2000</source>
-        <translation>millisecondes accordées pour établir la liste des membres&#xa0;; à deux nœuds, cman utilise un cinquième du délai du token, de 200 à 2000</translation>
+        <translation>délai, en millisecondes, pour établir la liste des membres ; à deux nœuds, cman utilise un cinquième du délai du token, entre 200 et 2000</translation>
     </message>
     <message>
         <source>nothing may precede “&lt;?xml”, not even an empty line</source>
@@ -9022,11 +9022,11 @@
     </message>
     <message>
         <source>qdiskd reads it as 0 and immediately declares every node dead</source>
-        <translation>qdiskd le lit comme 0 et déclare aussitôt tous les nœuds morts</translation>
+        <translation>qdiskd interprète cette valeur comme 0 et déclare aussitôt tous les nœuds en panne</translation>
     </message>
     <message>
         <source>qdiskd reads it as 0 or as the minimum allowed</source>
-        <translation>qdiskd le lit comme 0 ou comme le minimum permis</translation>
+        <translation>qdiskd interprète cette valeur comme 0 ou comme le minimum autorisé</translation>
     </message>
     <message>
         <source>qdiskd then disables master_wins</source>
@@ -9074,19 +9074,19 @@
     </message>
     <message>
         <source>both nodes have written. Lost by discarding %1: %2. Lost by discarding %3: %4</source>
-        <translation>les deux nœuds ont écrit. Perte si %1 est écrasé&#xa0;: %2. Perte si %3 est écrasé&#xa0;: %4</translation>
+        <translation>des écritures ont eu lieu sur les deux nœuds. Données perdues si %1 est écrasé : %2. Données perdues si %3 est écrasé : %4</translation>
     </message>
     <message>
         <source>two instances are running and no migration is in progress</source>
-        <translation>deux instances tournent alors qu’aucune migration n’est en cours</translation>
+        <translation>deux instances sont actives alors qu’aucune migration n’est en cours</translation>
     </message>
     <message>
         <source>Guest %1 is running on both %2 and %3: both instances write to its disk</source>
-        <translation>La VM %1 tourne à la fois sur %2 et sur %3&#xa0;: les deux instances écrivent sur son disque</translation>
+        <translation>La VM %1 s’exécute à la fois sur %2 et sur %3 : les deux instances écrivent sur son disque</translation>
     </message>
     <message>
-        <source>Stop it on one node immediately</source>
-        <translation>Arrêtez-la immédiatement sur l’un des nœuds</translation>
+        <source>Stop the guest on one node immediately</source>
+        <translation>Arrêtez immédiatement la VM sur l’un des nœuds</translation>
     </message>
     <message>
         <source>%1 is powered off. Power it on, or force quorum on %2</source>
@@ -9129,33 +9129,33 @@
     <message numerus="yes">
         <source>%2 was fenced; %n guest(s) starting on %1 (%3)</source>
         <translation>
-            <numerusform>%2 a été fencé&#xa0;: %n VM démarre sur %1 (%3)</numerusform>
-            <numerusform>%2 a été fencé&#xa0;: %n VM démarrent sur %1 (%3)</numerusform>
+            <numerusform>Fencing de %2 effectué : %n VM démarre sur %1 (%3)</numerusform>
+            <numerusform>Fencing de %2 effectué : %n VM démarrent sur %1 (%3)</numerusform>
         </translation>
     </message>
     <message>
         <source>No redundancy: %2 is offline, running on %1 only</source>
-        <translation>Mode dégradé&#xa0;: %2 hors cluster, tout tourne sur %1</translation>
+        <translation>Mode dégradé : %2 hors cluster, seul %1 est en service</translation>
     </message>
     <message>
         <source>The node is powered off. Find the cause, then power it on</source>
-        <translation>Le nœud est éteint. Cherchez la cause, puis allumez-le</translation>
+        <translation>Le nœud est éteint. Identifiez la cause, puis allumez-le</translation>
     </message>
     <message>
         <source>If it has failed, %1 will detect this at about %2 and try to fence it</source>
-        <translation>S’il est en panne, %1 le détectera vers %2 et tentera de le fencer</translation>
+        <translation>Si le nœud est en panne, %1 le détectera vers %2 et tentera un fencing</translation>
     </message>
     <message>
         <source>No redundancy: %1 was powered off from this console at %2, running on %3 only</source>
-        <translation>Mode dégradé&#xa0;: %1 éteint depuis cette console à %2, tout tourne sur %3</translation>
+        <translation>Mode dégradé : %1 éteint depuis cette console à %2, seul %3 est en service</translation>
     </message>
     <message>
         <source>%1 is not replicating and both nodes write to it: the copies are diverging</source>
         <translation>%1 n’est plus répliquée et les deux nœuds y écrivent&#xa0;: les copies divergent</translation>
     </message>
     <message>
-        <source>Stop its guests on one node. New writes on that node will be lost in the repair</source>
-        <translation>Arrêtez ses VM sur l’un des nœuds. Les nouvelles écritures de ce nœud seront perdues à la réparation</translation>
+        <source>Stop the resource's guests on one node. New writes on that node will be lost in the repair</source>
+        <translation>Arrêtez les VM de cette ressource sur l’un des nœuds. Les nouvelles écritures de ce nœud seront perdues lors de la réparation</translation>
     </message>
     <message>
         <source>Resolved (%1 to %2): %3. No guest was down</source>
@@ -9166,12 +9166,12 @@
         <translation>Résolu (de %1 à %2)&#xa0;: %3. VM arrêtées&#xa0;: %4</translation>
     </message>
     <message>
-        <source>No redundancy: %1 down, %2 alone</source>
-        <translation>Mode dégradé&#xa0;: %1 perdu, %2 seul</translation>
+        <source>No redundancy: %1 down, only %2 up</source>
+        <translation>Mode dégradé : %1 hors service, %2 seul</translation>
     </message>
     <message>
         <source>if %2 also fails, all guests stop</source>
-        <translation>si %2 tombe aussi, toutes les VM s’arrêtent</translation>
+        <translation>si %2 tombe aussi en panne, toutes les VM s’arrêtent</translation>
     </message>
     <message>
         <source>%1 is almost in sync</source>
@@ -9320,8 +9320,8 @@
         <translation>%1 n’a pas indiqué ses VM en marche</translation>
     </message>
     <message>
-        <source>the votes left to %1 cannot be determined</source>
-        <translation>les votes restant à %1 ne peuvent pas être déterminés</translation>
+        <source>the remaining votes of %1 cannot be determined</source>
+        <translation>impossible de déterminer les votes restants de %1</translation>
     </message>
     <message>
         <source>down until an administrator intervenes</source>
@@ -9341,7 +9341,7 @@
     </message>
     <message>
         <source>no outage, but %1 could not be fenced</source>
-        <translation>aucune coupure, mais %1 ne pourrait plus être fencé</translation>
+        <translation>aucune coupure, mais le fencing de %1 serait impossible</translation>
     </message>
     <message>
         <source>%1 loses power</source>
@@ -9373,7 +9373,7 @@
     </message>
     <message>
         <source>No failover if %2 fails: %1</source>
-        <translation>Pas de bascule si %2 tombe&#xa0;: %1</translation>
+        <translation>Pas de bascule si %2 tombe en panne : %1</translation>
     </message>
     <message>
         <source>Replication link failure not tolerated: %1</source>
@@ -9401,7 +9401,7 @@
     </message>
     <message>
         <source>the fencing configuration of %2 is not available from cluster.conf</source>
-        <translation>la configuration du fencing de %2 n’a pas pu être obtenue de cluster.conf</translation>
+        <translation>la configuration du fencing de %2 n’a pas pu être lue dans cluster.conf</translation>
     </message>
     <message>
         <source>not all fence devices of %2 are verified</source>
@@ -9409,7 +9409,7 @@
     </message>
     <message>
         <source>without quorum, %1 cannot fence and stops its HA guests</source>
-        <translation>sans quorum, %1 ne peut pas fencer et arrête ses VM en HA</translation>
+        <translation>sans quorum, %1 ne peut pas lancer de fencing et arrête ses VM en HA</translation>
     </message>
     <message>
         <source>%1 fences %2 through its BMC, which is reachable</source>
@@ -9421,7 +9421,7 @@
     </message>
     <message>
         <source>%1 cannot fence %2, whose BMC is not responding, and waits for manual confirmation that %2 is off</source>
-        <translation>%1 ne peut pas fencer %2, dont la carte IPMI ne répond pas, et attend la confirmation manuelle de l’extinction de %2</translation>
+        <translation>%1 ne peut pas effectuer le fencing de %2, dont la carte IPMI ne répond pas, et attend la confirmation manuelle de l’extinction de %2</translation>
     </message>
     <message>
         <source>access from %1 to the BMC of %2 is not verified</source>
@@ -9449,7 +9449,7 @@
     </message>
     <message>
         <source>%1 is %2 on %3: no guest can start from it</source>
-        <translation>%1 est %2 sur %3&#xa0;: aucune VM ne peut y démarrer</translation>
+        <translation>%1 est à l’état %2 sur %3 : aucune VM ne peut démarrer sur cette ressource</translation>
     </message>
     <message>
         <source>restart on %1 with data from %2</source>
@@ -9497,19 +9497,19 @@
     </message>
     <message>
         <source>Guest %1 is now running on %2 only. Plan the repair again.</source>
-        <translation>La VM %1 ne tourne plus que sur %2. Relancez la réparation.</translation>
+        <translation>La VM %1 ne s’exécute plus que sur %2. Relancez la réparation.</translation>
     </message>
     <message>
         <source>Kill the process of guest %1</source>
-        <translation>Tuer le processus de la VM %1</translation>
+        <translation>Arrêter de force le processus de la VM %1</translation>
     </message>
     <message>
         <source>If the quorum disk fails during this time, %1 loses quorum and its HA guests stop</source>
-        <translation>Si le disque de quorum tombe pendant ce temps, %1 perd le quorum et ses VM en HA s’arrêtent</translation>
+        <translation>Si le disque de quorum tombe en panne pendant ce temps, %1 perd le quorum et ses VM en HA s’arrêtent</translation>
     </message>
     <message>
         <source>fence race: both nodes keep quorum and fence each other; the faster one survives</source>
-        <translation>duel de fencing&#xa0;: les deux nœuds gardent le quorum et se fencent mutuellement&#xa0;; le plus rapide survit</translation>
+        <translation>duel de fencing : les deux nœuds gardent le quorum et chacun lance le fencing de l’autre ; le plus rapide survit</translation>
     </message>
     <message>
         <source>either node could survive</source>
@@ -9589,7 +9589,7 @@
     </message>
     <message>
         <source>Turn on the locator LED of %1</source>
-        <translation>Allumer le voyant de repérage de %1</translation>
+        <translation>Allumer le voyant d’identification de %1</translation>
     </message>
     <message>
         <source>manage a DRBD resource on one node</source>
@@ -9609,7 +9609,7 @@
     </message>
     <message>
         <source>corosync-qdevice is not running on %1, so the node has no QDevice vote</source>
-        <translation>corosync-qdevice ne tourne pas sur %1&#xa0;: ce nœud n’a pas le vote du QDevice</translation>
+        <translation>corosync-qdevice n’est pas actif sur %1 : ce nœud n’a pas le vote du QDevice</translation>
     </message>
     <message>
         <source>corosync-qdevice is not responding on %1, so the node has no QDevice vote</source>
@@ -9621,7 +9621,7 @@
     </message>
     <message>
         <source>Fencing is disabled (stonith-enabled=false). If the nodes lose contact, both may run the same guest</source>
-        <translation>Le fencing est désactivé (stonith-enabled=false). Si les nœuds perdent le contact, la même VM peut tourner sur les deux</translation>
+        <translation>Le fencing est désactivé (stonith-enabled=false). Si les nœuds perdent le contact, la même VM peut s’exécuter sur les deux</translation>
     </message>
     <message>
         <source>The fence device %1 failed on %2. Fencing of its target node may fail</source>
@@ -9633,7 +9633,7 @@
     </message>
     <message>
         <source>%1 is banned from %2 by a command and will not fail over to that node</source>
-        <translation>Une commande a banni %1 de %2&#xa0;: aucune bascule n’est possible vers ce nœud</translation>
+        <translation>Une commande a exclu %1 de %2 : aucune bascule n’est possible vers ce nœud</translation>
     </message>
     <message>
         <source>%1 is managed by HA, which would undo this action. Enable or disable its HA service instead</source>
@@ -9653,7 +9653,7 @@
     </message>
     <message>
         <source>%1 is %2. Only a started guest can be moved</source>
-        <translation>%1 est «&#xa0;%2&#xa0;». Seule une VM démarrée peut être déplacée</translation>
+        <translation>%1 est à l’état « %2 ». Seule une VM démarrée peut être déplacée</translation>
     </message>
     <message>
         <source>Migrate %1 to %2 through the HA manager</source>
@@ -9673,11 +9673,11 @@
     </message>
     <message>
         <source>No redundancy during standby: if %1 fails, nothing starts on %2</source>
-        <translation>Pas de redondance pendant le standby&#xa0;: si %1 tombe, rien ne démarre sur %2</translation>
+        <translation>Pas de redondance pendant le standby : en cas de panne de %1, aucune ressource ne démarre sur %2</translation>
     </message>
     <message>
         <source>The HA manager does not list %1. Nodes are listed once a guest is under HA</source>
-        <translation>Le gestionnaire HA ne répertorie pas %1. Les nœuds n’y figurent qu’une fois une VM placée sous HA</translation>
+        <translation>Le gestionnaire HA ne répertorie pas %1. Les nœuds n’y figurent que lorsqu’une VM est en HA</translation>
     </message>
     <message>
         <source>%1 is already in maintenance</source>
@@ -9685,11 +9685,11 @@
     </message>
     <message>
         <source>Move all HA guests off %1</source>
-        <translation>Évacuer les VM sous HA de %1</translation>
+        <translation>Évacuer les VM en HA de %1</translation>
     </message>
     <message>
         <source>Allow HA guests on %1 again</source>
-        <translation>Autoriser de nouveau les VM sous HA sur %1</translation>
+        <translation>Autoriser de nouveau les VM en HA sur %1</translation>
     </message>
     <message>
         <source>%1 reports %2</source>
@@ -9701,7 +9701,7 @@
     </message>
     <message>
         <source>The node resumes when it reconnects to %1 or the quorum server</source>
-        <translation>Le nœud reprendra dès qu’il aura retrouvé %1 ou le serveur de quorum</translation>
+        <translation>Le nœud reprendra son activité dès sa reconnexion à %1 ou au serveur de quorum</translation>
     </message>
     <message numerus="yes">
         <source>%1 unreachable; %n guest(s) down (%2) until its watchdog expires</source>
@@ -9723,15 +9723,15 @@
     </message>
     <message>
         <source>%1 is in maintenance, which persists across reboots. No HA guest starts there until maintenance is ended</source>
-        <translation>%1 est en maintenance, y compris après un redémarrage. Aucune VM sous HA n’y démarre avant la fin de la maintenance</translation>
+        <translation>%1 est en maintenance, y compris après un redémarrage. Aucune VM en HA n’y démarre avant la fin de la maintenance</translation>
     </message>
     <message>
         <source>a node with HA guests self-fences after one minute, and /etc/pve is read-only</source>
-        <translation>un nœud portant des VM sous HA est réinitialisé par son watchdog au bout d’une minute, et /etc/pve est en lecture seule</translation>
+        <translation>un nœud hébergeant des VM en HA est réinitialisé par son watchdog au bout d’une minute, et /etc/pve est en lecture seule</translation>
     </message>
     <message>
         <source>without quorum, %1 self-fences after one minute if it has HA guests</source>
-        <translation>sans quorum, %1 est réinitialisé par son watchdog au bout d’une minute s’il porte des VM sous HA</translation>
+        <translation>sans quorum, %1 est réinitialisé par son watchdog au bout d’une minute s’il héberge des VM en HA</translation>
     </message>
     <message>
         <source>the HA manager has not reported its status</source>
@@ -9747,11 +9747,11 @@
     </message>
     <message>
         <source>frozen, so %1 does not recover it</source>
-        <translation>gelée, donc %1 ne la relance pas</translation>
+        <translation>VM gelée : %1 ne la relance pas</translation>
     </message>
     <message>
         <source>recovery by %1 cannot be predicted in state %2</source>
-        <translation>la reprise par %1 est imprévisible dans l’état «&#xa0;%2&#xa0;»</translation>
+        <translation>la reprise par %1 ne peut pas être prévue dans l’état « %2 »</translation>
     </message>
     <message>
         <source>%1 is in maintenance and cannot start guests</source>
@@ -9839,7 +9839,7 @@
     </message>
     <message>
         <source>without quorum, %1 cannot fence or start resources</source>
-        <translation>sans quorum, %1 ne peut ni fencer ni démarrer de ressource</translation>
+        <translation>sans quorum, %1 ne peut ni lancer de fencing ni démarrer de ressource</translation>
     </message>
     <message>
         <source>fencing of %2 by %1 is not verified</source>
@@ -9847,7 +9847,7 @@
     </message>
     <message>
         <source>fencing is disabled: both nodes may run the same guest</source>
-        <translation>le fencing est désactivé&#xa0;: les deux nœuds peuvent faire tourner la même VM</translation>
+        <translation>le fencing est désactivé : les deux nœuds peuvent exécuter la même VM</translation>
     </message>
     <message>
         <source>%1 cannot fence %2 and waits for manual confirmation that %2 is off</source>
@@ -9859,7 +9859,7 @@
     </message>
     <message>
         <source>unmanaged, so %1 does not recover it</source>
-        <translation>non gérée, donc %1 ne la relance pas</translation>
+        <translation>ressource non gérée : %1 ne la relance pas</translation>
     </message>
     <message>
         <source>%1: %2 reports %3</source>
@@ -9871,7 +9871,7 @@
     </message>
     <message>
         <source>Pacemaker is not running on %1</source>
-        <translation>Pacemaker ne tourne pas sur %1</translation>
+        <translation>Pacemaker n’est pas démarré sur %1</translation>
     </message>
     <message>
         <source>Pacemaker is not responding on %1</source>
@@ -9891,7 +9891,7 @@
     </message>
     <message>
         <source>corosync is not responding on %1. The node keeps its old file and may be unable to join until it has the new one</source>
-        <translation>corosync ne répond pas sur %1. Ce nœud garde son ancien fichier et risque de ne pas rejoindre le cluster avant d’avoir le nouveau</translation>
+        <translation>corosync ne répond pas sur %1. Ce nœud garde son ancien fichier et risque de ne pas rejoindre le cluster avant d’avoir reçu le nouveau</translation>
     </message>
     <message>
         <source>No node has quorum, so /etc/pve is read-only</source>
@@ -9899,7 +9899,7 @@
     </message>
     <message>
         <source>No node has returned its %1</source>
-        <translation>Aucun nœud n’a renvoyé son %1</translation>
+        <translation>Aucun nœud n’a renvoyé son fichier %1</translation>
     </message>
     <message>
         <source>%2 on %1 has been modified by someone else since it was opened</source>
@@ -9939,7 +9939,7 @@
     </message>
     <message>
         <source>No other node has quorum, so the cluster takes no action and you are fencing %1 manually. Everything still running on it stops</source>
-        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster n’intervient pas et vous fencez %1 manuellement. Tout ce qui y tourne encore s’arrête</translation>
+        <translation>Aucun autre nœud n’a le quorum : le cluster n’intervient pas et vous effectuez manuellement le fencing de %1. Tout ce qui s’y exécute encore sera arrêté</translation>
     </message>
     <message>
         <source>Wait for %1 to leave the cluster</source>
@@ -9947,11 +9947,11 @@
     </message>
     <message>
         <source>%1 is a reachable cluster member. Restart it or shut it down cleanly, or fence it</source>
-        <translation>%1 est joignable et membre du cluster. Redémarrez-le ou arrêtez-le proprement, ou fencez-le</translation>
+        <translation>%1 est joignable et membre du cluster. Redémarrez-le ou arrêtez-le proprement, ou lancez son fencing</translation>
     </message>
     <message>
         <source>%1 is still a member. %2 will treat it as failed and may fence it, which can power it on again</source>
-        <translation>%1 est encore membre. %2 le considérera en panne et risque de le fencer, ce qui peut le rallumer</translation>
+        <translation>%1 est encore membre. %2 le considérera comme en panne et risque de lancer son fencing, ce qui peut le rallumer</translation>
     </message>
     <message>
         <source>The BMC reports that %1 is powered on. If the node is hung, reset it</source>
@@ -10023,7 +10023,7 @@
     </message>
     <message>
         <source>%1 must be one of %2, not “%3”</source>
-        <translation>%1 doit valoir l’une des valeurs %2, et non «&#xa0;%3&#xa0;»</translation>
+        <translation>%1 doit prendre l’une des valeurs %2, et non « %3 »</translation>
     </message>
     <message>
         <source>totem requires version 2</source>
@@ -10039,7 +10039,7 @@
     </message>
     <message>
         <source>a brief switch outage or a busy node is then treated as a node failure</source>
-        <translation>une brève interruption d’un switch ou un nœud chargé est alors interprété comme une panne de nœud</translation>
+        <translation>une brève coupure d’un switch ou la surcharge d’un nœud est alors interprétée comme une panne de nœud</translation>
     </message>
     <message>
         <source>consensus must be at least 1.2 times the token timeout: %1 ms</source>
@@ -10055,7 +10055,7 @@
     </message>
     <message>
         <source>the quorum device requires a votes setting here</source>
-        <translation>le QDevice doit indiquer ici son nombre de votes</translation>
+        <translation>le paramètre votes du QDevice est obligatoire ici</translation>
     </message>
     <message>
         <source>votes are not counted, so both nodes keep running after a network split</source>
@@ -10067,7 +10067,7 @@
     </message>
     <message>
         <source>if one node fails, the other loses quorum and also stops: add a quorum server</source>
-        <translation>si un nœud tombe, l’autre perd le quorum et s’arrête aussi&#xa0;: ajoutez un serveur de quorum</translation>
+        <translation>si un nœud tombe en panne, l’autre perd le quorum et s’arrête aussi : ajoutez un serveur de quorum</translation>
     </message>
     <message>
         <source>config_version must be greater than %1</source>
@@ -10083,7 +10083,7 @@
     </message>
     <message>
         <source>corosync.conf on %1 is invalid. corosync is still running, but its next start will fail</source>
-        <translation>corosync.conf est invalide sur %1. corosync tourne encore, mais son prochain démarrage échouera</translation>
+        <translation>corosync.conf est invalide sur %1. corosync est encore actif, mais son prochain démarrage échouera</translation>
     </message>
     <message>
         <source>%1 cannot reach the BMC of %2: %3</source>
@@ -10103,15 +10103,15 @@
     </message>
     <message>
         <source>While unmanaged, %1 is not recovered if its node fails</source>
-        <translation>Hors gestion, %1 ne sera pas relancée si son nœud tombe</translation>
+        <translation>En mode non géré, %1 ne sera pas relancée en cas de panne de son nœud</translation>
     </message>
     <message>
         <source>Set %1 to managed</source>
-        <translation>Remettre %1 sous la gestion de Pacemaker</translation>
+        <translation>Repasser %1 en mode géré</translation>
     </message>
     <message>
         <source>Set %1 to unmanaged</source>
-        <translation>Retirer %1 de la gestion de Pacemaker</translation>
+        <translation>Passer %1 en mode non géré</translation>
     </message>
     <message>
         <source>Unmanage %1</source>
@@ -10119,7 +10119,7 @@
     </message>
     <message>
         <source>The node will self-fence at about %1 unless it reconnects to %2 or the quorum server</source>
-        <translation>Le watchdog réinitialisera le nœud vers %1, sauf s’il retrouve %2 ou le serveur de quorum</translation>
+        <translation>Le watchdog réinitialisera le nœud vers %1, sauf si celui-ci se reconnecte à %2 ou au serveur de quorum</translation>
     </message>
     <message>
         <source>%1 has not joined the cluster yet</source>
@@ -10131,15 +10131,15 @@
     </message>
     <message>
         <source>Pacemaker is already running on %1</source>
-        <translation>Pacemaker tourne déjà sur %1</translation>
+        <translation>Pacemaker est déjà démarré sur %1</translation>
     </message>
     <message>
         <source>%1 is already under HA</source>
-        <translation>%1 est déjà sous HA</translation>
+        <translation>%1 est déjà en HA</translation>
     </message>
     <message>
         <source>The guest keeps running, but is not recovered if its node fails</source>
-        <translation>La VM continue de tourner, mais ne sera pas relancée si son nœud tombe</translation>
+        <translation>La VM reste en marche, mais ne sera pas relancée en cas de panne de son nœud</translation>
     </message>
     <message>
         <source>Remove %1 from HA</source>
@@ -10187,7 +10187,7 @@
     </message>
     <message>
         <source>No resource monitoring, fencing or failover takes place until HA is armed again</source>
-        <translation>Ni surveillance des ressources, ni fencing, ni bascule jusqu’au réarmement de la HA</translation>
+        <translation>La surveillance des ressources, le fencing et la bascule sont suspendus jusqu’au réarmement de la HA</translation>
     </message>
     <message>
         <source>Take Pacemaker out of maintenance mode</source>
@@ -10203,7 +10203,7 @@
     </message>
     <message>
         <source>Pacemaker is in maintenance mode. No monitoring, failover or fencing takes place until HA is armed again</source>
-        <translation>Pacemaker est en mode maintenance. Ni surveillance, ni bascule, ni fencing jusqu’au réarmement de la HA</translation>
+        <translation>Pacemaker est en mode maintenance. La surveillance, la bascule et le fencing sont suspendus jusqu’au réarmement de la HA</translation>
     </message>
     <message>
         <source>%1 is in maintenance mode. Its resources are not monitored and none starts there until maintenance is ended</source>
@@ -10211,7 +10211,7 @@
     </message>
     <message>
         <source>Its BMC reports power off. %1 will detect the failure at about %2 and try to fence it</source>
-        <translation>Il est éteint selon sa carte IPMI. %1 détectera la panne vers %2 et tentera de le fencer</translation>
+        <translation>Le nœud est éteint selon sa carte IPMI. %1 détectera la panne vers %2 et tentera un fencing</translation>
     </message>
     <message>
         <source>checked %1 ago</source>
@@ -10274,7 +10274,7 @@
     </message>
     <message>
         <source>The host key signature of %1 is invalid. This may be a man-in-the-middle attack</source>
-        <translation>La signature de la clé d’hôte de %1 n’est pas valide. Il peut s’agir d’une attaque de l’homme du milieu</translation>
+        <translation>La signature de la clé d’hôte de %1 n’est pas valide. Il peut s’agir d’une attaque par interception (man-in-the-middle)</translation>
     </message>
     <message>
         <source>it is set to start at boot and should be running</source>
@@ -10306,7 +10306,7 @@
     </message>
     <message>
         <source>check that the nodes can ping each other at %1, over a cable and a switch that the first link does not use</source>
-        <translation>vérifier que les nœuds se répondent au ping sur %1, par un câble et un switch distincts de ceux du premier lien</translation>
+        <translation>vérifier par ping que les nœuds communiquent sur %1, via un câble et un switch distincts de ceux du premier lien</translation>
     </message>
     <message>
         <source>check with corosync-cfgtool -s that both links are connected on each node</source>
@@ -10314,7 +10314,7 @@
     </message>
     <message>
         <source>check with corosync-cfgtool -s that the other link is connected on each node: it will carry all cluster traffic</source>
-        <translation>vérifier avec corosync-cfgtool -s que l’autre lien est connecté sur chaque nœud&#xa0;: tout le trafic du cluster y passera</translation>
+        <translation>vérifier avec corosync-cfgtool -s que l’autre lien est connecté sur chaque nœud : il acheminera tout le trafic du cluster</translation>
     </message>
     <message>
         <source>add the link again with its new addresses, in a separate version</source>
@@ -10334,15 +10334,15 @@
     </message>
     <message>
         <source>install corosync-qnetd on %1 and corosync-qdevice on both nodes, which must be able to reach it on TCP port 5403</source>
-        <translation>installer corosync-qnetd sur %1, et corosync-qdevice sur les deux nœuds, qui doivent joindre son port TCP 5403</translation>
+        <translation>installer corosync-qnetd sur %1, et corosync-qdevice sur les deux nœuds, qui doivent pouvoir joindre ce serveur sur le port TCP 5403</translation>
     </message>
     <message>
         <source>check with corosync-qnetd-tool -l that %1 serves no other cluster named %2: one of the two would lose its vote</source>
-        <translation>vérifier avec corosync-qnetd-tool -l que %1 ne sert aucun autre cluster nommé %2&#xa0;: l’un des deux perdrait son vote</translation>
+        <translation>vérifier avec corosync-qnetd-tool -l qu’aucun autre cluster nommé %2 n’utilise %1 : l’un des deux perdrait son vote</translation>
     </message>
     <message>
         <source>create the certificates, as root on one node: corosync-qdevice-net-certutil -Q -n %1 %2 %3</source>
-        <translation>créer les certificats, en root sur un nœud&#xa0;: corosync-qdevice-net-certutil -Q -n %1 %2 %3</translation>
+        <translation>créer les certificats, en tant que root sur un nœud : corosync-qdevice-net-certutil -Q -n %1 %2 %3</translation>
     </message>
     <message>
         <source>check that both nodes are online: after activation, 2 of 3 votes are required and the quorum server does not vote yet</source>
@@ -10362,7 +10362,7 @@
     </message>
     <message>
         <source>the quorum server identifies a cluster by cluster_name, which is missing from totem</source>
-        <translation>le serveur de quorum identifie un cluster par cluster_name, qui manque dans totem</translation>
+        <translation>le serveur de quorum identifie un cluster par cluster_name, qui est absent de la section totem</translation>
     </message>
     <message>
         <source>no quorum server is configured</source>
@@ -10430,7 +10430,7 @@
     </message>
     <message>
         <source>The cluster is not predicted to survive this test: %1</source>
-        <translation>La prévision ne garantit pas que le cluster supportera ce test&#xa0;: %1</translation>
+        <translation>La prévision ne garantit pas que le cluster résistera à ce test : %1</translation>
     </message>
     <message>
         <source>The BMC of %1 is not responding, so the node could not be powered on again</source>
@@ -10442,11 +10442,11 @@
     </message>
     <message>
         <source>Find the guests of %1 and test access from this computer</source>
-        <translation>Repérer les VM de %1 et tester leur accès depuis ce poste</translation>
+        <translation>Identifier les VM de %1 et tester leur accès depuis ce poste</translation>
     </message>
     <message>
         <source>The BMC of %1 does not report power on. Nothing was changed</source>
-        <translation>La carte IPMI de %1 n’indique pas qu’il est allumé. Rien n’a été modifié</translation>
+        <translation>La carte IPMI de %1 n’indique pas que le nœud est allumé. Rien n’a été modifié</translation>
     </message>
     <message>
         <source>Repeat the pre-checks and power off %1</source>
@@ -10486,15 +10486,15 @@
     </message>
     <message>
         <source>%3 is not running on %1</source>
-        <translation>%3 ne tourne pas sur %1</translation>
+        <translation>%3 n’est pas actif sur %1</translation>
     </message>
     <message>
         <source>no node reports whether %1 is running on %2</source>
-        <translation>aucun nœud n’indique si %1 tourne sur %2</translation>
+        <translation>aucun nœud n’indique si %1 s’exécute sur %2</translation>
     </message>
     <message>
         <source>%1 is active on %2</source>
-        <translation>%1 tourne sur %2</translation>
+        <translation>%1 s’exécute sur %2</translation>
     </message>
     <message>
         <source>%1 is disconnected. Without %2, %5 would start %3 on another node with %4</source>
@@ -10502,7 +10502,7 @@
     </message>
     <message>
         <source>%1 is not reported as running on %2</source>
-        <translation>%1 n’apparaît pas en marche sur %2</translation>
+        <translation>%1 n’apparaît pas en cours d’exécution sur %2</translation>
     </message>
     <message>
         <source>HA migrations cannot be cancelled</source>
@@ -10510,7 +10510,7 @@
     </message>
     <message>
         <source>%3 cannot cancel a migration once it has started. The guest moves to %1, or stays on %2 if qm aborts</source>
-        <translation>%3 ne peut pas annuler une migration lancée. La VM passe sur %1, ou reste sur %2 si qm abandonne</translation>
+        <translation>%3 ne peut pas annuler une migration en cours. La VM est migrée vers %1, ou reste sur %2 si qm interrompt la migration</translation>
     </message>
     <message>
         <source>Cannot determine whether %2 is running HA guest %1</source>
@@ -10518,7 +10518,7 @@
     </message>
     <message>
         <source>%4 reports %1 as %2. It can only migrate a service that it started on %3</source>
-        <translation>%4 signale %1 à l’état %2. Il ne peut migrer qu’un service qu’il a démarré sur %3</translation>
+        <translation>%4 signale %1 à l’état %2 et ne peut migrer qu’un service qu’il a démarré sur %3</translation>
     </message>
     <message>
         <source>The cluster configuration lists no BMC. To monitor and control node power, enter login@address in the BMC field.</source>
@@ -10526,11 +10526,11 @@
     </message>
     <message>
         <source>no data is lost, because neither node has written since the split</source>
-        <translation>aucune perte, car aucun nœud n’a écrit depuis la coupure</translation>
+        <translation>aucune perte de données, car aucun nœud n’a effectué d’écriture depuis la coupure</translation>
     </message>
     <message>
         <source>no data is lost, because %1 has not written since the split</source>
-        <translation>aucune perte, car %1 n’a pas écrit depuis la coupure</translation>
+        <translation>aucune perte de données, car %1 n’a effectué aucune écriture depuis la coupure</translation>
     </message>
     <message>
         <source>Could not open a local port for the console</source>
@@ -10545,8 +10545,8 @@
         <translation>Le flux du journal de %1 est interrompu</translation>
     </message>
     <message>
-        <source>the cluster continues over another link; guests stay on %1, unreachable for their users</source>
-        <translation>le cluster utilise un autre lien&#xa0;; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
+        <source>the cluster uses another link; guests stay on %1, unreachable for their users</source>
+        <translation>le cluster utilise un autre lien ; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
     </message>
     <message>
         <source>Cluster link %1 is down on %2. The cluster is using the remaining links</source>
@@ -10562,7 +10562,7 @@
     </message>
     <message>
         <source>A move command left a location constraint that pins %1 to a node</source>
-        <translation>Une commande de déplacement a laissé une contrainte de placement qui fixe %1 sur un nœud</translation>
+        <translation>Une commande de déplacement a laissé une contrainte de placement qui maintient %1 sur un nœud</translation>
     </message>
     <message>
         <source>%1 returns to %2 whenever possible, because a move command left a location constraint</source>
@@ -10582,7 +10582,7 @@
     </message>
     <message>
         <source>the other link between the nodes may fail too</source>
-        <translation>l’autre lien entre les nœuds pourrait tomber aussi</translation>
+        <translation>l’autre lien entre les nœuds pourrait aussi être coupé</translation>
     </message>
     <message>
         <source>a name without spaces</source>
@@ -10598,7 +10598,7 @@
     </message>
     <message>
         <source>%1 takes %2 down and restores it automatically after %3, even if the node is unreachable. A reboot also restores it</source>
-        <translation>%1 désactive %2, puis la réactive automatiquement au bout de %3, même s’il est injoignable. Un redémarrage la réactive aussi</translation>
+        <translation>%1 désactive l’interface %2, puis la réactive automatiquement au bout de %3, même si le nœud est injoignable. Un redémarrage la réactive aussi</translation>
     </message>
     <message>
         <source>Test failover: disconnect the network of %1</source>
@@ -10606,15 +10606,15 @@
     </message>
     <message>
         <source>%1 does not reach %3 through %2, so disabling that interface would not isolate it. Nothing was changed</source>
-        <translation>%1 n’atteint pas %3 par %2&#xa0;: couper cette interface ne l’isolerait pas. Rien n’a été modifié</translation>
+        <translation>%1 ne communique pas avec %3 via %2 : désactiver cette interface ne l’isolerait pas. Rien n’a été modifié</translation>
     </message>
     <message>
         <source>%2 on %1 has no uplink port. Nothing was changed</source>
-        <translation>%2 sur %1 n’a aucun port vers l’extérieur. Rien n’a été modifié</translation>
+        <translation>%2 sur %1 n’a aucun port de liaison montante (uplink). Rien n’a été modifié</translation>
     </message>
     <message>
         <source>The process that restores the network is not running on %1. Nothing was changed</source>
-        <translation>Le processus de rétablissement du réseau ne tourne pas sur %1. Rien n’a été modifié</translation>
+        <translation>Le processus de rétablissement du réseau n’est pas actif sur %1. Rien n’a été modifié</translation>
     </message>
     <message>
         <source>%1 could not be prepared for the network outage. Nothing was changed</source>
@@ -10646,7 +10646,7 @@
     </message>
     <message>
         <source>%1 did not fence %2 within the predicted time, so its guests are not recovered</source>
-        <translation>%1 n’a pas fencé %2 dans le délai prévu&#xa0;: ses VM ne sont pas relancées</translation>
+        <translation>%1 n’a pas effectué le fencing de %2 dans le délai prévu : ses VM ne sont pas relancées</translation>
     </message>
     <message>
         <source>%1 could not be powered on again (%2). Power it on manually</source>
@@ -10662,7 +10662,7 @@
     </message>
     <message>
         <source>a status, but corosync-qdevice is not running on this node</source>
-        <translation>un état, mais corosync-qdevice ne tourne pas sur ce nœud</translation>
+        <translation>un état, mais corosync-qdevice n’est pas actif sur ce nœud</translation>
     </message>
     <message>
         <source>one member per line</source>
@@ -10738,7 +10738,7 @@
     </message>
     <message>
         <source>%1 is a container and cannot be reset. Stop it, then start it</source>
-        <translation>%1 est un conteneur&#xa0;: le reset est impossible. Arrêtez-le, puis démarrez-le</translation>
+        <translation>%1 est un conteneur et ne peut pas être réinitialisé. Arrêtez-le, puis démarrez-le</translation>
     </message>
     <message>
         <source>output from one machine, but “%1” appears a second time</source>
@@ -10774,11 +10774,11 @@
     </message>
     <message>
         <source>if %1 fails now, %2</source>
-        <translation>si %1 tombe maintenant&#xa0;: %2</translation>
+        <translation>en cas de panne immédiate de %1 : %2</translation>
     </message>
     <message>
         <source>if %1 fails now, %2, because %3</source>
-        <translation>si %1 tombe maintenant&#xa0;: %2, car %3</translation>
+        <translation>en cas de panne immédiate de %1 : %2, car %3</translation>
     </message>
     <message>
         <source>To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). It stays stopped until started manually</source>
@@ -10798,19 +10798,19 @@
     </message>
     <message>
         <source>DRBD 9 may lose track of the differing blocks on reconnection and resync nothing. Invalidate one copy instead to force a full resync</source>
-        <translation>À la reconnexion, DRBD 9 peut perdre la trace des blocs différents et ne rien resynchroniser. Invalidez plutôt une copie pour forcer une resynchronisation complète</translation>
+        <translation>À la reconnexion, DRBD 9 peut perdre la trace des blocs désynchronisés et ne rien resynchroniser. Invalidez plutôt une copie pour forcer une resynchronisation complète</translation>
     </message>
     <message>
         <source>Pacemaker controls which node is Primary (%1). Move the resources that depend on it, or unmanage %1 first</source>
-        <translation>Pacemaker choisit le nœud Primary (%1). Déplacez les ressources qui en dépendent, ou retirez d’abord %1 de sa gestion</translation>
+        <translation>Pacemaker choisit le nœud Primary (%1). Déplacez les ressources qui en dépendent, ou passez d’abord %1 en mode non géré</translation>
     </message>
     <message>
         <source>DRBD 9 promotes a node automatically on write access, for example when a guest starts (auto-promote)</source>
-        <translation>DRBD 9 passe automatiquement un nœud Primary dès un accès en écriture, par exemple au démarrage d’une VM (auto-promote)</translation>
+        <translation>DRBD 9 passe automatiquement un nœud en Primary dès le premier accès en écriture, par exemple au démarrage d’une VM (auto-promote)</translation>
     </message>
     <message>
         <source>Only one copy will stay up to date. If its node fails, %2 may restart guest %1 on the outdated copy without warning</source>
-        <translation>Une seule copie restera à jour. Si son nœud tombe, %2 peut redémarrer la VM %1 sur la copie périmée, sans avertissement</translation>
+        <translation>Une seule copie restera à jour. En cas de panne de son nœud, %2 peut redémarrer la VM %1 sur la copie périmée, sans avertissement</translation>
     </message>
     <message>
         <source>The copies differ by %1. DRBD 9 may lose track of the differing blocks on reconnection, so verify again afterwards</source>
@@ -10818,7 +10818,7 @@
     </message>
     <message>
         <source>%1 on %2 is %3, and adjusting would connect it. Use Connect first, which checks why it is disconnected</source>
-        <translation>%1 est %3 sur %2, et appliquer la configuration la connecterait. Utilisez d’abord Connecter, qui vérifie la cause de la déconnexion</translation>
+        <translation>%1 est %3 sur %2 : l’application de la configuration (adjust) connecterait la ressource. Utilisez d’abord l’action Connecter, qui vérifie la cause de la déconnexion</translation>
     </message>
     <message>
         <source>This action affects all volumes of %1. Run it on %1</source>
@@ -10858,7 +10858,7 @@
     </message>
     <message>
         <source>rgmanager is running on %1</source>
-        <translation>rgmanager tourne sur %1</translation>
+        <translation>rgmanager est démarré sur %1</translation>
     </message>
     <message>
         <source>Monitoring stopped on request. Commands already sent continue, and any remaining steps were not run.</source>
@@ -10869,12 +10869,12 @@
         <translation>%1&#xa0;: abandon des écritures sauvegardées depuis %2 le %3&#xa0;; la version actuelle est conservée (%4)</translation>
     </message>
     <message>
-        <source>Discarded without a copy: the writes of %1 to %2</source>
-        <translation>Abandon sans copie&#xa0;: les écritures de %1 dans %2</translation>
+        <source>Changes made by %1 to %2 are discarded without a saved copy</source>
+        <translation>Les modifications apportées par %1 à %2 seront écrasées sans copie de secours</translation>
     </message>
     <message>
-        <source>Recommended: the data was written on %1 only, and not since the repair</source>
-        <translation>Recommandé&#xa0;: les écritures n’ont eu lieu que sur %1, et aucune depuis la réparation</translation>
+        <source>Recommended: the data was modified on %1 only and has not changed since the repair</source>
+        <translation>Recommandé : les données n’ont été modifiées que sur %1 et n’ont pas changé depuis la réparation</translation>
     </message>
     <message>
         <source>no other decision is pending</source>
@@ -10894,7 +10894,7 @@
     </message>
     <message>
         <source>The node resumes when it reconnects to %1</source>
-        <translation>Le nœud reprendra dès qu’il aura retrouvé %1</translation>
+        <translation>Le nœud reprendra son activité dès sa reconnexion à %1</translation>
     </message>
     <message>
         <source>%2 has not reported the DRBD quorum setting of %1</source>
@@ -10934,7 +10934,7 @@
     </message>
     <message>
         <source>the nodes can lose contact: add the new link first, and remove the old one once the new one is connected</source>
-        <translation>les nœuds risquent de perdre le contact&#xa0;: ajoutez d’abord le nouveau lien, puis retirez l’ancien une fois le nouveau connecté</translation>
+        <translation>la communication entre les nœuds risque d’être interrompue : ajoutez d’abord le nouveau lien, puis retirez l’ancien une fois le nouveau connecté</translation>
     </message>
     <message>
         <source>two partitions of the cluster can have quorum at the same time</source>
@@ -10961,16 +10961,16 @@
         <translation>pour ses disques répliqués, seules les modifications sont envoyées&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Down until %1 is back, because HA does not move them: %3</source>
-        <translation>À l’arrêt jusqu’au retour de %1, car la HA ne les déplace pas&#xa0;: %3</translation>
+        <source>HA does not move these guests, so they remain stopped until %1 rejoins: %3</source>
+        <translation>La HA ne déplace pas ces VM, qui restent arrêtées jusqu’au retour de %1 : %3</translation>
     </message>
     <message>
         <source>%1 is not listed as a member</source>
         <translation>%1 n’apparaît pas parmi les membres</translation>
     </message>
     <message>
-        <source>the VMs may not fit on %1: it has %2 free, and %3 uses %4</source>
-        <translation>la mémoire de %1 pourrait ne pas suffire&#xa0;: il lui reste %2, et %3 utilise %4</translation>
+        <source>%1 may not have enough memory for the VMs: it has %2 free, and %3 uses %4</source>
+        <translation>la mémoire de %1 pourrait ne pas suffire : il lui reste %2, et %3 utilise %4</translation>
     </message>
     <message>
         <source>%1 is in standby, which persists across reboots. No resource starts there until standby is ended</source>
@@ -11017,16 +11017,16 @@
         <translation>définir FENCE_JOIN=&quot;yes&quot; dans /etc/default/redhat-cluster-pve sur chaque nœud</translation>
     </message>
     <message>
-        <source>control a machine&apos;s power through its BMC</source>
-        <translation>allumer ou éteindre une machine par sa carte IPMI</translation>
+        <source>control a machine's power through its BMC</source>
+        <translation>gérer l’alimentation d’une machine via sa carte IPMI</translation>
     </message>
     <message>
         <source>The BMC has not confirmed that %1 is off. If both nodes gain quorum separately, they will corrupt the guests&apos; disks</source>
         <translation>La carte IPMI n’a pas confirmé l’extinction de %1. Si chaque nœud obtient le quorum de son côté, les disques des VM seront corrompus</translation>
     </message>
     <message>
-        <source>seconds between each node&apos;s writes to the disk</source>
-        <translation>secondes entre deux écritures de chaque nœud sur le disque</translation>
+        <source>seconds between each node's writes to the disk</source>
+        <translation>intervalle, en secondes, entre deux écritures de chaque nœud sur le disque</translation>
     </message>
     <message>
         <source>minimum heuristic score for a node to keep the disk&apos;s vote</source>
@@ -11045,16 +11045,16 @@
         <translation>Cette action contourne une protection du cluster&#xa0;: --yes ne suffit pas. Ajoutez --confirm &quot;%1&quot;</translation>
     </message>
     <message>
-        <source>diff compares two files, or two configuration versions of a cluster, by line and by meaning; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, local, pending, one of these on a given node (node2:local), or a file. history lists all recorded versions; --offline skips polling the cluster. activate writes FILE next to cluster.conf, validates it on the node, activates it and verifies it on every member. rollback does the same with an earlier version, using the next version number and the nodes&apos; current passwords. rescue restores FILE when no node has quorum.</source>
-        <translation>diff compare deux fichiers, ou deux versions de la configuration d’un cluster, ligne par ligne et sur le fond&#xa0;; les mots de passe sont masqués. FROM et TO désignent une version (12, ou @5 pour l’entrée 5 de l’historique), committed, local, pending, l’un d’eux sur un nœud donné (node2:local), ou un fichier. history liste toutes les versions enregistrées&#xa0;; --offline n’interroge pas le cluster. activate écrit FILE à côté de cluster.conf, le valide sur le nœud, l’active et le vérifie sur chaque membre. rollback fait de même avec une version antérieure, sous le numéro suivant et avec les mots de passe actuels des nœuds. rescue restaure FILE quand aucun nœud n’a le quorum.</translation>
+        <source>diff compares two files, or two configuration versions of a cluster, line by line and semantically; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, local, pending, one of these on a given node (node2:local), or a file. history lists all recorded versions; --offline skips polling the cluster. activate writes FILE next to cluster.conf, validates it on the node, activates it and verifies it on every member. rollback does the same with an earlier version, using the next version number and the nodes' current passwords. rescue restores FILE when no node has quorum.</source>
+        <translation>diff compare deux fichiers, ou deux versions de la configuration d’un cluster, ligne par ligne et sur le plan sémantique ; les mots de passe sont masqués. FROM et TO désignent une version (12, ou @5 pour l’entrée 5 de l’historique), committed, local, pending, l’un d’eux sur un nœud donné (node2:local), ou un fichier. history liste toutes les versions enregistrées ; --offline n’interroge pas le cluster. activate écrit FILE à côté de cluster.conf, le valide sur le nœud, l’active et le vérifie sur chaque membre. rollback fait de même avec une version antérieure, sous le numéro suivant et avec les mots de passe actuels des nœuds. rescue restaure FILE quand aucun nœud n’a le quorum.</translation>
     </message>
     <message>
-        <source>show this computer&apos;s audit log for a cluster</source>
-        <translation>afficher le journal d’audit d’un cluster sur cet ordinateur</translation>
+        <source>show this computer's audit log for a cluster</source>
+        <translation>afficher le journal d’audit de ce poste pour un cluster</translation>
     </message>
     <message>
-        <source>if the PDU or its network fails, fencing fails and the guests stay down; add the server&apos;s BMC as a second method</source>
-        <translation>si le PDU ou son réseau tombe en panne, le fencing échoue et les VM restent arrêtées&#xa0;; ajoutez la carte IPMI du serveur en seconde méthode</translation>
+        <source>if the PDU or its network fails, fencing fails and the guests stay down; add the server's BMC as a second method</source>
+        <translation>si le PDU ou son réseau tombe en panne, le fencing échoue et les VM restent arrêtées ; ajoutez la carte IPMI du serveur comme seconde méthode</translation>
     </message>
     <message>
         <source>To keep an HA guest off, disable its service first (clusvcadm -d). It stays disabled until the cluster loses quorum or the last rgmanager stops. To make this permanent, also set autostart=&quot;0&quot; for it in cluster.conf</source>
@@ -11069,12 +11069,12 @@
         <translation>risque de split-brain&#xa0;: des VM des deux nœuds écrivent sur %1, et seules les écritures d’un nœud pourront être conservées</translation>
     </message>
     <message>
-        <source>“%1” has lanplus=&quot;%2&quot;, which means off since Proxmox VE 3.3 and on in earlier versions</source>
-        <translation>«&#xa0;%1&#xa0;» a lanplus=&quot;%2&quot;, qui signifie désactivé depuis Proxmox VE 3.3 et activé dans les versions antérieures</translation>
+        <source>“%1” has lanplus="%2", which means off since Proxmox VE 3.3 and on in earlier versions</source>
+        <translation>« %1 » utilise lanplus="%2", interprété comme désactivé depuis Proxmox VE 3.3 et comme activé dans les versions antérieures</translation>
     </message>
     <message>
-        <source>No BMC is configured for %1. Enter its login and address in the cluster&apos;s machine list</source>
-        <translation>Aucune carte IPMI n’est configurée pour %1. Indiquez son compte et son adresse dans la liste des machines du cluster</translation>
+        <source>No BMC is configured for %1. Enter its login and address in the cluster's machine list</source>
+        <translation>Aucune carte IPMI n’est configurée pour %1. Indiquez son identifiant et son adresse dans la liste des machines du cluster</translation>
     </message>
     <message>
         <source>No other node is known to have quorum. With the quorum server&apos;s vote, %1 gains quorum alone and starts the guests from its own copy, which may be outdated</source>
@@ -11105,10 +11105,10 @@
     </message>
     <message>
         <source>Unsafe failover if %2 fails: %1</source>
-        <translation>Bascule dangereuse si %2 tombe&#xa0;: %1</translation>
+        <translation>Bascule risquée si %2 tombe en panne : %1</translation>
     </message>
     <message>
-        <source>Dismissed from the task strip</source>
+        <source>Dismissed from the task bar</source>
         <translation>Retirée de la barre des tâches</translation>
     </message>
     <message>
@@ -11128,11 +11128,11 @@
     </message>
     <message>
         <source>SSH to the machines</source>
-        <translation>SSH vers les machines</translation>
+        <translation>accès SSH aux machines</translation>
     </message>
     <message>
         <source>IPMI to the BMCs</source>
-        <translation>IPMI vers les cartes IPMI</translation>
+        <translation>accès IPMI aux BMC</translation>
     </message>
     <message>
         <source>SSH and IPMI cryptography</source>
@@ -11211,7 +11211,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>“%1” is not finished.</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas terminé.</translation>
+        <translation>L’action « %1 » n’est pas terminée.</translation>
     </message>
     <message>
         <source>Stay</source>
@@ -11219,14 +11219,14 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>This cluster is not live and cannot be changed.</source>
-        <translation>Ce cluster n’est pas suivi en direct et ne peut pas être modifié.</translation>
+        <translation>Ce cluster n’est pas supervisé en temps réel et ne peut pas être modifié.</translation>
     </message>
     <message>
         <source>Your role is read-only. Choose another role in the Actions menu.</source>
         <translation>Votre rôle est en lecture seule. Choisissez un autre rôle dans le menu Actions.</translation>
     </message>
     <message>
-        <source>Commands already sent keep running, and the remaining steps will not run. The task strip shows the result when you open the cluster again.</source>
+        <source>Commands already sent keep running, and the remaining steps will not run. The task bar shows the result when you open the cluster again.</source>
         <translation>Les commandes déjà envoyées se poursuivent, mais les étapes restantes ne seront pas exécutées. La barre des tâches affichera le résultat à la prochaine ouverture du cluster.</translation>
     </message>
     <message>
@@ -11269,11 +11269,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Select a guest first.</source>
-        <translation>Sélectionner d’abord une VM.</translation>
+        <translation>Sélectionnez d’abord une VM.</translation>
     </message>
     <message>
         <source>Select a node first.</source>
-        <translation>Sélectionner d’abord un nœud.</translation>
+        <translation>Sélectionnez d’abord un nœud.</translation>
     </message>
     <message>
         <source>Training cluster</source>
@@ -11334,7 +11334,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Fermer</translation>
     </message>
     <message>
-        <source>The action continues if you close this sheet.</source>
+        <source>The action continues if you close this panel.</source>
         <translation>L’action se poursuit si vous fermez ce volet.</translation>
     </message>
     <message>
@@ -11363,7 +11363,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Plan again</source>
-        <translation>Refaire le plan</translation>
+        <translation>Recalculer</translation>
     </message>
     <message>
         <source>This action is blocked.</source>
@@ -11469,15 +11469,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Type “%1” first.</source>
-        <translation>Saisir d’abord «&#xa0;%1&#xa0;».</translation>
+        <translation>Saisissez d’abord « %1 ».</translation>
     </message>
     <message>
         <source>Done — %1</source>
-        <translation>Fait — %1</translation>
+        <translation>Terminé — %1</translation>
     </message>
     <message>
         <source>The text does not match “%1”.</source>
-        <translation>Le texte saisi n’est pas «&#xa0;%1&#xa0;».</translation>
+        <translation>Le texte saisi ne correspond pas à « %1 ».</translation>
     </message>
     <message>
         <source>This action overrides a blocker. Enter a reason.</source>
@@ -11501,7 +11501,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>skipped</source>
-        <translation>non exécutée</translation>
+        <translation>non exécuté</translation>
     </message>
     <message>
         <source>%1 (timeout %2)</source>
@@ -11543,12 +11543,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
 <context>
     <name>Gui::Application</name>
     <message>
-        <source>Binôme crashed the last time it ran. The report is in %1. It contains no password and was not sent anywhere.</source>
-        <translation>Binôme s’est arrêté de façon inattendue. Le rapport se trouve dans %1. Il ne contient aucun mot de passe et n’a pas été envoyé.</translation>
+        <source>Binôme quit unexpectedly during the last session. A crash report was saved to %1. The report contains no passwords and has not been sent.</source>
+        <translation>Binôme s’est arrêté de façon inattendue lors de la dernière session. Un rapport de plantage a été enregistré dans %1. Il ne contient aucun mot de passe et n’a pas été envoyé.</translation>
     </message>
     <message>
-        <source>Read the report</source>
-        <translation>Lire le rapport</translation>
+        <source>View report</source>
+        <translation>Voir le rapport</translation>
     </message>
     <message>
         <source>Binôme is already running. Switching to its window.</source>
@@ -11646,7 +11646,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Read so far: sensors %1, events %2</source>
-        <translation>Lus jusqu’ici&#xa0;: capteurs %1, événements %2</translation>
+        <translation>Déjà lus : capteurs %1, événements %2</translation>
     </message>
     <message>
         <source>%1 of %2 events read. Times come from the BMC&apos;s clock.</source>
@@ -11692,8 +11692,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Sans quorum</translation>
     </message>
     <message>
-        <source>Requested here: %1</source>
-        <translation>Demandé d’ici&#xa0;: %1</translation>
+        <source>Requested: %1</source>
+        <translation>Demandé : %1</translation>
     </message>
     <message>
         <source>Last seen: %1</source>
@@ -11721,7 +11721,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message numerus="yes">
         <source>No quorum, %1 of %n vote(s)</source>
         <translation>
-            <numerusform>Sans quorum, %1 vote sur %n</numerusform>
+            <numerusform>Sans quorum, %1 sur %n vote</numerusform>
             <numerusform>Sans quorum, %1 sur %n votes</numerusform>
         </translation>
     </message>
@@ -11839,8 +11839,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Se connecter à un nœud</translation>
     </message>
     <message>
-        <source>Binôme reads the other node, the quorum server and the BMCs from it. Nothing is written.</source>
-        <translation>L’autre nœud, le serveur de quorum et les cartes IPMI y sont lus. Rien n’est écrit.</translation>
+        <source>Binôme discovers the other node, the quorum server and the BMCs from this node. Nothing is modified.</source>
+        <translation>Binôme détecte l’autre nœud, le serveur de quorum et les cartes IPMI à partir de ce nœud. Rien n’est modifié.</translation>
     </message>
     <message>
         <source>Cluster &amp;name</source>
@@ -11859,8 +11859,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Enregistrer et ouvrir</translation>
     </message>
     <message>
-        <source>My r&amp;ole here</source>
-        <translation>Mon rô&amp;le ici</translation>
+        <source>My r&amp;ole</source>
+        <translation>Mon rô&amp;le</translation>
     </message>
     <message>
         <source>Read-only: cannot run actions</source>
@@ -11872,15 +11872,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The address is missing.</source>
-        <translation>Indiquer l’adresse.</translation>
+        <translation>L’adresse est requise.</translation>
     </message>
     <message>
         <source>The login is missing.</source>
-        <translation>Indiquer le compte.</translation>
+        <translation>Le compte est requis.</translation>
     </message>
     <message>
         <source>The name is missing.</source>
-        <translation>Indiquer le nom.</translation>
+        <translation>Le nom est requis.</translation>
     </message>
     <message>
         <source>A cluster named %1 already exists.</source>
@@ -11932,7 +11932,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Administrator: can also override a blocker, with a reason</source>
-        <translation>Administrateur&#xa0;: peut aussi lever un blocage de sécurité, avec un motif</translation>
+        <translation>Administrateur : peut aussi passer outre un blocage, avec un motif</translation>
     </message>
     <message>
         <source>Replacing it deletes its connection settings. If this is a different cluster, choose another name.</source>
@@ -11940,7 +11940,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Machines found</source>
-        <translation>Machines trouvées</translation>
+        <translation>Machines détectées</translation>
     </message>
     <message>
         <source>Review these settings before Binôme connects to each machine. Nothing was changed on the cluster.</source>
@@ -11989,7 +11989,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Nothing was changed.</source>
-        <translation>Rien n’a été changé.</translation>
+        <translation>Rien n’a été modifié.</translation>
     </message>
     <message>
         <source>No node is known to have quorum, so /etc/pve is read-only.</source>
@@ -12019,8 +12019,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Aucune modification n’a d’effet sur le cluster.</translation>
     </message>
     <message>
-        <source>No line differs.</source>
-        <translation>Aucune ligne ne diffère.</translation>
+        <source>No differences.</source>
+        <translation>Aucune différence.</translation>
     </message>
     <message>
         <source>before</source>
@@ -12035,7 +12035,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ConfComparePage</name>
     <message>
         <source>mine</source>
-        <translation>le mien</translation>
+        <translation>ma version</translation>
     </message>
     <message>
         <source>as opened</source>
@@ -12043,7 +12043,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>theirs</source>
-        <translation>le leur</translation>
+        <translation>leur version</translation>
     </message>
     <message>
         <source>Nothing to compare yet.</source>
@@ -12116,7 +12116,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Mine and theirs</source>
-        <translation>Le mien et le leur</translation>
+        <translation>Ma version et la leur</translation>
     </message>
     <message>
         <source>Differences by line</source>
@@ -12137,11 +12137,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ConfDrafts</name>
     <message>
         <source>Changes not activated</source>
-        <translation>Changements non activés</translation>
+        <translation>Modifications non activées</translation>
     </message>
     <message>
         <source>Closing discards your changes to the configuration of %1.</source>
-        <translation>La fermeture abandonne vos modifications de la configuration de %1.</translation>
+        <translation>Si vous fermez, vos modifications de la configuration de %1 seront perdues.</translation>
     </message>
     <message>
         <source>The draft may contain passwords, so it is not saved to disk. Activate it to keep the changes.</source>
@@ -12165,13 +12165,13 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message numerus="yes">
         <source>%n replaced</source>
         <translation>
-            <numerusform>%n remplacé</numerusform>
-            <numerusform>%n remplacés</numerusform>
+            <numerusform>%n remplacement</numerusform>
+            <numerusform>%n remplacements</numerusform>
         </translation>
     </message>
     <message>
         <source>Find</source>
-        <translation>Chercher</translation>
+        <translation>Rechercher</translation>
     </message>
     <message>
         <source>Replace with</source>
@@ -12262,11 +12262,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Remove</source>
-        <translation>Enlever</translation>
+        <translation>Retirer</translation>
     </message>
     <message>
         <source>Remove %1</source>
-        <translation>Enlever&#xa0;%1</translation>
+        <translation>Retirer %1</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -12317,7 +12317,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ConfHistoryPage</name>
     <message>
         <source>committed</source>
-        <translation>enregistrée</translation>
+        <translation>validée</translation>
     </message>
     <message>
         <source>pending</source>
@@ -12353,7 +12353,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Select one version.</source>
-        <translation>Sélectionner une version.</translation>
+        <translation>Sélectionnez une version.</translation>
     </message>
     <message>
         <source>Loads this version into the editor with the next version number. Nothing is sent until you confirm the plan</source>
@@ -12377,11 +12377,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>First seen</source>
-        <translation>Vue la première fois</translation>
+        <translation>Détectée le</translation>
     </message>
     <message>
         <source>Now</source>
-        <translation>Maintenant</translation>
+        <translation>État actuel</translation>
     </message>
     <message>
         <source>Activated by</source>
@@ -12408,7 +12408,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Change</source>
-        <translation>Changement</translation>
+        <translation>Modification</translation>
     </message>
     <message>
         <source>Takes effect</source>
@@ -12419,15 +12419,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ConfNotice</name>
     <message>
         <source>Open theirs</source>
-        <translation>Ouvrir sa version</translation>
+        <translation>Leur version</translation>
     </message>
     <message>
         <source>Replaces your draft. Undo restores it</source>
-        <translation>Remplace votre brouillon. Annuler le rétablit</translation>
+        <translation>Remplace votre brouillon. La commande Annuler le rétablit</translation>
     </message>
     <message>
         <source>Rescue…</source>
-        <translation>Dépannage…</translation>
+        <translation>Secours…</translation>
     </message>
     <message>
         <source>Shows the plan before anything is sent</source>
@@ -12443,11 +12443,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>No quorum: activation is not possible</source>
-        <translation>Quorum perdu&#xa0;: activation impossible</translation>
+        <translation>Sans quorum : activation impossible</translation>
     </message>
     <message>
         <source>Use Rescue to correct the file without quorum.</source>
-        <translation>Utilisez Dépannage pour corriger le fichier sans quorum.</translation>
+        <translation>Utilisez la procédure de secours pour corriger le fichier sans quorum.</translation>
     </message>
     <message>
         <source>Read-only: a recording contains no passwords.</source>
@@ -12474,7 +12474,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>committed on %1</source>
-        <translation>enregistré sur %1</translation>
+        <translation>validé sur %1</translation>
     </message>
     <message>
         <source>pending on %1</source>
@@ -12482,7 +12482,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>version %1, first seen %2</source>
-        <translation>version %1, vue le %2</translation>
+        <translation>version %1, détectée le %2</translation>
     </message>
     <message>
         <source>A recording has no configuration history.</source>
@@ -12505,11 +12505,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Find</source>
-        <translation>Chercher</translation>
+        <translation>Rechercher</translation>
     </message>
     <message>
         <source>Find and replace in the text (Ctrl+F)</source>
-        <translation>Chercher et remplacer dans le texte (Ctrl+F)</translation>
+        <translation>Rechercher et remplacer dans le texte (Ctrl+F)</translation>
     </message>
     <message>
         <source>Version</source>
@@ -12547,8 +12547,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Mots de passe de la version %1</translation>
     </message>
     <message>
-        <source>Earlier versions are stored without passwords, and these are no longer on any node. They are only inserted into the draft.</source>
-        <translation>Les versions antérieures sont conservées sans mots de passe, et ceux-ci ne figurent plus sur aucun nœud. Ils sont uniquement insérés dans le brouillon.</translation>
+        <source>Earlier versions are stored without passwords, and the passwords below are no longer on any node. The values you enter are only inserted into the draft.</source>
+        <translation>Les versions antérieures sont conservées sans mots de passe, et ceux ci-dessous ne figurent plus sur aucun nœud. Les valeurs saisies sont uniquement insérées dans le brouillon.</translation>
     </message>
     <message>
         <source>Insert</source>
@@ -12616,8 +12616,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Identifiant de la VM</translation>
     </message>
     <message>
-        <source>Node with the guests</source>
-        <translation>Nœud qui porte les VM</translation>
+        <source>Node hosting the guests</source>
+        <translation>Nœud hébergeant les VM</translation>
     </message>
     <message>
         <source>Fence delay</source>
@@ -12723,7 +12723,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>A node is declared dead after %1, a master is elected after %2, and quorum is reported after %3. The token timeout is %4.</source>
-        <translation>Un nœud est déclaré mort après %1, un maître est élu après %2 et le quorum est annoncé après %3. Le délai du token est de %4.</translation>
+        <translation>Un nœud est déclaré défaillant après %1, un maître est élu après %2 et le quorum est annoncé après %3. Le délai du token est de %4.</translation>
     </message>
     <message>
         <source>%1 Too short: qdiskd does not start below %2.</source>
@@ -12739,7 +12739,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>dead %1</source>
-        <translation>mort&#xa0;%1</translation>
+        <translation>panne %1</translation>
     </message>
     <message>
         <source>master %1</source>
@@ -12758,7 +12758,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ConnectionBar</name>
     <message>
         <source>clocks within %1</source>
-        <translation>horloges à %1 près</translation>
+        <translation>écart d’horloge ≤ %1</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %n machine(s) connected</source>
@@ -12869,8 +12869,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Historique&#xa0;: %1 sur %2</translation>
     </message>
     <message>
-        <source>Left to copy</source>
-        <translation>Reste à copier</translation>
+        <source>Left to sync</source>
+        <translation>Reste à synchroniser</translation>
     </message>
     <message>
         <source>No history is stored for this cluster.</source>
@@ -12905,7 +12905,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>This resync</source>
-        <translation>Copie en cours</translation>
+        <translation>Resync. en cours</translation>
     </message>
     <message>
         <source>1 min</source>
@@ -13118,19 +13118,19 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Resync paused</source>
-        <translation>Copie en pause</translation>
+        <translation>Resync. en pause</translation>
     </message>
     <message>
         <source>Resync stalled</source>
-        <translation>Copie bloquée</translation>
+        <translation>Resync. bloquée</translation>
     </message>
     <message>
         <source>Resync to %1</source>
-        <translation>Copie vers %1</translation>
+        <translation>Resync. vers %1</translation>
     </message>
     <message>
         <source>Resync to %1, %2</source>
-        <translation>Copie vers %1, %2</translation>
+        <translation>Resync. vers %1, %2</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -13253,23 +13253,23 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Both sides were Primary while disconnected, so both are now StandAlone. For each resource, discard the side on which no guest was running.</source>
-        <translation>Les deux côtés étaient Primary pendant la coupure&#xa0;: ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez le côté où aucune VM ne tournait.</translation>
+        <translation>Les deux nœuds étaient Primary pendant la coupure : ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez la copie du nœud où aucune VM n’était en marche.</translation>
     </message>
     <message>
-        <source>r1: the guests were on node1, so discard node2&apos;s copy.</source>
-        <translation>r1&#xa0;: les VM tournaient sur node1, la copie de node2 est donc sacrifiée.</translation>
+        <source>r1: the guests were on node1, so discard node2's copy.</source>
+        <translation>r1 : les VM étaient sur node1 ; sacrifiez donc la copie de node2.</translation>
     </message>
     <message>
-        <source>Reconnect the side that is kept.</source>
-        <translation>Reconnectez le côté conservé.</translation>
+        <source>Reconnect the node whose data is kept.</source>
+        <translation>Reconnectez le nœud dont la copie est conservée.</translation>
     </message>
     <message>
-        <source>r2: the guests were on node2, so discard node1&apos;s copy.</source>
-        <translation>r2&#xa0;: les VM tournaient sur node2, la copie de node1 est donc sacrifiée.</translation>
+        <source>r2: the guests were on node2, so discard node1's copy.</source>
+        <translation>r2 : les VM étaient sur node2 ; sacrifiez donc la copie de node1.</translation>
     </message>
     <message>
         <source>When both sides report UpToDate/UpToDate, make both Primary again.</source>
-        <translation>Quand les deux côtés indiquent UpToDate/UpToDate, repassez-les en Primary.</translation>
+        <translation>Quand les deux nœuds indiquent UpToDate/UpToDate, repassez-les en Primary.</translation>
     </message>
     <message>
         <source>Do the same on the other node.</source>
@@ -13285,7 +13285,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The cable between the nodes is unplugged while both sides are Primary. Resynchronize r1 and r2 without stopping a guest.</source>
-        <translation>Le câble entre les nœuds est débranché alors que les deux côtés sont Primary. Resynchronisez r1 et r2 sans arrêter de VM.</translation>
+        <translation>Le câble entre les nœuds est débranché alors que tous deux sont Primary. Resynchronisez r1 et r2 sans arrêter de VM.</translation>
     </message>
     <message>
         <source>The cable is plugged in</source>
@@ -13293,7 +13293,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>All guests are running</source>
-        <translation>Toutes les VM tournent</translation>
+        <translation>Toutes les VM sont en marche</translation>
     </message>
     <message>
         <source>Both copies are connected and up to date</source>
@@ -13301,7 +13301,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Both sides are Primary</source>
-        <translation>Les deux côtés sont Primary</translation>
+        <translation>Les deux nœuds sont Primary</translation>
     </message>
     <message>
         <source>Binôme shows the data in sync</source>
@@ -13313,7 +13313,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>node1 loses its only power supply, and its BMC with it. Fencing cannot confirm that it is off, so its guests do not restart. Get guest 100 running on node2.</source>
-        <translation>node1 perd son unique alimentation, et sa carte IPMI avec elle. Le fencing ne peut pas confirmer son arrêt&#xa0;: ses VM ne redémarrent pas. Faites tourner la VM 100 sur node2.</translation>
+        <translation>node1 perd son unique alimentation, ce qui éteint aussi sa carte IPMI. Le fencing ne peut pas confirmer son arrêt : ses VM ne redémarrent pas. Remettez la VM 100 en service sur node2.</translation>
     </message>
     <message>
         <source>node2 detects the failure after the token timeout of 54 seconds, then keeps retrying the unpowered BMC.</source>
@@ -13321,23 +13321,23 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Which node is node2 waiting to fence?</source>
-        <translation>Quel nœud node2 attend-il de fencer&#xa0;?</translation>
+        <translation>De quel nœud node2 attend-il le fencing ?</translation>
     </message>
     <message>
         <source>Check in person that node1 has no power. If it is still running, both nodes will write to the same disks.</source>
-        <translation>Vérifiez sur place que node1 est hors tension. S’il tourne encore, les deux nœuds écriront sur les mêmes disques.</translation>
+        <translation>Vérifiez sur place que node1 est hors tension. S’il fonctionne encore, les deux nœuds écriront sur les mêmes disques.</translation>
     </message>
     <message>
         <source>Acknowledge the fencing manually on node2.</source>
-        <translation>Acquittez le fencing à la main, sur node2.</translation>
+        <translation>Acquittez manuellement le fencing sur node2.</translation>
     </message>
     <message>
-        <source>rgmanager starts the guests. Check on which node.</source>
-        <translation>rgmanager démarre les VM. Vérifiez sur quel nœud.</translation>
+        <source>rgmanager starts the guests. Check which node they run on.</source>
+        <translation>rgmanager démarre les VM. Vérifiez sur quel nœud elles s’exécutent.</translation>
     </message>
     <message>
         <source>node1 has no power</source>
-        <translation>node1 n’a plus de courant</translation>
+        <translation>node1 est hors tension</translation>
     </message>
     <message>
         <source>node2 has no pending fencing</source>
@@ -13345,19 +13345,19 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Guest 100 is running on node2</source>
-        <translation>La VM 100 tourne sur node2</translation>
+        <translation>La VM 100 est en marche sur node2</translation>
     </message>
     <message>
         <source>Binôme shows guest 100 on node2</source>
         <translation>Binôme affiche la VM 100 sur node2</translation>
     </message>
     <message>
-        <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each side has writes that the other lacks. You must choose which writes to lose; here, keep node1&apos;s copy.</source>
-        <translation>La VM 101 tournait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1&#xa0;: chaque côté a des écritures absentes de l’autre. Il faut choisir lesquelles perdre&#xa0;; ici, conservez la copie de node1.</translation>
+        <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each side has writes that the other lacks. You must choose which writes to lose; here, keep node1's copy.</source>
+        <translation>La VM 101 s’exécutait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1 : chaque copie contient des écritures absentes de l’autre. Vous devez choisir lesquelles sacrifier ; ici, conservez la copie de node1.</translation>
     </message>
     <message>
         <source>Nothing may write to the discarded side, so disable guest 101 first (rgmanager would undo a qm stop).</source>
-        <translation>Rien ne doit écrire sur le côté sacrifié&#xa0;: désactivez d’abord la VM 101 (rgmanager annulerait un qm stop).</translation>
+        <translation>Aucune écriture ne doit avoir lieu sur la copie sacrifiée : désactivez d’abord la VM 101 (rgmanager annulerait un qm stop).</translation>
     </message>
     <message>
         <source>Start guest 101 again.</source>
@@ -13365,15 +13365,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Split brain with writes on both sides</source>
-        <translation>Split-brain avec écritures des deux côtés</translation>
+        <translation>Split-brain avec écritures sur les deux nœuds</translation>
     </message>
     <message>
-        <source>Guest 101 migrates to node2, then the replication cable fails for 30 seconds. Repair r1 and r2, keeping node1&apos;s copy of r1. All guests must be running at the end.</source>
-        <translation>La VM 101 est migrée vers node2, le câble de réplication tombe une demi-minute puis revient. Réparez r1 et r2 en conservant la copie de r1 de node1&#xa0;; à la fin toutes les VM tournent.</translation>
+        <source>Guest 101 migrates to node2, then the replication cable fails for 30 seconds. Repair r1 and r2, keeping node1's copy of r1. All guests must be running at the end.</source>
+        <translation>La VM 101 est migrée vers node2, puis le lien de réplication est coupé pendant 30 secondes. Réparez r1 et r2 en conservant la copie de node1 pour r1. À la fin, toutes les VM doivent être en marche.</translation>
     </message>
     <message>
-        <source>Both sides of r1 have their own writes</source>
-        <translation>Chaque côté de r1 a ses propres écritures</translation>
+        <source>The two copies of r1 have diverged</source>
+        <translation>Les deux copies de r1 ont divergé</translation>
     </message>
     <message>
         <source>Quorum server failure</source>
@@ -13381,11 +13381,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The quorum server loses power, and all guests keep running. Predict the effect of another failure, then bring the server back.</source>
-        <translation>Le serveur de quorum perd son alimentation, et toutes les VM continuent de tourner. Prévoyez l’effet d’une autre panne, puis remettez le serveur en marche.</translation>
+        <translation>Le serveur de quorum perd son alimentation, et toutes les VM restent en marche. Prévoyez l’effet d’une autre panne, puis remettez le serveur en service.</translation>
     </message>
     <message>
         <source>The cluster expects three votes: one per node and one from the quorum disk. Quorum needs two. How many votes does an isolated node have now?</source>
-        <translation>Le cluster attend trois votes&#xa0;: un par nœud et un du disque de quorum. Le quorum en exige deux. Combien de votes a maintenant un nœud isolé&#xa0;?</translation>
+        <translation>Le cluster attend trois votes : un par nœud et un pour le disque de quorum. Le quorum en exige deux. De combien de votes dispose maintenant un nœud coupé du réseau ?</translation>
     </message>
     <message>
         <source>cman removes the disk&apos;s vote after quorum_dev_poll, here the token timeout of 54 s. Check the votes.</source>
@@ -13393,7 +13393,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>A node without quorum does not fence, and rgmanager stops its HA guests.</source>
-        <translation>Un nœud sans quorum ne fence pas, et rgmanager arrête ses VM en HA.</translation>
+        <translation>Un nœud sans quorum ne lance pas de fencing, et rgmanager arrête ses VM en HA.</translation>
     </message>
     <message>
         <source>Restore power to the server.</source>
@@ -13405,15 +13405,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The question is answered correctly</source>
-        <translation>La réponse à la question est juste</translation>
+        <translation>La réponse à la question est correcte</translation>
     </message>
     <message>
         <source>Both nodes count the quorum disk&apos;s vote again</source>
         <translation>Les deux nœuds comptent de nouveau le vote du disque de quorum</translation>
     </message>
     <message>
-        <source>The Service verdict is green</source>
-        <translation>Le verdict Service est au vert</translation>
+        <source>The Service status is green</source>
+        <translation>L’indicateur Service est au vert</translation>
     </message>
     <message>
         <source>If node1 lost its network now, what would happen?</source>
@@ -13425,7 +13425,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Both nodes lose quorum: HA guests stop, and no node is fenced</source>
-        <translation>Les deux nœuds perdent le quorum&#xa0;: les VM en HA s’arrêtent, aucun nœud n’est fencé</translation>
+        <translation>Les deux nœuds perdent le quorum : les VM en HA s’arrêtent et aucun fencing n’a lieu</translation>
     </message>
     <message>
         <source>Nothing: a single node keeps quorum</source>
@@ -13444,8 +13444,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>node2 a deux votes sur trois, avec le disque de quorum&#xa0;: il garde le quorum et fence node1 par sa carte IPMI après le délai du token de 54 secondes.</translation>
     </message>
     <message>
-        <source>What does fenced do?</source>
-        <translation>Que fait fenced&#xa0;?</translation>
+        <source>What is the fence daemon doing?</source>
+        <translation>Que fait le démon fenced ?</translation>
     </message>
     <message>
         <source>node1 was reset and boots, but cannot join without its network: plug the cable in again.</source>
@@ -13542,7 +13542,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Topology as a tree</source>
-        <translation>Topologie en arbre</translation>
+        <translation>Arborescence de la topologie</translation>
     </message>
     <message>
         <source>HA</source>
@@ -13615,7 +13615,7 @@ Les prévisions s’affichent après la première interrogation des nœuds.</tra
         <source>No double failures to predict
 No active quorum server, replication link or BMC was found that could fail before a node does.</source>
         <translation>Aucune double panne à prévoir
-Aucun serveur de quorum, lien de réplication ou BMC actif ne peut tomber avant un nœud.</translation>
+Aucun serveur de quorum, lien de réplication ou BMC actif susceptible de tomber en panne avant un nœud n’a été détecté.</translation>
     </message>
     <message>
         <source>No prediction
@@ -13660,11 +13660,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Run as a drill</source>
-        <translation>Tester en réel</translation>
+        <translation>Lancer le test</translation>
     </message>
     <message>
         <source>Run as a drill…</source>
-        <translation>Tester en réel…</translation>
+        <translation>Lancer le test…</translation>
     </message>
     <message>
         <source>Causes this failure on the training cluster now</source>
@@ -13683,8 +13683,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Simule cette panne sans modifier le cluster</translation>
     </message>
     <message>
-        <source>How to cover it</source>
-        <translation>Comment s’en protéger</translation>
+        <source>Mitigation</source>
+        <translation>Mesures correctives</translation>
     </message>
     <message>
         <source>Sequence of events</source>
@@ -13734,11 +13734,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Resolve the warnings in the sequence of events</source>
-        <translation>Traiter les avertissements du déroulement</translation>
+        <translation>Traiter les avertissements signalés dans le déroulement</translation>
     </message>
     <message>
         <source>Find out why data for this prediction is missing or out of date</source>
-        <translation>Chercher pourquoi des données manquent ou sont périmées</translation>
+        <translation>Rechercher pourquoi les données de cette prévision sont absentes ou périmées</translation>
     </message>
     <message>
         <source>Health checks</source>
@@ -13809,7 +13809,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Agréger deux interfaces réseau sur des commutateurs distincts</translation>
     </message>
     <message>
-        <source>Add a ping resource and a location constraint that follows it</source>
+        <source>Add a ping resource and a location constraint based on it</source>
         <translation>Ajouter une ressource ping et une contrainte de placement associée</translation>
     </message>
     <message>
@@ -13825,12 +13825,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Démarrer…</translation>
     </message>
     <message>
-        <source>Make %1 active again on %2</source>
+        <source>Reactivate %1 on %2</source>
         <translation>Réactiver %1 sur %2</translation>
     </message>
     <message>
         <source>Return %1 to HA control</source>
-        <translation>Rendre %1 au contrôle de la HA</translation>
+        <translation>Replacer %1 sous le contrôle de la HA</translation>
     </message>
     <message>
         <source>Unfreeze…</source>
@@ -13846,7 +13846,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Give %1 an up-to-date copy of every disk</source>
-        <translation>Fournir à %1 une copie à jour de chaque disque</translation>
+        <translation>Mettre à jour la copie de chaque disque sur %1</translation>
     </message>
     <message>
         <source>Show replication</source>
@@ -13866,13 +13866,13 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Put %1 under HA</source>
-        <translation>Mettre %1 sous HA</translation>
+        <translation>Mettre %1 en HA</translation>
     </message>
     <message numerus="yes">
         <source>Put %n more guest(s) under HA</source>
         <translation>
-            <numerusform>Mettre %n autre VM sous HA</numerusform>
-            <numerusform>Mettre %n autres VM sous HA</numerusform>
+            <numerusform>Mettre %n autre VM en HA</numerusform>
+            <numerusform>Mettre %n autres VM en HA</numerusform>
         </translation>
     </message>
     <message>
@@ -13908,14 +13908,14 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Restart at risk</source>
-        <translation>Relance menacée</translation>
+        <translation>Relance incertaine</translation>
     </message>
     <message>
-        <source>Restart unchecked</source>
+        <source>Restart unverified</source>
         <translation>Relance non vérifiée</translation>
     </message>
     <message>
-        <source>Restarts on old data</source>
+        <source>Restarts, stale data</source>
         <translation>Données périmées</translation>
     </message>
     <message>
@@ -13999,7 +13999,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>The node where the guest was first seen, or where it has since run for a week</source>
-        <translation>Le nœud sur lequel la VM a été vue en premier, ou sur lequel elle a ensuite tourné pendant une semaine</translation>
+        <translation>Le nœud sur lequel la VM a été détectée pour la première fois, ou sur lequel elle a ensuite fonctionné pendant une semaine</translation>
     </message>
 </context>
 <context>
@@ -14098,11 +14098,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>no redundancy left, but nothing is lost</source>
-        <translation>plus de redondance, mais rien n’est perdu</translation>
+        <translation>redondance perdue, sans autre perte</translation>
     </message>
     <message>
         <source>an outage, or data at risk</source>
-        <translation>coupure, ou données en danger</translation>
+        <translation>interruption de service ou données menacées</translation>
     </message>
     <message>
         <source>the state is unknown (always hatched)</source>
@@ -14116,8 +14116,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Nouvelle machine</translation>
     </message>
     <message>
-        <source>Is this really %1?</source>
-        <translation>Est-ce bien %1&#xa0;?</translation>
+        <source>Verify the host key of %1</source>
+        <translation>Vérifier la clé d’hôte de %1</translation>
     </message>
     <message>
         <source>%1, port %2, is an unknown host. It presents this %3 key:</source>
@@ -14163,7 +14163,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Copy the details and the evidence as text</source>
-        <translation>Copier les détails et les constats sous forme de texte</translation>
+        <translation>Copier les détails et les données sources sous forme de texte</translation>
     </message>
     <message>
         <source>Details</source>
@@ -14249,7 +14249,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Seen by others</source>
-        <translation>Vu par les autres</translation>
+        <translation>Vu des autres nœuds</translation>
     </message>
     <message>
         <source>BMC</source>
@@ -14289,10 +14289,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Done</source>
-        <translation>Fait</translation>
+        <translation>Effectué</translation>
     </message>
     <message>
-        <source>Left to copy</source>
+        <source>Left to sync</source>
         <translation>Reste à synchroniser</translation>
     </message>
     <message>
@@ -14377,7 +14377,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Select a machine, a guest or a link.</source>
-        <translation>Sélectionner une machine, une VM ou un lien.</translation>
+        <translation>Sélectionnez une machine, une VM ou un lien.</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -14388,8 +14388,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Démarre avec son nœud</translation>
     </message>
     <message>
-        <source>Ends in</source>
-        <translation>Fin dans</translation>
+        <source>Time left</source>
+        <translation>Temps restant</translation>
     </message>
     <message>
         <source>Last resync</source>
@@ -14467,7 +14467,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>No replica yet</source>
-        <translation>Pas encore de réplique</translation>
+        <translation>Aucun réplica</translation>
     </message>
     <message>
         <source>Disabled</source>
@@ -14507,7 +14507,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Replica age</source>
-        <translation>Âge de la réplique</translation>
+        <translation>Âge du réplica</translation>
     </message>
     <message>
         <source>Details</source>
@@ -14592,7 +14592,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Reason: %1</source>
-        <translation>Raison&#xa0;:&#xa0;%1</translation>
+        <translation>Motif : %1</translation>
     </message>
     <message>
         <source>No outcome yet. The action is running or was interrupted.</source>
@@ -14633,8 +14633,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Une action est en cours sur %1. Les modifications s’appliqueront à la prochaine ouverture du cluster.</translation>
     </message>
     <message>
-        <source>%1 was opened from your own file, which is not modified: %2</source>
-        <translation>%1 a été ouvert depuis votre propre fichier, qui n’est pas modifié&#xa0;: %2</translation>
+        <source>%1 was opened from an external file, which Binôme does not modify: %2</source>
+        <translation>%1 a été ouvert depuis un fichier externe, que Binôme ne modifie pas : %2</translation>
     </message>
     <message>
         <source>An action is running on %1. Remove the cluster when it has finished.</source>
@@ -14654,7 +14654,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Keep</source>
-        <translation>Garder</translation>
+        <translation>Conserver</translation>
     </message>
     <message>
         <source>Remove</source>
@@ -14672,7 +14672,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <name>Gui::LinkFacts</name>
     <message>
         <source>up</source>
-        <translation>relié</translation>
+        <translation>actif</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -14809,7 +14809,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <name>Gui::LockPrompt</name>
     <message>
         <source>Wrong passphrase.</source>
-        <translation>Phrase de passe incorrecte.</translation>
+        <translation>Phrase secrète incorrecte.</translation>
     </message>
     <message numerus="yes">
         <source>At least %n characters.</source>
@@ -14820,7 +14820,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>The passphrases do not match.</source>
-        <translation>Les phrases de passe ne correspondent pas.</translation>
+        <translation>Les phrases secrètes ne correspondent pas.</translation>
     </message>
     <message>
         <source>Lock the program</source>
@@ -14832,23 +14832,23 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Choose a passphrase. While Binôme is locked, all clusters are read-only. Running actions continue.</source>
-        <translation>Choisissez une phrase de passe. Tant que Binôme est verrouillé, tous les clusters sont en lecture seule. Les actions en cours se poursuivent.</translation>
+        <translation>Choisissez une phrase secrète. Tant que Binôme est verrouillé, tous les clusters sont en lecture seule. Les actions en cours se poursuivent.</translation>
     </message>
     <message>
         <source>Enter the passphrase that was set when Binôme was first locked.</source>
-        <translation>Saisissez la phrase de passe définie au premier verrouillage.</translation>
+        <translation>Saisissez la phrase secrète définie au premier verrouillage.</translation>
     </message>
     <message>
         <source>Passphrase</source>
-        <translation>Phrase de passe</translation>
+        <translation>Phrase secrète</translation>
     </message>
     <message>
         <source>Repeat passphrase</source>
         <translation>Confirmation</translation>
     </message>
     <message>
-        <source>Choose another one at the next lock</source>
-        <translation>En choisir une autre au prochain verrouillage</translation>
+        <source>Set a new passphrase at the next lock</source>
+        <translation>Changer de phrase secrète au prochain verrouillage</translation>
     </message>
     <message>
         <source>Lock</source>
@@ -14879,7 +14879,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Find in the log</source>
-        <translation>Chercher dans le journal</translation>
+        <translation>Rechercher dans le journal</translation>
     </message>
     <message>
         <source>Matching lines only</source>
@@ -14907,7 +14907,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Follow again</source>
-        <translation>Suivre à nouveau</translation>
+        <translation>Reprendre le suivi</translation>
     </message>
     <message>
         <source>Save the log</source>
@@ -14949,7 +14949,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>%1 skipped because the log grew too fast</source>
-        <translation>%1 omis, car le journal grossit trop vite</translation>
+        <translation>%1 omis, car le débit du journal est trop élevé</translation>
     </message>
 </context>
 <context>
@@ -14976,7 +14976,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Save the diagnostic bundle</source>
-        <translation>Enregistrer le dossier de diagnostic</translation>
+        <translation>Enregistrer l’archive de diagnostic</translation>
     </message>
     <message>
         <source>ZIP archives (*.zip)</source>
@@ -14984,7 +14984,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Diagnostic bundle</source>
-        <translation>Dossier de diagnostic</translation>
+        <translation>Archive de diagnostic</translation>
     </message>
     <message>
         <source>Saved in %1.</source>
@@ -14992,7 +14992,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Passwords were removed. The bundle contains host names and addresses: review it before you share it.</source>
-        <translation>Les mots de passe ont été retirés. Le dossier contient des noms d’hôtes et des adresses&#xa0;: relisez-le avant de le transmettre.</translation>
+        <translation>Les mots de passe ont été retirés. L’archive contient des noms d’hôtes et des adresses : vérifiez son contenu avant de la transmettre.</translation>
     </message>
     <message>
         <source>Serial console through the BMC. To exit, press Enter, then type ~ and a period. You are prompted for the BMC password next.</source>
@@ -15027,11 +15027,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Capteurs et événements (BMC)</translation>
     </message>
     <message>
-        <source>Web interface of Proxmox VE</source>
+        <source>Proxmox VE web interface</source>
         <translation>Interface web de Proxmox VE</translation>
     </message>
     <message>
-        <source>Web interface of the BMC (%1)</source>
+        <source>BMC web interface (%1)</source>
         <translation>Interface web de la carte IPMI (%1)</translation>
     </message>
     <message>
@@ -15091,7 +15091,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Run commands with sudo (the login is not root)</source>
-        <translation>Passer par sudo (le compte n’est pas root)</translation>
+        <translation>Utiliser sudo (le compte n’est pas root)</translation>
     </message>
     <message>
         <source>Allow old algorithms for this host</source>
@@ -15103,7 +15103,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older key exchanges.</source>
-        <translation>Nécessaire pour l’OpenSSH de Proxmox VE 3&#xa0;: signatures SHA-1 et anciens échanges de clés.</translation>
+        <translation>Requis pour la version d’OpenSSH de Proxmox VE 3 : signatures SHA-1 et anciens échanges de clés.</translation>
     </message>
 </context>
 <context>
@@ -15153,12 +15153,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Si le champ est vide, l’agent, les clés par défaut puis un mot de passe sont essayés.</translation>
     </message>
     <message>
-        <source>A machine of this table, or user@host:port. Empty: none.</source>
-        <translation>Une machine de ce tableau, ou compte@hôte:port. Vide&#xa0;: aucun.</translation>
+        <source>A machine from this table, or user@host:port. Leave empty for a direct connection.</source>
+        <translation>Une machine de ce tableau, ou compte@hôte:port. Laissez vide pour une connexion directe.</translation>
     </message>
     <message>
         <source>Run commands with sudo (the login is not root)</source>
-        <translation>Passer par sudo (le compte n’est pas root)</translation>
+        <translation>Utiliser sudo (le compte n’est pas root)</translation>
     </message>
     <message>
         <source>Machines of the cluster</source>
@@ -15166,7 +15166,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older key exchanges.</source>
-        <translation>Nécessaire pour l’OpenSSH de Proxmox VE 3&#xa0;: signatures SHA-1 et échanges de clés anciens.</translation>
+        <translation>Requis pour la version d’OpenSSH de Proxmox VE 3 : signatures SHA-1 et anciens échanges de clés.</translation>
     </message>
     <message>
         <source>BMC</source>
@@ -15189,8 +15189,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Commutateurs auxquels la machine et sa carte IPMI sont reliées, au même format.</translation>
     </message>
     <message>
-        <source>The machine&apos;s power feed, such as “UPS A”, or “A, B” for two. Machines on the same single feed fail together, and the Failover verdict takes this into account.</source>
-        <translation>Source d’alimentation de la machine&#xa0;: «&#xa0;Onduleur A&#xa0;», ou «&#xa0;A, B&#xa0;» s’il y en a deux. Les machines qui dépendent d’une même source tombent ensemble&#xa0;; le verdict Bascule en tient compte.</translation>
+        <source>The machine's power feed, such as “UPS A”, or “A, B” for two. Machines on the same single feed fail together, and the Failover verdict takes this into account.</source>
+        <translation>Source d’alimentation de la machine : « Onduleur A », ou « A, B » s’il y en a deux. Les machines qui dépendent d’une même source unique tombent en panne ensemble ; l’état Bascule en tient compte.</translation>
     </message>
 </context>
 <context>
@@ -15255,7 +15255,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Search the manual</source>
-        <translation>Chercher dans le manuel</translation>
+        <translation>Rechercher dans le manuel</translation>
     </message>
     <message>
         <source>Chapters</source>
@@ -15705,7 +15705,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <name>Gui::OpenSessions</name>
     <message>
         <source>%1 cannot be opened: %2</source>
-        <translation>%1 ne peut pas être ouvert&#xa0;: %2</translation>
+        <translation>Impossible d’ouvrir %1 : %2</translation>
     </message>
 </context>
 <context>
@@ -15923,7 +15923,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>Remove</source>
-        <translation>Enlever</translation>
+        <translation>Retirer</translation>
     </message>
     <message>
         <source>Power supply %1</source>
@@ -15953,7 +15953,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
 <context>
     <name>Gui::PlanText</name>
     <message>
-        <source>%1 goes down.</source>
+        <source>%1 stops.</source>
         <translation>%1 s’arrête.</translation>
     </message>
     <message>
@@ -15992,20 +15992,20 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         </translation>
     </message>
     <message>
-        <source>Down until its node is back</source>
+        <source>Stopped until its node rejoins</source>
         <translation>À l’arrêt jusqu’au retour du nœud</translation>
     </message>
     <message>
-        <source>Down until the cluster starts</source>
+        <source>Stopped until the cluster starts</source>
         <translation>À l’arrêt jusqu’au démarrage du cluster</translation>
     </message>
     <message>
-        <source>Down until its saved copy is restored or dropped</source>
-        <translation>À l’arrêt jusqu’à la restauration ou l’abandon de sa copie</translation>
+        <source>Stopped until the saved copy is restored or dropped</source>
+        <translation>À l’arrêt jusqu’à la restauration ou l’abandon de la copie de secours</translation>
     </message>
     <message>
-        <source>Stops and stays down</source>
-        <translation>S’arrête et reste à l’arrêt</translation>
+        <source>Stopped, not restarted</source>
+        <translation>Arrêt sans redémarrage</translation>
     </message>
     <message>
         <source>Restarts</source>
@@ -16021,7 +16021,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>Migrates live to %1</source>
-        <translation>Migre à chaud vers %1</translation>
+        <translation>Migration à chaud vers %1</translation>
     </message>
     <message>
         <source>Starts</source>
@@ -16066,7 +16066,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>Notes and evidence</source>
-        <translation>Remarques et constats</translation>
+        <translation>Remarques et données sources</translation>
     </message>
     <message>
         <source>Expected end state</source>
@@ -16188,7 +16188,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>Only warnings and errors</source>
-        <translation>Seulement les avertissements et les erreurs</translation>
+        <translation>Avertissements et erreurs uniquement</translation>
     </message>
     <message>
         <source>Reload</source>
@@ -16230,7 +16230,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>from %1, saved on %2</source>
-        <translation>celle de %1, sauvegardée le %2</translation>
+        <translation>issue de %1, sauvegardée le %2</translation>
     </message>
     <message>
         <source>Current version</source>
@@ -16257,8 +16257,8 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>Réparation de %1 inachevée</translation>
     </message>
     <message>
-        <source>If no console is running it, finish it. It continues where it stopped.</source>
-        <translation>Si aucune console ne l’exécute, terminez-la. Elle reprend là où elle s’est arrêtée.</translation>
+        <source>If no other console is running the repair, finish it here. The repair resumes where it stopped.</source>
+        <translation>Si aucune autre console n’exécute la réparation, terminez-la ici. Elle reprend là où elle s’est arrêtée.</translation>
     </message>
     <message>
         <source>Restore…</source>
@@ -16360,7 +16360,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>stalled since %1</source>
-        <translation>à l’arrêt depuis %1</translation>
+        <translation>bloquée depuis %1</translation>
     </message>
     <message>
         <source>at least %1</source>
@@ -16478,27 +16478,27 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Bloquée</translation>
     </message>
     <message>
-        <source>Estimating the end…</source>
-        <translation>Estimation de la fin…</translation>
+        <source>Estimating time left…</source>
+        <translation>Estimation de la durée…</translation>
     </message>
     <message>
         <source>Time left: %1</source>
         <translation>Temps restant&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Done at about %1</source>
+        <source>Estimated end: %1</source>
         <translation>Fin prévue vers %1</translation>
     </message>
     <message>
-        <source>Done around %1</source>
+        <source>Estimated end on %1</source>
         <translation>Fin prévue le %1</translation>
     </message>
 </context>
 <context>
     <name>Gui::RoleMenu</name>
     <message>
-        <source>My r&amp;ole here</source>
-        <translation>Mon rô&amp;le ici</translation>
+        <source>My r&amp;ole</source>
+        <translation>Mon rô&amp;le</translation>
     </message>
     <message>
         <source>Read-&amp;only: cannot run actions</source>
@@ -16510,7 +16510,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>&amp;Administrator: can also override a blocker, with a reason</source>
-        <translation>&amp;Administrateur&#xa0;: peut aussi lever un blocage de sécurité, avec un motif</translation>
+        <translation>&amp;Administrateur : peut aussi passer outre un blocage, avec un motif</translation>
     </message>
 </context>
 <context>
@@ -16544,7 +16544,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Derniers contrôles en cours. Rien n’a encore été modifié.</translation>
     </message>
     <message>
-        <source>All commands were sent. Stop waiting to free the cluster for other actions.</source>
+        <source>All commands were sent. Stop waiting to allow other actions on the cluster.</source>
         <translation>Toutes les commandes ont été envoyées. Cessez d’attendre pour pouvoir lancer d’autres actions.</translation>
     </message>
     <message numerus="yes">
@@ -16578,27 +16578,27 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <name>Gui::Scenario</name>
     <message>
         <source>%1 crashes or loses power</source>
-        <translation>%1 plante ou s’éteint</translation>
+        <translation>Plantage ou coupure de %1</translation>
     </message>
     <message>
         <source>%1 loses its network</source>
-        <translation>%1 perd son réseau</translation>
+        <translation>Perte du réseau sur %1</translation>
     </message>
     <message>
         <source>Quorum server fails</source>
-        <translation>Le serveur de quorum tombe</translation>
+        <translation>Panne du serveur de quorum</translation>
     </message>
     <message>
         <source>Replication link is cut</source>
-        <translation>Le lien de réplication est coupé</translation>
+        <translation>Coupure du lien de réplication</translation>
     </message>
     <message>
         <source>Cluster link is cut</source>
-        <translation>Le lien du cluster est coupé</translation>
+        <translation>Coupure du lien du cluster</translation>
     </message>
     <message>
         <source>BMC of %1 fails</source>
-        <translation>Le BMC de %1 tombe</translation>
+        <translation>Panne du BMC de %1</translation>
     </message>
     <message>
         <source>quorum server</source>
@@ -16614,11 +16614,11 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>%1 fails</source>
-        <translation>%1 tombe en panne</translation>
+        <translation>Panne de %1</translation>
     </message>
     <message>
-        <source>%1 loses power, with its BMC</source>
-        <translation>%1 et son BMC sont hors tension</translation>
+        <source>%1 and its BMC lose power</source>
+        <translation>Coupure électrique de %1 et de son BMC</translation>
     </message>
     <message>
         <source>Loss of %1, then %2</source>
@@ -16685,16 +16685,16 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Source</translation>
     </message>
     <message>
-        <source>Unchecked: the last poll is too old</source>
-        <translation>Non vérifié&#xa0;: la dernière interrogation est trop ancienne</translation>
+        <source>Not verified: the last poll is too old</source>
+        <translation>Non vérifié : la dernière interrogation est trop ancienne</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
     </message>
     <message>
-        <source>Unchecked: %1</source>
-        <translation>Non vérifié&#xa0;: %1</translation>
+        <source>Not verified: %1</source>
+        <translation>Non vérifié : %1</translation>
     </message>
     <message>
         <source>Not met: %1</source>
@@ -16717,15 +16717,15 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Key passphrase</source>
-        <translation>Phrase de passe de la clé</translation>
+        <translation>Phrase secrète de la clé</translation>
     </message>
     <message>
         <source>Key file: %1</source>
         <translation>Fichier de clé&#xa0;: %1</translation>
     </message>
     <message>
-        <source>%1 asks</source>
-        <translation>%1 demande</translation>
+        <source>Authentication on %1</source>
+        <translation>Authentification sur %1</translation>
     </message>
     <message>
         <source>The last answer was refused.</source>
@@ -16748,8 +16748,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Mot de passe de la carte IPMI de %1</translation>
     </message>
     <message>
-        <source>%1 says:</source>
-        <translation>%1 dit&#xa0;:</translation>
+        <source>Message from %1:</source>
+        <translation>Message de %1 :</translation>
     </message>
     <message>
         <source>Binôme needs it to read the power state of %1 and to power it on. Login: %2</source>
@@ -16795,7 +16795,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>System default</source>
-        <translation>Par défaut du système</translation>
+        <translation>Réglage du système</translation>
     </message>
     <message>
         <source>Light</source>
@@ -16831,7 +16831,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>This desktop has no tray.</source>
-        <translation>Ce bureau n’a pas de zone de notification.</translation>
+        <translation>Cet environnement de bureau n’a pas de zone de notification.</translation>
     </message>
     <message>
         <source>Binôme queries this address at startup, at most once a day. It sends no data about you or your clusters, and downloads and installs nothing.</source>
@@ -16892,8 +16892,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>à l’arrêt, hors HA</translation>
     </message>
     <message>
-        <source>old data</source>
-        <translation>anciennes données</translation>
+        <source>stale data</source>
+        <translation>données périmées</translation>
     </message>
     <message>
         <source>stays down</source>
@@ -16901,7 +16901,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>crashed</source>
-        <translation>planté</translation>
+        <translation>plantage</translation>
     </message>
     <message>
         <source>no power</source>
@@ -16944,7 +16944,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Last write seen</source>
-        <translation>Dernière écriture vue</translation>
+        <translation>Dernière écriture détectée</translation>
     </message>
     <message>
         <source>overwritten</source>
@@ -16963,15 +16963,15 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>VM en marche</translation>
     </message>
     <message>
-        <source>Volumes on this side only</source>
+        <source>Volumes on this node only</source>
         <translation>Volumes propres à ce nœud</translation>
     </message>
     <message>
         <source>Overwritten if discarded</source>
-        <translation>Écrasé si ce nœud est sacrifié</translation>
+        <translation>Écrasé si cette copie est sacrifiée</translation>
     </message>
     <message>
-        <source>Discarding a side does not fix this.</source>
+        <source>Discarding one copy does not fix this problem.</source>
         <translation>Écraser une des copies ne résout pas ce problème.</translation>
     </message>
 </context>
@@ -16983,23 +16983,23 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Now: %1</source>
-        <translation>Maintenant&#xa0;:&#xa0;%1</translation>
+        <translation>État actuel : %1</translation>
     </message>
     <message>
         <source>Split brain</source>
         <translation>Split-brain</translation>
     </message>
     <message>
-        <source>1. Is it a split brain?</source>
-        <translation>1. Est-ce un split-brain&#xa0;?</translation>
+        <source>1. Diagnose the split brain</source>
+        <translation>1. Diagnostiquer le split-brain</translation>
     </message>
     <message>
         <source>Back</source>
         <translation>Retour</translation>
     </message>
     <message>
-        <source>Compare the sides</source>
-        <translation>Comparer les côtés</translation>
+        <source>Compare the nodes</source>
+        <translation>Comparer les nœuds</translation>
     </message>
     <message>
         <source>Go to the repair</source>
@@ -17027,19 +17027,19 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>All resources are connected. Nothing is left to do.</source>
-        <translation>Toutes les ressources sont connectées. Il ne reste rien à faire.</translation>
+        <translation>Toutes les ressources sont connectées. Aucune autre action n’est requise.</translation>
     </message>
     <message>
         <source>All resources are connected. These items need a decision.</source>
-        <translation>Toutes les ressources sont connectées. Ces points attendent une décision.</translation>
+        <translation>Toutes les ressources sont connectées. Les points suivants nécessitent une décision.</translation>
     </message>
     <message>
-        <source>2. Which side do you keep?</source>
-        <translation>2. Quel nœud conserver&#xa0;?</translation>
+        <source>2. Choose the node to keep</source>
+        <translation>2. Choisir le nœud à conserver</translation>
     </message>
     <message>
-        <source>The other side is saved to files first, then overwritten.</source>
-        <translation>L’autre nœud est d’abord sauvegardé dans des fichiers, puis écrasé.</translation>
+        <source>The other node's data is first saved to files, then overwritten.</source>
+        <translation>Les données de l’autre nœud sont d’abord sauvegardées dans des fichiers, puis écrasées.</translation>
     </message>
     <message>
         <source>3. Repair and restore</source>
@@ -17070,7 +17070,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Choose a folder on %1 for the copies first.</source>
-        <translation>Choisissez d’abord un dossier de %1 pour les copies.</translation>
+        <translation>Choisissez d’abord un dossier de destination sur %1.</translation>
     </message>
     <message>
         <source>Volumes of %1 to save first:</source>
@@ -17078,19 +17078,19 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Nothing needs saving. Select any volume you want to keep:</source>
-        <translation>Aucune sauvegarde n’est nécessaire. Cochez les volumes à garder malgré tout&#xa0;:</translation>
+        <translation>Aucune sauvegarde n’est nécessaire. Cochez les volumes à conserver malgré tout :</translation>
     </message>
     <message>
-        <source>Lost without a copy: the writes of %1 to %2</source>
-        <translation>Perdu sans copie&#xa0;: les écritures de %1 dans %2</translation>
+        <source>Changes made on %1 to these volumes are not saved and will be lost: %2</source>
+        <translation>Les modifications de ces volumes sur %1 ne sont pas sauvegardées et seront perdues : %2</translation>
     </message>
     <message>
         <source>Folder on %1 for the copies (on a local disk, not on DRBD):</source>
-        <translation>Dossier de %1 pour les copies (sur un disque local, hors DRBD)&#xa0;:</translation>
+        <translation>Dossier de destination sur %1 (disque local, hors DRBD) :</translation>
     </message>
     <message>
-        <source>Whole disks are saved. You extract the data you need from them by hand.</source>
-        <translation>Les disques entiers sont sauvegardés. Vous en extrayez à la main les données utiles.</translation>
+        <source>Whole disks are saved. You must extract the data you need manually.</source>
+        <translation>Les disques sont sauvegardés en entier. Vous devrez en extraire manuellement les données utiles.</translation>
     </message>
     <message>
         <source>Guests whose disks are saved stay stopped until you restore or drop their copies in the next step.</source>
@@ -17122,19 +17122,19 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>No split brain: the shared secrets differ</source>
-        <translation>Pas un split-brain&#xa0;: les secrets partagés diffèrent</translation>
+        <translation>Pas de split-brain : les secrets partagés diffèrent</translation>
     </message>
     <message>
         <source>No split brain: disconnected by an administrator</source>
-        <translation>Pas un split-brain&#xa0;: déconnectée par un administrateur</translation>
+        <translation>Pas de split-brain : déconnexion par un administrateur</translation>
     </message>
     <message>
         <source>No split brain: disconnected by an administrator on %1</source>
-        <translation>Pas un split-brain&#xa0;: déconnectée par un administrateur sur&#xa0;%1</translation>
+        <translation>Pas de split-brain : déconnexion par un administrateur sur %1</translation>
     </message>
     <message>
-        <source>No split brain: each side waits for the other</source>
-        <translation>Pas un split-brain&#xa0;: chaque côté attend l’autre</translation>
+        <source>No split brain: each node is waiting for its peer</source>
+        <translation>Pas de split-brain : chaque nœud attend l’autre</translation>
     </message>
     <message>
         <source>Cause unknown</source>
@@ -17166,7 +17166,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>unknown: LVM cannot read a Secondary</source>
-        <translation>inconnu&#xa0;: LVM ne peut pas lire un Secondary</translation>
+        <translation>inconnu : LVM ne peut pas lire une ressource Secondary</translation>
     </message>
     <message>
         <source>%1, guest %2</source>
@@ -17201,7 +17201,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>good</source>
-        <translation>bon</translation>
+        <translation>correct</translation>
     </message>
     <message>
         <source>warning</source>
@@ -17277,7 +17277,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Plan again</source>
-        <translation>Refaire le plan</translation>
+        <translation>Recalculer</translation>
     </message>
     <message>
         <source>Dismiss</source>
@@ -17387,10 +17387,10 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
 <context>
     <name>Gui::Tour</name>
     <message numerus="yes">
-        <source>%n picture(s) saved in %1</source>
+        <source>%n screenshot(s) saved in %1</source>
         <translation>
-            <numerusform>%n&#xa0;image enregistrée dans %1</numerusform>
-            <numerusform>%n&#xa0;images enregistrées dans %1</numerusform>
+            <numerusform>%n capture enregistrée dans %1</numerusform>
+            <numerusform>%n captures enregistrées dans %1</numerusform>
         </translation>
     </message>
 </context>
@@ -17502,8 +17502,8 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Prévu&#xa0;: relance</translation>
     </message>
     <message>
-        <source>Predicted: down until its node is back</source>
-        <translation>Prévu&#xa0;: arrêt jusqu’au retour de son nœud</translation>
+        <source>Predicted: down until its node rejoins</source>
+        <translation>Prévu : arrêt jusqu’au retour de son nœud</translation>
     </message>
     <message>
         <source>Predicted: stays down</source>
@@ -17586,11 +17586,11 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>You have %1. Nothing was downloaded: the page explains how to update.</source>
-        <translation>Vous utilisez la %1. Rien n’a été téléchargé&#xa0;: la page explique la mise à jour.</translation>
+        <translation>Vous utilisez la version %1. Rien n’a été téléchargé : la page décrit la procédure de mise à jour.</translation>
     </message>
     <message>
         <source>No browser could be opened.</source>
-        <translation>Aucun navigateur n’a pu être ouvert.</translation>
+        <translation>Impossible d’ouvrir un navigateur.</translation>
     </message>
     <message>
         <source>You can copy the address from here.</source>
@@ -17601,7 +17601,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <name>Gui::UpdateWatch</name>
     <message>
         <source>%1 Check the address in the settings.</source>
-        <translation>%1 Vérifiez l’adresse dans les préférences.</translation>
+        <translation>%1 Vérifiez l’adresse des mises à jour dans les préférences.</translation>
     </message>
 </context>
 <context>
@@ -17612,7 +17612,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Is the service up? Is the data in sync? Would failover work?</source>
-        <translation>Le service tourne-t-il&#xa0;? Les données sont-elles synchronisées&#xa0;? La bascule fonctionnerait-elle&#xa0;?</translation>
+        <translation>Le service est-il disponible ? Les données sont-elles synchronisées ? La bascule fonctionnerait-elle ?</translation>
     </message>
     <message>
         <source>Open the training cluster</source>
@@ -17620,7 +17620,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Two simulated nodes and a quorum server on this computer. Cut a link or pull a plug to see how the cluster reacts, at no risk.</source>
-        <translation>Deux nœuds et un serveur de quorum simulés sur ce poste. Coupez un lien ou débranchez une prise pour observer la réaction du cluster, sans risque.</translation>
+        <translation>Deux nœuds et un serveur de quorum simulés sur ce poste. Coupez un lien ou une alimentation pour observer sans risque la réaction du cluster.</translation>
     </message>
     <message>
         <source>Add cluster…</source>
@@ -17628,7 +17628,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Enter the address of one node. Binôme reads the rest from the cluster and shows it before connecting to the other machines.</source>
-        <translation>Saisissez l’adresse d’un nœud. Binôme lit le reste dans le cluster et l’affiche avant de se connecter aux autres machines.</translation>
+        <translation>Saisissez l’adresse d’un nœud. Binôme détecte le reste de la configuration et l’affiche avant de se connecter aux autres machines.</translation>
     </message>
     <message>
         <source>Known clusters</source>
@@ -17666,16 +17666,16 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Simulation</translation>
     </message>
     <message>
-        <source>Drop its devices here</source>
-        <translation>Déposez ici ses équipements</translation>
+        <source>Drag connected devices here</source>
+        <translation>Déposez ici les équipements raccordés</translation>
     </message>
     <message>
         <source>Unknown: a machine is unreachable</source>
         <translation>Inconnu&#xa0;: une machine est injoignable</translation>
     </message>
     <message>
-        <source>No device depends on it alone</source>
-        <translation>Aucun équipement n’en dépend seul</translation>
+        <source>Not a single point of failure</source>
+        <translation>Pas de point de défaillance unique</translation>
     </message>
     <message>
         <source>Add a power supply or switch…</source>
@@ -17707,7 +17707,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Run as a drill</source>
-        <translation>Tester en réel</translation>
+        <translation>Lancer le test</translation>
     </message>
     <message>
         <source>Causes this failure on the training cluster now</source>
@@ -17715,11 +17715,11 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Run as a drill…</source>
-        <translation>Tester en réel…</translation>
+        <translation>Lancer le test…</translation>
     </message>
     <message>
-        <source>Opens a plan that really cuts the power or the network of one node</source>
-        <translation>Ouvre un plan qui coupe réellement l’alimentation ou le réseau d’un nœud</translation>
+        <source>Opens a plan that cuts the power or the network of one node on the real cluster</source>
+        <translation>Ouvre un plan qui coupe l’alimentation ou le réseau d’un nœud du cluster réel</translation>
     </message>
     <message>
         <source>Exit simulation</source>
@@ -17774,7 +17774,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>&amp;Refresh</source>
-        <translation>&amp;Rafraîchir</translation>
+        <translation>Actualise&amp;r</translation>
     </message>
     <message>
         <source>&amp;Settings…</source>
@@ -17786,7 +17786,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Topology as a &amp;tree</source>
-        <translation>Topologie en &amp;arbre</translation>
+        <translation>Topologie en &amp;arborescence</translation>
     </message>
     <message>
         <source>Zoom &amp;in</source>
@@ -17806,7 +17806,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>&amp;Find a command…</source>
-        <translation>&amp;Trouver une commande…</translation>
+        <translation>&amp;Rechercher une commande…</translation>
     </message>
     <message>
         <source>&amp;About Binôme</source>
@@ -17822,7 +17822,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>&amp;Fence the selected node…</source>
-        <translation>&amp;Fencer le nœud sélectionné…</translation>
+        <translation>Lancer le &amp;fencing du nœud sélectionné…</translation>
     </message>
     <message>
         <source>&amp;Manual</source>
@@ -17834,7 +17834,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Save the &amp;diagnostic bundle…</source>
-        <translation>Enregistrer le dossier de &amp;diagnostic…</translation>
+        <translation>Enregistrer l’archive de &amp;diagnostic…</translation>
     </message>
     <message>
         <source>Re&amp;connect</source>
@@ -17898,7 +17898,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Copy details and &amp;evidence</source>
-        <translation>Copier les détails et les &amp;constats</translation>
+        <translation>Copier les détails et les données sour&amp;ces</translation>
     </message>
     <message>
         <source>Po&amp;wer on the selected node…</source>
@@ -17977,7 +17977,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Select a machine first.</source>
-        <translation>Sélectionner d’abord une machine.</translation>
+        <translation>Sélectionnez d’abord une machine.</translation>
     </message>
     <message>
         <source>%1 is already connected.</source>
@@ -18000,7 +18000,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <name>Gui::Words</name>
     <message>
         <source>host key not trusted</source>
-        <translation>clé d’hôte refusée</translation>
+        <translation>clé d’hôte non approuvée</translation>
     </message>
     <message>
         <source>login refused</source>
@@ -18085,7 +18085,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>joining</source>
-        <translation>entre dans le cluster</translation>
+        <translation>rejoint le cluster</translation>
     </message>
     <message>
         <source>online</source>

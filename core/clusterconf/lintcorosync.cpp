@@ -46,7 +46,7 @@ void checkLinkIsKept(CorosyncSheet &sheet, const CorosyncText &running)
     });
     if (!isKept)
         sheet.tell("C37", Severity::Error, sheet.head(u"nodelist"), corosyncManual,
-                   Message::tr("this file keeps none of the running links"),
+                   Message::tr("this file removes all active links"),
                    Message::tr("the nodes can lose contact: add the new link first, and remove the "
                                "old one once the new one is connected"));
 }
@@ -134,8 +134,8 @@ void addCorosync3Notes(QList<Finding> &findings, const CorosyncText &conf)
         finding.id = u"C40"_s;
         finding.severity = Severity::Note;
         finding.text = Message::tr("on corosync 3: %1", {MessageList{finding.text}});
-        finding.reason = Message::tr("this file was checked for corosync 2, whose keys it uses; "
-                                     "corosync 3 does not start with it");
+        finding.reason = Message::tr("this file uses corosync 2 keys and was checked for that "
+                                     "version; corosync 3 does not start with it");
         finding.fix.reset();
         findings << finding;
     }

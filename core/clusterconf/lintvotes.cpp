@@ -148,7 +148,7 @@ void judgeExpected(LintSheet &sheet, const Votes &votes)
                 {QString::number(*votes.ballot.expected), QString::number(votes.ballot.ofNodes())}),
             *votes.ballot.expected < votes.ballot.ofNodes()
                 ? Message::tr("a subset of the nodes may gain quorum before the others have joined")
-                : Message::tr("more votes are expected than exist"),
+                : Message::tr("expected votes exceed the total votes"),
             expectedFix(sheet, votes.ballot.ofNodes()));
 }
 
@@ -214,7 +214,7 @@ void judgeMargin(LintSheet &sheet, const Votes &votes)
     const Ballot::Node &strong = ballot.nodes[first];
     const Ballot::Node &weak = ballot.nodes[1 - first];
     const Message what = strong.votes >= needed
-        ? Message::tr("%1 has %2 of %3 votes: it keeps quorum without %4, but %4 stops if it fails",
+        ? Message::tr("%1 has %2 of %3 votes: it keeps quorum without %4, but %4 stops if %1 fails",
                       {strong.name, QString::number(strong.votes), QString::number(ballot.total()),
                        weak.name})
         : Message::tr(

@@ -200,7 +200,7 @@ private:
     {
         for (const JournalEntry &entry : entries)
             complain(Message::tr(
-                "An earlier action was interrupted: %1. Checked now — %2",
+                "An earlier action was interrupted: %1. Current state: %2",
                 {MessageList{entry.title}, MessageList{entry.lines.constLast().message}}));
     }
 

@@ -55,14 +55,14 @@ constexpr std::array commands{
         "[--confirm TEXT] [--reason TEXT] [--json]",
         QT_TRANSLATE_NOOP(
             "Core",
-            "diff compares two files, or two configuration versions of a cluster, by line and by "
-            "meaning; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in "
-            "the history), committed, local, pending, one of these on a given node (node2:local), "
-            "or a file. history lists all recorded versions; --offline skips polling the cluster. "
-            "activate writes FILE next to cluster.conf, validates it on the node, activates it and "
-            "verifies it on every member. rollback does the same with an earlier version, using "
-            "the next version number and the nodes' current passwords. rescue restores FILE when "
-            "no node has quorum.")},
+            "diff compares two files, or two configuration versions of a cluster, line by line and "
+            "semantically; passwords are masked. FROM and TO can be a version (12, or @5 for entry "
+            "5 in the history), committed, local, pending, one of these on a given node "
+            "(node2:local), or a file. history lists all recorded versions; --offline skips "
+            "polling the cluster. activate writes FILE next to cluster.conf, validates it on the "
+            "node, activates it and verifies it on every member. rollback does the same with an "
+            "earlier version, using the next version number and the nodes' current passwords. "
+            "rescue restores FILE when no node has quorum.")},
     Subcommand{"fence", runFence, QT_TRANSLATE_NOOP("Core", "fence a node through the cluster"),
                "fence CLUSTER NODE [--acknowledge] [--plan] [--yes] [--confirm TEXT] [--reason "
                "TEXT] [--json]",
@@ -134,13 +134,12 @@ constexpr std::array commands{
             "With CLUSTER alone, lists split brains, unfinished repairs and saved copies; exit "
             "status 1 means that a resource is disconnected. --discard saves the volumes of NODE "
             "to FOLDER on that node, overwrites them from the other node, and verifies that the "
-            "other node did not change. --save adds volumes and --give-up leaves them out "
+            "other node did not change. --save adds volumes and --give-up excludes them "
             "(GROUP/VOLUME, separated by commas). A guest whose data was saved stays stopped until "
-            "--restore writes its copy back or --drop gives it up; NAME is a guest ID or a volume. "
-            "--force proceeds when that is not recommended. --finish resumes an interrupted "
-            "repair. "
-            "--acknowledge clears the warning about writes that DRBD discarded. --leave-copies is "
-            "the default.")},
+            "--restore restores its copy or --drop abandons it; NAME is a guest ID or a volume. "
+            "--force proceeds even if the operation is not recommended. --finish resumes an "
+            "interrupted repair. --acknowledge clears the warning about writes that DRBD "
+            "discarded. --leave-copies is the default.")},
     Subcommand{"journal", runJournal,
                QT_TRANSLATE_NOOP("Core", "show this computer's audit log for a cluster"),
                "journal CLUSTER [--json]",

@@ -36,7 +36,7 @@ constexpr Word types[] = {
     {0x09, QT_TRANSLATE_NOOP("Core", "power unit")},
     {0x0c, QT_TRANSLATE_NOOP("Core", "memory")},
     {0x0d, QT_TRANSLATE_NOOP("Core", "drive bay")},
-    {0x0f, QT_TRANSLATE_NOOP("Core", "firmware start")},
+    {0x0f, QT_TRANSLATE_NOOP("Core", "firmware progress")},
     {0x10, QT_TRANSLATE_NOOP("Core", "event log")},
     {0x12, QT_TRANSLATE_NOOP("Core", "system event")},
     {0x13, QT_TRANSLATE_NOOP("Core", "critical interrupt")},

@@ -166,18 +166,17 @@ void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nod
             adopt(fate, *reaction);
     });
     if (!stranded) {
-        told.timeline << timelineEntry(
-            VerdictState::Ok, "rule 2",
-            QT_TRANSLATE_NOOP("Core", "the cluster continues over another link"));
+        told.timeline << timelineEntry(VerdictState::Ok, "rule 2",
+                                       QT_TRANSLATE_NOOP("Core", "the cluster uses another link"));
         return;
     }
     told.designRisk = std::ranges::all_of(
         told.timeline, [](const Consequence &line) { return line.state == VerdictState::Ok; });
     told.timeline << timelineEntry(
         VerdictState::Warning, "rule 2",
-        QT_TRANSLATE_NOOP("Core",
-                          "the cluster continues over another link; guests stay on %1, unreachable "
-                          "for their users"),
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "the cluster uses another link; guests stay on %1, unreachable for their users"),
         {nodes.first().text()});
 }
 

@@ -80,7 +80,7 @@ MaybeIncident runningTwice(const Scene &scene)
                         "Guest %1 is running on both %2 and %3: both instances write to its disk",
                         {shortGuestName(guest->id, guest->name), guest->hosts[0].text(),
                          guest->hosts[1].text()}),
-                    .next = Message::tr("Stop it on one node immediately"),
+                    .next = Message::tr("Stop the guest on one node immediately"),
                     .guest = guest->id};
 }
 
@@ -326,8 +326,8 @@ MaybeIncident apartSides(const Scene &scene)
         .what
         = Message::tr("%1 is not replicating and both nodes write to it: the copies are diverging",
                       {drifting.join(QStringLiteral(", "))}),
-        .next = Message::tr(
-            "Stop its guests on one node. New writes on that node will be lost in the repair"),
+        .next = Message::tr("Stop the resource's guests on one node. New writes on that node will "
+                            "be lost in the repair"),
         .resource = ResourceName(drifting.first())};
 }
 

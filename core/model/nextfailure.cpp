@@ -42,7 +42,7 @@ void addWeakness(QList<Verdict> &found, const Machine &node, const ClusterSnapsh
              QT_TRANSLATE_NOOP("Core", "if %2 fails, its HA guests do not start on %1"),
              node.ha.evidence);
     else if (!answers(node) && isDeniedByPeer(node, snapshot))
-        weak(QT_TRANSLATE_NOOP("Core", "No redundancy: %1 down, %2 alone"),
+        weak(QT_TRANSLATE_NOOP("Core", "No redundancy: %1 down, only %2 up"),
              QT_TRANSLATE_NOOP("Core", "if %2 also fails, all guests stop"),
              machineOf(snapshot, peer).members.evidence);
 }

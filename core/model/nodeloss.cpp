@@ -21,9 +21,10 @@ Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
         ? votesLeft(observer, {loss.nodes.value(0), loss.disk}, snapshot)
         : std::nullopt;
     if (!votes)
-        return timelineEntry(VerdictState::Unknown, "rule 2",
-                             QT_TRANSLATE_NOOP("Core", "the votes left to %1 cannot be determined"),
-                             {observer.text()}, evidence);
+        return timelineEntry(
+            VerdictState::Unknown, "rule 2",
+            QT_TRANSLATE_NOOP("Core", "the remaining votes of %1 cannot be determined"),
+            {observer.text()}, evidence);
     // With wait_for_all, a node can have enough votes and still no quorum.
     if (!machine.quorum.value->quorate && votes->left >= votes->needed) {
         Consequence waiting = timelineEntry(

@@ -28,13 +28,13 @@ Verdict copyVerdict(const SavedVersion &version)
     if (version.state == CopyState::PartlyRestored)
         return {VerdictState::Bad,
                 Message::tr("%1 is partly restored", {owner}),
-                Message::tr("Its disks mix two versions. Restore it again."),
+                Message::tr("The disks contain a mix of two versions. Run the restore again."),
                 {}};
     if (version.state == CopyState::Superseded)
         return {VerdictState::Warning,
                 Message::tr("%1 has unrestored writes", {owner}),
-                Message::tr("It is in use without the writes saved from %1 on %2. Recover what "
-                            "you need, then drop the copy.",
+                Message::tr("The data in use lacks the writes saved from %1 on %2. Recover the "
+                            "data you need, then drop the copy.",
                             source),
                 {}};
     const bool newer = version.objection.isEmpty();
@@ -56,9 +56,9 @@ Message remainingWork(const RepairRecord &record, const ClusterSnapshot &snapsho
     }
     // Before the discard, a new plan takes the unfinished repair over.
     const Message advice = record.stage < RepairStage::Discarding
-        ? Message::tr("If no console is running it, plan the repair again, or finish it with the "
-                      "same choices.")
-        : Message::tr("If no console is running it, finish the repair.");
+        ? Message::tr("If the repair is not running in any console, plan it again or finish it "
+                      "with the same options.")
+        : Message::tr("If the repair is not running in any console, finish it.");
     if (guests.isEmpty())
         return advice;
     return Message::tr("Stopped guests: %1. %2",
@@ -73,7 +73,7 @@ void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record,
         notices << RepairNotice{
             .kind = NoticeKind::KeptChanged,
             .verdict = {VerdictState::Bad,
-                        Message::tr("Kept data of %1 changed", {resource}),
+                        Message::tr("Retained copy of %1 changed", {resource}),
                         Message::tr("The data on %1 differs from before the repair. Check it, "
                                     "then acknowledge this warning.",
                                     {record.kept.text()}),
@@ -94,10 +94,10 @@ RepairNotice discardNotice(const AutoDiscard &discard)
 {
     const QList<Argument> words{discard.amount, discard.resource.text(), datedTime(discard.at)};
     const Message reason = discard.at.isValid()
-        ? Message::tr("Its after-sb policy overwrote up to %1 of %2 on %3, without a copy. Check "
+        ? Message::tr("The after-sb policy overwrote up to %1 of %2 on %3, without a backup. Check "
                       "the guests, then acknowledge this warning.",
                       words)
-        : Message::tr("Its after-sb policy overwrote up to %1 of %2, without a copy. Check the "
+        : Message::tr("The after-sb policy overwrote up to %1 of %2, without a backup. Check the "
                       "guests, then acknowledge this warning.",
                       words.first(2));
     return {.kind = NoticeKind::AutoDiscard,

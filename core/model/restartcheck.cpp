@@ -66,7 +66,8 @@ GuestFate predictRestart(const GuestRestart &restart, const SurvivorChecks &surv
     const ClusterKind &kind = kindOf(restart.snapshot);
     GuestFate placement = kind.recovery(restart.guest, restart.to, restart.snapshot);
     if (placement.fate == Fate::Restarts)
-        placement.why = Message::tr("the cluster's rules allow it on %1", {restart.to.text()});
+        placement.why
+            = Message::tr("the cluster's rules allow the guest on %1", {restart.to.text()});
     const GuestFate storage = kind.storage(restart);
     const GuestFate network = kind.network(restart);
 

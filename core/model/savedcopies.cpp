@@ -77,11 +77,11 @@ Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot
             return Message::tr("The guest's HA state has changed since the repair, so it may have "
                                "run again.");
         if (part.copy.origin != WriteOrigin::DiscardedSide && waiting)
-            return Message::tr("The guest may not have run since an earlier copy, which then holds "
-                               "its last writes: %1",
-                               {filesOf(waiting->copy)});
+            return Message::tr(
+                "An earlier copy holds the guest's last writes if the guest has not run since: %1",
+                {filesOf(waiting->copy)});
         if (part.copy.origin != WriteOrigin::DiscardedSide)
-            return Message::tr("There is no evidence that it was written on %1 only. The version "
+            return Message::tr("There is no evidence that writes occurred only on %1. The version "
                                "from %2 may be newer.",
                                {version.node.text(), part.record.kept.text()});
         if (firstWith(part.copy.volumes, &SavedVolume::baseline, QString()))
@@ -160,7 +160,7 @@ QList<SavedVersion> savedVersions(const ClusterSnapshot &snapshot)
                 && other.state != CopyState::Superseded;
         });
         if (contested && version.objection.isEmpty())
-            version.objection = Message::tr("Both nodes hold a saved copy of it.");
+            version.objection = Message::tr("Both nodes hold a saved copy of this data.");
     }
     return versions;
 }
@@ -186,7 +186,7 @@ Message currentVersionOf(const SavedVersion &version, const ClusterSnapshot &sna
 {
     const auto &[record, copy] = version.parts.constFirst();
     if (version.state == CopyState::PartlyRestored)
-        return Message::tr("a mixture left by an interrupted restore");
+        return Message::tr("mixed data from an interrupted restore");
     if (version.state == CopyState::Superseded) {
         qint64 since = record.savedAt.toSecsSinceEpoch();
         for (const qint64 start : lastStartsOf(copy.owner.guest, snapshot))

@@ -345,8 +345,9 @@ Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &
                    QT_TRANSLATE_NOOP("Core", "%1 has enough memory for the load of %2"),
                    {to.text(), other.name.text()})
             : line(VerdictState::Unknown,
-                   QT_TRANSLATE_NOOP("Core",
-                                     "the VMs may not fit on %1: it has %2 free, and %3 uses %4"),
+                   QT_TRANSLATE_NOOP(
+                       "Core",
+                       "%1 may not have enough memory for the VMs: it has %2 free, and %3 uses %4"),
                    {to.text(), there->freeMemory, other.name.text(), *used.usedMemory});
     }
     return line(VerdictState::Unknown, unknown, {to.text()});

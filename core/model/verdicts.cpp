@@ -59,7 +59,7 @@ Message syncReason(const ReplicationView &view)
     const Rate rate{static_cast<double>(speed.value)};
     if (view.sync->finish && view.source)
         return Message::tr(
-            "%1 left at %2 from %3",
+            "%1 remaining at %2, syncing from %3",
             {std::chrono::milliseconds(*view.sync->finish), rate, view.source->text()});
     return Message::tr("%1 done", {QStringLiteral("%1 %").arg(view.sync->percent, 0, 'f', 1)});
 }

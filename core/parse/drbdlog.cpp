@@ -319,7 +319,7 @@ Expected<DrbdLog> parseDrbdLog(QByteArrayView text)
         log.entries << *entry;
     }
     if (!now && log.entries.isEmpty())
-        return parseFailure(1, 1, Message::tr("DRBD's lines of a kernel log"),
+        return parseFailure(1, 1, Message::tr("DRBD messages from a kernel log"),
                             Cursor(text).until('\n'));
     return log;
 }

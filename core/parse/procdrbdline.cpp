@@ -41,7 +41,7 @@ void readPair(Cursor &cursor, DrbdWord &local, DrbdWord &peer, bool single)
     if (both.skip('/'))
         second = drbdWord(both.rest(), isLetter);
     if (!first || (!second && (!single || !both.atEnd())))
-        throw start.failure(Message::tr("two states with a slash"));
+        throw start.failure(Message::tr("two states separated by a slash"));
     local = *first;
     peer = second.value_or(DrbdWord());
 }

@@ -79,8 +79,8 @@ Expected<NodeKnowledge> readDiscovery(const CommandOutput &output)
     }
     if (output.exitCode != 0 && output.err.contains("Permission denied"))
         return failure(ErrorKind::CommandFailed,
-                       Message::tr("This user may not read the cluster configuration. Log in as "
-                                   "root, or turn on sudo."),
+                       Message::tr("This user is not allowed to read the cluster configuration. "
+                                   "Log in as root, or enable sudo."),
                        QString::fromUtf8(output.err));
     if (output.exitCode != 0 || answers.size() != next)
         return failure(ErrorKind::CommandFailed,

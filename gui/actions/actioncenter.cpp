@@ -276,7 +276,7 @@ void ActionCenter::whenMayLeave(const QString &cluster, std::function<void()> th
         = askFirst({tr("An action is running"),
                     tr("“%1” is not finished.").arg(Core::rendered(runs->plan().title)),
                     tr("Commands already sent keep running, and the remaining steps will not run. "
-                       "The task strip shows the result when you open the cluster again."),
+                       "The task bar shows the result when you open the cluster again."),
                     tr("Stay"), tr("Leave anyway")},
                    m_window, std::move(then));
 }

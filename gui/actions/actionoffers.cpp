@@ -117,7 +117,7 @@ ActionOffer moveOffer(int guest, const Core::NodeName &target, const ClusterView
 Core::Message haRequestOf(const Core::GuestView &guest)
 {
     return Core::message(guest.highlyAvailable
-                             ? QT_TRANSLATE_NOOP("Core", "Take guest %1 out of HA")
+                             ? QT_TRANSLATE_NOOP("Core", "Remove guest %1 from HA")
                              : QT_TRANSLATE_NOOP("Core", "Put guest %1 under HA"),
                          {QString::number(guest.id)});
 }

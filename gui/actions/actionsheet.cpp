@@ -270,7 +270,7 @@ void ActionSheet::refresh()
         m_notice->clear();
         m_again->hide();
         m_why->setText(
-            (ofRunButtons + u'\n' + tr("The action continues if you close this sheet.")).trimmed());
+            (ofRunButtons + u'\n' + tr("The action continues if you close this panel.")).trimmed());
         m_why->show();
     } else {
         refreshEnded();

@@ -23,7 +23,7 @@ QString nodeSentence(const Core::NodeName &node, Core::NodeChange change,
 {
     switch (change) {
     case Core::NodeChange::Unpredicted:
-        return Text::tr("%1 goes down.").arg(node.text());
+        return Text::tr("%1 stops.").arg(node.text());
     case Core::NodeChange::Leaves:
         return Core::isListedAsMember(node, snapshot)
             ? Text::tr("%1 leaves the cluster.").arg(node.text())
@@ -59,15 +59,15 @@ QString stopText(Core::StoppedUntil until)
 {
     switch (until) {
     case Core::StoppedUntil::NodeReturns:
-        return Text::tr("Down until its node is back");
+        return Text::tr("Stopped until its node rejoins");
     case Core::StoppedUntil::ClusterStarts:
-        return Text::tr("Down until the cluster starts");
+        return Text::tr("Stopped until the cluster starts");
     case Core::StoppedUntil::CopyDecision:
-        return Text::tr("Down until its saved copy is restored or dropped");
+        return Text::tr("Stopped until the saved copy is restored or dropped");
     case Core::StoppedUntil::Started:
         break;
     }
-    return Text::tr("Stops and stays down");
+    return Text::tr("Stopped, not restarted");
 }
 
 QString restartText(const Core::NodeName &to, const std::optional<Core::TimeRange> &outage)

@@ -91,7 +91,7 @@ QString RunButtons::stopText() const
     const int count = int(skipped.size());
     if (plan.watches(step))
         return count == 0
-            ? tr("All commands were sent. Stop waiting to free the cluster for other actions.")
+            ? tr("All commands were sent. Stop waiting to allow other actions on the cluster.")
             : tr("If you stop waiting, %n step(s) will not run: %1", nullptr, count).arg(list);
     return count == 0
         ? QString()

@@ -170,7 +170,7 @@ void TaskList::writeDismissal(const Task &task)
     const Core::JournalLine line{.event = Core::JournalEvent::Note,
                                  .at = QDateTime::currentDateTimeUtc(),
                                  .text = dismissalMark.toString(),
-                                 .message = Core::Message::tr("Dismissed from the task strip")};
+                                 .message = Core::Message::tr("Dismissed from the task bar")};
     if (task.auditId > 0)
         log->add(task.auditId, line);
     if (!task.record)

@@ -141,10 +141,11 @@ void Application::showStartupProblems()
     const QStringList reports = m_options.tour.isEmpty() ? takeUntoldCrashes() : QStringList();
     if (reports.isEmpty())
         return;
-    QMessageBox *box = m_notices.say(tr("Binôme crashed the last time it ran. The report is in %1. "
-                                        "It contains no password and was not sent anywhere.")
-                                         .arg(QDir::toNativeSeparators(reports.last())));
-    const auto *read = box->addButton(tr("Read the report"), QMessageBox::ActionRole);
+    QMessageBox *box
+        = m_notices.say(tr("Binôme quit unexpectedly during the last session. A crash report was "
+                           "saved to %1. The report contains no passwords and has not been sent.")
+                            .arg(QDir::toNativeSeparators(reports.last())));
+    const auto *read = box->addButton(tr("View report"), QMessageBox::ActionRole);
     connect(read, &QPushButton::clicked, this,
             [report = reports.last()] { QDesktopServices::openUrl(QUrl::fromLocalFile(report)); });
 }

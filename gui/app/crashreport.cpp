@@ -27,7 +27,7 @@ QDir crashFolder()
 
 QByteArray heading(const QDateTime &start)
 {
-    return "Binôme ended unexpectedly. Without passwords; nothing of this was sent to anybody.\n\n"
+    return "Binôme quit unexpectedly. This report contains no passwords and has not been sent.\n\n"
            "program   "
         + QCoreApplication::applicationVersion().toUtf8() + "\nQt        " + qVersion()
         + "\nsystem    " + QSysInfo::prettyProductName().toUtf8() + "\nkernel    "

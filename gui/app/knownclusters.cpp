@@ -137,7 +137,7 @@ void KnownClusters::askToForget(const QString &file)
     const auto loaded = Core::loadProfile(file);
     const QString name = loaded ? loaded->profile.name : QFileInfo(file).completeBaseName();
     const QString whyNot = !Core::profileFiles().contains(file)
-        ? tr("%1 was opened from your own file, which is not modified: %2")
+        ? tr("%1 was opened from an external file, which Binôme does not modify: %2")
               .arg(name, QDir::toNativeSeparators(file))
         : m_window.actionCenter().runsOn(name)
         ? tr("An action is running on %1. Remove the cluster when it has finished.").arg(name)

@@ -53,7 +53,7 @@ void ConfChanges::showLines(const QByteArray &before, const QByteArray &after)
         unified(Core::ConfText::fromBytes(before).text, Core::ConfText::fromBytes(after).text),
         {tr("before"), tr("after")});
     const bool any = m_lines->rows().rowCount() > 0;
-    m_linesLabel->setText(any ? tr("Line by line") : tr("No line differs."));
+    m_linesLabel->setText(any ? tr("Line by line") : tr("No differences."));
 }
 
 QStringList ConfChanges::sentences() const

@@ -21,8 +21,9 @@ ConfPasswords::ConfPasswords(const QString &version, const QList<Core::SecretPla
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Passwords of version %1").arg(version));
     auto *form = new QFormLayout(this);
-    form->addRow(textLabel(tr("Earlier versions are stored without passwords, and these are no "
-                              "longer on any node. They are only inserted into the draft.")));
+    form->addRow(textLabel(
+        tr("Earlier versions are stored without passwords, and the passwords below are no longer "
+           "on any node. The values you enter are only inserted into the draft.")));
     for (const Core::SecretPlace &place : missing) {
         auto *field = new QLineEdit(this);
         field->setEchoMode(QLineEdit::Password);

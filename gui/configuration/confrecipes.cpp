@@ -124,7 +124,7 @@ void protectNode(const Kitchen &kitchen)
     constexpr int usual = 15;
     constexpr int most = 120;
     auto *node
-        = kitchen.dialog.addChoice(Said::tr("Node with the guests"), nodesOf(kitchen.config));
+        = kitchen.dialog.addChoice(Said::tr("Node hosting the guests"), nodesOf(kitchen.config));
     auto *delay = kitchen.dialog.addNumber(Said::tr("Fence delay"), usual, 1, most, u" s"_s);
     kitchen.dialog.setMake([node, delay, kitchen] {
         return withProtectedNode(kitchen.document, NodeName(node->currentText()),
@@ -218,8 +218,8 @@ void quorumServer(const Kitchen &kitchen)
 
 void tieBreaker(const Kitchen &kitchen)
 {
-    auto *node
-        = kitchen.dialog.addChoice(Said::tr("Node with the guests"), nodesOfCorosync(kitchen.file));
+    auto *node = kitchen.dialog.addChoice(Said::tr("Node hosting the guests"),
+                                          nodesOfCorosync(kitchen.file));
     kitchen.dialog.setMake([node, kitchen] {
         return withTieBreaker(kitchen.file, node->currentText(), kitchen.known);
     });

@@ -115,7 +115,7 @@ void FailureDetails::retranslate()
 {
     m_simulate->setText(tr("Show on topology"));
     m_simulate->setToolTip(tr("Simulates this failure without changing the cluster"));
-    m_fixTitle->setText(tr("How to cover it"));
+    m_fixTitle->setText(tr("Mitigation"));
     m_sequence->setAccessibleName(tr("Sequence of events"));
     m_sequence->rebuild();
 }

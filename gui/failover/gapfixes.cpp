@@ -190,7 +190,7 @@ private:
         if (loop || has(GuestImpact::Unreachable))
             add({tr("Bond two network interfaces on separate switches")});
         if (has(GuestImpact::Unreachable) && hasResources(m_view))
-            add({tr("Add a ping resource and a location constraint that follows it")});
+            add({tr("Add a ping resource and a location constraint based on it")});
         if (has(GuestImpact::SplitBrainRisk))
             addGuests(tr("Run all guests that share a DRBD resource on the same node"));
     }
@@ -204,7 +204,7 @@ private:
             addPlan(tr("Start %1 on %2").arg(manager, m_survivor.text()), tr("Start…"),
                     {.kind = Core::VerbKind::StartHa, .node = m_survivor});
         else
-            addChecks(tr("Make %1 active again on %2").arg(manager, m_survivor.text()));
+            addChecks(tr("Reactivate %1 on %2").arg(manager, m_survivor.text()));
     }
 
     void fixPlacement()

@@ -160,9 +160,9 @@ QString impactText(GuestImpact impact, const std::optional<Core::TimeRange> &out
     case GuestImpact::RestartAtRisk:
         return ImpactText::tr("Restart at risk");
     case GuestImpact::RestartUnchecked:
-        return ImpactText::tr("Restart unchecked");
+        return ImpactText::tr("Restart unverified");
     case GuestImpact::RestartsOnOldData:
-        return ImpactText::tr("Restarts on old data");
+        return ImpactText::tr("Restarts, stale data");
     case GuestImpact::StaysDown:
         return ImpactText::tr("Stays down");
     case GuestImpact::NotUnderHa:

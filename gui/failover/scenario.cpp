@@ -139,7 +139,7 @@ QString Scenario::title() const
     if (prediction.failures.size() == 1)
         return failureTitle(first);
     if (first.kind == Core::FailureKind::PowerLoss)
-        return ScenarioText::tr("%1 loses power, with its BMC").arg(first.node.text());
+        return ScenarioText::tr("%1 and its BMC lose power").arg(first.node.text());
     return ScenarioText::tr("Loss of %1, then %2")
         .arg(componentName(first), componentName(prediction.failures.value(1)));
 }

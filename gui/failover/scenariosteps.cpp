@@ -142,7 +142,7 @@ QList<ScenarioStep> openRequirementsOf(const Scenario &scenario, const QString &
     if (scenario.staleEvidence)
         steps << ScenarioStep{StepText::tr("Evidence"),
                               Tone::Unknown,
-                              StepText::tr("Unchecked: the last poll is too old"),
+                              StepText::tr("Not verified: the last poll is too old"),
                               {*scenario.staleEvidence}};
     for (const auto &[requirement, guests] : groupRequirements(scenario, filter)) {
         const bool unchecked = requirement.state == Core::RequirementState::Unchecked;
@@ -151,7 +151,7 @@ QList<ScenarioStep> openRequirementsOf(const Scenario &scenario, const QString &
             text = StepText::tr("%1 (%2)").arg(text, namesOrCount(guests, resources));
         steps << ScenarioStep{
             requirementName(requirement.kind), unchecked ? Tone::Unknown : Tone::Warning,
-            (unchecked ? StepText::tr("Unchecked: %1") : StepText::tr("Not met: %1")).arg(text),
+            (unchecked ? StepText::tr("Not verified: %1") : StepText::tr("Not met: %1")).arg(text),
             requirement.evidence};
     }
     return shortened(steps);

@@ -75,7 +75,7 @@ QString sinceLine(const Core::Machine &machine, const Core::ClusterSnapshot &sna
                   const ClusterSource &source)
 {
     if (machine.order && Core::orderedState(machine, snapshot) != Core::OrderedState::None)
-        return CardText::tr("Requested here: %1").arg(timeOrDate(machine.order->at, source));
+        return CardText::tr("Requested: %1").arg(timeOrDate(machine.order->at, source));
     if (!isUnreachable(machine) || !machine.contact.since)
         return {};
     return CardText::tr("Last seen: %1").arg(timeOrDate(*machine.contact.since, source));

@@ -199,7 +199,7 @@ QString connectionWord(const Core::DrbdResource &side)
 void addSync(InspectorFacts &facts, const Core::SyncProgress &sync)
 {
     add(facts, InspectorText::tr("Done"), Words::percent(sync.percent, 1));
-    add(facts, InspectorText::tr("Left to copy"),
+    add(facts, InspectorText::tr("Left to sync"),
         InspectorText::tr("%1 of %2").arg(Core::sizeText(sync.left), Core::sizeText(sync.total)));
     const auto rate
         = [](Core::Bytes bytes) { return Core::rateText(Core::Rate{double(bytes.value)}); };
@@ -212,7 +212,7 @@ void addSync(InspectorFacts &facts, const Core::SyncProgress &sync)
 void addForecast(InspectorFacts &facts, const Core::ReplicationView &resource,
                  const ClusterSource &source)
 {
-    add(facts, InspectorText::tr("Ends in"), ReplicationFacts::end(resource, source));
+    add(facts, InspectorText::tr("Time left"), ReplicationFacts::end(resource, source));
     add(facts, InspectorText::tr("Range"), ReplicationFacts::endRange(resource, source));
     const std::optional<Core::RunForecast> run = source.forecast(resource.name);
     if (run && run->forecast.remaining && run->kind == Core::SyncKind::Resync)

@@ -214,7 +214,7 @@ void CurvePanel::updateControls()
                          .live = m_following});
     m_ratePlot->setVisible(showsResync());
     m_side->setVisible(!showsResync());
-    m_plot->setCaption(showsResync() ? tr("Left to copy") : curveGroupName(m_group));
+    m_plot->setCaption(showsResync() ? tr("Left to sync") : curveGroupName(m_group));
     m_plot->setProjection(showsResync() ? projectionOf(*resync(), m_source->now()) : std::nullopt);
 }
 

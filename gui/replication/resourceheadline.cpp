@@ -60,7 +60,7 @@ ResourceHeadline headlineOf(const Core::ReplicationView &resource, const Cluster
         if (resync->state == Resync::State::Stalled)
             notes << end;
         else if (resync->state == Resync::State::Running && !resync->end.isValid())
-            notes << HeadlineText::tr("Estimating the end…");
+            notes << HeadlineText::tr("Estimating time left…");
         notes << rangeOrCause << remark;
         if (resync->rate && remark.isEmpty())
             notes << rateLimit(resource, view, *resync->rate);

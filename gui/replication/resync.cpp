@@ -111,7 +111,7 @@ QString resyncEndText(const Resync &resync, const QDateTime &now)
     if (!resync.end.isValid())
         return {};
     if (resync.end.toLocalTime().date() == now.toLocalTime().date())
-        return ResyncText::tr("Done at about %1").arg(Words::clockMinutes(resync.end));
-    return ResyncText::tr("Done around %1").arg(Words::moment(resync.end));
+        return ResyncText::tr("Estimated end: %1").arg(Words::clockMinutes(resync.end));
+    return ResyncText::tr("Estimated end on %1").arg(Words::moment(resync.end));
 }
 } // namespace Gui

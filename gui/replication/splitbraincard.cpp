@@ -32,7 +32,7 @@ QList<Line> comparison(const Core::SplitBrain &split)
                       {SplitBrainCard::tr("Running guests"), W::guests},
                       {SplitBrainCard::tr("Volume groups"),
                        [split](const Core::SplitSide &side) { return W::groups(split, side); }},
-                      {SplitBrainCard::tr("Volumes on this side only"), W::onlyHere},
+                      {SplitBrainCard::tr("Volumes on this node only"), W::onlyHere},
                       {SplitBrainCard::tr("Last write seen"), W::lastWrite},
                       {SplitBrainCard::tr("Overwritten if discarded"),
                        [](const Core::SplitSide &side) { return Core::rendered(side.loss); }}};
@@ -52,9 +52,10 @@ SplitBrainCard::SplitBrainCard(const Theme &theme, const Core::SplitBrain &split
         connect(m_saving, &SplitBrainSaving::changed, this, &SplitBrainCard::chosen);
         setLayout(inColumn({head(theme, split), m_proposal, sides(), m_saving}, 8, margins));
     } else {
-        setLayout(inColumn({head(theme, split), m_proposal,
-                            textLabel(tr("Discarding a side does not fix this."), "muted")},
-                           8, margins));
+        setLayout(
+            inColumn({head(theme, split), m_proposal,
+                      textLabel(tr("Discarding one copy does not fix this problem."), "muted")},
+                     8, margins));
     }
     connect(m_choice, &QButtonGroup::idToggled, this, [this](int, bool on) {
         if (!on)

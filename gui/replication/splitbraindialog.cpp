@@ -306,17 +306,17 @@ void SplitBrainDialog::retranslate()
                              ? tr("All resources are connected. Nothing is left to do.")
                              : tr("All resources are connected. These items need a decision."));
     } else if (page() == Evidence) {
-        m_title->setText(tr("1. Is it a split brain?"));
+        m_title->setText(tr("1. Diagnose the split brain"));
         m_intro->setText(tr(
             "In a split brain, both nodes have changed their copy while they were disconnected."));
     } else if (page() == Choice) {
-        m_title->setText(tr("2. Which side do you keep?"));
-        m_intro->setText(tr("The other side is saved to files first, then overwritten."));
+        m_title->setText(tr("2. Choose the node to keep"));
+        m_intro->setText(tr("The other node's data is first saved to files, then overwritten."));
     } else {
         m_title->setText(tr("3. Repair and restore"));
         m_intro->setText(tr("Repair each resource. Its saved copies then appear here."));
     }
-    m_next->setText(page() == Evidence ? tr("Compare the sides") : tr("Go to the repair"));
+    m_next->setText(page() == Evidence ? tr("Compare the nodes") : tr("Go to the repair"));
     updateButtons();
 }
 } // namespace Gui

@@ -97,7 +97,7 @@ void SplitBrainSaving::retell()
                          : tr("Nothing needs saving. Select any volume you want to keep:"));
     m_intro->setVisible(!m_offers.isEmpty());
     const QStringList lost = paths(true, false);
-    m_lost->setText(tr("Lost without a copy: the writes of %1 to %2")
+    m_lost->setText(tr("Changes made on %1 to these volumes are not saved and will be lost: %2")
                         .arg(node, lost.join(QStringLiteral(", "))));
     m_lost->setVisible(!lost.isEmpty());
     const bool saves = !paths(true, true).isEmpty() || !paths(false, true).isEmpty();
@@ -106,7 +106,7 @@ void SplitBrainSaving::retell()
     m_where->setVisible(saves);
     m_folder->setVisible(saves);
     m_afterwards->setText(
-        m_whole ? tr("Whole disks are saved. You extract the data you need from them by hand.")
+        m_whole ? tr("Whole disks are saved. You must extract the data you need manually.")
                 : tr("Guests whose disks are saved stay stopped until you restore or drop their "
                      "copies in the next step."));
     m_afterwards->setVisible(saves);

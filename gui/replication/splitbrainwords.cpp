@@ -39,7 +39,7 @@ Judged verdict(const Core::Apart &apart)
                           .arg(apart.by.text()),
                 Tone::Warning};
     case Core::ApartKind::NetworkDown:
-        return {Text::tr("No split brain: each side waits for the other"), Tone::Warning};
+        return {Text::tr("No split brain: each node is waiting for its peer"), Tone::Warning};
     }
     return {};
 }

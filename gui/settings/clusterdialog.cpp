@@ -94,7 +94,7 @@ QWidget *ClusterDialog::reviewPage()
     m_role->addItems(QStringList(3)); // in the order of Core::UserRole; the first until chosen
     fields->addWidget(labelFor(m_name, [] { return tr("Cluster &name"); }), 0, 0);
     fields->addWidget(m_name, 0, 1);
-    fields->addWidget(labelFor(m_role, [] { return tr("My r&ole here"); }), 1, 0);
+    fields->addWidget(labelFor(m_role, [] { return tr("My r&ole"); }), 1, 0);
     fields->addWidget(m_role, 1, 1);
     fields->addWidget(m_ipmi, 2, 1);
     page->setLayout(inColumn({fields, {m_table, 1}, m_notes}, 12));
@@ -266,8 +266,8 @@ void ClusterDialog::retranslate()
                             "was changed on the cluster."));
     } else {
         m_title->setText(tr("Connect to one node"));
-        m_intro->setText(tr("Binôme reads the other node, the quorum server and the BMCs from it. "
-                            "Nothing is written."));
+        m_intro->setText(tr("Binôme discovers the other node, the quorum server and the BMCs from "
+                            "this node. Nothing is modified."));
     }
     m_next->setText(m_changing ? tr("Save") : review ? tr("Save and open") : tr("Connect"));
     m_name->setToolTip(m_changing ? tr("The audit log and the graphs are stored under this name.")

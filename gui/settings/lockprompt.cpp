@@ -60,7 +60,7 @@ LockPrompt::LockPrompt(Purpose purpose, QWidget *parent) : QDialog(parent)
                                  [] { return tr("Repeat passphrase"); });
     else
         layout->addWidget(m_forget = worded(new QCheckBox, [] {
-                              return tr("Choose another one at the next lock");
+                              return tr("Set a new passphrase at the next lock");
                           }));
     m_trouble = wrapped(layout);
     m_buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);

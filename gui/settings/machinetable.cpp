@@ -99,26 +99,27 @@ QList<Core::ProfileMachine> MachineTable::machines() const
 
 void MachineTable::retranslate()
 {
-    const std::pair<QString, QString> titles[Lines]
-        = {{tr("Kind"), {}},
-           {tr("Address"), {}},
-           {tr("Port"), {}},
-           {tr("Login"), {}},
-           {tr("Private key"),
-            tr("If empty, the agent, the default keys and a password are tried in that order.")},
-           {tr("Jump host"), tr("A machine of this table, or user@host:port. Empty: none.")},
-           {tr("sudo"), tr("Run commands with sudo (the login is not root)")},
-           {tr("Old algorithms"),
-            tr("Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older "
-               "key exchanges.")},
-           {tr("BMC"),
-            tr("login@address of the machine's BMC, if the cluster configuration does not name it. "
-               "Binôme prompts for the password.")},
-           {tr("Power feed"),
-            tr("The machine's power feed, such as “UPS A”, or “A, B” for two. Machines on the same "
-               "single feed fail together, and the Failover verdict takes this into account.")},
-           {tr("Switch"),
-            tr("The switches that the machine and its BMC are connected to, in the same format.")}};
+    const std::pair<QString, QString> titles[Lines] = {
+        {tr("Kind"), {}},
+        {tr("Address"), {}},
+        {tr("Port"), {}},
+        {tr("Login"), {}},
+        {tr("Private key"),
+         tr("If empty, the agent, the default keys and a password are tried in that order.")},
+        {tr("Jump host"),
+         tr("A machine from this table, or user@host:port. Leave empty for a direct connection.")},
+        {tr("sudo"), tr("Run commands with sudo (the login is not root)")},
+        {tr("Old algorithms"),
+         tr("Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older "
+            "key exchanges.")},
+        {tr("BMC"),
+         tr("login@address of the machine's BMC, if the cluster configuration does not name it. "
+            "Binôme prompts for the password.")},
+        {tr("Power feed"),
+         tr("The machine's power feed, such as “UPS A”, or “A, B” for two. Machines on the same "
+            "single feed fail together, and the Failover verdict takes this into account.")},
+        {tr("Switch"),
+         tr("The switches that the machine and its BMC are connected to, in the same format.")}};
     for (int line = 0; line < Lines; ++line) {
         auto *title = new QTableWidgetItem(titles[line].first);
         title->setToolTip(titles[line].second);

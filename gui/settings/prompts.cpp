@@ -86,7 +86,7 @@ Asked wordsOf(const Core::SecretQuestion &question)
         return {SecretPrompt::tr("Key passphrase"),
                 SecretPrompt::tr("Key file: %1").arg(question.prompt)};
     case Core::SecretKind::KeyboardInteractive:
-        return {SecretPrompt::tr("%1 asks").arg(machine),
+        return {SecretPrompt::tr("Authentication on %1").arg(machine),
                 QStringLiteral("%1\n%2").arg(where, question.prompt)};
     case Core::SecretKind::BmcPassword:
         return {SecretPrompt::tr("Password for the BMC of %1").arg(machine),
@@ -103,7 +103,7 @@ HostKeyPrompt::HostKeyPrompt(const Core::HostKeyQuestion &question, QWidget *par
 {
     QVBoxLayout *layout = dialogLayout(this);
     worded(titleLabel(layout),
-           [name = question.machine.text()] { return tr("Is this really %1?").arg(name); });
+           [name = question.machine.text()] { return tr("Verify the host key of %1").arg(name); });
     worded(wrappedLabel(layout), [question] {
         return tr("%1, port %2, is an unknown host. It presents this %3 key:")
             .arg(question.host, QString::number(question.port), question.keyType);
@@ -141,7 +141,7 @@ SecretPrompt::SecretPrompt(const Core::SecretQuestion &question, QWidget *parent
     worded(titleLabel(layout), [question] { return wordsOf(question).title; });
     worded(wrappedLabel(layout), [question] { return wordsOf(question).text; });
     if (!question.said.isEmpty()) { // the server's own words
-        worded(wrappedLabel(layout), [machine] { return tr("%1 says:").arg(machine); });
+        worded(wrappedLabel(layout), [machine] { return tr("Message from %1:").arg(machine); });
         evidenceLabel(layout)->setText(question.said);
     }
     auto *secret = new QLineEdit;

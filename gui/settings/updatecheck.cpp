@@ -57,7 +57,7 @@ UpdateCheck::UpdateCheck(std::chrono::milliseconds patience, QObject *parent) : 
     m_patience.setSingleShot(true);
     m_patience.setInterval(patience);
     connect(&m_patience, &QTimer::timeout, this, [this] {
-        fail(ErrorKind::Timeout, QT_TRANSLATE_NOOP("Core", "%1 took too long to answer."));
+        fail(ErrorKind::Timeout, QT_TRANSLATE_NOOP("Core", "The request to %1 timed out."));
     });
 }
 
@@ -129,7 +129,7 @@ void UpdateCheck::takeEnd()
     if (status != 0 && status != 200)
         return finish(Core::failure(
             ErrorKind::Refused,
-            Core::Message::tr("%1 answered with the HTTP status %2.",
+            Core::Message::tr("%1 returned HTTP status %2.",
                               {m_address.host(QUrl::FullyEncoded), QString::number(status)})));
     if (m_reply->error() != QNetworkReply::NoError) {
         // Windows says of a server that does not speak TLS only that it hung up.

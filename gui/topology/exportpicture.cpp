@@ -18,7 +18,7 @@ namespace
 Core::Expected<void> failed(const QString &path, const QString &why)
 {
     return Core::failure(Core::ErrorKind::Storage,
-                         Core::Message::tr("The picture could not be written to %1", {path}), why);
+                         Core::Message::tr("Cannot save the image to %1", {path}), why);
 }
 
 bool paintOn(QPaintDevice &device, TopologyScene &scene, const QRectF &target)

@@ -191,7 +191,7 @@ private:
         case Fate::Unprotected:
             return set(chip, Tone::Warning, SimulationText::tr("down, not under HA"));
         case Fate::RestartsOnOldData:
-            return set(chip, Tone::Bad, SimulationText::tr("old data"));
+            return set(chip, Tone::Bad, SimulationText::tr("stale data"));
         case Fate::StaysDown:
             return set(chip, Tone::Bad, SimulationText::tr("stays down"));
         case Fate::Unknown:

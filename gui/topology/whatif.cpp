@@ -203,7 +203,7 @@ PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Prediction &loss) 
     for (const Core::Hanger &hanger : drawn.hangersOf(part))
         facts.hangers << HangerFacts{hanger, m_parts->nameOn(part, hanger)};
     if (facts.hangers.isEmpty()) {
-        facts.note = tr("Drop its devices here");
+        facts.note = tr("Drag connected devices here");
     } else if (!loss.failures.isEmpty()) {
         facts.note = Core::rendered(Core::outcomeOf(loss));
         facts.tone = toneOf(loss.state);
@@ -211,7 +211,7 @@ PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Prediction &loss) 
         facts.note = tr("Unknown: a machine is unreachable");
         facts.tone = Tone::Unknown;
     } else {
-        facts.note = tr("No device depends on it alone");
+        facts.note = tr("Not a single point of failure");
         facts.tone = Tone::Ok;
     }
     return facts;
@@ -347,7 +347,8 @@ void WhatIf::retranslate()
     m_try->setText(tr("Run as a drill"));
     m_try->setToolTip(tr("Causes this failure on the training cluster now"));
     m_test->setText(tr("Run as a drill…"));
-    m_test->setToolTip(tr("Opens a plan that really cuts the power or the network of one node"));
+    m_test->setToolTip(
+        tr("Opens a plan that cuts the power or the network of one node on the real cluster"));
     m_end->setText(tr("Exit simulation"));
     m_end->setToolTip(tr("Return to the live topology (Esc)"));
     m_back->setAccessibleName(tr("Previous step"));

@@ -81,7 +81,7 @@ Tour::Tour(QString folder, MainWindow &window, Core::Settings &settings, QObject
 
 QString Tour::report(int saved, const QString &folder)
 {
-    return tr("%n picture(s) saved in %1", nullptr, saved).arg(QDir::toNativeSeparators(folder));
+    return tr("%n screenshot(s) saved in %1", nullptr, saved).arg(QDir::toNativeSeparators(folder));
 }
 
 void Tour::start()

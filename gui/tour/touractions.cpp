@@ -73,7 +73,7 @@ void drive(Core::ActionRun &run, const Core::ActionPlan &plan, Moment moment)
             emit run.stepEnded(step);
     }
     const Core::Message waits = Core::Message::tr(
-        "%1 left at %2 from %3",
+        "%1 remaining at %2, syncing from %3",
         {Core::Bytes{48 << 20}, Core::Rate{12.0 * (1 << 20)}, QStringLiteral("node1")});
     if (moment == Moment::Running)
         emit run.progressed(last, {waits, 0.62});

@@ -103,10 +103,10 @@ QList<Hint> Incidents::joinCopies()
                     "each resource, discard the side on which no guest was running.")},
         {QT_TR_NOOP("r1: the guests were on node1, so discard node2's copy."), "node2",
          "drbdadm secondary r1 && drbdadm -- --discard-my-data connect r1"},
-        {QT_TR_NOOP("Reconnect the side that is kept."), "node1", "drbdadm connect r1"},
+        {QT_TR_NOOP("Reconnect the node whose data is kept."), "node1", "drbdadm connect r1"},
         {QT_TR_NOOP("r2: the guests were on node2, so discard node1's copy."), "node1",
          "drbdadm secondary r2 && drbdadm -- --discard-my-data connect r2"},
-        {QT_TR_NOOP("Reconnect the side that is kept."), "node2", "drbdadm connect r2"},
+        {QT_TR_NOOP("Reconnect the node whose data is kept."), "node2", "drbdadm connect r2"},
         {QT_TR_NOOP("When both sides report UpToDate/UpToDate, make both Primary again."), "node2",
          "drbdadm primary r1"},
         {QT_TR_NOOP("Do the same on the other node."), "node1", "drbdadm primary r2"},
@@ -142,7 +142,8 @@ Exercise Incidents::plug()
                      "will write to the same disks.")},
          {QT_TR_NOOP("Acknowledge the fencing manually on node2."), "node2",
           "echo absolutely | fence_ack_manual node1"},
-         {QT_TR_NOOP("rgmanager starts the guests. Check on which node."), "node2", "clustat"},
+         {QT_TR_NOOP("rgmanager starts the guests. Check which node they run on."), "node2",
+          "clustat"},
          {QT_TR_NOOP("Finally, restore power to node1. It boots, rejoins and resynchronizes."), "",
           "binome-lab boot node1"}},
         {{QT_TR_NOOP("node1 has no power"), node1WentDown, true},
@@ -172,7 +173,7 @@ Exercise Incidents::splitBrain()
             "r1 and r2, keeping node1's copy of r1. All guests must be running at the end."),
         {{words("service-migrate 101 node2")}, {words("cut drbd"), 20s}, {words("heal drbd"), 30s}},
         hints + joinCopies() + after,
-        {{QT_TR_NOOP("Both sides of r1 have their own writes"), diverged, true},
+        {{QT_TR_NOOP("The two copies of r1 have diverged"), diverged, true},
          copiesSame,
          bothPrimary,
          guestsRun,
@@ -199,7 +200,7 @@ Exercise Incidents::quorumServer()
           [](const Situation &s) { return s.answer == 1; }},
          {QT_TR_NOOP("Both nodes count the quorum disk's vote again"), quorumDiskIs<true>},
          guestsRun,
-         {QT_TR_NOOP("The Service verdict is green"),
+         {QT_TR_NOOP("The Service status is green"),
           [](const Situation &s) {
               return s.view.health.service.state == Core::VerdictState::Ok;
           }}},
@@ -220,7 +221,7 @@ Exercise Incidents::networkCut()
             {{words("cut lan:node1")}},
             {{QT_TR_NOOP("With the quorum disk, node2 has two of three votes. It keeps quorum and "
                          "fences node1 through its BMC after the token timeout of 54 seconds.")},
-             {QT_TR_NOOP("What does fenced do?"), "node2", "fence_tool ls"},
+             {QT_TR_NOOP("What is the fence daemon doing?"), "node2", "fence_tool ls"},
              {QT_TR_NOOP(
                   "node1 was reset and boots, but cannot join without its network: plug the cable "
                   "in again."),

@@ -62,7 +62,7 @@ QString predictionWords(const Core::DrillGuest &guest)
                                          Core::durationText(guest.expected->most))
                               : Trial::tr("Predicted: restarts");
     case Fate::Unprotected:
-        return Trial::tr("Predicted: down until its node is back");
+        return Trial::tr("Predicted: down until its node rejoins");
     case Fate::StaysDown:
         return Trial::tr("Predicted: stays down");
     case Fate::Unknown:

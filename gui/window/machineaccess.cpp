@@ -138,14 +138,14 @@ QList<ToolOffer> MachineAccess::waysTo(const Core::Machine &machine)
     if (machine.kind == Core::MachineKind::Node)
         offers += serialConsolesOf(name, noShell);
     if (const auto page = Core::pvePage(machine))
-        offers << ToolOffer{Core::Message::tr("Web page of Proxmox VE on %1", {name.text()}),
+        offers << ToolOffer{Core::Message::tr("Proxmox VE web interface on %1", {name.text()}),
                             noTools, [url = *page] { QDesktopServices::openUrl(url); },
-                            tr("Web interface of Proxmox VE")};
+                            tr("Proxmox VE web interface")};
     for (const QUrl &url : Core::bmcPages(name, *m_clusters.current()->view.snapshot))
         offers << ToolOffer{
-            Core::Message::tr("Web page of the BMC of %1 (%2)", {name.text(), url.host()}), noTools,
+            Core::Message::tr("BMC web interface of %1 (%2)", {name.text(), url.host()}), noTools,
             [url] { QDesktopServices::openUrl(url); },
-            tr("Web interface of the BMC (%1)").arg(url.host())};
+            tr("BMC web interface (%1)").arg(url.host())};
     return offers;
 }
 

@@ -27,7 +27,7 @@ RoleMenu::RoleMenu(const ActionCenter &center, const OpenClusters &clusters, QWi
     }
     connect(this, &QMenu::aboutToShow, this, &RoleMenu::showRole);
     whenLanguageChanges(this, [this] {
-        setTitle(tr("My r&ole here"));
+        setTitle(tr("My r&ole"));
         const QStringList names{tr("Read-&only: cannot run actions"),
                                 tr("O&perator: can run actions"),
                                 tr("&Administrator: can also override a blocker, with a reason")};

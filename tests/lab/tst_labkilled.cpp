@@ -101,7 +101,7 @@ void TstLabKilled::killedInTheMiddleOfAnAcknowledgement()
     lab.close();
     MidwayConsole console(
         lab, {u"fence"_s, u"node2"_s, u"--acknowledge"_s, u"--confirm"_s, u"absolutely node2"_s});
-    QVERIFY2(console.says("\n1. Confirm to fenced on node1"), console.said().constData());
+    QVERIFY2(console.says("\n1. Confirm to the fence daemon on node1"), console.said().constData());
     QVERIFY2(console.died(), console.said().constData());
     QVERIFY(lab.open());
     const std::optional<JournalEntry> entry = lookedUp(lab);

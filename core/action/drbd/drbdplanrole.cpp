@@ -171,12 +171,11 @@ void judgeDiscarding(DrbdDraft &draft)
         option = option.isEmpty() ? optionThatDiscards(policy, demoted, peer) : option;
     if (connectedNow(draft) || alone.value == 0 || option.isEmpty())
         return;
-    draft.warn(
-        "drbd.discards",
-        Message::tr("%1 has written %2 that %3 lacks. Once it is Secondary, DRBD may discard "
-                    "them as soon as the sides connect (%4).",
-                    {draft.node().text(), alone, draft.peer().text(), option}),
-        "rule 15");
+    draft.warn("drbd.discards",
+               Message::tr("%1 has %2 of changes not replicated to %3. Once it is Secondary, DRBD "
+                           "may discard them on reconnection (%4).",
+                           {draft.node().text(), alone, draft.peer().text(), option}),
+               "rule 15");
     draft.askName(draft.node().text());
 }
 

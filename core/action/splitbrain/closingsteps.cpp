@@ -35,7 +35,7 @@ Step sameGroupsStep(const Repair &repair)
         return unseen(Message::tr("The volume groups on %1 and %2 differ",
                                   {repair.victimNode().text(), repair.keptNode().text()}));
     };
-    return watchStep({.title = Message::tr("Compare the volume groups of both sides"),
+    return watchStep({.title = Message::tr("Compare the volume groups on both nodes"),
                       .preview = previewOf(listGroupsCommand(repair.use.groups)),
                       .timeout = 2 * lvmTimeout},
                      compare);
@@ -92,10 +92,9 @@ Expected<void> waitingGuestsAreVisible(const Repair &repair, const ClusterSnapsh
     for (const StoppedGuest &guest : repair.waiting) {
         if (!firstWith(versions, &SavedVersion::owner, CopyOwner{.guest = guest.id})
             && !isRunningAnywhere(guest.id, now))
-            return unseen(
-                Message::tr("Guest %1 needs no saved copy after all. Finish the repair to "
-                            "restart it.",
-                            {QString::number(guest.id)}));
+            return unseen(Message::tr(
+                "Guest %1 does not require a saved copy. Finish the repair to restart the guest.",
+                {QString::number(guest.id)}));
     }
     return {};
 }

@@ -104,9 +104,10 @@ Expected<void> checkOnNode(Shell &shell, const FolderNeed &need)
                              {need.folder, need.node.text()}))
               .and_then([&] { return checkFileSystem(shell, need); });
     for (auto file = need.files.cbegin(); fine && file != need.files.cend(); ++file)
-        fine = passes(shell, need.node, absenceCommand(*file),
-                      Message::tr("%1 already exists on %2. Move it away or choose another folder.",
-                                  {*file, need.node.text()}));
+        fine
+            = passes(shell, need.node, absenceCommand(*file),
+                     Message::tr("%1 already exists on %2. Move the file or choose another folder.",
+                                 {*file, need.node.text()}));
     return fine;
 }
 } // namespace

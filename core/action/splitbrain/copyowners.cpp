@@ -173,8 +173,8 @@ Expected<void> unsavedVolumesAreUnused(const Repair &repair, const ClusterSnapsh
 
 Message writtenMeanwhile(const Repair &repair)
 {
-    return Message::tr("%1 was written to on %2 during the repair, and no copy holds those writes. "
-                       "Nothing was discarded. Plan the repair again.",
+    return Message::tr("%1 was modified on %2 during the repair, and the changes are not in any "
+                       "saved copy. Nothing was discarded. Plan the repair again.",
                        {repair.resource().text(), repair.victimNode().text()});
 }
 } // namespace Core

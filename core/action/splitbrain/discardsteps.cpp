@@ -85,10 +85,10 @@ Expected<void> guardDirection(Shell &shell, const Repair &repair, const ClusterS
     static_cast<void>(storeRecord(shell, repair.nodes(), *repair.record));
     const QList<Argument> words{repair.resource().text(), repair.keptNode().text()};
     if (!keptStopped && !victimStopped)
-        return unseen(Message::tr("DRBD is overwriting %1 on %2, the side to keep, and the "
-                                  "disconnect failed. Disconnect it by hand now.",
+        return unseen(Message::tr("DRBD is overwriting %1 on %2, the node to keep, and the "
+                                  "disconnect failed. Disconnect the resource manually now.",
                                   words));
-    return unseen(Message::tr("DRBD began to overwrite %1 on %2, the side to keep, and was "
+    return unseen(Message::tr("DRBD began to overwrite %1 on %2, the node to keep, and was "
                               "disconnected. Check the data on %2 before you reconnect.",
                               words));
 }
@@ -165,7 +165,7 @@ Step recordDiscardStep(const Repair &repair)
     const Condition ready
         = both(seesReadyToDiscard(repair), seesVictimAtMost(repair, DiskState::Outdated));
     Step step
-        = recordStep(Message::tr("Record the start of the discard"), repair.nodes(),
+        = recordStep(Message::tr("Record the start of the overwrite"), repair.nodes(),
                      {repair.record}, [repair, ready](Shell &shell) {
                          return confirmCondition(shell, ready)
                              .and_then([&] { return isSameSplit(shell, repair); })
@@ -246,7 +246,7 @@ Expected<void> awaitHandshake(Shell &shell, const Repair &repair)
             break;
     }
     static_cast<void>(shell.run(repair.victimNode(), disconnectCommand(repair.pair.own, repair)));
-    return unseen(Message::tr("The sides of %1 did not connect. Check the replication link and the "
+    return unseen(Message::tr("Resource %1 failed to connect. Check the replication link and the "
                               "kernel log, then finish the repair.",
                               {repair.resource().text()}));
 }
@@ -332,6 +332,6 @@ Step resyncStep(const Repair &repair, Direction direction)
         guard = [repair](Shell &shell, const ClusterSnapshot &now) {
             return guardDirection(shell, repair, now);
         };
-    return syncStep(Message::tr("Wait until both sides are UpToDate"), repair.pair, guard);
+    return syncStep(Message::tr("Wait until both nodes are UpToDate"), repair.pair, guard);
 }
 } // namespace Core

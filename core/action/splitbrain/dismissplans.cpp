@@ -34,14 +34,13 @@ void describeDrop(ActionPlan &plan, const SavedVersion &version, const CopyReque
     }
     files.removeAll(QString());
     note(plan, "drop.files",
-         Message::tr("The files stay on %1 until you delete them: %2",
+         Message::tr("The files are kept on %1 until you delete them: %2",
                      {version.node.text(), files.join(QStringLiteral(", "))}));
     if (version.state == CopyState::PartlyRestored)
-        addOwnerFinding(
-            plan, request.force ? Severity::Warning : Severity::Blocker, "drop.mixture",
-            version.owner,
-            Message::tr("The disks mix two versions. Restore the copy again, unless you "
-                        "have repaired them by hand."));
+        addOwnerFinding(plan, request.force ? Severity::Warning : Severity::Blocker, "drop.mixture",
+                        version.owner,
+                        Message::tr("The disks contain data from two versions. Restore the copy "
+                                    "again, unless you have repaired them manually."));
 }
 
 // A restart would be a choice of side that nobody has made yet.

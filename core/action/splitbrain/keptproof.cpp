@@ -232,16 +232,16 @@ Expected<void> proveKept(Shell &shell, const Repair &repair)
     for (auto sum = after->cbegin(); sum != after->cend(); ++sum) {
         if (record.keptChecksums.value(sum.key()) != sum.value())
             return reportChange(shell, repair,
-                                Message::tr("%1 on %2 changed during the repair. Check whether "
-                                            "something wrote to it, then finish the repair.",
+                                Message::tr("%1 on %2 changed during the repair. Check whether a "
+                                            "process wrote to it, then finish the repair.",
                                             {sum.key(), repair.keptNode().text()}));
     }
     record.keptChecksums = *after;
     shell.tell({after->isEmpty()
-                    ? Message::tr("%2 was the source of the resync of %1. It is in use, so no "
-                                  "checksum was compared.",
+                    ? Message::tr("%2 was the source of the resync of %1. The data is in use, so "
+                                  "no checksums were compared.",
                                   words)
-                    : Message::tr("%1 was the source of the resync. Unchanged by checksum: %2",
+                    : Message::tr("%1 was the source of the resync. Checksums unchanged: %2",
                                   {repair.keptNode().text(), after->keys().join(u", "_s)}),
                 1.0});
     return {};
@@ -295,11 +295,11 @@ Step checksumKeptStep(const Repair &repair)
                       previewOf(activateCommand(volume)), checksumPreview(volume),
                       previewOf(deactivateCommand(volume))}
         : QStringList{checksumPreview(u"DISK"_s)};
-    return lookStep(
-        {.title = Message::tr("Checksum the idle data on %1", {repair.keptNode().text()}),
-         .preview = previews.join(u'\n'),
-         .timeout = copyTimeout},
-        [repair](Shell &shell) { return checksumBefore(shell, repair); });
+    return lookStep({.title = Message::tr("Compute checksums of inactive data on %1",
+                                          {repair.keptNode().text()}),
+                     .preview = previews.join(u'\n'),
+                     .timeout = copyTimeout},
+                    [repair](Shell &shell) { return checksumBefore(shell, repair); });
 }
 
 // As a verification: an unanswered command then counts as "not confirmed", never as a success.

@@ -79,13 +79,14 @@ void checkGuests(ActionPlan &plan, const Repair &repair, const ClusterSnapshot &
     const QList<Argument> words{repair.resource().text(), repair.victimNode().text()};
     if (repair.victimIsPrimary()
         && (!repair.tool || (repair.victim.whole && !repair.victim.guests)))
-        return block(plan, "splitbrain.primary",
-                     Message::tr("%1 is Primary on %2. Stop or move what uses it there until it is "
-                                 "Secondary.",
-                                 words));
+        return block(
+            plan, "splitbrain.primary",
+            Message::tr(
+                "%1 is Primary on %2. Stop or move the services that use it until it is Secondary.",
+                words));
     if (!repair.victim.guests)
         return block(plan, "splitbrain.guests",
-                     Message::tr("It is unknown which guests on %2 have disks on %1", words));
+                     Message::tr("Cannot determine which guests on %2 have disks on %1", words));
     for (const SplitSide *side : {&repair.victim, &repair.kept}) {
         const QList<SplitGuest> guests = side->guests.value_or(QList<SplitGuest>());
         if (const SplitGuest *moving = firstWith(guests, &SplitGuest::moving, true))
@@ -125,7 +126,7 @@ void checkVolumes(ActionPlan &plan, const Repair &repair, const ClusterSnapshot 
         if (isOpen(volume) && isPlain(volume)
             && !firstWith(repair.use.disks, &GuestDisk::volume, volume.name))
             block(plan, "splitbrain.open",
-                  Message::tr("%1 is in use on %2. Unmount it or stop what uses it.",
+                  Message::tr("%1 is in use on %2. Unmount it or stop the processes that use it.",
                               {pathOf(volume), victim}));
     }
     if (repair.victim.whole)
@@ -179,13 +180,14 @@ void describeGivenUp(ActionPlan &plan, const Repair &repair)
         if (!repair.record->givenUp.contains(volume.path()))
             continue;
         const int guest = volume.guests.value(0);
-        addFinding(plan,
-                   {.id = QStringLiteral("splitbrain.givenup"),
-                    .severity = Severity::Warning,
-                    .text = Message::tr("Discarded without a copy: the writes of %1 to %2",
-                                        {repair.victimNode().text(), volume.path()}),
-                    .source = QString::fromLatin1(repairRule),
-                    .guest = guest});
+        addFinding(
+            plan,
+            {.id = QStringLiteral("splitbrain.givenup"),
+             .severity = Severity::Warning,
+             .text = Message::tr("Changes made by %1 to %2 are discarded without a saved copy",
+                                 {repair.victimNode().text(), volume.path()}),
+             .source = QString::fromLatin1(repairRule),
+             .guest = guest});
         if (guest > 0 && savesDataOf(guest, repair))
             warn(plan, "splitbrain.partial",
                  Message::tr(
@@ -215,7 +217,7 @@ void describeChoice(ActionPlan &plan, const Repair &repair, const SplitBrain &br
 {
     if (!brain.proposed)
         warn(plan, "splitbrain.choice",
-             Message::tr("No side is recommended: each has writes that the other lacks"));
+             Message::tr("No recommendation: both nodes have unreplicated changes"));
     else if (*brain.proposed != repair.victimNode())
         warn(plan, "splitbrain.choice",
              Message::tr("Keeping the other node is recommended: %1", {MessageList{brain.why}}));
@@ -281,7 +283,7 @@ void checkHandshake(ActionPlan &plan, const Repair &repair, const Apart &apart,
 {
     if (repair.pair.peerDisk() != DiskState::UpToDate)
         block(plan, "splitbrain.kept",
-              Message::tr("The disk of %1 is %2, so it cannot be the side that is kept",
+              Message::tr("The disk of %1 is %2, so its data cannot be kept",
                           {repair.keptNode().text(), word(repair.pair.peerDisk())}));
     if (isLinkDown(apart, snapshot))
         block(plan, "splitbrain.link",
@@ -290,7 +292,7 @@ void checkHandshake(ActionPlan &plan, const Repair &repair, const Apart &apart,
     checkThirdPeers(plan, repair);
     checkPolicies(plan, repair, snapshot);
     warn(plan, "splitbrain.final",
-         Message::tr("The discard cannot be undone: the data on %1 is overwritten with that of %2",
+         Message::tr("This cannot be undone: the data on %1 is overwritten with the data from %2",
                      {repair.victimNode().text(), repair.keptNode().text()}),
          repairRule, apart.evidence);
 }
@@ -314,12 +316,15 @@ void describeRestarts(ActionPlan &plan, const Repair &repair)
         return one && !one->twice;
     };
     const Message waits = repair.record->wholeDisks
-        ? Message::tr("Stopped until you extract their data by hand and drop the saved copies: %1",
+        ? Message::tr("These guests remain stopped until you extract their data manually and drop "
+                      "the saved copies: %1",
                       {idsOf(repair.waiting)})
-        : Message::tr("Stopped until you restore or drop their saved copies: %1",
-                      {idsOf(repair.waiting)});
-    const Message restarts = Message::tr("Restarted at the end on the data of %2: %1",
-                                         {idsOf(repair.restarted), repair.keptNode().text()});
+        : Message::tr(
+            "These guests remain stopped until you restore or drop their saved copies: %1",
+            {idsOf(repair.waiting)});
+    const Message restarts
+        = Message::tr("Guests restarted after the repair with the data from %2: %1",
+                      {idsOf(repair.restarted), repair.keptNode().text()});
     if (!repair.waiting.isEmpty())
         warn(plan, "splitbrain.waiting", waits);
     if (!repair.restarted.isEmpty())

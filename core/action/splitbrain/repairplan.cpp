@@ -203,7 +203,7 @@ ActionPlan planListing(const Repair &repair, const ClusterSnapshot &snapshot)
     ActionPlan plan = emptyPlan(
         repair, Message::tr("Make %1 Primary on %2 to list its volumes", words), snapshot);
     note(plan, "splitbrain.reading",
-         Message::tr("Both sides of %1 are Secondary, so LVM cannot list the volumes. Nothing is "
+         Message::tr("%1 is Secondary on both nodes, so LVM cannot list the volumes. Nothing is "
                      "discarded yet. Plan the repair again afterwards.",
                      words.first(1)));
     if (repair.pair.own.connection() != DrbdConnection::StandAlone)
@@ -306,7 +306,7 @@ ActionPlan planResumption(RepairRecords unfinished, const std::optional<SplitBra
     if (record.stage < RepairStage::Discarding)
         warn(plan, "splitbrain.outside",
              Message::tr("%1 was reconnected outside this repair, so Binôme cannot verify which "
-                         "side was kept.",
+                         "copy was kept.",
                          {record.resource.text()}));
     repair.discardIsOver = victimHasNewGeneration(record, snapshot);
     if (record.revision == 0)
@@ -351,7 +351,8 @@ ActionPlan planRepair(const RepairRequest &request, const ClusterSnapshot &snaps
     if (unfinished.isEmpty() || latest.stage > RepairStage::Saved)
         return blockedPlan(
             request, "splitbrain.choice",
-            Message::tr("%1 has a new split brain. Choose the side to discard.", {resource}),
+            Message::tr("%1 has a new split brain. Choose the node whose changes to discard.",
+                        {resource}),
             snapshot);
     return planNewRepair({.resource = request.resource,
                           .victim = latest.discarded,

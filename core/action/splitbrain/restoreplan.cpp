@@ -77,9 +77,10 @@ void checkUnused(ActionPlan &plan, const Restore &restore, const ClusterSnapshot
         for (const SavedVolume &saved : restore.version.volumes()) {
             const LogicalVolume *volume = firstWith(node.told, pathOf, saved.path);
             if (volume && isOpen(*volume))
-                block(plan, "restore.open",
-                      Message::tr("%1 is in use on %2. Unmount it or stop what uses it.",
-                                  {saved.path, node.machine.name.text()}));
+                block(
+                    plan, "restore.open",
+                    Message::tr("%1 is in use on %2. Unmount it or stop the processes that use it.",
+                                {saved.path, node.machine.name.text()}));
         }
     }
 }
@@ -105,10 +106,10 @@ void checkRecommendation(ActionPlan &plan, const Restore &restore, const CopyReq
 {
     const Message objection = objectionTo(restore.version, snapshot);
     if (objection.isEmpty())
-        return note(
-            plan, "restore.recommended",
-            Message::tr("Recommended: the data was written on %1 only, and not since the repair",
-                        {restore.node().text()}));
+        return note(plan, "restore.recommended",
+                    Message::tr("Recommended: the data was modified on %1 only and has not changed "
+                                "since the repair",
+                                {restore.node().text()}));
     addOwnerFinding(plan, request.force ? Severity::Warning : Severity::Blocker,
                     "restore.notRecommended", restore.version.owner,
                     Message::tr("Not recommended. %1", {MessageList{objection}}));
@@ -133,14 +134,15 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
     else
         addOwnerFinding(
             plan, Severity::Warning, "restore.replaced", version.owner,
-            Message::tr("Replaced, after being saved beside the copy: the current version "
-                        "(%1)",
-                        {MessageList{currentVersionOf(version, snapshot)}}));
+            Message::tr(
+                "The current version (%1) is saved in the same folder as the copy, then replaced",
+                {MessageList{currentVersionOf(version, snapshot)}}));
     for (const CopyPart &older : version.olderParts)
-        addOwnerFinding(plan, Severity::Warning, "restore.older", version.owner,
-                        Message::tr("The older copy of %1 is no longer tracked. Its files stay: %2",
-                                    {datedTime(older.record.savedAt),
-                                     listOf(older.copy.volumes, &SavedVolume::file)}));
+        addOwnerFinding(
+            plan, Severity::Warning, "restore.older", version.owner,
+            Message::tr(
+                "The older copy from %1 is no longer tracked. Its files are not deleted: %2",
+                {datedTime(older.record.savedAt), listOf(older.copy.volumes, &SavedVolume::file)}));
 }
 
 // Returns the steps that make the volumes writable on the node, and notes what the peer can open.

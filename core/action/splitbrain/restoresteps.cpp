@@ -62,8 +62,9 @@ Expected<LogicalVolumes> listClosedVolumes(Shell &shell, const Restore &restore,
     for (const SavedVolume &saved : restore.version.volumes()) {
         const LogicalVolume *volume = firstWith(*volumes, pathOf, saved.path);
         if (volume && isOpen(*volume))
-            return unseen(Message::tr("%1 is in use on %2. Unmount it or stop what uses it.",
-                                      {saved.path, node.text()}));
+            return unseen(
+                Message::tr("%1 is in use on %2. Unmount it or stop the processes that use it.",
+                            {saved.path, node.text()}));
         if (volume && !isPlain(*volume))
             return unseen(Message::tr("%1 now has a snapshot or is a thin volume, which a restore "
                                       "could overflow. Remove the snapshot or restore it by hand.",

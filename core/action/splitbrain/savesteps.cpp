@@ -89,8 +89,9 @@ Step checkVolumesStep(const Repair &repair, VolumeUse use)
             if (Expected<void> same = matchesPlan(repair, volume); !same)
                 return same;
             if (use == VolumeUse::MustBeClosed && isOpen(volume))
-                return unseen(Message::tr("%1 is in use on %2. Unmount it or stop what uses it.",
-                                          {pathOf(volume), repair.victimNode().text()}));
+                return unseen(
+                    Message::tr("%1 is in use on %2. Unmount it or stop the processes that use it.",
+                                {pathOf(volume), repair.victimNode().text()}));
         }
         return {};
     };

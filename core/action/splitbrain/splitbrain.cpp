@@ -96,7 +96,7 @@ Message whyWholeDisks(const SplitSide &side, const SplitBrain &brain,
     if (side.state.role != Role::Primary
         && (side.state.disk != DiskState::UpToDate
             || fencesPeer(side.node, brain.resource, snapshot)))
-        return Message::tr("this side cannot safely be promoted to read its volumes");
+        return Message::tr("this node cannot safely be promoted to read its volumes");
     return {};
 }
 

@@ -288,12 +288,13 @@ void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const Replic
                 const QString option = optionThatDiscards(policy, loser, opponent);
                 if (!loser.hasChanges || option.isEmpty())
                     continue;
-                return warn(plan, "drbd.discards",
-                            Message::tr("When %1 rejoins, DRBD may discard what %2 has written to "
-                                        "%3 since the link was lost, without a copy (%4). Repair "
-                                        "or reconnect %3 first.",
-                                        {node.text(), loser.node.text(), view.name.text(), option}),
-                            "rule 15", view.evidence);
+                return warn(
+                    plan, "drbd.discards",
+                    Message::tr(
+                        "When %1 rejoins, DRBD may discard the changes made by %2 to %3 since the "
+                        "link was lost, without saving them (%4). Repair or reconnect %3 first.",
+                        {node.text(), loser.node.text(), view.name.text(), option}),
+                    "rule 15", view.evidence);
             }
         }
     };

@@ -19,8 +19,8 @@ constexpr int invalidConfiguration = 78; // CRM_EX_CONFIG
 ActionPlan rejected(ActionPlan plan)
 {
     block(plan, "impact.invalid",
-          Message::tr("Pacemaker rejects this change as invalid for the CIB's schema. Check it "
-                      "with crm_verify, or update it with cibadmin --upgrade."));
+          Message::tr("Pacemaker rejects this change as invalid for the CIB's schema. Check the "
+                      "CIB with crm_verify, or upgrade it with cibadmin --upgrade."));
     return plan;
 }
 
@@ -74,7 +74,7 @@ ActionPlan completed(ActionPlan plan, const PacemakerChange &change,
     if (const Message missed = change.goal(trial->change.after);
         !missed.isEmpty() && change.standIn.isEmpty()) {
         block(plan, "impact.impossible",
-              Message::tr("Pacemaker would not carry this out: %1", {MessageList{missed}}));
+              Message::tr("Pacemaker would not perform this action: %1", {MessageList{missed}}));
         return plan;
     }
     expectSimulatedChanges(plan, *trial, change.meantToStop);

@@ -129,7 +129,7 @@ Expected<void> awaitEndState(Shell &shell, const ExpectedState &expected)
         if (status && idlePolls >= idlePollsUntilFailed)
             return failure(
                 ErrorKind::CommandFailed,
-                Message::tr("Pacemaker has settled in another state: %1",
+                Message::tr("Pacemaker has reached a different stable state: %1",
                             {MessageList{withFailedActions(difference, *status, expected)}}));
         if (!shell.sleepFor(pollInterval))
             return untold(difference.isEmpty() ? Message::tr("Pacemaker is still busy")

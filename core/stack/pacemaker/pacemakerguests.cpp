@@ -116,7 +116,7 @@ void planStopped(ResourceDraft &draft)
     draft.change(
         QT_TRANSLATE_NOOP("Core", "Stop %1 through Pacemaker"),
         setMeta(draft.name, u"target-role"_s, u"Stopped"_s),
-        someMember(draft.name, isActive, false, QT_TRANSLATE_NOOP("Core", "%1 keeps running")),
+        someMember(draft.name, isActive, false, QT_TRANSLATE_NOOP("Core", "%1 is still running")),
         names);
 }
 

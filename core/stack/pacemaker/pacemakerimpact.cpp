@@ -83,8 +83,8 @@ void expectSimulatedChanges(ActionPlan &plan, const PacemakerTrial &trial,
     }
     if (!unsettled.isEmpty())
         warn(plan, "impact.unsettled",
-             Message::tr("Pacemaker changes its decision for %1 at its next recheck. The plan "
-                         "shows the worse of the two outcomes.",
+             Message::tr("Pacemaker will change its decision for %1 at the next cluster recheck. "
+                         "The plan shows the worse of the two outcomes.",
                          {unsettled.join(QStringLiteral(", "))}));
 }
 
@@ -111,7 +111,7 @@ void describeSimulatedChanges(ActionPlan &plan, const QString &subject)
            QT_TRANSLATE_NOOP("Core", "Restarted, with an outage: %1"),
            names.value(GuestChangeKind::Restarts));
     report(Severity::Error, "impact.unasked",
-           QT_TRANSLATE_NOOP("Core", "This causes a lasting outage that you did not request: %1"),
+           QT_TRANSLATE_NOOP("Core", "This action causes an unrequested, lasting outage: %1"),
            unasked);
     if (!unasked.isEmpty())
         plan.confirmation = {ConfirmationKind::TypeName, subject, true};

@@ -45,12 +45,12 @@ void checkAbsentNodes(ActionPlan &plan, const PacemakerStatus &status,
         if (!left.isEmpty() && answers(machineOf(snapshot, node.name)))
             block(plan, "fencing.alive",
                   Message::tr("Pacemaker would fence %1, which is outside the cluster and still "
-                              "runs %2. Let it join first.",
+                              "runs %2. Wait for the node to join first.",
                               {node.name.text(), left.join(QStringLiteral(", "))}),
                   "rule 7");
         else if (node.unclean || !left.isEmpty())
             warn(plan, "fencing.waits",
-                 Message::tr("Pacemaker fences %1 at once", {node.name.text()}), "rule 7");
+                 Message::tr("Pacemaker will fence %1 immediately", {node.name.text()}), "rule 7");
     }
 }
 

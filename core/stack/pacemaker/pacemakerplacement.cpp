@@ -145,10 +145,9 @@ std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeNam
         return fateOf(Fate::StaysDown,
                       Message::tr("Pacemaker would stop it on %1", {survivor.text()}), scenario);
     if (scenario.simulation->restarted.contains(name))
-        return fateOf(
-            Fate::Restarts,
-            Message::tr("restart on %1 after a resource that it depends on", {survivor.text()}),
-            scenario, survivor);
+        return fateOf(Fate::Restarts,
+                      Message::tr("restart on %1 because a dependency restarts", {survivor.text()}),
+                      scenario, survivor);
     return std::nullopt;
 }
 
@@ -201,7 +200,7 @@ std::optional<GuestFate> predictNetworkLoss(const GuestView &guest, const Cluste
         return fateOf(Fate::StaysDown, whyNotStarted(guest.name.text(), other, *scenario.now),
                       scenario);
     return fateOf(Fate::Restarts,
-                  Message::tr("move to %1, which still has the network", {other.text()}), scenario,
-                  other);
+                  Message::tr("move to %1, which still has network connectivity", {other.text()}),
+                  scenario, other);
 }
 } // namespace Core

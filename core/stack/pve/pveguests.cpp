@@ -83,12 +83,13 @@ void checkRules(ManagedDraft &draft, const NodeName &target)
         return;
     const QList<Argument> words{draft.name(), draft.node().text(), rule->name};
     draft.block("service.failback",
-                rule->isGroup ? Message::tr("HA would move %1 straight back, because group %3 "
-                                            "prefers %2. Change its priorities or set nofailback",
-                                            words)
-                              : Message::tr("HA would move %1 straight back, because rule %3 "
-                                            "prefers %2. Change its priorities or disable failback",
-                                            words),
+                rule->isGroup
+                    ? Message::tr("HA would immediately migrate %1 back, because group %3 prefers "
+                                  "%2. Change the group's priorities or set nofailback",
+                                  words)
+                    : Message::tr("HA would immediately migrate %1 back, because rule %3 prefers "
+                                  "%2. Change the rule's priorities or disable failback",
+                                  words),
                 "rule 19");
 }
 

@@ -68,12 +68,13 @@ void warnOfLostRules(GuestDraft &draft, const PveHaStatus &status)
     for (const PveHaRule &rule : status.rules) {
         if (!rule.services.contains(sid))
             continue;
-        const char *text = QT_TRANSLATE_NOOP(
-            "Core", "%1 is removed from HA rule %2. Adding the guest again does not restore that");
+        const char *text = QT_TRANSLATE_NOOP("Core",
+                                             "%1 is removed from HA rule %2. Adding the guest to "
+                                             "HA again does not restore its rule membership");
         if (rule.isGroup)
-            text = QT_TRANSLATE_NOOP(
-                "Core",
-                "%1 is removed from HA group %2. Adding the guest again does not restore that");
+            text = QT_TRANSLATE_NOOP("Core",
+                                     "%1 is removed from HA group %2. Adding the guest to HA again "
+                                     "does not restore its group membership");
         else if (rule.services.size() == 1)
             text = QT_TRANSLATE_NOOP(
                 "Core",

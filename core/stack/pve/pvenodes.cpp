@@ -84,7 +84,8 @@ HaGoal planEmptying(const LeavingNode &leaving)
     unmanaged.removeIf([](const GuestView &guest) { return guest.service.has_value(); });
     if (!unmanaged.isEmpty())
         warn(plan, "node.stays",
-             Message::tr("Not under HA, so they stay on %1: %2", {node, namesOf(unmanaged)}));
+             Message::tr("These guests are not under HA and stay on %1: %2",
+                         {node, namesOf(unmanaged)}));
     if (!leaving.pinned.isEmpty())
         warn(plan, "node.pinned",
              Message::tr("HA rules keep these guests running on %1: %2",
@@ -97,7 +98,7 @@ HaGoal planEmptying(const LeavingNode &leaving)
     if (leaving.movable.isEmpty())
         return goal;
     note(plan, "node.moves",
-         Message::tr("These guests move to %1, and back afterwards: %2",
+         Message::tr("These guests move to %1 and return to their original node afterwards: %2",
                      {peer, leaving.namesOf(leaving.movable)}));
     checkHaTarget(plan, leaving.peer, leaving.snapshot);
     goal.services = planHaMoves(plan, leaving.movable, leaving.peer, leaving.snapshot);
@@ -142,7 +143,9 @@ void warnOfFreeze(const LeavingNode &leaving, const QList<GuestView> &guests)
         return;
     const QList<Argument> words{leaving.node.text(), leaving.peer.text(), namesOf(guests)};
     warn(leaving.plan, "services.move",
-         Message::tr("Down until %1 is back, because HA does not move them: %3", words), "rule 11");
+         Message::tr("HA does not move these guests, so they remain stopped until %1 rejoins: %3",
+                     words),
+         "rule 11");
     expectStop(leaving.plan, guests, StoppedUntil::NodeReturns);
 }
 
@@ -166,15 +169,17 @@ QList<ServiceName> planFailover(const LeavingNode &leaving)
                  "rule 13");
     }
     if (!down.isEmpty()) {
-        const Message text = Message::tr("Shut down, and HA cannot start them on %1: %2",
-                                         {leaving.peer.text(), leaving.namesOf(down)});
+        const Message text
+            = Message::tr("These guests are shut down, and HA cannot start them on %1: %2",
+                          {leaving.peer.text(), leaving.namesOf(down)});
         warn(leaving.plan, "services.down", text, "rule 20");
         expectStop(leaving.plan, guestsOfServices(down, leaving.snapshot),
                    StoppedUntil::NodeReturns);
     }
     if (!recovered.isEmpty()) {
-        const Message text = Message::tr("Shut down, and started on %1 about 2 minutes later: %2",
-                                         {leaving.peer.text(), leaving.namesOf(recovered)});
+        const Message text = Message::tr(
+            "These guests are shut down, then started on %1 about 2 minutes later: %2",
+            {leaving.peer.text(), leaving.namesOf(recovered)});
         warn(leaving.plan, "services.move", text, "rule 11");
         expectRestart(leaving.plan, guestsOfServices(recovered, leaving.snapshot), leaving.peer);
     }
@@ -194,7 +199,7 @@ void planMigrateFirst(const LeavingNode &leaving)
         return;
     checkHaTarget(leaving.plan, leaving.peer, leaving.snapshot);
     warn(leaving.plan, "services.move",
-         Message::tr("These guests move to %1, and back afterwards: %2",
+         Message::tr("These guests move to %1 and return to their original node afterwards: %2",
                      {leaving.peer.text(), leaving.namesOf(leaving.movable)}),
          "rule 11");
     planHaMoves(leaving.plan, leaving.movable, leaving.peer, leaving.snapshot);

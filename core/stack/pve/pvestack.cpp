@@ -80,8 +80,8 @@ QList<Finding> haFaultsIn(const ClusterSnapshot &snapshot)
                 "pve.permissions", Severity::Warning,
                 QT_TRANSLATE_NOOP(
                     "Core",
-                    "The login on %1 may not read /etc/pve, so the state of the "
-                    "cluster is unknown. Log in as root, or allow this user to use sudo"),
+                    "The user on %1 has no permission to read /etc/pve, so the cluster state is "
+                    "unknown. Log in as root, or allow this user to use sudo"),
                 {node.text()}, machine.pveHa.evidence);
         const Message fault = haDaemonFaultOf(node, snapshot);
         const PveHaStatus *status = freshFact(machine, machine.pveHa);

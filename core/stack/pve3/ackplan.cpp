@@ -76,11 +76,12 @@ Expected<void> acknowledge(Shell &shell, const NodeName &fencer, const NodeName 
     if (output->exitCode == 0)
         return {};
     if (output->exitCode == timedOut)
-        return failure(ErrorKind::CommandFailed,
-                       Message::tr("fenced on %1 did not accept the acknowledgement within %2. "
-                                   "Either it has already fenced %3, or its agent is hung",
-                                   {fencer.text(), std::chrono::milliseconds(listensWithin * 1000),
-                                    victim.text()}));
+        return failure(
+            ErrorKind::CommandFailed,
+            Message::tr(
+                "The fence daemon on %1 did not accept the acknowledgement within %2. Either it "
+                "has already fenced %3, or the fence agent is hung",
+                {fencer.text(), std::chrono::milliseconds(listensWithin * 1000), victim.text()}));
     return failure(ErrorKind::CommandFailed,
                    Message::tr("fence_ack_manual failed on %1", {fencer.text()}),
                    QString::fromUtf8(output->out + output->err));
@@ -93,8 +94,8 @@ Step ackStep(const NodeName &fencer, const NodeName &victim)
         return domain && domain->victimNow == 0;
     };
     Step step = commandStep(
-        {.title
-         = Message::tr("Confirm to fenced on %1 that %2 is off", {fencer.text(), victim.text()}),
+        {.title = Message::tr("Confirm to the fence daemon on %1 that %2 is off",
+                              {fencer.text(), victim.text()}),
          .timeout = ackTakes,
          .pointOfNoReturn = true},
         fencer, ackCommand(victim),

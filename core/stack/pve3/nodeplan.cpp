@@ -251,8 +251,8 @@ constexpr VerbRow<ServicesDraft> nodeVerbs[] = {
      planEndMaintenance},
     {VerbKind::StopHa, QT_TRANSLATE_NOOP("Core", "Stop rgmanager on %1"), planStopRgmanager},
     {VerbKind::StartHa, QT_TRANSLATE_NOOP("Core", "Start rgmanager on %1"), planStartRgmanager},
-    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Leave the cluster on %1"), planStopCman},
-    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Rejoin the cluster on %1"), planStartCman},
+    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Make %1 leave the cluster"), planStopCman},
+    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Rejoin %1 to the cluster"), planStartCman},
     {VerbKind::RebootNode, QT_TRANSLATE_NOOP("Core", "Restart %1 cleanly"), planDown},
     {VerbKind::ShutDownNode, QT_TRANSLATE_NOOP("Core", "Shut down %1 cleanly"), planDown},
 };

@@ -31,7 +31,7 @@ namespace
 {
 const QString node1Fails = u"node1 crashes or loses power"_s;
 const QString node2Fails = u"node2 crashes or loses power"_s;
-const QString node1WithBmc = u"node1 loses power, with its BMC"_s;
+const QString node1WithBmc = u"node1 and its BMC lose power"_s;
 
 class AgingSource : public SampleCluster::Source
 {
@@ -160,7 +160,7 @@ private slots:
         Core::ClusterSnapshot snapshot = Sample::proven();
         snapshot.machines[Sample::node(2)].capacity = {};
         const Desk desk(snapshot);
-        QCOMPARE(desk.cells(node1Fails).first(), u"Restart unchecked"_s);
+        QCOMPARE(desk.cells(node1Fails).first(), u"Restart unverified"_s);
         QCOMPARE(desk.tone(node1Fails, 0), Tone::Unknown);
         desk.select(node1Fails);
         QVERIFY(desk.sequence().toPlainText().contains(u"Memory"_s));
@@ -228,7 +228,7 @@ private slots:
         QCOMPARE(desk.page.matrix().selectedRow(), 0);
         QCOMPARE(desk.page.selected()->tone(), Tone::Bad);
         QCOMPARE(desk.cells(u"Loss of replication link, then node1"_s).first(),
-                 u"Restarts on old data"_s);
+                 u"Restarts, stale data"_s);
         QCOMPARE(desk.cells(u"Loss of quorum server, then node1"_s),
                  QStringList(3, u"Stays down"_s));
         QCOMPARE(desk.cells(u"Loss of BMC of node2, then node1"_s).first(), u"Restarts"_s);

@@ -191,7 +191,7 @@ private slots:
         QCOMPARE(text(model, 1, DrbdModel::State), u"In sync"_s);
         QCOMPARE(headline(source).figures, u"12.4 GiB left · 42.1 MiB/s"_s);
         const QString at = Words::clockMinutes(source.now().addSecs(300));
-        QCOMPARE(headline(source).note, u"Done at about "_s + at + u" · 4 min to 7 min"_s);
+        QCOMPARE(headline(source).note, u"Estimated end: "_s + at + u" · 4 min to 7 min"_s);
     }
 
     void anEndOnAnotherDayHasItsDate()

@@ -275,13 +275,13 @@ void TstSplitBrain::aTickThatIsTakenAwayIsALossByName()
     open.dialog.findChild<QLineEdit *>(u"folder/r1"_s)->setText(u"/saved"_s);
     // Guest 100 has run on node1 only, so its disk is offered but not selected.
     QVERIFY(!open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-100-disk-1"_s)->isChecked());
-    QVERIFY(!open.allText().contains(u"Lost without a copy"_s));
+    QVERIFY(!open.allText().contains(u"are not saved and will be lost"_s));
     auto *tick = open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-101-disk-1"_s);
     QVERIFY(tick && tick->isChecked());
     open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-100-disk-1"_s)->click();
     tick->click();
     QTRY_VERIFY(open.allText().contains(
-        u"Lost without a copy: the writes of node2 to r1vg/vm-101-disk-1"_s));
+        u"Changes made on node2 to these volumes are not saved and will be lost: r1vg/vm-101-disk-1"_s));
     open.button(u"next"_s)->click();
     open.button(u"back"_s)->click(); // it is remembered
     open.button(u"next"_s)->click();
@@ -331,7 +331,7 @@ void TstSplitBrain::onlyAProvenSplitOffersAChoice()
     Open open;
     open.button(u"next"_s)->click();
     QVERIFY(!open.radio(u"discard/r2/node1"_s));
-    QTRY_VERIFY(open.allText().contains(u"Discarding a side does not fix this."_s));
+    QTRY_VERIFY(open.allText().contains(u"Discarding one copy does not fix this problem."_s));
 }
 
 void TstSplitBrain::aRepairedResourceIsSaid()

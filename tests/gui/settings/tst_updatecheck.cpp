@@ -93,9 +93,8 @@ private slots:
             return "HTTP/1.1 " + status + "\r\nContent-Length: " + QByteArray::number(body.size())
                 + "\r\nConnection: close\r\n\r\n" + body;
         };
-        const auto status = [](int number) {
-            return u"127.0.0.1 answered with the HTTP status %1."_s.arg(number);
-        };
+        const auto status
+            = [](int number) { return u"127.0.0.1 returned HTTP status %1."_s.arg(number); };
         const QString less
             = u"The redirect from 127.0.0.1 was refused: only https to https is followed."_s;
         row("not JSON", whole("200 OK", "<html>"),
@@ -161,7 +160,7 @@ private slots:
     {
         NoticeServer server;
         Asked asked(server.address(), 50ms);
-        QCOMPARE(asked.sentence(), u"127.0.0.1 took too long to answer."_s);
+        QCOMPARE(asked.sentence(), u"The request to 127.0.0.1 timed out."_s);
         server.answerWith(sample);
         asked.again(server.address()); // and it can be asked again
         QCOMPARE(asked.answers, 2);

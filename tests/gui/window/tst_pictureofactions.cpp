@@ -79,7 +79,7 @@ private slots:
         CardFacts card = cardOf(2, s);
         QCOMPARE(card.word, u"Powered off"_s);
         QCOMPARE(card.tone, Tone::Warning);
-        QCOMPARE(card.lines.first(), u"Requested here: "_s + at.toLocalTime().toString(u"HH:mm"_s));
+        QCOMPARE(card.lines.first(), u"Requested: "_s + at.toLocalTime().toString(u"HH:mm"_s));
         s.machines[SampleCluster::node(2)].order->off = false;
         card = cardOf(2, s);
         QCOMPARE(card.word, u"Booting"_s);

@@ -401,7 +401,7 @@ void TstConflint::marginNamesTheNodeThatCounts()
     QCOMPARE(
         rendered(margin->text, QLocale::c()),
         QStringLiteral(
-            "beta has 2 of 3 votes: it keeps quorum without alpha, but alpha stops if it fails"));
+            "beta has 2 of 3 votes: it keeps quorum without alpha, but alpha stops if beta fails"));
 }
 
 BINOME_TEST(TstConflint)
