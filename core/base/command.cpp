@@ -8,7 +8,7 @@ namespace Core
 {
 namespace
 {
-bool isPlain(char c)
+bool isPlainByte(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
         || QByteArrayView("-_./:,+@%=").contains(c);
@@ -31,7 +31,7 @@ QByteArray quoted(const QString &word)
         bytes.truncate(nul);
     // "=" alone would make the first word an assignment, so a plain word may not hold one in front.
     const bool plain = !bytes.isEmpty() && !bytes.contains('=')
-        && std::all_of(bytes.cbegin(), bytes.cend(), isPlain);
+        && std::all_of(bytes.cbegin(), bytes.cend(), isPlainByte);
     if (plain)
         return bytes;
     return '\'' + bytes.replace('\'', "'\\''") + '\'';

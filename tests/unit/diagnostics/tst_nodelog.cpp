@@ -22,8 +22,8 @@ namespace
 constexpr int patience = 20'000;
 
 // A machine whose files lie under root(), asked through a local shell.
-struct Machine {
-    explicit Machine(ShellKind shell) : transport(shell)
+struct LoggingMachine {
+    explicit LoggingMachine(ShellKind shell) : transport(shell)
     {
         transport.open();
         if (!QTest::qWaitFor([this] { return transport.state() == TransportState::Ready; }))
@@ -96,7 +96,7 @@ void TstNodeLog::newLinesOfEveryClusterLogArrive()
     QFETCH(ShellKind, shell);
     if (shellFolder(shell).isEmpty())
         QSKIP("this shell is not installed");
-    Machine machine(shell);
+    LoggingMachine machine(shell);
     machine.write(u"/var/log/cluster/corosync.log"_s, "one\n");
     machine.write(u"/var/log/cluster/-fenced.log"_s, "two\n");
     machine.write(u"/var/log/cluster/old.gz"_s, "not this\n");
@@ -111,7 +111,7 @@ void TstNodeLog::newLinesOfEveryClusterLogArrive()
 
 void TstNodeLog::aRotatedLogIsFollowed()
 {
-    Machine machine(ShellKind::Dash);
+    LoggingMachine machine(ShellKind::Dash);
     machine.write(u"/var/log/syslog"_s, "before\n");
     machine.follow(NodeLog::System);
     QVERIFY(machine.shows(u"before"_s));
@@ -124,7 +124,7 @@ void TstNodeLog::aRotatedLogIsFollowed()
 
 void TstNodeLog::messagesStandForSyslog()
 {
-    Machine machine(ShellKind::Dash);
+    LoggingMachine machine(ShellKind::Dash);
     machine.write(u"/var/log/messages"_s, "hello\n");
     machine.follow(NodeLog::System);
     QVERIFY(machine.shows(u"hello"_s));
@@ -132,7 +132,7 @@ void TstNodeLog::messagesStandForSyslog()
 
 void TstNodeLog::whatIsMissingIsSaid()
 {
-    Machine machine(ShellKind::Dash);
+    LoggingMachine machine(ShellKind::Dash);
     QVERIFY(QDir().mkpath(machine.root() + u"/var/log/cluster"_s));
     machine.follow(NodeLog::Cluster);
     QVERIFY(QTest::qWaitFor([&] { return !machine.ended.isEmpty(); }, patience));
@@ -152,7 +152,7 @@ void TstNodeLog::theEndOfTheInputEndsTheProcess()
     QFETCH(ShellKind, shell);
     if (shellFolder(shell).isEmpty())
         QSKIP("this shell is not installed");
-    Machine machine(shell);
+    LoggingMachine machine(shell);
     machine.write(u"/var/log/syslog"_s, "quiet\n");
     auto stream = machine.transport.start(followCommand(NodeLog::System, machine.root()));
     QByteArray out;
@@ -169,7 +169,7 @@ void TstNodeLog::theEndOfTheInputEndsTheProcess()
 
 void TstNodeLog::aLostLinkIsToldOnce()
 {
-    Machine machine(ShellKind::Dash);
+    LoggingMachine machine(ShellKind::Dash);
     machine.write(u"/var/log/syslog"_s, "a\n");
     machine.follow(NodeLog::System);
     QVERIFY(machine.shows(u"a"_s));
