@@ -221,14 +221,9 @@ void MachineProbes::take(const Probe &probe, const ProbeResult &result, bool sam
     const bool moved = probe.id == m_moved;
     if (moved)
         m_moved = {};
-    // A channel's own schedule asks the followers that are on it.
-    const QList<Probe> others = same ? QList<Probe>() : probes();
-    for (const Probe &follower : others) {
-        if (follower.follows != probe.id || follower.channel == probe.channel)
-            continue;
+    if (!same) {
         for (const auto &schedule : m_schedules)
-            schedule->askBy({follower.id}, m_clock.elapsed());
-        QMetaObject::invokeMethod(this, &MachineProbes::tick, Qt::QueuedConnection);
+            schedule->runFollowersOf(probe.id);
     }
     emit answered(probe, result, same && !moved);
 }

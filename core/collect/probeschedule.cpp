@@ -137,6 +137,18 @@ void ProbeSchedule::askBy(const QSet<ProbeId> &probes, std::chrono::milliseconds
     }
 }
 
+void ProbeSchedule::runFollowersOf(const ProbeId &leader)
+{
+    for (int i = 0; i < m_due.size(); ++i) {
+        if (m_setup.probes.at(i).follows != leader)
+            continue;
+        m_due[i] = m_clock.elapsed();
+        m_following << i;
+        m_hurried = m_unrested == 0ms;
+        tickRested();
+    }
+}
+
 // What is asked rarely may wait for its time: a log that never rests would make it a habit. Not
 // where no answer stands anyway: its traces are no log.
 void ProbeSchedule::takeMoved(int index)
@@ -307,11 +319,13 @@ void ProbeSchedule::askDue()
 void ProbeSchedule::ask(ProbeStream &stream, const QList<int> &indexes)
 {
     const auto now = m_clock.elapsed();
-    const bool really = m_really || m_unsent.intersects({indexes.cbegin(), indexes.cend()});
+    const bool really
+        = m_really || (m_unsent + m_following).intersects({indexes.cbegin(), indexes.cend()});
     for (const int i : indexes) {
         m_due[i] = nextDue(m_due.at(i), now, m_setup.probes.at(i).period);
         m_unasked.remove(i);
         m_unsent.remove(i);
+        m_following.remove(i);
     }
     const bool echo = m_setup.channel == ProbeChannel::Fast && now - m_echoAt >= echoEvery;
     if (echo)
@@ -331,10 +345,6 @@ void ProbeSchedule::take(int index, const ProbeResult &result, bool same)
         m_settledAt.remove(index);
     else
         m_settledAt.insert(index, now);
-    for (int i = 0; !same && i < m_due.size(); ++i) {
-        if (m_setup.probes.at(i).follows == probe.id)
-            m_due[i] = now;
-    }
     m_restUntil
         = now + std::min<std::chrono::milliseconds>(now - m_askedAt, restsAtMost) + m_unrested;
     if (timedOut(result.exitCode)) {

@@ -33,6 +33,8 @@ public:
     void askSoon(); // everything, now
     // These at the latest then, by Clock::elapsed(); those that are none of this lane do not count.
     void askBy(const QSet<ProbeId> &probes, std::chrono::milliseconds when);
+    // The output of this probe has changed: runs its followers now, whatever their traces say.
+    void runFollowersOf(const ProbeId &leader);
     // Everything that may be asked, now, but for settings that were read in the last seconds; what
     // is on its way already does not count. renewing() until each was answered, or will not be.
     void askAnew();
@@ -78,6 +80,7 @@ private:
     QSet<int> m_unasked;
     QSet<int> m_anew; // no answer yet since askAnew()
     QSet<int> m_unsent; // of those: not asked yet
+    QSet<int> m_following; // their leader has changed since they last ran
     QSet<ProbeId> m_barred;
     std::optional<std::chrono::milliseconds> m_startedAt;
     std::chrono::milliseconds m_echoAt{0};

@@ -33,7 +33,7 @@ without=$(costs "$1")
 setsid $2 >/dev/null 2>&1 </dev/null &
 console=$!
 trap 'kill -- -$console 2>/dev/null || true' EXIT
-sleep 20 # until the first probes have returned
+sleep 130 # each slow probe runs twice before the node starts to reuse its output
 with=$(costs "$1")
 echo "$without $with" | awk '{
     share = ($3 - $1) / 1e4; started = $4 - $2

@@ -113,7 +113,8 @@ QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &
             derived(running, here(runningOn)), derived(running, here(namedGuests))};
 }
 
-// Runs when crm_mon's output changes, and once a period if Pacemaker has logged anything.
+// Runs when crm_mon's output or the configuration changes. Rules that depend on the time change
+// neither, so it also runs at Pacemaker's default cluster-recheck-interval.
 Probe predictionsProbe(const Probe &monitor, const MachineContext &context)
 {
     Probe probe;
@@ -125,7 +126,7 @@ Probe predictionsProbe(const Probe &monitor, const MachineContext &context)
     probe.outputCap = simulationOutputCap;
     probe.channel = ProbeChannel::Heavy;
     probe.follows = monitor.id;
-    probe.traces = {.files = monitor.traces.files, .stands = 200s, .whole = monitor.traces.whole};
+    probe.traces = tracesIn(context, {cib}, 15min);
     probe.facts = factsBy<parsePacemakerPredictions>;
     probe.refusal = QT_TRANSLATE_NOOP("Core", "crm_simulate failed on %1");
     return probe;

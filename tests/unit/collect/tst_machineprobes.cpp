@@ -368,6 +368,7 @@ void TstMachineProbes::whatFollowsIsAskedAtOnce()
     const auto follower = std::make_shared<Attentive>(u"follower"_s, channel);
     follower->follows = ProbeId(u"first"_s);
     follower->period = 1h;
+    follower->stands = 1h;
     Asked asked(
         Providers{std::make_shared<FakeProvider>(u"first"_s, ProbeChannel::Fast), follower});
     for (const QString &file : {u"/first"_s, u"/follower"_s})
