@@ -39,8 +39,8 @@ bool Provider::detect(const MachineFacts &facts) const
 
 QList<Probe> Provider::probes(const MachineContext &context) const
 {
-    return questions && on.value_or(context.kind) == context.kind ? questions(context)
-                                                                  : QList<Probe>();
+    return makeProbes && on.value_or(context.kind) == context.kind ? makeProbes(context)
+                                                                   : QList<Probe>();
 }
 
 QList<Provider> machineProviders()

@@ -64,8 +64,8 @@ struct Probe {
     std::chrono::milliseconds timeout{5'000};
     qint64 outputCap = 256 * 1024;
     ProbeChannel channel = ProbeChannel::Fast;
-    // Also run as soon as that probe's output changes, on whichever channel it is. `period` covers
-    // the changes that it does not show.
+    // Also run as soon as that probe's output changes, on whichever channel it is and whatever the
+    // traces say. `period` covers the changes that it does not show.
     std::optional<ProbeId> follows;
     // Opens block devices, DRBD's too, which makes `drbdadm secondary` fail meanwhile.
     bool opensDevices = false;
@@ -97,7 +97,7 @@ struct Provider {
     QStringList commands;
     QStringList paths;
     QStringList otherwise;
-    std::function<QList<Probe>(const MachineContext &context)> questions;
+    std::function<QList<Probe>(const MachineContext &context)> makeProbes;
     std::optional<MachineKind> on = MachineKind::Node; // none: on every machine
 
     bool detect(const MachineFacts &facts) const;

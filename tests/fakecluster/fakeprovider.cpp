@@ -38,7 +38,7 @@ FakeProvider::FakeProvider(const QString &name, ProbeChannel channel, QByteArray
 {
     id = name;
     paths = {u'/' + name};
-    questions
+    makeProbes
         = [this](const MachineContext &context) -> QList<Probe> { return {question(context)}; };
     on = {};
 }

@@ -174,9 +174,10 @@ QList<Probe> qnetdProbes(const MachineContext &)
 
 QList<Provider> withCorosync(Provider manager)
 {
-    manager.otherwise = {u"cman_tool"_s}; // has a corosync of its own below it
+    const QStringList cman{u"cman_tool"_s}; // has a corosync of its own below it
+    manager.otherwise << cman;
     return {
-        {u"corosync"_s, {u"corosync-quorumtool"_s}, {}, manager.otherwise, corosyncProbes},
+        {u"corosync"_s, {u"corosync-quorumtool"_s}, {}, cman, corosyncProbes},
         {u"qnetd"_s, {u"corosync-qnetd-tool"_s}, {}, {}, qnetdProbes, MachineKind::QuorumServer},
         manager,
     };

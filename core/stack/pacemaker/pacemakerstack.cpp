@@ -100,8 +100,11 @@ public:
 
     QList<Provider> providers() const override
     {
-        return withCorosync(
-            {QStringLiteral("pacemaker"), {QStringLiteral("crm_mon")}, {}, {}, pacemakerProbes});
+        // On Proxmox VE, crm_mon is only an installed package.
+        return withCorosync({.id = QStringLiteral("pacemaker"),
+                             .commands = {QStringLiteral("crm_mon")},
+                             .otherwise = {QStringLiteral("ha-manager")},
+                             .makeProbes = pacemakerProbes});
     }
     // Also corosync alone: what is missing on it is Pacemaker.
     bool runsWith(const QStringList &providers) const override

@@ -114,6 +114,9 @@ void TstProviders::machineOfAnotherStackHasOnlyItsOwn()
     const MachineFacts proxmoxVe{list("corosync-quorumtool ha-manager qm"),
                                  list("/sys/class/net /etc/pve/.vmlist"), 0};
     QCOMPARE(found(proxmoxVe), list("corosync proxmoxve net qm"));
+    MachineFacts withPacemakerTools = proxmoxVe;
+    withPacemakerTools.commands << QStringLiteral("crm_mon");
+    QCOMPARE(found(withPacemakerTools), found(proxmoxVe));
     QCOMPARE(found({}), QStringList());
 }
 
