@@ -14,58 +14,58 @@ namespace
 {
 constexpr const char *context = "Core";
 
-QString translated(const char *text, int n = -1)
-{
-    return QCoreApplication::translate(context, text, nullptr, n);
-}
+enum class Wording : quint8 { Translated, Source };
 
-// One decimal below 100, none above: three significant figures are what an operator compares.
-QString scaled(double value, const std::array<const char *, 5> &units, const QLocale &locale)
-{
-    size_t unit = 0;
-    while (std::abs(value) >= 1024 && unit + 1 < units.size()) {
-        value /= 1024;
-        ++unit;
-    }
-    const int decimals = unit == 0 || std::abs(value) >= 100 ? 0 : 1;
-    return translated(units[unit]).arg(locale.toString(value, 'f', decimals));
-}
-
-struct ArgumentText {
+// Turns messages and their arguments into text.
+struct Renderer {
     const QLocale &locale;
+    Wording wording = Wording::Translated;
+
+    QString words(const char *text, int n = -1) const
+    {
+        if (wording == Wording::Translated)
+            return QCoreApplication::translate(context, text, nullptr, n);
+        const QString source = QString::fromUtf8(text);
+        return n < 0 ? source : QString(source).replace(QStringLiteral("%n"), QString::number(n));
+    }
+
+    // One decimal below 100, none above: three significant figures are what an operator compares.
+    QString scaled(double value, const std::array<const char *, 5> &units) const
+    {
+        size_t unit = 0;
+        while (std::abs(value) >= 1024 && unit + 1 < units.size()) {
+            value /= 1024;
+            ++unit;
+        }
+        const int decimals = unit == 0 || std::abs(value) >= 100 ? 0 : 1;
+        return words(units[unit]).arg(locale.toString(value, 'f', decimals));
+    }
+
+    QString sentence(const Message &message) const;
     QString operator()(const QString &text) const { return text; }
     QString operator()(qint64 number) const { return locale.toString(number); }
     QString operator()(double number) const { return locale.toString(number, 'f', 1); }
-    QString operator()(Bytes bytes) const { return sizeText(bytes, locale); }
-    QString operator()(Rate rate) const { return rateText(rate, locale); }
-    QString operator()(std::chrono::milliseconds time) const { return durationText(time, locale); }
-    QString operator()(const QDateTime &time) const
-    {
-        const QDateTime local = time.toLocalTime();
-        if (local.date() == QDate::currentDate())
-            return locale.toString(local.time(), QStringLiteral("HH:mm:ss"));
-        return locale.toString(local, QStringLiteral("yyyy-MM-dd HH:mm:ss"));
-    }
-    QString operator()(const MessageList &messages) const
-    {
-        QStringList all;
-        for (const Message &one : messages)
-            all << rendered(one, locale);
-        return all.join(QStringLiteral(", "));
-    }
+    QString operator()(Bytes bytes) const;
+    QString operator()(Rate rate) const;
+    QString operator()(std::chrono::milliseconds time) const;
+    QString operator()(const QDateTime &time) const;
+    QString operator()(const MessageList &messages) const;
 };
 
 // Placeholders are replaced in one pass: an argument that holds "%1" itself (a hostile guest name,
 // a command) must not be replaced again.
-QString filled(const QString &text, const QList<Argument> &args, const QLocale &locale)
+QString Renderer::sentence(const Message &message) const
 {
+    if (message.isEmpty())
+        return {};
+    const QString text = words(message.source, message.n);
     QString result;
     result.reserve(text.size() + 32);
     for (qsizetype i = 0; i < text.size(); ++i) {
         const bool placeholder = text[i] == u'%' && i + 1 < text.size() && text[i + 1].isDigit();
         const qsizetype index = placeholder ? text[i + 1].digitValue() - 1 : -1;
-        if (index >= 0 && index < args.size()) {
-            result += rendered(args[index], locale);
+        if (index >= 0 && index < message.args.size()) {
+            result += std::visit(*this, message.args[index]);
             ++i;
         } else {
             result += text[i];
@@ -73,48 +73,42 @@ QString filled(const QString &text, const QList<Argument> &args, const QLocale &
     }
     return result;
 }
-} // namespace
 
-bool operator==(const Message &a, const Message &b)
+QString Renderer::operator()(const QDateTime &time) const
 {
-    return std::strcmp(a.source, b.source) == 0 && a.args == b.args && a.n == b.n;
+    const QDateTime local = time.toLocalTime();
+    if (local.date() == QDate::currentDate())
+        return locale.toString(local.time(), QStringLiteral("HH:mm:ss"));
+    return locale.toString(local, QStringLiteral("yyyy-MM-dd HH:mm:ss"));
 }
 
-QString rendered(const Argument &argument, const QLocale &locale)
+QString Renderer::operator()(const MessageList &messages) const
 {
-    return std::visit(ArgumentText{locale}, argument);
+    QStringList all;
+    for (const Message &one : messages)
+        all << sentence(one);
+    return all.join(QStringLiteral(", "));
 }
 
-QString rendered(const Message &message, const QLocale &locale)
-{
-    return message.isEmpty() ? QString()
-                             : filled(translated(message.source, message.n), message.args, locale);
-}
-
-QString logText(const Message &message)
-{
-    return filled(QString::fromUtf8(message.source), message.args, QLocale::c());
-}
-
-QString sizeText(Bytes bytes, const QLocale &locale)
+QString Renderer::operator()(Bytes bytes) const
 {
     static constexpr std::array units{
         QT_TRANSLATE_NOOP("Core", "%1 B"), QT_TRANSLATE_NOOP("Core", "%1 KiB"),
         QT_TRANSLATE_NOOP("Core", "%1 MiB"), QT_TRANSLATE_NOOP("Core", "%1 GiB"),
         QT_TRANSLATE_NOOP("Core", "%1 TiB")};
-    return scaled(static_cast<double>(bytes.value), units, locale);
+    return scaled(static_cast<double>(bytes.value), units);
 }
 
-QString rateText(Rate rate, const QLocale &locale)
+QString Renderer::operator()(Rate rate) const
 {
     static constexpr std::array units{
         QT_TRANSLATE_NOOP("Core", "%1 B/s"), QT_TRANSLATE_NOOP("Core", "%1 KiB/s"),
         QT_TRANSLATE_NOOP("Core", "%1 MiB/s"), QT_TRANSLATE_NOOP("Core", "%1 GiB/s"),
         QT_TRANSLATE_NOOP("Core", "%1 TiB/s")};
-    return scaled(rate.bytesPerSecond, units, locale);
+    return scaled(rate.bytesPerSecond, units);
 }
 
-QString durationText(std::chrono::milliseconds time, const QLocale &locale)
+QString Renderer::operator()(std::chrono::milliseconds time) const
 {
     using namespace std::chrono_literals;
     struct Unit {
@@ -131,8 +125,44 @@ QString durationText(std::chrono::milliseconds time, const QLocale &locale)
     const double ms = static_cast<double>(time.count());
     for (const Unit &unit : units) {
         if (time < unit.below)
-            return translated(unit.words).arg(locale.toString(ms / unit.ms, 'f', unit.decimals));
+            return words(unit.words).arg(locale.toString(ms / unit.ms, 'f', unit.decimals));
     }
-    return translated(QT_TRANSLATE_N_NOOP("Core", "%n day(s)"), int(ms / 86'400'000));
+    return words(QT_TRANSLATE_N_NOOP("Core", "%n day(s)"), int(ms / 86'400'000));
+}
+} // namespace
+
+bool operator==(const Message &a, const Message &b)
+{
+    return std::strcmp(a.source, b.source) == 0 && a.args == b.args && a.n == b.n;
+}
+
+QString rendered(const Argument &argument, const QLocale &locale)
+{
+    return std::visit(Renderer{locale}, argument);
+}
+
+QString rendered(const Message &message, const QLocale &locale)
+{
+    return Renderer{locale}.sentence(message);
+}
+
+QString logText(const Message &message)
+{
+    return Renderer{QLocale::c(), Wording::Source}.sentence(message);
+}
+
+QString sizeText(Bytes bytes, const QLocale &locale)
+{
+    return Renderer{locale}(bytes);
+}
+
+QString rateText(Rate rate, const QLocale &locale)
+{
+    return Renderer{locale}(rate);
+}
+
+QString durationText(std::chrono::milliseconds time, const QLocale &locale)
+{
+    return Renderer{locale}(time);
 }
 } // namespace Core

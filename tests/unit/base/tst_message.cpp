@@ -4,6 +4,7 @@
 #include "tests/testmain.h"
 
 #include <QTest>
+#include <QTranslator>
 
 using namespace Core;
 using namespace std::chrono_literals;
@@ -20,6 +21,7 @@ private slots:
     void durationsStayShort();
     void numbersFollowTheLocale();
     void theLogGetsAWholeSentence();
+    void theLogIsNeverTranslated();
     void equalityLooksAtTheText();
 };
 
@@ -86,6 +88,22 @@ void TstMessage::theLogGetsAWholeSentence()
     const Message text
         = message("No response from %1, port %2", {QStringLiteral("node2"), qint64(22)});
     QCOMPARE(logText(text), QStringLiteral("No response from node2, port 22"));
+}
+
+void TstMessage::theLogIsNeverTranslated()
+{
+    struct Shouting : QTranslator {
+        bool isEmpty() const override { return false; }
+        QString translate(const char *, const char *source, const char *, int) const override
+        {
+            return QString::fromUtf8(source).toUpper();
+        }
+    } translator;
+    QCoreApplication::installTranslator(&translator);
+    const Message reason = message("%1 left after %2", {Bytes{2048}, 300ms});
+    const Message text = message("%n disk(s) failed: %1", {MessageList{reason}}, 2);
+    QVERIFY(rendered(text).contains(u"LEFT"));
+    QCOMPARE(logText(text), QStringLiteral("2 disk(s) failed: 2.0 KiB left after 300 ms"));
 }
 
 void TstMessage::equalityLooksAtTheText()
