@@ -102,6 +102,7 @@ private slots:
     void whatMovedIsAskedAtOnce();
     void whatFollowsIsAskedAtOnce_data();
     void whatFollowsIsAskedAtOnce();
+    void aFollowerRunsDespiteUnchangedTraces();
     void clockOffsetFromSecondsAndFractions_data();
     void clockOffsetFromSecondsAndFractions();
 };
@@ -368,7 +369,6 @@ void TstMachineProbes::whatFollowsIsAskedAtOnce()
     const auto follower = std::make_shared<Attentive>(u"follower"_s, channel);
     follower->follows = ProbeId(u"first"_s);
     follower->period = 1h;
-    follower->stands = 1h;
     Asked asked(
         Providers{std::make_shared<FakeProvider>(u"first"_s, ProbeChannel::Fast), follower});
     for (const QString &file : {u"/first"_s, u"/follower"_s})
@@ -384,6 +384,29 @@ void TstMachineProbes::whatFollowsIsAskedAtOnce()
     };
     QVERIFY(asked.within(20'000, [&] { return changed(u"first"_s); }));
     QTRY_VERIFY(changed(u"follower"_s)); // nobody looks what is due
+}
+
+void TstMachineProbes::aFollowerRunsDespiteUnchangedTraces()
+{
+    const auto follower = std::make_shared<Attentive>(u"follower"_s, ProbeChannel::Slow);
+    follower->follows = ProbeId(u"first"_s);
+    follower->period = 250ms;
+    follower->stands = 1h;
+    Asked asked(
+        Providers{std::make_shared<FakeProvider>(u"first"_s, ProbeChannel::Fast), follower});
+    for (const QString &file : {u"/first"_s, u"/follower"_s, u"/log"_s})
+        asked.files.write(file, "up 1\n");
+    asked.connectTo();
+    const auto outputs = [&asked](const char *text) {
+        return std::ranges::count_if(asked.results, [text](const ProbeResult &result) {
+            return result.probe.text() == u"follower" && result.output == text;
+        });
+    };
+    // By then the node reuses the output instead of running the probe.
+    QVERIFY(asked.within(20'000, [&] { return outputs("up 1\n") > 10; }));
+    for (const QString &file : {u"/follower"_s, u"/first"_s})
+        asked.files.write(file, "up 2\n");
+    QVERIFY(asked.within(20'000, [&] { return outputs("up 2\n") > 0; }));
 }
 
 void TstMachineProbes::clockOffsetFromSecondsAndFractions_data()
