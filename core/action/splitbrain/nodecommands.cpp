@@ -195,6 +195,21 @@ Command deactivateCommand(const QString &volume)
     return lvmCommand(u"lvchange"_s, {u"-an"_s, volume});
 }
 
+// Proxmox VE recognises a guest's volumes by their tag. -Zn avoids a prompt about old signatures.
+Command createVolumeCommand(const QString &volume, Bytes size, int guest)
+{
+    QStringList words{u"-Zn"_s, u"-n"_s, volume.section(u'/', 1), u"-L"_s,
+                      u"%1k"_s.arg(size.value / 1024)};
+    if (guest > 0)
+        words << u"--addtag"_s << u"pve-vm-%1"_s.arg(guest);
+    return {u"lvcreate"_s, words << volume.section(u'/', 0, 0)};
+}
+
+Command extendVolumeCommand(const QString &volume, Bytes size)
+{
+    return {u"lvextend"_s, {u"-L"_s, u"%1k"_s.arg(size.value / 1024), volume}};
+}
+
 Expected<QString> checksumOfVolume(Shell &shell, const NodeName &node, const LogicalVolume &volume)
 {
     const QString path = pathOf(volume);

@@ -42,6 +42,8 @@ Command listGroupsCommand(const QStringList &groups);
 Expected<VolumeGroups> listGroups(Shell &shell, const NodeName &node, const QStringList &groups);
 Command activateCommand(const QString &volume);
 Command deactivateCommand(const QString &volume);
+Command createVolumeCommand(const QString &volume, Bytes size, int guest); // guest 0: none
+Command extendVolumeCommand(const QString &volume, Bytes size);
 // Activates the volume for the duration of the checksum, unless it is active already.
 Expected<QString> checksumOfVolume(Shell &shell, const NodeName &node, const LogicalVolume &volume);
 

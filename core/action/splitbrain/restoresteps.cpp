@@ -231,27 +231,13 @@ Step beginWritingStep(const Restore &restore, const SharedFindings &found)
     return step;
 }
 
-// Proxmox VE recognises a guest's volumes by their tag. -Zn avoids a prompt about old signatures.
-Command createCommand(const SavedVolume &saved, int guest)
-{
-    QStringList words{u"-Zn"_s, u"-n"_s, saved.path.section(u'/', 1), u"-L"_s,
-                      u"%1k"_s.arg(saved.size.value / 1024)};
-    if (guest > 0)
-        words << u"--addtag"_s << u"pve-vm-%1"_s.arg(guest);
-    return {u"lvcreate"_s, words << groupOf(saved)};
-}
-
-Command extendCommand(const SavedVolume &saved)
-{
-    return {u"lvextend"_s, {u"-L"_s, u"%1k"_s.arg(saved.size.value / 1024), saved.path}};
-}
-
 Step resizeStep(const Restore &restore, const SavedVolume &saved, const SharedFindings &found)
 {
     const auto resize = [=](Shell &shell) -> Expected<void> {
         const LogicalVolume *volume = firstWith(found->current, pathOf, saved.path);
         if (!volume)
-            return executed(shell, restore.node(), createCommand(saved, restore.guest()));
+            return executed(shell, restore.node(),
+                            createVolumeCommand(saved.path, saved.size, restore.guest()));
         if (volume->size >= saved.size)
             return {};
         // LVM is not clustered here: a mapping on the peer would keep the old size.
@@ -259,8 +245,9 @@ Step resizeStep(const Restore &restore, const SavedVolume &saved, const SharedFi
         const Expected<void> unmapped = onPeer && isActive(*onPeer)
             ? executed(shell, restore.peer, deactivateCommand(saved.path))
             : Expected<void>();
-        return unmapped.and_then(
-            [&] { return executed(shell, restore.node(), extendCommand(saved)); });
+        return unmapped.and_then([&] {
+            return executed(shell, restore.node(), extendVolumeCommand(saved.path, saved.size));
+        });
     };
     const auto verify = [=](Shell &shell) {
         return confirmUnused(shell, restore, *found).and_then([&]() -> Expected<void> {
@@ -273,8 +260,8 @@ Step resizeStep(const Restore &restore, const SavedVolume &saved, const SharedFi
     return {.info
             = {.title = Message::tr("Create or extend %1 if it is smaller than %2",
                                     {saved.path, saved.size}),
-               .preview = previewOf(createCommand(saved, restore.guest())) + u'\n'
-                   + previewOf(extendCommand(saved)),
+               .preview = previewOf(createVolumeCommand(saved.path, saved.size, restore.guest()))
+                   + u'\n' + previewOf(extendVolumeCommand(saved.path, saved.size)),
                .timeout = 3 * lvmTimeout,
                .effect = {EffectKind::ResizeVolume, restore.node(), restore.guest(), saved.path}},
             .execute = resize,
