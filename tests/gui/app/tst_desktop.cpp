@@ -122,7 +122,7 @@ private slots:
         QVERIFY2(report.contains("program log, the oldest first:"), report.constData());
         QVERIFY2(report.contains("started   2"), report.constData());
         Program next(m_home->path(), {});
-        QVERIFY2(next.says("crashed the last time it ran"), next.said().constData());
+        QVERIFY2(next.says("quit unexpectedly during the last session"), next.said().constData());
         QCOMPARE(reports().size(), 1);
         QVERIFY2(next.said().contains(reports().first().toUtf8()), next.said().constData());
         QVERIFY(!reports().first().endsWith(u".new.txt"_s)); // it is told once

@@ -264,7 +264,7 @@ void TstMachineTools::pagesOpenInTheBrowser()
     QDesktopServices::setUrlHandler(u"https"_s, this, "openPage");
     int pages = 0;
     for (QAction *action : desk.offered(machineSubject(SampleCluster::node(1)))) {
-        if (!action->text().startsWith(u"Web interface"_s))
+        if (!action->text().contains(u"web interface"_s, Qt::CaseInsensitive))
             continue;
         action->trigger();
         ++pages;

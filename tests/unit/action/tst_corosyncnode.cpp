@@ -97,8 +97,9 @@ void TstCorosyncNode::aRestartNamesTheGuestsThatAreDownMeanwhile()
 {
     const ActionPlan plan = planned(VerbKind::RebootNode, pve2, PvePair().snapshot());
     EXPLAINED(!plan.blocked(), PvePair::told(plan));
-    EXPLAINED(PvePair::told(plan).contains("Down until pve2 is back"), PvePair::told(plan));
-    EXPLAINED(PvePair::told(plan).contains("move them: 101"), PvePair::told(plan));
+    EXPLAINED(PvePair::told(plan).contains("remain stopped until pve2 rejoins"),
+              PvePair::told(plan));
+    EXPLAINED(PvePair::told(plan).contains("rejoins: 101"), PvePair::told(plan));
     QCOMPARE(plan.steps.front().info.preview, u"shutdown -r now"_s);
 }
 

@@ -100,7 +100,7 @@ private slots:
         QTest::addColumn<QByteArray>("said");
         QTest::newRow("too large") << u"room"_s << QByteArray("Not enough space");
         QTest::newRow("no disk is told") << u"disk"_s << QByteArray("backing disk");
-        QTest::newRow("Primary for a moment") << u"written"_s << QByteArray("was written to");
+        QTest::newRow("Primary for a moment") << u"written"_s << QByteArray("was modified on");
         QTest::newRow("Primary again") << u"promoted"_s << QByteArray("Primary");
     }
     void nothingIsDiscardedWithoutItsCopy()
@@ -158,7 +158,8 @@ private slots:
         special.attributes = attributes;
         *shell.picture.machines[node(on)].logicalVolumes.value << special;
         VERIFY_FINDING(planRepair(saving(2), shell.picture), Warning, "splitbrain.whole");
-        QVERIFY(words(planRepair(saving(2), shell.picture)).contains("extract their data by hand"));
+        QVERIFY(
+            words(planRepair(saving(2), shell.picture)).contains("extract their data manually"));
         VERIFY_DONE(shell.repair());
         QCOMPARE(shell.read(node(2), u"/var/saved/r1-node2-drbd1.raw"_s), "node2");
         QVERIFY(!shell.hasSent("node2# lvchange"));
