@@ -92,7 +92,7 @@
     </message>
     <message>
         <source>%1 remaining at %2, syncing from %3</source>
-        <translation>%1 avant la fin, à %2, source : %3</translation>
+        <translation>%1 avant la fin, à %2, source&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 done</source>
@@ -131,7 +131,7 @@
     </message>
     <message>
         <source>%1: login refused</source>
-        <translation>%1 : accès refusé</translation>
+        <translation>%1&#xa0;: accès refusé</translation>
     </message>
     <message>
         <source>quorum lost on %1</source>
@@ -361,7 +361,7 @@
     </message>
     <message>
         <source>“&lt;” must be written “&amp;lt;” in a value, or a quote is missing before it</source>
-        <translation>« &lt; » s’écrit « &amp;lt; » dans une valeur, ou il manque un guillemet avant ce caractère</translation>
+        <translation>«&#xa0;&lt;&#xa0;» s’écrit «&#xa0;&amp;lt;&#xa0;» dans une valeur, ou il manque un guillemet avant ce caractère</translation>
     </message>
     <message>
         <source>this is not well-formed XML</source>
@@ -429,7 +429,7 @@
     </message>
     <message>
         <source>“%1” is not a machine name.</source>
-        <translation>« %1 » n’est pas un nom de machine valide.</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un nom de machine valide.</translation>
     </message>
     <message>
         <source>“%1” is not an address or a host name.</source>
@@ -437,15 +437,15 @@
     </message>
     <message>
         <source>“%1” must be empty or an absolute path.</source>
-        <translation>« %1 » doit être vide ou contenir un chemin absolu.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être vide ou contenir un chemin absolu.</translation>
     </message>
     <message>
         <source>“%1” is neither a machine nor user@host:port.</source>
-        <translation>« %1 » n’est ni une machine ni une adresse de la forme utilisateur@hôte:port.</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est ni une machine ni une adresse de la forme utilisateur@hôte:port.</translation>
     </message>
     <message>
         <source>“%1” is missing or empty.</source>
-        <translation>« %1 » est absent ou vide.</translation>
+        <translation>«&#xa0;%1&#xa0;» est absent ou vide.</translation>
     </message>
     <message>
         <source>This profile was written by a newer release.</source>
@@ -940,7 +940,7 @@
     </message>
     <message>
         <source>“%1” must be a whole number, not “%2”</source>
-        <translation>« %1 » doit être un nombre entier, et non « %2 »</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être un nombre entier, et non «&#xa0;%2&#xa0;»</translation>
     </message>
     <message>
         <source>there is no &lt;rm&gt;: rgmanager does not start, and no guest is highly available</source>
@@ -956,7 +956,7 @@
     </message>
     <message>
         <source>config_version “%1” is read as %2</source>
-        <translation>config_version « %1 » est interprété comme %2</translation>
+        <translation>config_version «&#xa0;%1&#xa0;» est interprété comme %2</translation>
     </message>
     <message>
         <source>config_version %1 must be above %2</source>
@@ -1100,7 +1100,7 @@
     </message>
     <message>
         <source>“%1” must be one of %2, not “%3”</source>
-        <translation>« %1 » doit prendre l’une des valeurs %2, et non « %3 »</translation>
+        <translation>«&#xa0;%1&#xa0;» doit prendre l’une des valeurs %2, et non «&#xa0;%3&#xa0;»</translation>
     </message>
     <message>
         <source>check a cluster.conf off line</source>
@@ -1259,7 +1259,7 @@
     </message>
     <message>
         <source>%1 of %2, %3, %4 remaining</source>
-        <translation>%1 sur %2, %3, temps restant : %4</translation>
+        <translation>%1 sur %2, %3, temps restant&#xa0;: %4</translation>
     </message>
     <message>
         <source>%1 of %2, %3</source>
@@ -1475,7 +1475,7 @@
     </message>
     <message>
         <source>now: %1</source>
-        <translation>actuellement : %1</translation>
+        <translation>actuellement&#xa0;: %1</translation>
     </message>
     <message>
         <source>activated by %1 on %2, %3: %4</source>
@@ -1537,7 +1537,7 @@
     </message>
     <message>
         <source>failover domain: which nodes may run it, and in which order</source>
-        <translation>domaine de bascule : nœuds autorisés à exécuter le service, par ordre de priorité</translation>
+        <translation>domaine de bascule&#xa0;: nœuds autorisés à exécuter le service, par ordre de priorité</translation>
     </message>
     <message>
         <source>This character cannot be encoded in ISO 8859-1, the encoding of this file</source>
@@ -1665,7 +1665,7 @@
     </message>
     <message>
         <source>Remove guest %1 from HA</source>
-        <translation>Retirer la VM %1 de la HA</translation>
+        <translation>Retirer la VM&#xa0;%1 de la HA</translation>
     </message>
     <message>
         <source>Put guest %1 under HA</source>
@@ -1981,7 +1981,7 @@
     </message>
     <message>
         <source>The connection to %1 is not secure: TLS failed.</source>
-        <translation>La connexion à %1 n’est pas sécurisée : échec de TLS.</translation>
+        <translation>La connexion à %1 n’est pas sécurisée&#xa0;: échec de TLS.</translation>
     </message>
     <message>
         <source>The redirect from %1 was refused: only https to https is followed.</source>
@@ -2034,7 +2034,7 @@
     </message>
     <message>
         <source>Estimated outage of each HA guest: %1 to %2</source>
-        <translation>Interruption estimée pour chaque VM en HA : de %1 à %2</translation>
+        <translation>Interruption estimée pour chaque VM en HA&#xa0;: de %1 à %2</translation>
     </message>
     <message>
         <source>%1 cannot be removed.</source>
@@ -2546,15 +2546,15 @@
     </message>
     <message>
         <source>still running on %1: %2</source>
-        <translation>encore en marche sur %1 : %2</translation>
+        <translation>encore en marche sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>These guests move to %1 and return to their original node afterwards: %2</source>
-        <translation>Ces VM sont déplacées vers %1 et reviennent ensuite sur leur nœud d’origine : %2</translation>
+        <translation>Ces VM sont déplacées vers %1 et reviennent ensuite sur leur nœud d’origine&#xa0;: %2</translation>
     </message>
     <message>
         <source>These guests are not under HA and stay on %1: %2</source>
-        <translation>Ces VM ne sont pas en HA et restent sur %1 : %2</translation>
+        <translation>Ces VM ne sont pas en HA et restent sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 is not in maintenance</source>
@@ -2726,7 +2726,7 @@
     </message>
     <message>
         <source>“%1” is not the login and address of a BMC.</source>
-        <translation>« %1 » ne correspond pas à l’identifiant et à l’adresse d’une carte IPMI.</translation>
+        <translation>«&#xa0;%1&#xa0;» ne correspond pas à l’identifiant et à l’adresse d’une carte IPMI.</translation>
     </message>
     <message>
         <source>%1 runs version %2 of corosync.conf, and its file is version %3</source>
@@ -2909,7 +2909,7 @@
     </message>
     <message>
         <source>An earlier action was interrupted: %1. Current state: %2</source>
-        <translation>Une action antérieure a été interrompue : %1. État actuel : %2</translation>
+        <translation>Une action antérieure a été interrompue&#xa0;: %1. État actuel&#xa0;: %2</translation>
     </message>
     <message>
         <source>read by the daemon</source>
@@ -3585,7 +3585,7 @@
     </message>
     <message>
         <source>The replication link is down: %1 cannot reach %2. Restore the link first.</source>
-        <translation>Le lien de réplication est coupé : %1 ne parvient pas à joindre %2. Rétablissez d’abord le lien.</translation>
+        <translation>Le lien de réplication est coupé&#xa0;: %1 ne parvient pas à joindre %2. Rétablissez d’abord le lien.</translation>
     </message>
     <message>
         <source>DRBD is overwriting %1 on %2, the node to keep, and the disconnect failed. Disconnect the resource manually now.</source>
@@ -3617,7 +3617,7 @@
     </message>
     <message>
         <source>The running option “%1” could make DRBD overwrite %2. Nothing was discarded. Finish the repair to use a full resync instead.</source>
-        <translation>L’option active « %1 » pourrait amener DRBD à écraser %2. Rien n’a été écrasé. Terminez la réparation pour effectuer à la place une resynchronisation complète.</translation>
+        <translation>L’option active «&#xa0;%1&#xa0;» pourrait amener DRBD à écraser %2. Rien n’a été écrasé. Terminez la réparation pour effectuer à la place une resynchronisation complète.</translation>
     </message>
     <message>
         <source>Resource %1 failed to connect. Check the replication link and the kernel log, then finish the repair.</source>
@@ -3637,7 +3637,7 @@
     </message>
     <message>
         <source>The files are kept on %1 until you delete them: %2</source>
-        <translation>Les fichiers sont conservés sur %1 jusqu’à ce que vous les supprimiez : %2</translation>
+        <translation>Les fichiers sont conservés sur %1 jusqu’à ce que vous les supprimiez&#xa0;: %2</translation>
     </message>
     <message>
         <source>The disks contain data from two versions. Restore the copy again, unless you have repaired them manually.</source>
@@ -3689,11 +3689,11 @@
     </message>
     <message>
         <source>%2 was the source of the resync of %1. The data is in use, so no checksums were compared.</source>
-        <translation>%2 a bien été la source de la resynchronisation de %1. Ses données sont en cours d’utilisation : aucune somme de contrôle n’a été comparée.</translation>
+        <translation>%2 a bien été la source de la resynchronisation de %1. Ses données sont en cours d’utilisation&#xa0;: aucune somme de contrôle n’a été comparée.</translation>
     </message>
     <message>
         <source>%1 was the source of the resync. Checksums unchanged: %2</source>
-        <translation>%1 a bien été la source de la resynchronisation. Sommes de contrôle inchangées : %2</translation>
+        <translation>%1 a bien été la source de la resynchronisation. Sommes de contrôle inchangées&#xa0;: %2</translation>
     </message>
     <message>
         <source>Compute checksums of inactive data on %1</source>
@@ -3737,7 +3737,7 @@
     </message>
     <message>
         <source>Guest %1 is managed on %3, so its process on %2 is killed without a shutdown.</source>
-        <translation>La VM %1 est gérée sur %3 : son processus sur %2 sera arrêté de force, sans arrêt propre.</translation>
+        <translation>La VM %1 est gérée sur %3&#xa0;: son processus sur %2 sera arrêté de force, sans arrêt propre.</translation>
     </message>
     <message>
         <source>%1 is Primary on %2. Stop or move the services that use it until it is Secondary.</source>
@@ -3769,7 +3769,7 @@
     </message>
     <message>
         <source>Not saved, because their guests have run on %2 only: %1</source>
-        <translation>Volumes non sauvegardés, car leurs VM ne se sont exécutées que sur %2 : %1</translation>
+        <translation>Volumes non sauvegardés, car leurs VM ne se sont exécutées que sur %2&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 may hold writes that exist on %2 only. Choose a folder on %2 for the copies.</source>
@@ -3797,11 +3797,11 @@
     </message>
     <message>
         <source>No recommendation: both nodes have unreplicated changes</source>
-        <translation>Aucune recommandation : les deux nœuds ont des modifications non répliquées</translation>
+        <translation>Aucune recommandation&#xa0;: les deux nœuds ont des modifications non répliquées</translation>
     </message>
     <message>
         <source>The after-sb options of %1 differ between the nodes, so DRBD would refuse to connect. Make them the same first.</source>
-        <translation>Les options after-sb de %1 diffèrent entre les nœuds : DRBD refuserait la connexion. Harmonisez-les d’abord.</translation>
+        <translation>Les options after-sb de %1 diffèrent entre les nœuds&#xa0;: DRBD refuserait la connexion. Harmonisez-les d’abord.</translation>
     </message>
     <message>
         <source>DRBD&apos;s after-sb policy is unknown and could overwrite %1. To prevent that, %2 is invalidated and gets a full resync.</source>
@@ -3817,7 +3817,7 @@
     </message>
     <message>
         <source>The disk of %1 is %2, so its data cannot be kept</source>
-        <translation>Le disque de %1 est %2 : ses données ne peuvent pas être conservées</translation>
+        <translation>Le disque de %1 est %2&#xa0;: ses données ne peuvent pas être conservées</translation>
     </message>
     <message>
         <source>The replication link is down. Restore it first.</source>
@@ -3825,15 +3825,15 @@
     </message>
     <message>
         <source>This cannot be undone: the data on %1 is overwritten with the data from %2</source>
-        <translation>Opération irréversible : les données de %1 sont écrasées par celles de %2</translation>
+        <translation>Opération irréversible&#xa0;: les données de %1 sont écrasées par celles de %2</translation>
     </message>
     <message>
         <source>These guests remain stopped until you restore or drop their saved copies: %1</source>
-        <translation>Ces VM restent arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours : %1</translation>
+        <translation>Ces VM restent arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours&#xa0;: %1</translation>
     </message>
     <message>
         <source>Guests restarted after the repair with the data from %2: %1</source>
-        <translation>VM redémarrées en fin de réparation avec les données de %2 : %1</translation>
+        <translation>VM redémarrées en fin de réparation avec les données de %2&#xa0;: %1</translation>
     </message>
     <message>
         <source>Guests stopped on %2: %1</source>
@@ -3850,7 +3850,7 @@
     </message>
     <message>
         <source>%1 is Secondary on both nodes, so LVM cannot list the volumes. Nothing is discarded yet. Plan the repair again afterwards.</source>
-        <translation>%1 est Secondary sur les deux nœuds : LVM ne peut pas lister les volumes. Rien n’est écrasé pour l’instant. Relancez la réparation ensuite.</translation>
+        <translation>%1 est Secondary sur les deux nœuds&#xa0;: LVM ne peut pas lister les volumes. Rien n’est écrasé pour l’instant. Relancez la réparation ensuite.</translation>
     </message>
     <message>
         <source>Repair %1: keep %2, discard %3</source>
@@ -3858,11 +3858,11 @@
     </message>
     <message>
         <source>There is no evidence of a split brain: %1</source>
-        <translation>Aucun signe de split-brain : %1</translation>
+        <translation>Aucun signe de split-brain&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 was reconnected outside this repair, so Binôme cannot verify which copy was kept.</source>
-        <translation>%1 a été reconnectée en dehors de cette réparation : Binôme ne peut pas vérifier quelle copie a été conservée.</translation>
+        <translation>%1 a été reconnectée en dehors de cette réparation&#xa0;: Binôme ne peut pas vérifier quelle copie a été conservée.</translation>
     </message>
     <message>
         <source>Record the repair on both nodes</source>
@@ -3926,7 +3926,7 @@
     </message>
     <message>
         <source>The older copy from %1 is no longer tracked. Its files are not deleted: %2</source>
-        <translation>L’ancienne copie du %1 n’est plus référencée. Ses fichiers ne sont pas supprimés : %2</translation>
+        <translation>L’ancienne copie du %1 n’est plus référencée. Ses fichiers ne sont pas supprimés&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 is not UpToDate on %2. Wait for the resync.</source>
@@ -3958,7 +3958,7 @@
     </message>
     <message>
         <source>The volume group %1 needs %2 for the restored volumes, but only %3 are free.</source>
-        <translation>Espace insuffisant dans le groupe de volumes %1 pour les volumes restaurés : %2 nécessaires, %3 libres.</translation>
+        <translation>Espace insuffisant dans le groupe de volumes %1 pour les volumes restaurés&#xa0;: %2 nécessaires, %3 libres.</translation>
     </message>
     <message>
         <source>Check that the volumes are not in use</source>
@@ -4070,7 +4070,7 @@
     </message>
     <message>
         <source>nothing: %1 has not written since the split</source>
-        <translation>rien : aucune écriture sur %1 depuis la coupure</translation>
+        <translation>rien&#xa0;: aucune écriture sur %1 depuis la coupure</translation>
     </message>
     <message>
         <source>%1 written on %2 since the split</source>
@@ -4094,7 +4094,7 @@
     </message>
     <message>
         <source>With CLUSTER alone, lists split brains, unfinished repairs and saved copies; exit status 1 means that a resource is disconnected. --discard saves the volumes of NODE to FOLDER on that node, overwrites them from the other node, and verifies that the other node did not change. --save adds volumes and --give-up excludes them (GROUP/VOLUME, separated by commas). A guest whose data was saved stays stopped until --restore restores its copy or --drop abandons it; NAME is a guest ID or a volume. --force proceeds even if the operation is not recommended. --finish resumes an interrupted repair. --acknowledge clears the warning about writes that DRBD discarded. --leave-copies is the default.</source>
-        <translation>Avec CLUSTER seul, liste les split-brains, les réparations inachevées et les copies de secours ; le code de sortie 1 signale une ressource déconnectée. --discard sauvegarde les volumes de NODE dans FOLDER sur ce nœud, les écrase depuis l’autre nœud et vérifie que celui-ci n’a pas changé. --save ajoute des volumes et --give-up en exclut (GROUP/VOLUME, séparés par des virgules). Une VM dont les données ont été sauvegardées reste arrêtée jusqu’à ce que --restore restaure sa copie ou que --drop l’abandonne ; NAME est un numéro de VM ou un volume. --force passe outre lorsque l’opération est déconseillée. --finish reprend une réparation interrompue. --acknowledge acquitte l’alerte sur les écritures abandonnées par DRBD. --leave-copies est le comportement par défaut.</translation>
+        <translation>Avec CLUSTER seul, liste les split-brains, les réparations inachevées et les copies de secours&#xa0;; le code de sortie 1 signale une ressource déconnectée. --discard sauvegarde les volumes de NODE dans FOLDER sur ce nœud, les écrase depuis l’autre nœud et vérifie que celui-ci n’a pas changé. --save ajoute des volumes et --give-up en exclut (GROUP/VOLUME, séparés par des virgules). Une VM dont les données ont été sauvegardées reste arrêtée jusqu’à ce que --restore restaure sa copie ou que --drop l’abandonne&#xa0;; NAME est un numéro de VM ou un volume. --force passe outre lorsque l’opération est déconseillée. --finish reprend une réparation interrompue. --acknowledge acquitte l’alerte sur les écritures abandonnées par DRBD. --leave-copies est le comportement par défaut.</translation>
     </message>
     <message>
         <source>%1: copy saved from %2 on %3</source>
@@ -4114,7 +4114,7 @@
     </message>
     <message>
         <source>expected CLUSTER, and a RESOURCE with --discard, --finish or --acknowledge</source>
-        <translation>arguments attendus : CLUSTER, ainsi que RESOURCE avec --discard, --finish ou --acknowledge</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER, ainsi que RESOURCE avec --discard, --finish ou --acknowledge</translation>
     </message>
     <message>
         <source>--force and --from require --restore or --drop</source>
@@ -4122,7 +4122,7 @@
     </message>
     <message>
         <source>overwritten if discarded: %1</source>
-        <translation>données écrasées si ce nœud est sacrifié : %1</translation>
+        <translation>données écrasées si ce nœud est sacrifié&#xa0;: %1</translation>
     </message>
     <message>
         <source>running guests: %1</source>
@@ -4142,7 +4142,7 @@
     </message>
     <message>
         <source>Recommended side to discard: %1</source>
-        <translation>Nœud qu’il est recommandé de sacrifier : %1</translation>
+        <translation>Nœud qu’il est recommandé de sacrifier&#xa0;: %1</translation>
     </message>
     <message>
         <source>Restore the replication link, then choose the side to keep</source>
@@ -4230,8 +4230,8 @@
         <translation>Les disques ont été utilisés depuis la réparation. Une restauration écrase ces écritures plus récentes.</translation>
     </message>
     <message>
-        <source>The guest's HA state has changed since the repair, so it may have run again.</source>
-        <translation>L’état HA de la VM a changé depuis la réparation : elle a peut-être été démarrée entre-temps.</translation>
+        <source>The guest&apos;s HA state has changed since the repair, so it may have run again.</source>
+        <translation>L’état HA de la VM a changé depuis la réparation&#xa0;: elle a peut-être été démarrée entre-temps.</translation>
     </message>
     <message>
         <source>There is no evidence that writes occurred only on %1. The version from %2 may be newer.</source>
@@ -4279,7 +4279,7 @@
     </message>
     <message>
         <source>a task ID that starts with “UPID:”</source>
-        <translation>un identifiant de tâche commençant par « UPID: »</translation>
+        <translation>un identifiant de tâche commençant par «&#xa0;UPID&#xa0;»</translation>
     </message>
     <message>
         <source>No node reports its repair records</source>
@@ -4368,7 +4368,8 @@
     </message>
     <message>
         <source>No failover if the cluster link fails: %1</source>
-        <translation>Pas de bascule si le lien du cluster est coupé : %1</translation>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Pas de bascule si le lien du cluster est coupé&#xa0;: %1</translation>
     </message>
     <message>
         <source>I/O suspended on %1</source>
@@ -4411,10 +4412,10 @@
     </message>
     <message>
         <source>both nodes keep quorum; %1 survives because its fencing is delayed</source>
-        <translation>les deux nœuds gardent le quorum ; %1 survit grâce à son délai avant fencing</translation>
+        <translation>les deux nœuds gardent le quorum&#xa0;; %1 survit grâce à son délai avant fencing</translation>
     </message>
     <message>
-        <source>the cluster's rules allow the guest on %1</source>
+        <source>the cluster&apos;s rules allow the guest on %1</source>
         <translation>les règles du cluster autorisent la VM sur %1</translation>
     </message>
     <message>
@@ -4427,7 +4428,7 @@
     </message>
     <message>
         <source>The section “%1” is missing</source>
-        <translation>La section « %1 » est absente</translation>
+        <translation>La section «&#xa0;%1&#xa0;» est absente</translation>
     </message>
     <message>
         <source>Moved with an outage: %1</source>
@@ -4450,7 +4451,7 @@
     </message>
     <message>
         <source>This action causes an unrequested, lasting outage: %1</source>
-        <translation>Cette action provoque un arrêt durable non demandé : %1</translation>
+        <translation>Cette action provoque un arrêt durable non demandé&#xa0;: %1</translation>
     </message>
     <message>
         <source>Remove the location constraint if the move failed</source>
@@ -4466,7 +4467,7 @@
     </message>
     <message>
         <source>Pacemaker would not perform this action: %1</source>
-        <translation>Pacemaker n’appliquerait pas cette action : %1</translation>
+        <translation>Pacemaker n’appliquerait pas cette action&#xa0;: %1</translation>
     </message>
     <message>
         <source>A location constraint stays in place, because %1 would move back without it</source>
@@ -4501,7 +4502,7 @@
     </message>
     <message>
         <source>Pacemaker has reached a different stable state: %1</source>
-        <translation>Pacemaker s’est stabilisé dans un autre état : %1</translation>
+        <translation>Pacemaker s’est stabilisé dans un autre état&#xa0;: %1</translation>
     </message>
     <message>
         <source>Pacemaker is still busy</source>
@@ -4533,7 +4534,7 @@
     </message>
     <message>
         <source>The last attempt to fence %1 failed. Fix the device, then fence the node again or run “stonith_admin --cleanup --history %1”.</source>
-        <translation>La dernière tentative de fencing de %1 a échoué. Réparez l’équipement, puis relancez le fencing du nœud ou exécutez « stonith_admin --cleanup --history %1 ».</translation>
+        <translation>La dernière tentative de fencing de %1 a échoué. Réparez l’équipement, puis relancez le fencing du nœud ou exécutez «&#xa0;stonith_admin --cleanup --history %1&#xa0;».</translation>
     </message>
     <message>
         <source>%1 has reached its migration-threshold on %2 and needs a cleanup</source>
@@ -4565,7 +4566,7 @@
     </message>
     <message>
         <source>%1 does not move to %2; check its constraints and dependencies</source>
-        <translation>Pacemaker ne déplace pas %1 vers %2 ; vérifiez ses contraintes et ses dépendances</translation>
+        <translation>Pacemaker ne déplace pas %1 vers %2&#xa0;; vérifiez ses contraintes et ses dépendances</translation>
     </message>
     <message>
         <source>%1 does not move to %2 (%3)</source>
@@ -4668,7 +4669,7 @@
     </message>
     <message>
         <source>These guests remain stopped until you extract their data manually and drop the saved copies: %1</source>
-        <translation>Ces VM restent arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours : %1</translation>
+        <translation>Ces VM restent arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours&#xa0;: %1</translation>
     </message>
     <message>
         <source>Nothing is replaced, because the data existed on %1 only</source>
@@ -4687,8 +4688,8 @@
         <translation>La réparation de %1 est inachevée.</translation>
     </message>
     <message>
-        <source>An earlier copy holds the guest's last writes if the guest has not run since: %1</source>
-        <translation>Une copie antérieure contient les dernières écritures de la VM si celle-ci n’a pas été démarrée depuis : %1</translation>
+        <source>An earlier copy holds the guest&apos;s last writes if the guest has not run since: %1</source>
+        <translation>Une copie antérieure contient les dernières écritures de la VM si celle-ci n’a pas été démarrée depuis&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 has %2 of %3 votes</source>
@@ -4760,7 +4761,7 @@
     </message>
     <message>
         <source>this file uses corosync 2 keys and was checked for that version; corosync 3 does not start with it</source>
-        <translation>ce fichier utilise des clés de corosync 2 et a été vérifié pour cette version ; il empêche le démarrage de corosync 3</translation>
+        <translation>ce fichier utilise des clés de corosync 2 et a été vérifié pour cette version&#xa0;; il empêche le démarrage de corosync 3</translation>
     </message>
     <message>
         <source>secauth, crypto_cipher and crypto_hash require the transport knet</source>
@@ -4884,7 +4885,7 @@
     </message>
     <message>
         <source>if this file is for Proxmox VE: its nodes fence themselves when they lose quorum, and with two_node they never lose it</source>
-        <translation>si ce fichier est destiné à Proxmox VE : les nœuds se réinitialisent (self-fencing) à la perte du quorum, ce qui n’arrive jamais avec two_node</translation>
+        <translation>si ce fichier est destiné à Proxmox VE&#xa0;: les nœuds se réinitialisent (self-fencing) à la perte du quorum, ce qui n’arrive jamais avec two_node</translation>
     </message>
     <message>
         <source>corosync ignores two_node when auto_tie_breaker is set</source>
@@ -5024,7 +5025,7 @@
     </message>
     <message>
         <source>%1 is a member but is unreachable from here, so the nodes would run different files. Reconnect to it first</source>
-        <translation>%1 est membre mais injoignable depuis ce poste : les nœuds utiliseraient des fichiers différents. Rétablissez d’abord la connexion</translation>
+        <translation>%1 est membre mais injoignable depuis ce poste&#xa0;: les nœuds utiliseraient des fichiers différents. Rétablissez d’abord la connexion</translation>
     </message>
     <message>
         <source>The link status of %1 is unknown, so no link can be removed. Check “corosync-cfgtool -s” there</source>
@@ -5056,7 +5057,7 @@
     </message>
     <message>
         <source>corosync on %1 has not loaded the change of %2. Check “journalctl -u corosync” there</source>
-        <translation>Sur %1, corosync n’a pas chargé la modification de %2. Consultez « journalctl -u corosync » sur ce nœud</translation>
+        <translation>Sur %1, corosync n’a pas chargé la modification de %2. Consultez «&#xa0;journalctl -u corosync&#xa0;» sur ce nœud</translation>
     </message>
     <message>
         <source>Check that corosync on %1 has loaded the changes</source>
@@ -5195,7 +5196,7 @@
     </message>
     <message>
         <source>the HA manager is idle: no guest is under HA</source>
-        <translation>le gestionnaire HA est inactif : aucune VM n’est en HA</translation>
+        <translation>le gestionnaire HA est inactif&#xa0;: aucune VM n’est en HA</translation>
     </message>
     <message>
         <source>the HA manager does not count %1 as online</source>
@@ -5242,11 +5243,11 @@
         <translation>Si %1 ne s’est pas arrêtée après 60 s, la HA l’éteint, et les données non enregistrées sont perdues</translation>
     </message>
     <message>
-        <source>HA would immediately migrate %1 back, because group %3 prefers %2. Change the group's priorities or set nofailback</source>
+        <source>HA would immediately migrate %1 back, because group %3 prefers %2. Change the group&apos;s priorities or set nofailback</source>
         <translation>La HA ramènerait aussitôt %1, car le groupe %3 donne la priorité à %2. Modifiez les priorités du groupe ou activez nofailback</translation>
     </message>
     <message>
-        <source>HA would immediately migrate %1 back, because rule %3 prefers %2. Change the rule's priorities or disable failback</source>
+        <source>HA would immediately migrate %1 back, because rule %3 prefers %2. Change the rule&apos;s priorities or disable failback</source>
         <translation>La HA ramènerait aussitôt %1, car la règle %3 donne la priorité à %2. Modifiez les priorités de la règle ou désactivez failback</translation>
     </message>
     <message>
@@ -5284,11 +5285,11 @@
     </message>
     <message>
         <source>These guests are shut down, and HA cannot start them on %1: %2</source>
-        <translation>Ces VM sont arrêtées et la HA ne peut pas les démarrer sur %1 : %2</translation>
+        <translation>Ces VM sont arrêtées et la HA ne peut pas les démarrer sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>These guests are shut down, then started on %1 about 2 minutes later: %2</source>
-        <translation>Ces VM sont arrêtées, puis démarrées sur %1 environ 2 minutes plus tard : %2</translation>
+        <translation>Ces VM sont arrêtées, puis démarrées sur %1 environ 2 minutes plus tard&#xa0;: %2</translation>
     </message>
     <message>
         <source>With shutdown policy “migrate”, %1 would wait forever for guests that HA rules keep there. Stop them first: %2</source>
@@ -5304,7 +5305,7 @@
     </message>
     <message>
         <source>The user on %1 has no permission to read /etc/pve, so the cluster state is unknown. Log in as root, or allow this user to use sudo</source>
-        <translation>Le compte utilisé sur %1 ne peut pas lire /etc/pve : l’état du cluster est inconnu. Connectez-vous en root, ou autorisez ce compte à utiliser sudo</translation>
+        <translation>Le compte utilisé sur %1 ne peut pas lire /etc/pve&#xa0;: l’état du cluster est inconnu. Connectez-vous en root, ou autorisez ce compte à utiliser sudo</translation>
     </message>
     <message>
         <source>HA cannot recover guests on %1: %2</source>
@@ -5430,7 +5431,7 @@
     </message>
     <message>
         <source>Down until the saved copy is restored or dropped: %1</source>
-        <translation>Arrêt jusqu’à la restauration ou l’abandon de la copie de secours : %1</translation>
+        <translation>Arrêt jusqu’à la restauration ou l’abandon de la copie de secours&#xa0;: %1</translation>
     </message>
     <message>
         <source>Restarted: %1</source>
@@ -5473,7 +5474,7 @@
         <translation>Cet utilisateur n’est pas autorisé à lire la configuration du cluster. Connectez-vous en tant que root ou activez sudo.</translation>
     </message>
     <message>
-        <source>Pacemaker rejects this change as invalid for the CIB's schema. Check the CIB with crm_verify, or upgrade it with cibadmin --upgrade.</source>
+        <source>Pacemaker rejects this change as invalid for the CIB&apos;s schema. Check the CIB with crm_verify, or upgrade it with cibadmin --upgrade.</source>
         <translation>Pacemaker rejette cette modification, non conforme au schéma de la CIB. Vérifiez la CIB avec crm_verify, ou mettez-la à niveau avec cibadmin --upgrade.</translation>
     </message>
     <message>
@@ -5609,7 +5610,7 @@
     </message>
     <message>
         <source>no valid copy: both sides are Inconsistent</source>
-        <translation>aucune copie valide : les deux nœuds sont à l’état Inconsistent</translation>
+        <translation>aucune copie valide&#xa0;: les deux nœuds sont à l’état Inconsistent</translation>
     </message>
     <message>
         <source>the copy on %1 is %2</source>
@@ -5837,7 +5838,7 @@
     </message>
     <message>
         <source>“%1” duplicates the name of another machine.</source>
-        <translation>« %1 » est déjà le nom d’une autre machine.</translation>
+        <translation>«&#xa0;%1&#xa0;» est déjà le nom d’une autre machine.</translation>
     </message>
     <message>
         <source>“%1” creates a loop of jump hosts.</source>
@@ -6061,7 +6062,7 @@
     </message>
     <message>
         <source>%1 detected unrelated data: one side needs a full sync, and discarding its changes is not enough</source>
-        <translation>%1 a détecté des données sans origine commune : l’un des nœuds doit être entièrement resynchronisé, abandonner ses écritures ne suffit pas</translation>
+        <translation>%1 a détecté des données sans origine commune&#xa0;: l’un des nœuds doit être entièrement resynchronisé, abandonner ses écritures ne suffit pas</translation>
     </message>
     <message>
         <source>split brain: both copies have changed since their last common data generation</source>
@@ -6081,7 +6082,7 @@
     </message>
     <message>
         <source>%1 allows dual-primary without DRBD fencing, so both nodes keep writing if the replication link fails. Use fencing resource-and-stonith with a tested fence-peer handler</source>
-        <translation>%1 autorise le double primaire sans fencing DRBD : les deux nœuds continuent d’écrire en cas de coupure du lien de réplication. Utilisez fencing resource-and-stonith avec un handler fence-peer testé</translation>
+        <translation>%1 autorise le double primaire sans fencing DRBD&#xa0;: les deux nœuds continuent d’écrire en cas de coupure du lien de réplication. Utilisez fencing resource-and-stonith avec un handler fence-peer testé</translation>
     </message>
     <message>
         <source>%1 allows dual-primary with protocol %2. Only protocol C keeps both copies identical</source>
@@ -6097,15 +6098,15 @@
     </message>
     <message>
         <source>%1 is the only resource and guests run on both nodes, so any split-brain recovery loses writes. Use one resource per node</source>
-        <translation>%1 est la seule ressource et des VM s’exécutent sur les deux nœuds : toute réparation d’un split-brain entraîne une perte d’écritures. Utilisez une ressource par nœud</translation>
+        <translation>%1 est la seule ressource et des VM s’exécutent sur les deux nœuds&#xa0;: toute réparation d’un split-brain entraîne une perte d’écritures. Utilisez une ressource par nœud</translation>
     </message>
     <message>
         <source>protocol A: a write completes once it is sent; the latest writes can be lost if a node fails</source>
-        <translation>protocole A : une écriture est validée dès son envoi ; les dernières peuvent être perdues en cas de panne d’un nœud</translation>
+        <translation>protocole A&#xa0;: une écriture est validée dès son envoi&#xa0;; les dernières peuvent être perdues en cas de panne d’un nœud</translation>
     </message>
     <message>
         <source>protocol C: a write completes once it is on both disks</source>
-        <translation>protocole C : une écriture est validée une fois effectuée sur les deux disques</translation>
+        <translation>protocole C&#xa0;: une écriture est validée une fois effectuée sur les deux disques</translation>
     </message>
     <message>
         <source>split brain, no Primary: the nodes stay disconnected</source>
@@ -6499,7 +6500,7 @@
     </message>
     <message>
         <source>%1 cannot be fenced: no method uses a defined device</source>
-        <translation>le fencing de %1 est impossible : aucune méthode n’utilise un équipement défini</translation>
+        <translation>le fencing de %1 est impossible&#xa0;: aucune méthode n’utilise un équipement défini</translation>
     </message>
     <message>
         <source>if this node fails, fenced retries indefinitely, and no guest fails over until you run fence_ack_manual</source>
@@ -6511,7 +6512,7 @@
     </message>
     <message>
         <source>if the server loses power, so does its BMC: fencing fails and the guests stay down; add a switched PDU as a second method</source>
-        <translation>une coupure d’alimentation du serveur éteint aussi sa carte IPMI : le fencing échoue et les VM restent arrêtées ; ajoutez un PDU commandé comme seconde méthode</translation>
+        <translation>une coupure d’alimentation du serveur éteint aussi sa carte IPMI&#xa0;: le fencing échoue et les VM restent arrêtées&#xa0;; ajoutez un PDU commandé comme seconde méthode</translation>
     </message>
     <message>
         <source>fence_manual does not fence the node</source>
@@ -6615,7 +6616,7 @@
     </message>
     <message>
         <source>boot times often differ by more than that, so the first node up fences the other</source>
-        <translation>l’écart entre les temps de démarrage est souvent supérieur : le premier nœud démarré lance alors le fencing de l’autre</translation>
+        <translation>l’écart entre les temps de démarrage est souvent supérieur&#xa0;: le premier nœud démarré lance alors le fencing de l’autre</translation>
     </message>
     <message>
         <source>the file size is %1, above the safe pmxcfs limit of %2</source>
@@ -6699,7 +6700,7 @@
     </message>
     <message>
         <source>ttl must be from 0 to 255, not %1</source>
-        <translation>ttl doit être compris entre 0 et 255 (valeur actuelle : %1)</translation>
+        <translation>ttl doit être compris entre 0 et 255 (valeur actuelle&#xa0;: %1)</translation>
     </message>
     <message>
         <source>%1 on %2 carries the cluster network in mode %3</source>
@@ -6858,7 +6859,7 @@
     </message>
     <message>
         <source>a node is declared dead after %1 missed intervals: qdiskd warns below 4</source>
-        <translation>un nœud est déclaré en panne après %1 intervalles manqués : qdiskd émet un avertissement en dessous de 4</translation>
+        <translation>un nœud est déclaré en panne après %1 intervalles manqués&#xa0;: qdiskd émet un avertissement en dessous de 4</translation>
     </message>
     <message>
         <source>a brief disk delay is enough to evict a node</source>
@@ -6997,7 +6998,7 @@
     </message>
     <message>
         <source>two nodes without two_node or a quorum disk: if either fails, the other stops</source>
-        <translation>deux nœuds sans two_node ni disque de quorum : si l’un tombe en panne, l’autre s’arrête</translation>
+        <translation>deux nœuds sans two_node ni disque de quorum&#xa0;: si l’un tombe en panne, l’autre s’arrête</translation>
     </message>
     <message>
         <source>rgmanager stops all services when quorum is lost</source>
@@ -7057,7 +7058,7 @@
     </message>
     <message>
         <source>Reports each problem in a cluster.conf with its location and cause. RUNNING is the active file: the new version number must be higher, and each change is listed with when it takes effect. Exit status 1 means that an error was found.</source>
-        <translation>Signale chaque problème d’un cluster.conf, avec son emplacement et sa cause. RUNNING est le fichier en service : le nouveau numéro de version doit être supérieur, et chaque changement est listé avec le moment où il prend effet. Le code de sortie 1 signale une erreur.</translation>
+        <translation>Signale chaque problème d’un cluster.conf, avec son emplacement et sa cause. RUNNING est le fichier en service&#xa0;: le nouveau numéro de version doit être supérieur, et chaque changement est listé avec le moment où il prend effet. Le code de sortie 1 signale une erreur.</translation>
     </message>
     <message>
         <source>The configurations are equivalent.</source>
@@ -7129,7 +7130,7 @@
     </message>
     <message>
         <source>%1 cannot be fenced yet: configure its fencing first</source>
-        <translation>le fencing de %1 n’est pas encore possible : configurez-le d’abord</translation>
+        <translation>le fencing de %1 n’est pas encore possible&#xa0;: configurez-le d’abord</translation>
     </message>
     <message>
         <source>check with mkqdisk -L that both nodes show the label %1</source>
@@ -7141,7 +7142,7 @@
     </message>
     <message>
         <source>before any restart, check on both nodes that qdiskd is running and cman_tool status shows “Quorum device votes: 1”</source>
-        <translation>avant tout redémarrage, vérifier sur les deux nœuds que qdiskd est actif et que cman_tool status affiche « Quorum device votes » à 1</translation>
+        <translation>avant tout redémarrage, vérifier sur les deux nœuds que qdiskd est actif et que cman_tool status affiche «&#xa0;Quorum device votes&#xa0;» à 1</translation>
     </message>
     <message>
         <source>on %1, stop rgmanager and cman, start both again (never cman reload), and check that both nodes show 3 of 3 votes before you continue</source>
@@ -7169,11 +7170,11 @@
     </message>
     <message>
         <source>check that guest %1 is still running, and start it if not: rgmanager may stop a guest that is removed from HA</source>
-        <translation>vérifier que la VM %1 est toujours en marche, sinon la démarrer : rgmanager peut arrêter une VM retirée de la HA</translation>
+        <translation>vérifier que la VM %1 est toujours en marche, sinon la démarrer&#xa0;: rgmanager peut arrêter une VM retirée de la HA</translation>
     </message>
     <message>
         <source>update the delay when the guests move: it protects %1 regardless of where they run</source>
-        <translation>adapter le délai si les VM changent de nœud : il protège %1, quel que soit leur emplacement</translation>
+        <translation>adapter le délai si les VM changent de nœud&#xa0;: il protège %1, quel que soit leur emplacement</translation>
     </message>
     <message>
         <source>from both nodes, query each outlet of each PDU, and check that the outlets feed the right server</source>
@@ -7237,7 +7238,7 @@
     </message>
     <message>
         <source>%1 is Primary on both nodes, so this would cause a split brain, even without writes. First migrate the guests off one node, deactivate its volumes (vgchange -an) and make it Secondary</source>
-        <translation>%1 est Primary sur les deux nœuds : cette opération provoquerait un split-brain, même sans écriture. Évacuez d’abord les VM d’un nœud, désactivez ses volumes (vgchange -an) et passez-le en Secondary</translation>
+        <translation>%1 est Primary sur les deux nœuds&#xa0;: cette opération provoquerait un split-brain, même sans écriture. Évacuez d’abord les VM d’un nœud, désactivez ses volumes (vgchange -an) et passez-le en Secondary</translation>
     </message>
     <message>
         <source>%1 is not connected to an UpToDate copy on %2. Detaching this disk would make the data unavailable</source>
@@ -7680,7 +7681,7 @@
     </message>
     <message>
         <source>cman is not running on %1, so its expected votes cannot be lowered</source>
-        <translation>cman n’est pas démarré sur %1 : son nombre de votes attendus ne peut pas être réduit</translation>
+        <translation>cman n’est pas démarré sur %1&#xa0;: son nombre de votes attendus ne peut pas être réduit</translation>
     </message>
     <message>
         <source>Once quorate, %1 fences the missing node and starts the HA guests. Fencing by reboot powers the other node back on</source>
@@ -7788,7 +7789,7 @@
     </message>
     <message>
         <source>%1 different files had version %2; specify one of %3</source>
-        <translation>%1 fichiers différents ont porté le numéro de version %2 ; précisez lequel parmi %3</translation>
+        <translation>%1 fichiers différents ont porté le numéro de version %2&#xa0;; précisez lequel parmi %3</translation>
     </message>
     <message>
         <source>%1 is damaged and cannot be renamed</source>
@@ -7824,7 +7825,7 @@
     </message>
     <message>
         <source>total votes of all nodes and the quorum disk; quorum requires more than half</source>
-        <translation>total des votes des nœuds et du disque de quorum ; il en faut plus de la moitié pour atteindre le quorum</translation>
+        <translation>total des votes des nœuds et du disque de quorum&#xa0;; il en faut plus de la moitié pour atteindre le quorum</translation>
     </message>
     <message>
         <source>cluster transport: udp (multicast), udpu (unicast), udpb (broadcast)</source>
@@ -7896,7 +7897,7 @@
     </message>
     <message>
         <source>a fence method; all its devices must succeed</source>
-        <translation>méthode de fencing ; l’opération doit réussir sur tous ses équipements</translation>
+        <translation>méthode de fencing&#xa0;; l’opération doit réussir sur tous ses équipements</translation>
     </message>
     <message>
         <source>name of the method, unique for this node</source>
@@ -7952,11 +7953,11 @@
     </message>
     <message>
         <source>seconds to wait before fencing; the node with the delay wins a fence race</source>
-        <translation>délai avant fencing, en secondes ; le nœud auquel il s’applique l’emporte en cas de duel de fencing</translation>
+        <translation>délai avant fencing, en secondes&#xa0;; le nœud auquel il s’applique l’emporte en cas de duel de fencing</translation>
     </message>
     <message>
         <source>reboot (usual) or off: whether the fenced node is powered on again</source>
-        <translation>reboot (valeur habituelle) ou off : indique si le nœud est rallumé après le fencing</translation>
+        <translation>reboot (valeur habituelle) ou off&#xa0;: indique si le nœud est rallumé après le fencing</translation>
     </message>
     <message>
         <source>resources and services managed by rgmanager</source>
@@ -7984,7 +7985,7 @@
     </message>
     <message>
         <source>1: the service does not fail back when a preferred node rejoins</source>
-        <translation>1 : pas de retour automatique du service lorsqu’un nœud prioritaire réintègre le cluster</translation>
+        <translation>1&#xa0;: pas de retour automatique du service lorsqu’un nœud prioritaire réintègre le cluster</translation>
     </message>
     <message>
         <source>logging settings of the daemons</source>
@@ -8028,11 +8029,11 @@
     </message>
     <message>
         <source>guest %1 is not running on any node (HA service: %2)</source>
-        <translation>la VM %1 ne s’exécute sur aucun nœud (service HA : %2)</translation>
+        <translation>la VM %1 ne s’exécute sur aucun nœud (service HA&#xa0;: %2)</translation>
     </message>
     <message>
         <source>guest %1 is running on %2 (HA service: %3)</source>
-        <translation>la VM %1 s’exécute sur %2 (service HA : %3)</translation>
+        <translation>la VM %1 s’exécute sur %2 (service HA&#xa0;: %3)</translation>
     </message>
     <message>
         <source>rgmanager aborted: the service has failed</source>
@@ -8064,7 +8065,7 @@
     </message>
     <message>
         <source>the operation failed on the target; the service is still running on its original node</source>
-        <translation>l’opération a échoué sur la cible ; le service reste actif sur son nœud d’origine</translation>
+        <translation>l’opération a échoué sur la cible&#xa0;; le service reste actif sur son nœud d’origine</translation>
     </message>
     <message>
         <source>rgmanager requires root for this operation</source>
@@ -8088,11 +8089,11 @@
     </message>
     <message>
         <source>The location of %1 is unknown: not all nodes report their guests</source>
-        <translation>L’emplacement de %1 est inconnu : certains nœuds ne fournissent pas la liste de leurs VM</translation>
+        <translation>L’emplacement de %1 est inconnu&#xa0;: certains nœuds ne fournissent pas la liste de leurs VM</translation>
     </message>
     <message>
         <source>%1 is running on several nodes: %2</source>
-        <translation>%1 s’exécute sur plusieurs nœuds : %2</translation>
+        <translation>%1 s’exécute sur plusieurs nœuds&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -8160,7 +8161,7 @@
     </message>
     <message>
         <source>%1 is %2 and must be disabled before rgmanager can start it</source>
-        <translation>%1 est dans l’état %2 : son service doit être désactivé pour que rgmanager puisse le démarrer</translation>
+        <translation>%1 est dans l’état %2&#xa0;: son service doit être désactivé pour que rgmanager puisse le démarrer</translation>
     </message>
     <message>
         <source>%1 is already %2</source>
@@ -8280,11 +8281,11 @@
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: host), and the nodes have different CPUs: %2, %3</source>
-        <translation>%1 utilise le processeur de l’hôte (« host »), mais les nœuds ont des processeurs différents : %2, %3</translation>
+        <translation>%1 utilise le processeur de l’hôte («&#xa0;host&#xa0;»), mais les nœuds ont des processeurs différents&#xa0;: %2, %3</translation>
     </message>
     <message>
         <source>%1 has %2 of free memory, but %3 is required</source>
-        <translation>Mémoire libre insuffisante sur %1 : %2 disponibles, %3 nécessaires</translation>
+        <translation>Mémoire libre insuffisante sur %1&#xa0;: %2 disponibles, %3 nécessaires</translation>
     </message>
     <message>
         <source>Check locks, devices and CPU on %1, and free memory on %2</source>
@@ -8292,7 +8293,7 @@
     </message>
     <message>
         <source>Not converging: the guest writes %1, the link transfers %2, %3 remaining</source>
-        <translation>La migration ne converge pas : écritures de la VM à %1, transfert à %2, reste %3</translation>
+        <translation>La migration ne converge pas&#xa0;: écritures de la VM à %1, transfert à %2, reste %3</translation>
     </message>
     <message>
         <source>Power cycle %1</source>
@@ -8336,7 +8337,7 @@
     </message>
     <message>
         <source>check that qdiskd is running on both nodes and that cman_tool status shows “Quorum device votes: 1” on the master (with master_wins, the other node does not get this vote)</source>
-        <translation>vérifier que qdiskd est actif sur les deux nœuds et que cman_tool status affiche « Quorum device votes » à 1 sur le maître (avec master_wins, l’autre nœud n’a pas ce vote)</translation>
+        <translation>vérifier que qdiskd est actif sur les deux nœuds et que cman_tool status affiche «&#xa0;Quorum device votes&#xa0;» à 1 sur le maître (avec master_wins, l’autre nœud n’a pas ce vote)</translation>
     </message>
     <message>
         <source>on the node that is not the master, stop rgmanager and cman, start both again (never cman reload), and check that both nodes have quorum</source>
@@ -8388,7 +8389,7 @@
     </message>
     <message>
         <source>cleared: %1</source>
-        <translation>fin d’alerte : %1</translation>
+        <translation>fin d’alerte&#xa0;: %1</translation>
     </message>
     <message>
         <source>state %1 cleared (%2)</source>
@@ -8528,8 +8529,8 @@
     <message numerus="yes">
         <source>On startup, rgmanager will stop %n guest(s) running on %1 outside its control: %2</source>
         <translation>
-            <numerusform>Au démarrage, rgmanager arrêtera %n VM en marche sur %1 hors de son contrôle : %2</numerusform>
-            <numerusform>Au démarrage, rgmanager arrêtera %n VM en marche sur %1 hors de son contrôle : %2</numerusform>
+            <numerusform>Au démarrage, rgmanager arrêtera %n VM en marche sur %1 hors de son contrôle&#xa0;: %2</numerusform>
+            <numerusform>Au démarrage, rgmanager arrêtera %n VM en marche sur %1 hors de son contrôle&#xa0;: %2</numerusform>
         </translation>
     </message>
     <message>
@@ -8574,7 +8575,7 @@
     </message>
     <message>
         <source>Using ipmitool on %1, because this computer cannot reach the BMC: %2</source>
-        <translation>Via ipmitool sur %1, car la carte IPMI est injoignable depuis ce poste : %2</translation>
+        <translation>Via ipmitool sur %1, car la carte IPMI est injoignable depuis ce poste&#xa0;: %2</translation>
     </message>
     <message>
         <source>Using ipmitool on %1, because this computer is not set up for direct BMC access</source>
@@ -8734,23 +8735,23 @@
     </message>
     <message>
         <source>%1 is locked (%2). The lock is released when its task ends. Only if no such task is running on either node, run: qm unlock %3</source>
-        <translation>%1 est verrouillée (%2). Le verrou est levé à la fin de la tâche correspondante. Si, et seulement si, cette tâche n’est en cours sur aucun nœud, exécutez : qm unlock %3</translation>
+        <translation>%1 est verrouillée (%2). Le verrou est levé à la fin de la tâche correspondante. Si, et seulement si, cette tâche n’est en cours sur aucun nœud, exécutez&#xa0;: qm unlock %3</translation>
     </message>
     <message>
         <source>%1 uses local devices of %2: %3. Remove them from its hardware. If it needs them, it cannot be migrated</source>
-        <translation>%1 utilise des périphériques locaux de %2 : %3. Retirez-les de sa configuration matérielle. S’ils sont indispensables, la migration est impossible</translation>
+        <translation>%1 utilise des périphériques locaux de %2&#xa0;: %3. Retirez-les de sa configuration matérielle. S’ils sont indispensables, la migration est impossible</translation>
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: %2), and the nodes have different CPUs: %3, %4. Set its CPU type to kvm64 (effective at its next start), or shut it down and start it on the target node</source>
-        <translation>%1 utilise le processeur de l’hôte (cpu : %2), mais les nœuds ont des processeurs différents : %3, %4. Choisissez le type kvm64 (pris en compte au prochain démarrage), ou arrêtez la VM et démarrez-la sur le nœud cible</translation>
+        <translation>%1 utilise le processeur de l’hôte (cpu&#xa0;: %2), mais les nœuds ont des processeurs différents&#xa0;: %3, %4. Choisissez le type kvm64 (pris en compte au prochain démarrage), ou arrêtez la VM et démarrez-la sur le nœud cible</translation>
     </message>
     <message>
         <source>%1 uses CPU type %2, and the nodes have different CPUs: %3, %4. The guest crashes if the target CPU lacks a feature of that type</source>
-        <translation>%1 utilise le type de processeur %2, mais les nœuds ont des processeurs différents : %3, %4. La VM plantera si le processeur cible ne prend pas en charge toutes les fonctionnalités de ce type</translation>
+        <translation>%1 utilise le type de processeur %2, mais les nœuds ont des processeurs différents&#xa0;: %3, %4. La VM plantera si le processeur cible ne prend pas en charge toutes les fonctionnalités de ce type</translation>
     </message>
     <message>
         <source>%1 has %2 of free memory, but %3 is required. Migrate fewer guests, or stop one on that node</source>
-        <translation>Mémoire libre insuffisante sur %1 : %2 disponibles, %3 nécessaires. Migrez moins de VM ou arrêtez-en une sur ce nœud</translation>
+        <translation>Mémoire libre insuffisante sur %1&#xa0;: %2 disponibles, %3 nécessaires. Migrez moins de VM ou arrêtez-en une sur ce nœud</translation>
     </message>
     <message>
         <source>The first step rechecks locks, devices, CPUs and memory. The migration aborts if a pre-check fails</source>
@@ -8762,7 +8763,7 @@
     </message>
     <message>
         <source>Too late to cancel: the migration of %1 had completed, and %1 is running on %2</source>
-        <translation>Annulation impossible : la migration de %1 était déjà terminée, et %1 s’exécute sur %2</translation>
+        <translation>Annulation impossible&#xa0;: la migration de %1 était déjà terminée, et %1 s’exécute sur %2</translation>
     </message>
     <message>
         <source>Migration of %1 cancelled. The guest is running on %2 only and is not locked</source>
@@ -8774,11 +8775,11 @@
     </message>
     <message>
         <source>%1 is trying to fence %2. Continue only if that fails. A fence device set to reboot may power the node on again. %1 still waits for its own confirmation, so acknowledge the fencing manually once %2 is confirmed off</source>
-        <translation>%1 tente le fencing de %2. Ne continuez qu’en cas d’échec. Un équipement de fencing réglé sur reboot peut rallumer le nœud. %1 attend toujours sa propre confirmation : acquittez manuellement le fencing une fois l’extinction de %2 confirmée</translation>
+        <translation>%1 tente le fencing de %2. Ne continuez qu’en cas d’échec. Un équipement de fencing réglé sur reboot peut rallumer le nœud. %1 attend toujours sa propre confirmation&#xa0;: acquittez manuellement le fencing une fois l’extinction de %2 confirmée</translation>
     </message>
     <message>
         <source>No console: guest %1 is not running on %2</source>
-        <translation>Console indisponible : la VM %1 n’est pas en cours d’exécution sur %2</translation>
+        <translation>Console indisponible&#xa0;: la VM %1 n’est pas en cours d’exécution sur %2</translation>
     </message>
     <message>
         <source>Guest %1 is no longer on %2</source>
@@ -8818,7 +8819,7 @@
     </message>
     <message>
         <source>The console of guest %1 on %2 does not support one-time passwords: qm predates Proxmox VE 3.3</source>
-        <translation>La console de la VM %1 sur %2 ne prend pas en charge les mots de passe à usage unique : qm est antérieur à Proxmox VE 3.3</translation>
+        <translation>La console de la VM %1 sur %2 ne prend pas en charge les mots de passe à usage unique&#xa0;: qm est antérieur à Proxmox VE 3.3</translation>
     </message>
     <message>
         <source>The response is larger than %1.</source>
@@ -8858,7 +8859,7 @@
     </message>
     <message>
         <source>%1 is powered off. Its fence action is reboot, which powers it on, possibly while someone is working on it</source>
-        <translation>%1 est éteint. Son action de fencing est reboot : il sera rallumé, alors qu’une intervention est peut-être en cours</translation>
+        <translation>%1 est éteint. Son action de fencing est reboot&#xa0;: il sera rallumé, alors qu’une intervention est peut-être en cours</translation>
     </message>
     <message>
         <source>%1 has already left the cluster, possibly for maintenance. No fencing is pending, and anything running on it will be stopped abruptly</source>
@@ -8870,7 +8871,7 @@
     </message>
     <message>
         <source>Not all nodes report their guests, so the result for %1 cannot be confirmed</source>
-        <translation>Certains nœuds ne fournissent pas la liste de leurs VM : le résultat pour %1 ne pourra pas être confirmé</translation>
+        <translation>Certains nœuds ne fournissent pas la liste de leurs VM&#xa0;: le résultat pour %1 ne pourra pas être confirmé</translation>
     </message>
     <message>
         <source>No BMC confirms that %1 is off. You must have verified yourself that it is powered off or unplugged</source>
@@ -8946,7 +8947,7 @@
     </message>
     <message>
         <source>status queries the BMC directly from this computer and with ipmitool from every other node, and shows each result. Commands are sent from this computer, or with ipmitool from the other node if that fails; the power state is read twice. A cluster member is never powered off. reset is for a hung node, soft presses the power button, and identify turns on the identification LED.</source>
-        <translation>status interroge la carte IPMI directement depuis ce poste et avec ipmitool depuis chaque autre nœud, puis affiche chaque résultat. Les commandes sont envoyées depuis ce poste ou, en cas d’échec, depuis l’autre nœud avec ipmitool ; l’état d’alimentation est lu deux fois. Un membre du cluster n’est jamais éteint. reset est destiné à un nœud figé, soft simule un appui sur le bouton d’alimentation et identify allume le voyant d’identification.</translation>
+        <translation>status interroge la carte IPMI directement depuis ce poste et avec ipmitool depuis chaque autre nœud, puis affiche chaque résultat. Les commandes sont envoyées depuis ce poste ou, en cas d’échec, depuis l’autre nœud avec ipmitool&#xa0;; l’état d’alimentation est lu deux fois. Un membre du cluster n’est jamais éteint. reset est destiné à un nœud figé, soft simule un appui sur le bouton d’alimentation et identify allume le voyant d’identification.</translation>
     </message>
     <message>
         <source>Migrates guests live, with rgmanager if it manages the guest and with qm otherwise. --empty migrates all guests running on NODE.</source>
@@ -8970,7 +8971,7 @@
     </message>
     <message>
         <source>The host key of %1 does not match the one stored in %2. Stored: %3. Received: %4. This may be a man-in-the-middle attack, or the machine was reinstalled</source>
-        <translation>La clé d’hôte de %1 ne correspond pas à celle enregistrée dans %2. Enregistrée : %3. Reçue : %4. Il peut s’agir d’une attaque par interception (man-in-the-middle) ou d’une réinstallation de la machine</translation>
+        <translation>La clé d’hôte de %1 ne correspond pas à celle enregistrée dans %2. Enregistrée&#xa0;: %3. Reçue&#xa0;: %4. Il peut s’agir d’une attaque par interception (man-in-the-middle) ou d’une réinstallation de la machine</translation>
     </message>
     <message>
         <source>it was running on %1, which is powered off</source>
@@ -8982,11 +8983,11 @@
     </message>
     <message>
         <source>%1 has %2 of %3 votes: it keeps quorum without %4, but %4 stops if %1 fails</source>
-        <translation>%1 a %2 des %3 votes : il conserve le quorum sans %4, mais %4 s’arrête si %1 tombe en panne</translation>
+        <translation>%1 a %2 des %3 votes&#xa0;: il conserve le quorum sans %4, mais %4 s’arrête si %1 tombe en panne</translation>
     </message>
     <message>
         <source>this is a no-break space: replace it with a plain space</source>
-        <translation>espace insécable : remplacez-la par une espace ordinaire</translation>
+        <translation>espace insécable&#xa0;: remplacez-la par une espace ordinaire</translation>
     </message>
     <message>
         <source>a regular space, but found a no-break space</source>
@@ -9006,7 +9007,7 @@
     </message>
     <message>
         <source>milliseconds allowed to agree on membership; with two nodes, cman uses a fifth of the token timeout, from 200 to 2000</source>
-        <translation>délai, en millisecondes, pour établir la liste des membres ; à deux nœuds, cman utilise un cinquième du délai du token, entre 200 et 2000</translation>
+        <translation>délai, en millisecondes, pour établir la liste des membres&#xa0;; à deux nœuds, cman utilise un cinquième du délai du token, entre 200 et 2000</translation>
     </message>
     <message>
         <source>nothing may precede “&lt;?xml”, not even an empty line</source>
@@ -9074,7 +9075,7 @@
     </message>
     <message>
         <source>both nodes have written. Lost by discarding %1: %2. Lost by discarding %3: %4</source>
-        <translation>des écritures ont eu lieu sur les deux nœuds. Données perdues si %1 est écrasé : %2. Données perdues si %3 est écrasé : %4</translation>
+        <translation>des écritures ont eu lieu sur les deux nœuds. Données perdues si %1 est écrasé&#xa0;: %2. Données perdues si %3 est écrasé&#xa0;: %4</translation>
     </message>
     <message>
         <source>two instances are running and no migration is in progress</source>
@@ -9082,7 +9083,7 @@
     </message>
     <message>
         <source>Guest %1 is running on both %2 and %3: both instances write to its disk</source>
-        <translation>La VM %1 s’exécute à la fois sur %2 et sur %3 : les deux instances écrivent sur son disque</translation>
+        <translation>La VM %1 s’exécute à la fois sur %2 et sur %3&#xa0;: les deux instances écrivent sur son disque</translation>
     </message>
     <message>
         <source>Stop the guest on one node immediately</source>
@@ -9129,13 +9130,13 @@
     <message numerus="yes">
         <source>%2 was fenced; %n guest(s) starting on %1 (%3)</source>
         <translation>
-            <numerusform>Fencing de %2 effectué : %n VM démarre sur %1 (%3)</numerusform>
-            <numerusform>Fencing de %2 effectué : %n VM démarrent sur %1 (%3)</numerusform>
+            <numerusform>Fencing de %2 effectué&#xa0;: %n VM démarre sur %1 (%3)</numerusform>
+            <numerusform>Fencing de %2 effectué&#xa0;: %n VM démarrent sur %1 (%3)</numerusform>
         </translation>
     </message>
     <message>
         <source>No redundancy: %2 is offline, running on %1 only</source>
-        <translation>Mode dégradé : %2 hors cluster, seul %1 est en service</translation>
+        <translation>Mode dégradé&#xa0;: %2 hors cluster, seul %1 est en service</translation>
     </message>
     <message>
         <source>The node is powered off. Find the cause, then power it on</source>
@@ -9147,14 +9148,14 @@
     </message>
     <message>
         <source>No redundancy: %1 was powered off from this console at %2, running on %3 only</source>
-        <translation>Mode dégradé : %1 éteint depuis cette console à %2, seul %3 est en service</translation>
+        <translation>Mode dégradé&#xa0;: %1 éteint depuis cette console à %2, seul %3 est en service</translation>
     </message>
     <message>
         <source>%1 is not replicating and both nodes write to it: the copies are diverging</source>
         <translation>%1 n’est plus répliquée et les deux nœuds y écrivent&#xa0;: les copies divergent</translation>
     </message>
     <message>
-        <source>Stop the resource's guests on one node. New writes on that node will be lost in the repair</source>
+        <source>Stop the resource&apos;s guests on one node. New writes on that node will be lost in the repair</source>
         <translation>Arrêtez les VM de cette ressource sur l’un des nœuds. Les nouvelles écritures de ce nœud seront perdues lors de la réparation</translation>
     </message>
     <message>
@@ -9167,7 +9168,7 @@
     </message>
     <message>
         <source>No redundancy: %1 down, only %2 up</source>
-        <translation>Mode dégradé : %1 hors service, %2 seul</translation>
+        <translation>Mode dégradé&#xa0;: %1 hors service, %2 seul</translation>
     </message>
     <message>
         <source>if %2 also fails, all guests stop</source>
@@ -9373,14 +9374,17 @@
     </message>
     <message>
         <source>No failover if %2 fails: %1</source>
-        <translation>Pas de bascule si %2 tombe en panne : %1</translation>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Pas de bascule si %2 tombe en panne&#xa0;: %1</translation>
     </message>
     <message>
         <source>Replication link failure not tolerated: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Panne du lien de réplication non tolérée&#xa0;: %1</translation>
     </message>
     <message>
         <source>BMC failure on %2 not tolerated: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Panne de la carte IPMI de %2 non tolérée&#xa0;: %1</translation>
     </message>
     <message>
@@ -9449,7 +9453,7 @@
     </message>
     <message>
         <source>%1 is %2 on %3: no guest can start from it</source>
-        <translation>%1 est à l’état %2 sur %3 : aucune VM ne peut démarrer sur cette ressource</translation>
+        <translation>%1 est à l’état %2 sur %3&#xa0;: aucune VM ne peut démarrer sur cette ressource</translation>
     </message>
     <message>
         <source>restart on %1 with data from %2</source>
@@ -9509,7 +9513,7 @@
     </message>
     <message>
         <source>fence race: both nodes keep quorum and fence each other; the faster one survives</source>
-        <translation>duel de fencing : les deux nœuds gardent le quorum et chacun lance le fencing de l’autre ; le plus rapide survit</translation>
+        <translation>duel de fencing&#xa0;: les deux nœuds gardent le quorum et chacun lance le fencing de l’autre&#xa0;; le plus rapide survit</translation>
     </message>
     <message>
         <source>either node could survive</source>
@@ -9529,6 +9533,7 @@
     </message>
     <message>
         <source>No failover if %2 loses its network: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pas de bascule si %2 perd son réseau&#xa0;: %1</translation>
     </message>
     <message>
@@ -9609,7 +9614,7 @@
     </message>
     <message>
         <source>corosync-qdevice is not running on %1, so the node has no QDevice vote</source>
-        <translation>corosync-qdevice n’est pas actif sur %1 : ce nœud n’a pas le vote du QDevice</translation>
+        <translation>corosync-qdevice n’est pas actif sur %1&#xa0;: ce nœud n’a pas le vote du QDevice</translation>
     </message>
     <message>
         <source>corosync-qdevice is not responding on %1, so the node has no QDevice vote</source>
@@ -9633,7 +9638,7 @@
     </message>
     <message>
         <source>%1 is banned from %2 by a command and will not fail over to that node</source>
-        <translation>Une commande a exclu %1 de %2 : aucune bascule n’est possible vers ce nœud</translation>
+        <translation>Une commande a exclu %1 de %2&#xa0;: aucune bascule n’est possible vers ce nœud</translation>
     </message>
     <message>
         <source>%1 is managed by HA, which would undo this action. Enable or disable its HA service instead</source>
@@ -9653,7 +9658,7 @@
     </message>
     <message>
         <source>%1 is %2. Only a started guest can be moved</source>
-        <translation>%1 est à l’état « %2 ». Seule une VM démarrée peut être déplacée</translation>
+        <translation>%1 est à l’état «&#xa0;%2&#xa0;». Seule une VM démarrée peut être déplacée</translation>
     </message>
     <message>
         <source>Migrate %1 to %2 through the HA manager</source>
@@ -9673,7 +9678,7 @@
     </message>
     <message>
         <source>No redundancy during standby: if %1 fails, nothing starts on %2</source>
-        <translation>Pas de redondance pendant le standby : en cas de panne de %1, aucune ressource ne démarre sur %2</translation>
+        <translation>Pas de redondance pendant le standby&#xa0;: en cas de panne de %1, aucune ressource ne démarre sur %2</translation>
     </message>
     <message>
         <source>The HA manager does not list %1. Nodes are listed once a guest is under HA</source>
@@ -9747,11 +9752,11 @@
     </message>
     <message>
         <source>frozen, so %1 does not recover it</source>
-        <translation>VM gelée : %1 ne la relance pas</translation>
+        <translation>VM gelée&#xa0;: %1 ne la relance pas</translation>
     </message>
     <message>
         <source>recovery by %1 cannot be predicted in state %2</source>
-        <translation>la reprise par %1 ne peut pas être prévue dans l’état « %2 »</translation>
+        <translation>la reprise par %1 ne peut pas être prévue dans l’état «&#xa0;%2&#xa0;»</translation>
     </message>
     <message>
         <source>%1 is in maintenance and cannot start guests</source>
@@ -9831,6 +9836,7 @@
     </message>
     <message>
         <source>Quorum server failure not tolerated: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Panne du serveur de quorum non tolérée&#xa0;: %1</translation>
     </message>
     <message>
@@ -9847,7 +9853,7 @@
     </message>
     <message>
         <source>fencing is disabled: both nodes may run the same guest</source>
-        <translation>le fencing est désactivé : les deux nœuds peuvent exécuter la même VM</translation>
+        <translation>le fencing est désactivé&#xa0;: les deux nœuds peuvent exécuter la même VM</translation>
     </message>
     <message>
         <source>%1 cannot fence %2 and waits for manual confirmation that %2 is off</source>
@@ -9859,7 +9865,7 @@
     </message>
     <message>
         <source>unmanaged, so %1 does not recover it</source>
-        <translation>ressource non gérée : %1 ne la relance pas</translation>
+        <translation>ressource non gérée&#xa0;: %1 ne la relance pas</translation>
     </message>
     <message>
         <source>%1: %2 reports %3</source>
@@ -9939,7 +9945,7 @@
     </message>
     <message>
         <source>No other node has quorum, so the cluster takes no action and you are fencing %1 manually. Everything still running on it stops</source>
-        <translation>Aucun autre nœud n’a le quorum : le cluster n’intervient pas et vous effectuez manuellement le fencing de %1. Tout ce qui s’y exécute encore sera arrêté</translation>
+        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster n’intervient pas et vous effectuez manuellement le fencing de %1. Tout ce qui s’y exécute encore sera arrêté</translation>
     </message>
     <message>
         <source>Wait for %1 to leave the cluster</source>
@@ -10023,7 +10029,7 @@
     </message>
     <message>
         <source>%1 must be one of %2, not “%3”</source>
-        <translation>%1 doit prendre l’une des valeurs %2, et non « %3 »</translation>
+        <translation>%1 doit prendre l’une des valeurs %2, et non «&#xa0;%3&#xa0;»</translation>
     </message>
     <message>
         <source>totem requires version 2</source>
@@ -10067,7 +10073,7 @@
     </message>
     <message>
         <source>if one node fails, the other loses quorum and also stops: add a quorum server</source>
-        <translation>si un nœud tombe en panne, l’autre perd le quorum et s’arrête aussi : ajoutez un serveur de quorum</translation>
+        <translation>si un nœud tombe en panne, l’autre perd le quorum et s’arrête aussi&#xa0;: ajoutez un serveur de quorum</translation>
     </message>
     <message>
         <source>config_version must be greater than %1</source>
@@ -10314,7 +10320,7 @@
     </message>
     <message>
         <source>check with corosync-cfgtool -s that the other link is connected on each node: it will carry all cluster traffic</source>
-        <translation>vérifier avec corosync-cfgtool -s que l’autre lien est connecté sur chaque nœud : il acheminera tout le trafic du cluster</translation>
+        <translation>vérifier avec corosync-cfgtool -s que l’autre lien est connecté sur chaque nœud&#xa0;: il acheminera tout le trafic du cluster</translation>
     </message>
     <message>
         <source>add the link again with its new addresses, in a separate version</source>
@@ -10338,11 +10344,11 @@
     </message>
     <message>
         <source>check with corosync-qnetd-tool -l that %1 serves no other cluster named %2: one of the two would lose its vote</source>
-        <translation>vérifier avec corosync-qnetd-tool -l qu’aucun autre cluster nommé %2 n’utilise %1 : l’un des deux perdrait son vote</translation>
+        <translation>vérifier avec corosync-qnetd-tool -l qu’aucun autre cluster nommé %2 n’utilise %1&#xa0;: l’un des deux perdrait son vote</translation>
     </message>
     <message>
         <source>create the certificates, as root on one node: corosync-qdevice-net-certutil -Q -n %1 %2 %3</source>
-        <translation>créer les certificats, en tant que root sur un nœud : corosync-qdevice-net-certutil -Q -n %1 %2 %3</translation>
+        <translation>créer les certificats, en tant que root sur un nœud&#xa0;: corosync-qdevice-net-certutil -Q -n %1 %2 %3</translation>
     </message>
     <message>
         <source>check that both nodes are online: after activation, 2 of 3 votes are required and the quorum server does not vote yet</source>
@@ -10430,7 +10436,7 @@
     </message>
     <message>
         <source>The cluster is not predicted to survive this test: %1</source>
-        <translation>La prévision ne garantit pas que le cluster résistera à ce test : %1</translation>
+        <translation>La prévision ne garantit pas que le cluster résistera à ce test&#xa0;: %1</translation>
     </message>
     <message>
         <source>The BMC of %1 is not responding, so the node could not be powered on again</source>
@@ -10546,7 +10552,7 @@
     </message>
     <message>
         <source>the cluster uses another link; guests stay on %1, unreachable for their users</source>
-        <translation>le cluster utilise un autre lien ; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
+        <translation>le cluster utilise un autre lien&#xa0;; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
     </message>
     <message>
         <source>Cluster link %1 is down on %2. The cluster is using the remaining links</source>
@@ -10606,7 +10612,7 @@
     </message>
     <message>
         <source>%1 does not reach %3 through %2, so disabling that interface would not isolate it. Nothing was changed</source>
-        <translation>%1 ne communique pas avec %3 via %2 : désactiver cette interface ne l’isolerait pas. Rien n’a été modifié</translation>
+        <translation>%1 ne communique pas avec %3 via %2&#xa0;: désactiver cette interface ne l’isolerait pas. Rien n’a été modifié</translation>
     </message>
     <message>
         <source>%2 on %1 has no uplink port. Nothing was changed</source>
@@ -10646,7 +10652,7 @@
     </message>
     <message>
         <source>%1 did not fence %2 within the predicted time, so its guests are not recovered</source>
-        <translation>%1 n’a pas effectué le fencing de %2 dans le délai prévu : ses VM ne sont pas relancées</translation>
+        <translation>%1 n’a pas effectué le fencing de %2 dans le délai prévu&#xa0;: ses VM ne sont pas relancées</translation>
     </message>
     <message>
         <source>%1 could not be powered on again (%2). Power it on manually</source>
@@ -10774,11 +10780,11 @@
     </message>
     <message>
         <source>if %1 fails now, %2</source>
-        <translation>en cas de panne immédiate de %1 : %2</translation>
+        <translation>en cas de panne immédiate de %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>if %1 fails now, %2, because %3</source>
-        <translation>en cas de panne immédiate de %1 : %2, car %3</translation>
+        <translation>en cas de panne immédiate de %1&#xa0;: %2, car %3</translation>
     </message>
     <message>
         <source>To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). It stays stopped until started manually</source>
@@ -10818,7 +10824,7 @@
     </message>
     <message>
         <source>%1 on %2 is %3, and adjusting would connect it. Use Connect first, which checks why it is disconnected</source>
-        <translation>%1 est %3 sur %2 : l’application de la configuration (adjust) connecterait la ressource. Utilisez d’abord l’action Connecter, qui vérifie la cause de la déconnexion</translation>
+        <translation>%1 est %3 sur %2&#xa0;: l’application de la configuration (adjust) connecterait la ressource. Utilisez d’abord l’action Connecter, qui vérifie la cause de la déconnexion</translation>
     </message>
     <message>
         <source>This action affects all volumes of %1. Run it on %1</source>
@@ -10874,7 +10880,7 @@
     </message>
     <message>
         <source>Recommended: the data was modified on %1 only and has not changed since the repair</source>
-        <translation>Recommandé : les données n’ont été modifiées que sur %1 et n’ont pas changé depuis la réparation</translation>
+        <translation>Recommandé&#xa0;: les données n’ont été modifiées que sur %1 et n’ont pas changé depuis la réparation</translation>
     </message>
     <message>
         <source>no other decision is pending</source>
@@ -10934,7 +10940,7 @@
     </message>
     <message>
         <source>the nodes can lose contact: add the new link first, and remove the old one once the new one is connected</source>
-        <translation>la communication entre les nœuds risque d’être interrompue : ajoutez d’abord le nouveau lien, puis retirez l’ancien une fois le nouveau connecté</translation>
+        <translation>la communication entre les nœuds risque d’être interrompue&#xa0;: ajoutez d’abord le nouveau lien, puis retirez l’ancien une fois le nouveau connecté</translation>
     </message>
     <message>
         <source>two partitions of the cluster can have quorum at the same time</source>
@@ -10962,7 +10968,7 @@
     </message>
     <message>
         <source>HA does not move these guests, so they remain stopped until %1 rejoins: %3</source>
-        <translation>La HA ne déplace pas ces VM, qui restent arrêtées jusqu’au retour de %1 : %3</translation>
+        <translation>La HA ne déplace pas ces VM, qui restent arrêtées jusqu’au retour de %1&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 is not listed as a member</source>
@@ -10970,7 +10976,7 @@
     </message>
     <message>
         <source>%1 may not have enough memory for the VMs: it has %2 free, and %3 uses %4</source>
-        <translation>la mémoire de %1 pourrait ne pas suffire : il lui reste %2, et %3 utilise %4</translation>
+        <translation>la mémoire de %1 pourrait ne pas suffire&#xa0;: il lui reste %2, et %3 utilise %4</translation>
     </message>
     <message>
         <source>%1 is in standby, which persists across reboots. No resource starts there until standby is ended</source>
@@ -11017,7 +11023,7 @@
         <translation>définir FENCE_JOIN=&quot;yes&quot; dans /etc/default/redhat-cluster-pve sur chaque nœud</translation>
     </message>
     <message>
-        <source>control a machine's power through its BMC</source>
+        <source>control a machine&apos;s power through its BMC</source>
         <translation>gérer l’alimentation d’une machine via sa carte IPMI</translation>
     </message>
     <message>
@@ -11025,7 +11031,7 @@
         <translation>La carte IPMI n’a pas confirmé l’extinction de %1. Si chaque nœud obtient le quorum de son côté, les disques des VM seront corrompus</translation>
     </message>
     <message>
-        <source>seconds between each node's writes to the disk</source>
+        <source>seconds between each node&apos;s writes to the disk</source>
         <translation>intervalle, en secondes, entre deux écritures de chaque nœud sur le disque</translation>
     </message>
     <message>
@@ -11045,16 +11051,16 @@
         <translation>Cette action contourne une protection du cluster&#xa0;: --yes ne suffit pas. Ajoutez --confirm &quot;%1&quot;</translation>
     </message>
     <message>
-        <source>diff compares two files, or two configuration versions of a cluster, line by line and semantically; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, local, pending, one of these on a given node (node2:local), or a file. history lists all recorded versions; --offline skips polling the cluster. activate writes FILE next to cluster.conf, validates it on the node, activates it and verifies it on every member. rollback does the same with an earlier version, using the next version number and the nodes' current passwords. rescue restores FILE when no node has quorum.</source>
-        <translation>diff compare deux fichiers, ou deux versions de la configuration d’un cluster, ligne par ligne et sur le plan sémantique ; les mots de passe sont masqués. FROM et TO désignent une version (12, ou @5 pour l’entrée 5 de l’historique), committed, local, pending, l’un d’eux sur un nœud donné (node2:local), ou un fichier. history liste toutes les versions enregistrées ; --offline n’interroge pas le cluster. activate écrit FILE à côté de cluster.conf, le valide sur le nœud, l’active et le vérifie sur chaque membre. rollback fait de même avec une version antérieure, sous le numéro suivant et avec les mots de passe actuels des nœuds. rescue restaure FILE quand aucun nœud n’a le quorum.</translation>
+        <source>diff compares two files, or two configuration versions of a cluster, line by line and semantically; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, local, pending, one of these on a given node (node2:local), or a file. history lists all recorded versions; --offline skips polling the cluster. activate writes FILE next to cluster.conf, validates it on the node, activates it and verifies it on every member. rollback does the same with an earlier version, using the next version number and the nodes&apos; current passwords. rescue restores FILE when no node has quorum.</source>
+        <translation>diff compare deux fichiers, ou deux versions de la configuration d’un cluster, ligne par ligne et sur le plan sémantique&#xa0;; les mots de passe sont masqués. FROM et TO désignent une version (12, ou @5 pour l’entrée 5 de l’historique), committed, local, pending, l’un d’eux sur un nœud donné (node2:local), ou un fichier. history liste toutes les versions enregistrées&#xa0;; --offline n’interroge pas le cluster. activate écrit FILE à côté de cluster.conf, le valide sur le nœud, l’active et le vérifie sur chaque membre. rollback fait de même avec une version antérieure, sous le numéro suivant et avec les mots de passe actuels des nœuds. rescue restaure FILE quand aucun nœud n’a le quorum.</translation>
     </message>
     <message>
-        <source>show this computer's audit log for a cluster</source>
+        <source>show this computer&apos;s audit log for a cluster</source>
         <translation>afficher le journal d’audit de ce poste pour un cluster</translation>
     </message>
     <message>
-        <source>if the PDU or its network fails, fencing fails and the guests stay down; add the server's BMC as a second method</source>
-        <translation>si le PDU ou son réseau tombe en panne, le fencing échoue et les VM restent arrêtées ; ajoutez la carte IPMI du serveur comme seconde méthode</translation>
+        <source>if the PDU or its network fails, fencing fails and the guests stay down; add the server&apos;s BMC as a second method</source>
+        <translation>si le PDU ou son réseau tombe en panne, le fencing échoue et les VM restent arrêtées&#xa0;; ajoutez la carte IPMI du serveur comme seconde méthode</translation>
     </message>
     <message>
         <source>To keep an HA guest off, disable its service first (clusvcadm -d). It stays disabled until the cluster loses quorum or the last rgmanager stops. To make this permanent, also set autostart=&quot;0&quot; for it in cluster.conf</source>
@@ -11069,11 +11075,11 @@
         <translation>risque de split-brain&#xa0;: des VM des deux nœuds écrivent sur %1, et seules les écritures d’un nœud pourront être conservées</translation>
     </message>
     <message>
-        <source>“%1” has lanplus="%2", which means off since Proxmox VE 3.3 and on in earlier versions</source>
-        <translation>« %1 » utilise lanplus="%2", interprété comme désactivé depuis Proxmox VE 3.3 et comme activé dans les versions antérieures</translation>
+        <source>“%1” has lanplus=&quot;%2&quot;, which means off since Proxmox VE 3.3 and on in earlier versions</source>
+        <translation>«&#xa0;%1&#xa0;» utilise lanplus=&quot;%2&quot;, interprété comme désactivé depuis Proxmox VE 3.3 et comme activé dans les versions antérieures</translation>
     </message>
     <message>
-        <source>No BMC is configured for %1. Enter its login and address in the cluster's machine list</source>
+        <source>No BMC is configured for %1. Enter its login and address in the cluster&apos;s machine list</source>
         <translation>Aucune carte IPMI n’est configurée pour %1. Indiquez son identifiant et son adresse dans la liste des machines du cluster</translation>
     </message>
     <message>
@@ -11105,7 +11111,7 @@
     </message>
     <message>
         <source>Unsafe failover if %2 fails: %1</source>
-        <translation>Bascule risquée si %2 tombe en panne : %1</translation>
+        <translation>Bascule risquée si %2 tombe en panne&#xa0;: %1</translation>
     </message>
     <message>
         <source>Dismissed from the task bar</source>
@@ -11113,7 +11119,67 @@
     </message>
     <message>
         <source>an open section before “}”</source>
-        <translation>une section ouverte avant « } »</translation>
+        <translation>une section ouverte avant «&#xa0;}&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Fence loop: the nodes keep fencing each other</source>
+        <translation>Boucle de fencing entre les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Power off %1 until the cluster link is repaired</source>
+        <translation>Éteignez %1 jusqu’à la réparation du lien du cluster</translation>
+    </message>
+    <message>
+        <source>Sample data: %1</source>
+        <translation>Données d’exemple&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 lost power</source>
+        <translation>coupure d’alimentation de %1</translation>
+    </message>
+    <message>
+        <source>%1 fenced %2</source>
+        <translation>fencing de %2 effectué par %1</translation>
+    </message>
+    <message>
+        <source>resync of %1 started</source>
+        <translation>début de la resynchronisation de %1</translation>
+    </message>
+    <message>
+        <source>resync of %1 finished</source>
+        <translation>fin de la resynchronisation de %1</translation>
+    </message>
+    <message>
+        <source>The test file %1 may remain on %2. It is unused and can be deleted</source>
+        <translation>Le fichier de test %1 peut être resté sur %2. Il est inutilisé et peut être supprimé</translation>
+    </message>
+    <message>
+        <source>%1 may remain on %2 as a pending change. Activate it or delete it</source>
+        <translation>%1 peut être resté sur %2 comme modification en attente. Activez-le ou supprimez-le</translation>
+    </message>
+    <message>
+        <source>No failover if %1 fails</source>
+        <translation>Pas de bascule si %1 tombe en panne</translation>
+    </message>
+    <message>
+        <source>No failover if %1 loses its network</source>
+        <translation>Pas de bascule si %1 perd son réseau</translation>
+    </message>
+    <message>
+        <source>At risk if the quorum server fails</source>
+        <translation>Risque si le serveur de quorum tombe</translation>
+    </message>
+    <message>
+        <source>At risk if replication fails</source>
+        <translation>Risque si la réplication est coupée</translation>
+    </message>
+    <message>
+        <source>No failover if the cluster link fails</source>
+        <translation>Pas de bascule si le lien du cluster est coupé</translation>
+    </message>
+    <message>
+        <source>At risk if the BMC of %1 fails</source>
+        <translation>Risque si le BMC de %1 tombe</translation>
     </message>
 </context>
 <context>
@@ -11211,7 +11277,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>“%1” is not finished.</source>
-        <translation>L’action « %1 » n’est pas terminée.</translation>
+        <translation>L’action «&#xa0;%1&#xa0;» n’est pas terminée.</translation>
     </message>
     <message>
         <source>Stay</source>
@@ -11469,7 +11535,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Type “%1” first.</source>
-        <translation>Saisissez d’abord « %1 ».</translation>
+        <translation>Saisissez d’abord «&#xa0;%1&#xa0;».</translation>
     </message>
     <message>
         <source>Done — %1</source>
@@ -11477,7 +11543,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The text does not match “%1”.</source>
-        <translation>Le texte saisi ne correspond pas à « %1 ».</translation>
+        <translation>Le texte saisi ne correspond pas à «&#xa0;%1&#xa0;».</translation>
     </message>
     <message>
         <source>This action overrides a blocker. Enter a reason.</source>
@@ -11646,7 +11712,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Read so far: sensors %1, events %2</source>
-        <translation>Déjà lus : capteurs %1, événements %2</translation>
+        <translation>Déjà lus&#xa0;: capteurs %1, événements %2</translation>
     </message>
     <message>
         <source>%1 of %2 events read. Times come from the BMC&apos;s clock.</source>
@@ -11693,7 +11759,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Requested: %1</source>
-        <translation>Demandé : %1</translation>
+        <translation>Demandé&#xa0;: %1</translation>
     </message>
     <message>
         <source>Last seen: %1</source>
@@ -11932,7 +11998,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Administrator: can also override a blocker, with a reason</source>
-        <translation>Administrateur : peut aussi passer outre un blocage, avec un motif</translation>
+        <translation>Administrateur&#xa0;: peut aussi passer outre un blocage, avec un motif</translation>
     </message>
     <message>
         <source>Replacing it deletes its connection settings. If this is a different cluster, choose another name.</source>
@@ -12443,7 +12509,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>No quorum: activation is not possible</source>
-        <translation>Sans quorum : activation impossible</translation>
+        <translation>Sans quorum&#xa0;: activation impossible</translation>
     </message>
     <message>
         <source>Use Rescue to correct the file without quorum.</source>
@@ -13253,19 +13319,19 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Both sides were Primary while disconnected, so both are now StandAlone. For each resource, discard the side on which no guest was running.</source>
-        <translation>Les deux nœuds étaient Primary pendant la coupure : ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez la copie du nœud où aucune VM n’était en marche.</translation>
+        <translation>Les deux nœuds étaient Primary pendant la coupure&#xa0;: ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez la copie du nœud où aucune VM n’était en marche.</translation>
     </message>
     <message>
-        <source>r1: the guests were on node1, so discard node2's copy.</source>
-        <translation>r1 : les VM étaient sur node1 ; sacrifiez donc la copie de node2.</translation>
+        <source>r1: the guests were on node1, so discard node2&apos;s copy.</source>
+        <translation>r1&#xa0;: les VM étaient sur node1&#xa0;; sacrifiez donc la copie de node2.</translation>
     </message>
     <message>
         <source>Reconnect the node whose data is kept.</source>
         <translation>Reconnectez le nœud dont la copie est conservée.</translation>
     </message>
     <message>
-        <source>r2: the guests were on node2, so discard node1's copy.</source>
-        <translation>r2 : les VM étaient sur node2 ; sacrifiez donc la copie de node1.</translation>
+        <source>r2: the guests were on node2, so discard node1&apos;s copy.</source>
+        <translation>r2&#xa0;: les VM étaient sur node2&#xa0;; sacrifiez donc la copie de node1.</translation>
     </message>
     <message>
         <source>When both sides report UpToDate/UpToDate, make both Primary again.</source>
@@ -13313,7 +13379,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>node1 loses its only power supply, and its BMC with it. Fencing cannot confirm that it is off, so its guests do not restart. Get guest 100 running on node2.</source>
-        <translation>node1 perd son unique alimentation, ce qui éteint aussi sa carte IPMI. Le fencing ne peut pas confirmer son arrêt : ses VM ne redémarrent pas. Remettez la VM 100 en service sur node2.</translation>
+        <translation>node1 perd son unique alimentation, ce qui éteint aussi sa carte IPMI. Le fencing ne peut pas confirmer son arrêt&#xa0;: ses VM ne redémarrent pas. Remettez la VM 100 en service sur node2.</translation>
     </message>
     <message>
         <source>node2 detects the failure after the token timeout of 54 seconds, then keeps retrying the unpowered BMC.</source>
@@ -13321,7 +13387,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Which node is node2 waiting to fence?</source>
-        <translation>De quel nœud node2 attend-il le fencing ?</translation>
+        <translation>De quel nœud node2 attend-il le fencing&#xa0;?</translation>
     </message>
     <message>
         <source>Check in person that node1 has no power. If it is still running, both nodes will write to the same disks.</source>
@@ -13352,12 +13418,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Binôme affiche la VM 100 sur node2</translation>
     </message>
     <message>
-        <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each side has writes that the other lacks. You must choose which writes to lose; here, keep node1's copy.</source>
-        <translation>La VM 101 s’exécutait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1 : chaque copie contient des écritures absentes de l’autre. Vous devez choisir lesquelles sacrifier ; ici, conservez la copie de node1.</translation>
+        <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each side has writes that the other lacks. You must choose which writes to lose; here, keep node1&apos;s copy.</source>
+        <translation>La VM 101 s’exécutait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1&#xa0;: chaque copie contient des écritures absentes de l’autre. Vous devez choisir lesquelles sacrifier&#xa0;; ici, conservez la copie de node1.</translation>
     </message>
     <message>
         <source>Nothing may write to the discarded side, so disable guest 101 first (rgmanager would undo a qm stop).</source>
-        <translation>Aucune écriture ne doit avoir lieu sur la copie sacrifiée : désactivez d’abord la VM 101 (rgmanager annulerait un qm stop).</translation>
+        <translation>Aucune écriture ne doit avoir lieu sur la copie sacrifiée&#xa0;: désactivez d’abord la VM 101 (rgmanager annulerait un qm stop).</translation>
     </message>
     <message>
         <source>Start guest 101 again.</source>
@@ -13368,7 +13434,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Split-brain avec écritures sur les deux nœuds</translation>
     </message>
     <message>
-        <source>Guest 101 migrates to node2, then the replication cable fails for 30 seconds. Repair r1 and r2, keeping node1's copy of r1. All guests must be running at the end.</source>
+        <source>Guest 101 migrates to node2, then the replication cable fails for 30 seconds. Repair r1 and r2, keeping node1&apos;s copy of r1. All guests must be running at the end.</source>
         <translation>La VM 101 est migrée vers node2, puis le lien de réplication est coupé pendant 30 secondes. Réparez r1 et r2 en conservant la copie de node1 pour r1. À la fin, toutes les VM doivent être en marche.</translation>
     </message>
     <message>
@@ -13385,7 +13451,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The cluster expects three votes: one per node and one from the quorum disk. Quorum needs two. How many votes does an isolated node have now?</source>
-        <translation>Le cluster attend trois votes : un par nœud et un pour le disque de quorum. Le quorum en exige deux. De combien de votes dispose maintenant un nœud coupé du réseau ?</translation>
+        <translation>Le cluster attend trois votes&#xa0;: un par nœud et un pour le disque de quorum. Le quorum en exige deux. De combien de votes dispose maintenant un nœud coupé du réseau&#xa0;?</translation>
     </message>
     <message>
         <source>cman removes the disk&apos;s vote after quorum_dev_poll, here the token timeout of 54 s. Check the votes.</source>
@@ -13425,7 +13491,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Both nodes lose quorum: HA guests stop, and no node is fenced</source>
-        <translation>Les deux nœuds perdent le quorum : les VM en HA s’arrêtent et aucun fencing n’a lieu</translation>
+        <translation>Les deux nœuds perdent le quorum&#xa0;: les VM en HA s’arrêtent et aucun fencing n’a lieu</translation>
     </message>
     <message>
         <source>Nothing: a single node keeps quorum</source>
@@ -13445,7 +13511,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>What is the fence daemon doing?</source>
-        <translation>Que fait le démon fenced ?</translation>
+        <translation>Que fait le démon fenced&#xa0;?</translation>
     </message>
     <message>
         <source>node1 was reset and boots, but cannot join without its network: plug the cable in again.</source>
@@ -14073,6 +14139,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>Incident resolved</source>
         <translation>Incident résolu</translation>
     </message>
+    <message>
+        <source>Power off %1…</source>
+        <translation>Éteindre %1…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::HelpDialog</name>
@@ -14592,7 +14662,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Reason: %1</source>
-        <translation>Motif : %1</translation>
+        <translation>Motif&#xa0;: %1</translation>
     </message>
     <message>
         <source>No outcome yet. The action is running or was interrupted.</source>
@@ -14634,7 +14704,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>%1 was opened from an external file, which Binôme does not modify: %2</source>
-        <translation>%1 a été ouvert depuis un fichier externe, que Binôme ne modifie pas : %2</translation>
+        <translation>%1 a été ouvert depuis un fichier externe, que Binôme ne modifie pas&#xa0;: %2</translation>
     </message>
     <message>
         <source>An action is running on %1. Remove the cluster when it has finished.</source>
@@ -14992,7 +15062,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Passwords were removed. The bundle contains host names and addresses: review it before you share it.</source>
-        <translation>Les mots de passe ont été retirés. L’archive contient des noms d’hôtes et des adresses : vérifiez son contenu avant de la transmettre.</translation>
+        <translation>Les mots de passe ont été retirés. L’archive contient des noms d’hôtes et des adresses&#xa0;: vérifiez son contenu avant de la transmettre.</translation>
     </message>
     <message>
         <source>Serial console through the BMC. To exit, press Enter, then type ~ and a period. You are prompted for the BMC password next.</source>
@@ -15103,7 +15173,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older key exchanges.</source>
-        <translation>Requis pour la version d’OpenSSH de Proxmox VE 3 : signatures SHA-1 et anciens échanges de clés.</translation>
+        <translation>Requis pour la version d’OpenSSH de Proxmox VE 3&#xa0;: signatures SHA-1 et anciens échanges de clés.</translation>
     </message>
 </context>
 <context>
@@ -15166,7 +15236,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older key exchanges.</source>
-        <translation>Requis pour la version d’OpenSSH de Proxmox VE 3 : signatures SHA-1 et anciens échanges de clés.</translation>
+        <translation>Requis pour la version d’OpenSSH de Proxmox VE 3&#xa0;: signatures SHA-1 et anciens échanges de clés.</translation>
     </message>
     <message>
         <source>BMC</source>
@@ -15189,8 +15259,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Commutateurs auxquels la machine et sa carte IPMI sont reliées, au même format.</translation>
     </message>
     <message>
-        <source>The machine's power feed, such as “UPS A”, or “A, B” for two. Machines on the same single feed fail together, and the Failover verdict takes this into account.</source>
-        <translation>Source d’alimentation de la machine : « Onduleur A », ou « A, B » s’il y en a deux. Les machines qui dépendent d’une même source unique tombent en panne ensemble ; l’état Bascule en tient compte.</translation>
+        <source>The machine&apos;s power feed, such as “UPS A”, or “A, B” for two. Machines on the same single feed fail together, and the Failover verdict takes this into account.</source>
+        <translation>Source d’alimentation de la machine&#xa0;: «&#xa0;Onduleur A&#xa0;», ou «&#xa0;A, B&#xa0;» s’il y en a deux. Les machines qui dépendent d’une même source unique tombent en panne ensemble&#xa0;; l’état Bascule en tient compte.</translation>
     </message>
 </context>
 <context>
@@ -15705,7 +15775,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <name>Gui::OpenSessions</name>
     <message>
         <source>%1 cannot be opened: %2</source>
-        <translation>Impossible d’ouvrir %1 : %2</translation>
+        <translation>Impossible d’ouvrir %1&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -15897,6 +15967,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
 Checks run automatically on the data that the nodes report.</source>
         <translation>Aucune erreur ni aucun avertissement.
 Les contrôles s’exécutent automatiquement sur les données remontées par les nœuds.</translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Ressources</translation>
     </message>
 </context>
 <context>
@@ -16510,7 +16584,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>&amp;Administrator: can also override a blocker, with a reason</source>
-        <translation>&amp;Administrateur : peut aussi passer outre un blocage, avec un motif</translation>
+        <translation>&amp;Administrateur&#xa0;: peut aussi passer outre un blocage, avec un motif</translation>
     </message>
 </context>
 <context>
@@ -16686,7 +16760,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Not verified: the last poll is too old</source>
-        <translation>Non vérifié : la dernière interrogation est trop ancienne</translation>
+        <translation>Non vérifié&#xa0;: la dernière interrogation est trop ancienne</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -16694,7 +16768,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Not verified: %1</source>
-        <translation>Non vérifié : %1</translation>
+        <translation>Non vérifié&#xa0;: %1</translation>
     </message>
     <message>
         <source>Not met: %1</source>
@@ -16749,7 +16823,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Message from %1:</source>
-        <translation>Message de %1 :</translation>
+        <translation>Message de %1&#xa0;:</translation>
     </message>
     <message>
         <source>Binôme needs it to read the power state of %1 and to power it on. Login: %2</source>
@@ -16983,7 +17057,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Now: %1</source>
-        <translation>État actuel : %1</translation>
+        <translation>État actuel&#xa0;: %1</translation>
     </message>
     <message>
         <source>Split brain</source>
@@ -17038,7 +17112,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>2. Choisir le nœud à conserver</translation>
     </message>
     <message>
-        <source>The other node's data is first saved to files, then overwritten.</source>
+        <source>The other node&apos;s data is first saved to files, then overwritten.</source>
         <translation>Les données de l’autre nœud sont d’abord sauvegardées dans des fichiers, puis écrasées.</translation>
     </message>
     <message>
@@ -17078,15 +17152,15 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Nothing needs saving. Select any volume you want to keep:</source>
-        <translation>Aucune sauvegarde n’est nécessaire. Cochez les volumes à conserver malgré tout :</translation>
+        <translation>Aucune sauvegarde n’est nécessaire. Cochez les volumes à conserver malgré tout&#xa0;:</translation>
     </message>
     <message>
         <source>Changes made on %1 to these volumes are not saved and will be lost: %2</source>
-        <translation>Les modifications de ces volumes sur %1 ne sont pas sauvegardées et seront perdues : %2</translation>
+        <translation>Les modifications de ces volumes sur %1 ne sont pas sauvegardées et seront perdues&#xa0;: %2</translation>
     </message>
     <message>
         <source>Folder on %1 for the copies (on a local disk, not on DRBD):</source>
-        <translation>Dossier de destination sur %1 (disque local, hors DRBD) :</translation>
+        <translation>Dossier de destination sur %1 (disque local, hors DRBD)&#xa0;:</translation>
     </message>
     <message>
         <source>Whole disks are saved. You must extract the data you need manually.</source>
@@ -17122,19 +17196,19 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>No split brain: the shared secrets differ</source>
-        <translation>Pas de split-brain : les secrets partagés diffèrent</translation>
+        <translation>Pas de split-brain&#xa0;: les secrets partagés diffèrent</translation>
     </message>
     <message>
         <source>No split brain: disconnected by an administrator</source>
-        <translation>Pas de split-brain : déconnexion par un administrateur</translation>
+        <translation>Pas de split-brain&#xa0;: déconnexion par un administrateur</translation>
     </message>
     <message>
         <source>No split brain: disconnected by an administrator on %1</source>
-        <translation>Pas de split-brain : déconnexion par un administrateur sur %1</translation>
+        <translation>Pas de split-brain&#xa0;: déconnexion par un administrateur sur %1</translation>
     </message>
     <message>
         <source>No split brain: each node is waiting for its peer</source>
-        <translation>Pas de split-brain : chaque nœud attend l’autre</translation>
+        <translation>Pas de split-brain&#xa0;: chaque nœud attend l’autre</translation>
     </message>
     <message>
         <source>Cause unknown</source>
@@ -17166,7 +17240,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>unknown: LVM cannot read a Secondary</source>
-        <translation>inconnu : LVM ne peut pas lire une ressource Secondary</translation>
+        <translation>inconnu&#xa0;: LVM ne peut pas lire une ressource Secondary</translation>
     </message>
     <message>
         <source>%1, guest %2</source>
@@ -17503,7 +17577,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Predicted: down until its node rejoins</source>
-        <translation>Prévu : arrêt jusqu’au retour de son nœud</translation>
+        <translation>Prévu&#xa0;: arrêt jusqu’au retour de son nœud</translation>
     </message>
     <message>
         <source>Predicted: stays down</source>
@@ -17586,7 +17660,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>You have %1. Nothing was downloaded: the page explains how to update.</source>
-        <translation>Vous utilisez la version %1. Rien n’a été téléchargé : la page décrit la procédure de mise à jour.</translation>
+        <translation>Vous utilisez la version %1. Rien n’a été téléchargé&#xa0;: la page décrit la procédure de mise à jour.</translation>
     </message>
     <message>
         <source>No browser could be opened.</source>
@@ -17612,7 +17686,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Is the service up? Is the data in sync? Would failover work?</source>
-        <translation>Le service est-il disponible ? Les données sont-elles synchronisées ? La bascule fonctionnerait-elle ?</translation>
+        <translation>Le service est-il disponible&#xa0;? Les données sont-elles synchronisées&#xa0;? La bascule fonctionnerait-elle&#xa0;?</translation>
     </message>
     <message>
         <source>Open the training cluster</source>

@@ -82,6 +82,8 @@ struct StepInfo {
     // runs even if the steps in between fail.
     bool wayBack = false;
     StepEffect effect = {};
+    // A warning about what this step leaves behind if the action is cancelled during or after it.
+    Message leftOnCancel = {};
     friend bool operator==(const StepInfo &, const StepInfo &) = default;
 };
 // Every step must be verifiable: both functions are required.

@@ -16,7 +16,7 @@ struct ActivationRequest {
     QByteArray openedSha256;
     QByteArray pendingSha256;
     QHash<NodeName, QString> rootPrefixes; // of the profile's nodes; absent: none
-    QByteArray running; // of a corosync.conf: the file that runs, whose links may not be moved
+    QByteArray running; // the file in force, to determine what changes
 };
 
 // What our checks say of the new file, into its plan: an error that they know of is not tried on

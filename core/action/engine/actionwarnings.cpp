@@ -31,4 +31,16 @@ Finding recoverySkipped(const Message &stepTitle)
                                 "Run it manually if it is still needed.",
                                 {MessageList{stepTitle}})};
 }
+
+QList<Finding> leftovers(const ActionPlan &plan, int cancelledStep)
+{
+    QList<Finding> warnings;
+    for (int i = 0; i <= cancelledStep && i < int(plan.steps.size()); ++i) {
+        if (const Message &text = plan.steps[size_t(i)].info.leftOnCancel; !text.isEmpty())
+            warnings << Finding{.id = QStringLiteral("action.leftover"),
+                                .severity = Severity::Warning,
+                                .text = text};
+    }
+    return warnings;
+}
 } // namespace Core::ActionWarnings

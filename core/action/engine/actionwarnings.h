@@ -4,6 +4,7 @@
 
 #include "core/base/error.h"
 #include "core/model/finding.h"
+#include "core/plan/plan.h"
 
 // The warnings that the engine adds to a running action.
 namespace Core::ActionWarnings
@@ -12,4 +13,5 @@ Finding fromError(const QString &id, const Error &error);
 Finding endUnseen(const Error &error); // the reply was lost, or the effect is not visible yet
 Finding unwritten(const Error &error); // to the audit log
 Finding recoverySkipped(const Message &stepTitle);
+QList<Finding> leftovers(const ActionPlan &plan, int cancelledStep);
 } // namespace Core::ActionWarnings

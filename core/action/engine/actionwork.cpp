@@ -159,6 +159,10 @@ Outcome ActionWork::approvedOutcome(const ActionPlan &plan)
     Outcome outcome = runSteps(plan);
     if (outcome.kind != OutcomeKind::Done && m_gate->committed() && !m_gate->abandoned())
         goBack(plan, outcome.step);
+    if (outcome.kind == OutcomeKind::Cancelled) {
+        for (const Finding &warning : ActionWarnings::leftovers(plan, outcome.step))
+            note(warning);
+    }
     if (outcome.kind == OutcomeKind::Done && plan.verb)
         outcome = withEndStateChecked(plan, outcome);
     if (const std::optional<Error> lost = m_lock.loss(); lost && lost != outcome.error)

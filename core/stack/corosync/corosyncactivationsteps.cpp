@@ -55,11 +55,15 @@ Step triedStep(const CorosyncDraft &draft, const NodeName &node)
     const QString path = pathOn(draft, node, draft.files.local) + QStringLiteral(".new");
     Command command = shellCommand(tryScript, {path}, draft.wish.text);
     command.shownAs = QStringLiteral("corosync -t -c ") + path;
-    Step step = fileStep(
-        {.title = Message::tr("Test the new file with corosync on %1", {node.text()})}, command,
-        {node, path, sha256Of(draft.wish.text),
-         Message::tr("%1 on %2 does not match the data written", {path, node.text()})},
-        LookAt::Once);
+    Step step
+        = fileStep({.title = Message::tr("Test the new file with corosync on %1", {node.text()}),
+                    .leftOnCancel = Message::tr(
+                        "The test file %1 may remain on %2. It is unused and can be deleted",
+                        {path, node.text()})},
+                   command,
+                   {node, path, sha256Of(draft.wish.text),
+                    Message::tr("%1 on %2 does not match the data written", {path, node.text()})},
+                   LookAt::Once);
     step.execute = [=](Shell &on) -> Expected<void> {
         const Expected<CommandOutput> output = on.run(node, command);
         if (!output)

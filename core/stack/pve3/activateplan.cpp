@@ -6,6 +6,7 @@
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/plandraft.h"
 #include "core/clusterconf/lintfacts.h"
+#include "core/clusterconf/meaning.h"
 #include "core/clusterconf/reader.h"
 #include "core/model/nextconfiguration.h"
 #include "core/model/votes.h"
@@ -97,6 +98,24 @@ QString runningName(const ClusterSnapshot &snapshot)
     }
     return name;
 }
+
+// The title repeats the restarts, because it also heads the outcome and the audit log entry.
+void announceRestarts(ConfDraft &draft)
+{
+    MessageList restarts;
+    for (const ConfChange &change :
+         changesBetween(draft.wish.running, draft.wish.text).value_or(QList<ConfChange>())) {
+        if (change.effect == Effect::Live)
+            continue;
+        const Message restart = effectText(change.effect);
+        draft.warn("conf.restart",
+                   Message::tr("%1 (%2)", {MessageList{change.text}, MessageList{restart}}));
+        if (!restarts.contains(restart))
+            restarts << restart;
+    }
+    if (!restarts.isEmpty())
+        draft.plan.title = Message::tr("%1 (%2)", {MessageList{draft.plan.title}, restarts});
+}
 } // namespace
 
 quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot)
@@ -136,6 +155,7 @@ ActionPlan planClusterConf(const ActivationRequest &wish, const ClusterSnapshot 
             addFinding(draft.plan, std::move(finding));
     }
     draft.plan.title = Message::tr("Activate version %1 of cluster.conf", {qint64(version)});
+    announceRestarts(draft);
     draft.plan.touches = draft.members;
     if (!draft.plan.blocked())
         draft.plan.steps = activationSteps({wish, draft.node, draft.members, version});

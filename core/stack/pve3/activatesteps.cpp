@@ -50,7 +50,10 @@ Step writeStep(const ActivationTarget &target)
 {
     const ConfPaths files = filesOf(target, target.node);
     return fileStep(
-        {.title = Message::tr("Write version %1 to cluster.conf.new", {qint64(target.version)})},
+        {.title = Message::tr("Write version %1 to cluster.conf.new", {qint64(target.version)}),
+         .leftOnCancel
+         = Message::tr("%1 may remain on %2 as a pending change. Activate it or delete it",
+                       {files.pending, target.node.text()})},
         shellCommand("cat > \"$1\" && mv -f \"$1\" \"$2\"", {files.written, files.pending},
                      target.wish.text),
         {target.node, files.pending, sha256Of(target.wish.text),

@@ -202,6 +202,7 @@ private slots:
     void everyStepIsDoneAndSeen();
     void changeOfTheCommittedFileStopsBeforeWriting();
     void ownPendingFileIsNoObstacle();
+    void aNeededRestartIsInThePlanAndItsTitle();
     void refusedFileIsTakenBackAndTheReasonTold();
     void okWithTheOldVersionRunningIsToldWithTheRemedy();
     void lostAnswerOfTheActivationIsLookedUp();
@@ -322,6 +323,17 @@ void TstActivatePlan::ownPendingFileIsNoObstacle()
     shell.pending = conf(6); // of a try that was cancelled
     const auto [step, error] = runSteps(planActivation(wish(5, conf(6)), cluster(5)), shell);
     QCOMPARE(step, 6);
+}
+
+void TstActivatePlan::aNeededRestartIsInThePlanAndItsTitle()
+{
+    ActivationRequest request = wish(5, conf(6));
+    request.running = conf(5);
+    QVERIFY(!has(planActivation(request, cluster(5)), u"conf.restart"_s));
+    request.text = conf(6, "pve", "<fence_daemon post_join_delay='30'/>");
+    const ActionPlan plan = planActivation(request, cluster(5));
+    QVERIFY(has(plan, u"conf.restart"_s));
+    QVERIFY(logText(plan.title).endsWith(u"(needs a restart of cman on all nodes)"));
 }
 
 void TstActivatePlan::refusedFileIsTakenBackAndTheReasonTold()

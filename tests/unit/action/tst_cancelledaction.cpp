@@ -43,6 +43,7 @@ class TstCancelledAction : public QObject
 private slots:
     void cancelWhilePlanning();
     void cancelEndsTheRunningCommand();
+    void cancelReportsWhatEarlierStepsLeave();
     void cancelWhileVerifying();
     void cancelAfterThePointOfNoReturnHasNoEffect();
     void aStepIsCalledBackBeyondThePointOfNoReturn();
@@ -85,6 +86,26 @@ void TstCancelledAction::cancelEndsTheRunningCommand()
         QVERIFY(
             QTest::qWaitFor([&] { return rig.reach.transport(node1)->alive() == 0; }, patience));
     }
+}
+
+void TstCancelledAction::cancelReportsWhatEarlierStepsLeave()
+{
+    Rig rig;
+    rig.plan.steps
+        = {commanded(u"true"_s),
+           step(u"hangs"_s,
+                [](Shell &sh) { return doneBy(sh.run(node1, shell(u"exec sleep 100"_s))); }),
+           commanded(u"true"_s)};
+    rig.plan.steps.front().info.leftOnCancel = message("first file");
+    rig.plan.steps.back().info.leftOnCancel = message("last file");
+    const ActionRunPtr run = rig.start();
+    QStringList notes;
+    QObject::connect(run.get(), &ActionRun::noted, &rig.runner,
+                     [&](const Finding &note) { notes << logText(note.text); });
+    QVERIFY(QTest::qWaitFor([&] { return rig.begun.contains(1); }, patience));
+    run->cancel();
+    QVERIFY(rig.over(run));
+    QCOMPARE(notes, QStringList{u"first file"_s});
 }
 
 void TstCancelledAction::cancelWhileVerifying()
