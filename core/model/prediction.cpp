@@ -17,28 +17,28 @@ struct FailureWords {
     const char *script;
     const char *sentence; // %1: the node
     const char *name;
-    const char *notSurvived; // %1: what would come of it, %2: the node
+    const char *notSurvived; // %1: the node
 };
 constexpr std::array failureWords{
     FailureWords{"node-hangs", QT_TRANSLATE_NOOP("Core", "%1 hangs"), "%1",
-                 QT_TRANSLATE_NOOP("Core", "No failover if %2 fails: %1")},
+                 QT_TRANSLATE_NOOP("Core", "No failover if %1 fails")},
     FailureWords{"node-power", QT_TRANSLATE_NOOP("Core", "%1 loses power"), "%1",
-                 QT_TRANSLATE_NOOP("Core", "No failover if %2 fails: %1")},
+                 QT_TRANSLATE_NOOP("Core", "No failover if %1 fails")},
     FailureWords{"node-network", QT_TRANSLATE_NOOP("Core", "%1 loses its network"),
                  QT_TRANSLATE_NOOP("Core", "the network of %1"),
-                 QT_TRANSLATE_NOOP("Core", "No failover if %2 loses its network: %1")},
+                 QT_TRANSLATE_NOOP("Core", "No failover if %1 loses its network")},
     FailureWords{"quorum-disk", QT_TRANSLATE_NOOP("Core", "quorum server lost"),
                  QT_TRANSLATE_NOOP("Core", "the quorum server"),
-                 QT_TRANSLATE_NOOP("Core", "Quorum server failure not tolerated: %1")},
+                 QT_TRANSLATE_NOOP("Core", "At risk if the quorum server fails")},
     FailureWords{"replication-link", QT_TRANSLATE_NOOP("Core", "replication link down"),
                  QT_TRANSLATE_NOOP("Core", "the replication link"),
-                 QT_TRANSLATE_NOOP("Core", "Replication link failure not tolerated: %1")},
+                 QT_TRANSLATE_NOOP("Core", "At risk if replication fails")},
     FailureWords{"cluster-link", QT_TRANSLATE_NOOP("Core", "cluster link down"),
                  QT_TRANSLATE_NOOP("Core", "the cluster link"),
-                 QT_TRANSLATE_NOOP("Core", "No failover if the cluster link fails: %1")},
+                 QT_TRANSLATE_NOOP("Core", "No failover if the cluster link fails")},
     FailureWords{"bmc", QT_TRANSLATE_NOOP("Core", "BMC of %1 down"),
                  QT_TRANSLATE_NOOP("Core", "the BMC of %1"),
-                 QT_TRANSLATE_NOOP("Core", "BMC failure on %2 not tolerated: %1")},
+                 QT_TRANSLATE_NOOP("Core", "At risk if the BMC of %1 fails")},
 };
 static_assert(failureWords.size() == size_t(FailureKind::Bmc) + 1);
 
@@ -102,10 +102,13 @@ Message notSurvived(const Prediction &prediction)
     }
     const Failure failure = prediction.failures.value(0);
     const bool alone = prediction.shared.isEmpty();
-    return message(
-        alone ? failureWords[size_t(failure.kind)].notSurvived
-              : QT_TRANSLATE_NOOP("Core", "No failover if %2 fails: %1"),
-        {MessageList{outcomeOf(prediction)}, alone ? failure.node.text() : prediction.shared});
+    const Message headline = alone ? told(failure, &FailureWords::notSurvived)
+                                   : Message::tr("No failover if %1 fails", {prediction.shared});
+    // Any other outcome is a whole sentence, which belongs in the verdict's reason.
+    if (prediction.state != VerdictState::Warning
+        || !firstWith(prediction.guests, &GuestFate::fate, Fate::StaysDown))
+        return headline;
+    return Message::tr("%1: %2", {MessageList{headline}, MessageList{outcomeOf(prediction)}});
 }
 
 Message orderOf(const QList<Failure> &failures)

@@ -3,6 +3,7 @@
 #include "core/action/verbs/endstate.h"
 
 #include "core/model/clusterkind.h"
+#include "core/model/designrisks.h"
 #include "core/model/firstof.h"
 #include "core/model/membership.h"
 #include "core/model/nextfailure.h"
@@ -288,7 +289,10 @@ std::optional<Verdict> EndStatePredictor::failover(const EndState &end, const Ve
     if (!guests || isOpen)
         return std::nullopt;
     const ClusterSnapshot after = withMemoryMoved(end);
-    return nextFailureVerdict(failuresOf(after, replicationOf(after), *guests), justRead);
+    const QList<ReplicationView> copies = replicationOf(after);
+    const QList<Prediction> failures = failuresOf(after, copies, *guests);
+    return nextFailureVerdict(failures, justRead,
+                              openRiskCount(designRisksOf(failures, after, copies)));
 }
 } // namespace
 

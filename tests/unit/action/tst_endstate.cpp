@@ -117,13 +117,21 @@ private slots:
         QCOMPARE(differenceAfter(moveOf102, afterMoveOf102()), QString());
     }
 
+    void aMigrationDoesNotHideTheDesignRisks()
+    {
+        const EndState end = endOf({.kind = VerbKind::Migrate, .target = node(1), .vmid = 102});
+        QVERIFY(logText(end.failover.before.headline).contains(u"design risk"));
+        QVERIFY(logText(end.failover.after.value_or(Verdict()).headline).contains(u"design risk"));
+    }
+
     // 100 and 101 share r1, so afterwards both nodes write to it.
     void aMigrationThatWeakensTheFailoverSaysSo()
     {
         const EndState end = endOf({.kind = VerbKind::Migrate, .target = node(2), .vmid = 100});
         QCOMPARE(end.failover.before.state, VerdictState::Ok);
         QCOMPARE(end.failover.after.value_or(Verdict()).state, VerdictState::Warning);
-        QVERIFY(afterwards(end, u"Failover"_s).contains(u"guests on both nodes write to r1"));
+        QVERIFY(afterwards(end, u"Failover"_s).contains(u"At risk if replication fails"));
+        QVERIFY(logText(end.failover.after->reason).contains(u"guests on both nodes write to r1"));
     }
 
     void memoryMovesWithTheGuest()

@@ -185,15 +185,16 @@ private slots:
 
         ClusterSnapshot copying = idle;
         drbd(copying, 1, 1).disk = DiskState::Inconsistent;
-        QCOMPARE(headline(copying),
-                 u"No failover if node2 fails: node1 has no current copy of r1"_s);
+        QCOMPARE(headline(copying), u"No failover if node2 fails"_s);
+        QCOMPARE(logText(verdictOf(copying).reason), u"node1 has no current copy of r1"_s);
 
         ClusterSnapshot apart = idle;
         for (const int id : {1, 2})
             drbd(apart, id, 1).peers[0].connection = DrbdConnection::WFConnection;
         QCOMPARE(verdictOf(apart).state, VerdictState::Ok); // nothing was written since
         drbd(apart, 1, 1).counters.outOfSync = Bytes{4096};
-        QCOMPARE(headline(apart), u"No failover if node1 fails: node2 has no current copy of r1"_s);
+        QCOMPARE(headline(apart), u"No failover if node1 fails"_s);
+        QCOMPARE(logText(verdictOf(apart).reason), u"node2 has no current copy of r1"_s);
         QCOMPARE(verdictOf(apart).state, VerdictState::Warning);
     }
 
