@@ -16,8 +16,8 @@ using namespace Core;
 namespace
 {
 constexpr std::array linkWords{"cluster-network", "replication", "ipmi", "iscsi", "third-vote"};
-constexpr std::array remedyWords{"",         "ack-fence",          "lower-votes",
-                                 "power-on", "repair-split-brain", "reset-service"};
+constexpr std::array remedyWords{
+    "", "ack-fence", "lower-votes", "power-on", "repair-split-brain", "reset-service", "power-off"};
 } // namespace
 
 QString observerWord(const Observer &observer)

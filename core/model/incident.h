@@ -24,7 +24,15 @@ enum class IncidentKind : quint8 { // most severe first; only one is reported
 };
 
 // The suggested action. Its node, guest or resource is in the Incident.
-enum class Remedy : quint8 { None, AckFence, LowerVotes, PowerOn, RepairSplitBrain, ResetService };
+enum class Remedy : quint8 {
+    None,
+    AckFence,
+    LowerVotes,
+    PowerOn,
+    RepairSplitBrain,
+    ResetService,
+    PowerOff
+};
 
 struct Incident {
     IncidentKind kind = IncidentKind::NodeLost;

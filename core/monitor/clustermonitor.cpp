@@ -29,7 +29,8 @@ ClusterMonitor::~ClusterMonitor() = default;
 
 std::optional<Incident> ClusterMonitor::incident() const
 {
-    return incidentOf(*m_view.snapshot, m_now());
+    const QDateTime now = m_now();
+    return m_fenceLoop.explain(incidentOf(*m_view.snapshot, now), *m_view.snapshot, now);
 }
 
 void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &events)
@@ -45,6 +46,7 @@ void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &eve
     m_view.homes = m_past.homes.all();
     m_past.lanes.record(m_view, now);
     m_past.log.add(events, now);
+    m_fenceLoop.record(*snapshot, now);
     if (m_past.incidents.record(*snapshot, now)) {
         const PastIncident &ended = m_past.incidents.incidents().last();
         m_past.lanes.amend(ended);
@@ -64,6 +66,7 @@ void ClusterMonitor::restart(const SnapshotPtr &snapshot)
     m_past.lanes.clear();
     m_past.incidents = {};
     m_past.homes = {};
+    m_fenceLoop = {};
     m_view = {};
     update(snapshot, {});
 }

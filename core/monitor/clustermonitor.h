@@ -4,6 +4,7 @@
 
 #include "core/monitor/clusterpast.h"
 #include "core/monitor/clusterview.h"
+#include "core/monitor/fenceloop.h"
 
 #include <QObject>
 
@@ -58,6 +59,7 @@ private:
     const QDateTime m_opened;
     ClusterView m_view;
     ClusterPast m_past;
+    FenceLoop m_fenceLoop;
     std::unique_ptr<PastRecorder> m_recorder;
     bool m_restored = false;
 };

@@ -98,4 +98,24 @@ QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view)
     }
     return offers;
 }
+
+std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
+{
+    switch (remedy) {
+    case Core::Remedy::AckFence:
+        return Core::VerbKind::AckFence;
+    case Core::Remedy::LowerVotes:
+        return Core::VerbKind::LowerVotes;
+    case Core::Remedy::PowerOn:
+        return Core::VerbKind::PowerOn;
+    case Core::Remedy::PowerOff:
+        return Core::VerbKind::PowerOff;
+    case Core::Remedy::ResetService:
+        return Core::VerbKind::RecoverService;
+    case Core::Remedy::None:
+    case Core::Remedy::RepairSplitBrain:
+        break;
+    }
+    return std::nullopt;
+}
 } // namespace Gui

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/incident.h"
 #include "gui/actions/actionoffers.h"
 
 namespace Gui
@@ -13,4 +14,5 @@ struct MainOffer {
     ActionOffer offer;
 };
 QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view);
+std::optional<Core::VerbKind> verbOf(Core::Remedy remedy); // none: it is not a single action
 } // namespace Gui

@@ -58,14 +58,6 @@ std::optional<VerbKind> cardVerb(const Core::Machine &node, const Core::ClusterS
     }
     return std::nullopt;
 }
-
-VerbKind verbOf(Core::Remedy remedy)
-{
-    return remedy == Core::Remedy::AckFence  ? VerbKind::AckFence
-        : remedy == Core::Remedy::LowerVotes ? VerbKind::LowerVotes
-        : remedy == Core::Remedy::PowerOn    ? VerbKind::PowerOn
-                                             : VerbKind::RecoverService;
-}
 } // namespace
 
 ActionMenus::ActionMenus(const Theme &theme, const OpenClusters &clusters, ActionCenter &center,
@@ -344,8 +336,9 @@ void ActionMenus::askRemedy(const Core::Incident &incident)
 {
     if (incident.remedy == Core::Remedy::RepairSplitBrain)
         return openSplitBrain();
-    ask(verbOf(incident.remedy),
-        incident.guest > 0 ? guestSubject(incident.guest) : machineSubject(incident.node));
+    if (const std::optional<VerbKind> verb = verbOf(incident.remedy))
+        ask(*verb,
+            incident.guest > 0 ? guestSubject(incident.guest) : machineSubject(incident.node));
 }
 
 void ActionMenus::moveGuest(int guest, const Core::NodeName &target)

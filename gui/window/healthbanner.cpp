@@ -28,6 +28,8 @@ QString remedyText(const Core::Incident &incident)
         return HealthBanner::tr("Give %1 quorum…").arg(incident.node.text());
     case Core::Remedy::PowerOn:
         return HealthBanner::tr("Power on %1…").arg(incident.node.text());
+    case Core::Remedy::PowerOff:
+        return HealthBanner::tr("Power off %1…").arg(incident.node.text());
     case Core::Remedy::RepairSplitBrain:
         return HealthBanner::tr("Repair…");
     case Core::Remedy::ResetService:

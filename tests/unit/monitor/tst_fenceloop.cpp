@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/fenceloop.h"
+
+#include "tests/testmain.h"
+#include "tests/unit/sample.h"
+
+#include <QTest>
+
+using namespace Core;
+
+namespace
+{
+ClusterSnapshot without(int lost)
+{
+    ClusterSnapshot snapshot = Sample::healthy();
+    snapshot.machines[Sample::node(lost)].contact.state = ContactState::Lost;
+    Machine &survivor = snapshot.machines[Sample::node(3 - lost)];
+    (*survivor.members.value)[lost - 1].state = MemberState::Dead;
+    survivor.quorum.value->memberCount = 1;
+    return snapshot;
+}
+
+struct Night {
+    Night &then(const ClusterSnapshot &next, int minutesLater = 1)
+    {
+        snapshot = next;
+        now = now.addSecs(qint64(minutesLater) * 60);
+        loop.record(snapshot, now);
+        return *this;
+    }
+    std::optional<Incident> incident() const
+    {
+        return loop.explain(incidentOf(snapshot, now), snapshot, now);
+    }
+    bool showsLoop() const { return incident() && incident()->remedy == Remedy::PowerOff; }
+
+    FenceLoop loop;
+    ClusterSnapshot snapshot;
+    QDateTime now{QDate(2026, 1, 1), QTime(3, 0), Qt::UTC};
+};
+} // namespace
+
+class TstFenceLoop : public QObject
+{
+    Q_OBJECT
+private slots:
+    void theThirdAlternatingLossIsALoop()
+    {
+        Night night;
+        QVERIFY(!night.then(without(1)).then(without(1)).then(without(2)).showsLoop());
+        QVERIFY(night.then(without(1)).showsLoop());
+        QCOMPARE(night.incident()->state, VerdictState::Bad);
+        QCOMPARE(night.incident()->node, Sample::node(1));
+        QCOMPARE(night.then(without(2)).incident()->node, Sample::node(2));
+    }
+
+    void nodesThatRejoinInBetweenAreNoLoop()
+    {
+        Night night;
+        for (const int lost : {1, 2, 1, 2})
+            QVERIFY(!night.then(Sample::healthy()).then(without(lost)).showsLoop());
+    }
+
+    void aLoopEndsWhenTheNodesRejoin()
+    {
+        Night night;
+        QVERIFY(night.then(without(1)).then(without(2)).then(without(1)).showsLoop());
+        QVERIFY(!night.then(Sample::healthy()).incident());
+    }
+
+    void aLoopEndsWhenOneNodeStaysDown()
+    {
+        Night night;
+        night.then(without(1)).then(without(2)).then(without(1)).then(without(1), 11);
+        QCOMPARE(night.incident()->kind, IncidentKind::NodeLost);
+    }
+
+    void aLostQuorumComesFirst()
+    {
+        Night night;
+        ClusterSnapshot inquorate = without(1);
+        inquorate.machines[Sample::node(2)].quorum.value->quorate = false;
+        night.then(without(1)).then(without(2)).then(without(1)).then(inquorate);
+        QCOMPARE(night.incident()->kind, IncidentKind::QuorumLost);
+    }
+};
+
+BINOME_TEST(TstFenceLoop)
+#include "tst_fenceloop.moc"
