@@ -222,6 +222,10 @@ void Collector::tick()
     for (const auto &member : m_members)
         watch(*member);
     m_bmcs.tick();
+    if (m_triesFencePathsEarly && settled()) {
+        m_triesFencePathsEarly = false;
+        m_fencePaths.askAll();
+    }
     m_fencePaths.tick();
     answerRefreshed();
 }

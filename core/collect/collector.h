@@ -35,6 +35,7 @@ public:
     void close();
     void refresh(); // every question now, the heavy ones too, and the BMCs
     void tryFencePaths(); // now, and not when the first picture stands for a while
+    void tryFencePathsWhenSettled() { m_triesFencePathsEarly = true; }
     bool fencePathsTried() const { return m_fencePaths.triedOnce(); }
     void reconnect(const NodeName &machine);
     // The picture once everything but the heavy questions was answered, or is overdue, by machines
@@ -84,6 +85,7 @@ private:
     BmcWatch m_bmcs;
     FencePathWatch m_fencePaths;
     bool m_spared = false; // somebody acts
+    bool m_triesFencePathsEarly = false;
     std::vector<std::unique_ptr<Member>> m_members;
     QList<Patch> m_patches; // of this pass
     int m_reading = 0; // workers

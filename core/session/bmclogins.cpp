@@ -32,8 +32,8 @@ bool allLost(const ClusterSnapshot &snapshot)
 }
 } // namespace
 
-BmcLogins::BmcLogins(QString cluster, BmcWatch &bmcs, SecretStore &secrets, LoginPrompts &questions)
-    : m_cluster(std::move(cluster)), m_bmcs(bmcs), m_secrets(secrets), m_questions(questions)
+BmcLogins::BmcLogins(QString cluster, BmcWatch &bmcs, SecretStore &secrets, LoginPrompts &prompts)
+    : m_cluster(std::move(cluster)), m_bmcs(bmcs), m_secrets(secrets), m_prompts(prompts)
 {
     connect(&m_bmcs, &BmcWatch::learnt, this,
             [this](const NodeName &node, const FenceLogin &login) {
@@ -151,7 +151,7 @@ void BmcLogins::ask(const NodeName &node)
                                   .attempt = ++m_attempts[node],
                                   .port = address.port};
     m_asking = true;
-    m_questions.ask(question, [this, node](const std::optional<QString> &password, bool remember) {
+    m_prompts.ask(question, [this, node](const std::optional<QString> &password, bool remember) {
         answer(node, password, remember);
     });
 }

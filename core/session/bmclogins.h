@@ -23,7 +23,7 @@ class BmcLogins : public QObject
 {
     Q_OBJECT
 public:
-    BmcLogins(QString cluster, BmcWatch &bmcs, SecretStore &secrets, LoginPrompts &questions);
+    BmcLogins(QString cluster, BmcWatch &bmcs, SecretStore &secrets, LoginPrompts &prompts);
 
     void recall(ConfHistory &history); // at the start
     void expect(const QList<ProfileMachine> &machines); // what the profile has of them
@@ -51,7 +51,7 @@ private:
     const QString m_cluster;
     BmcWatch &m_bmcs;
     SecretStore &m_secrets;
-    LoginPrompts &m_questions;
+    LoginPrompts &m_prompts;
     int m_looking = 0;
     std::map<NodeName, FenceLogin> m_missing; // without the right password
     QSet<NodeName> m_written; // in the profile: no node will tell them

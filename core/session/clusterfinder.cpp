@@ -28,14 +28,14 @@ Discovery asSshNames(Discovery found, const ProfileMachine &first)
 
 struct ClusterFinder::Search {
     Search(const ProfileMachine &machine, const SharedSecrets &given)
-        : first(machine), session(endpointOf(machine, {})), questions(keychain, given)
+        : first(machine), session(endpointOf(machine, {})), prompts(keychain, given)
     {
-        questions.listenTo(session);
+        prompts.listenTo(session);
     }
     const ProfileMachine first;
     KeychainStore keychain;
     SshSession session;
-    LoginPrompts questions;
+    LoginPrompts prompts;
     bool answered = false; // since the last connection was begun
 };
 
@@ -51,8 +51,8 @@ void ClusterFinder::start(const ProfileMachine &first)
     cancel();
     m_search
         = std::make_unique<Search>(reachedAsBySsh(first, first.address, sshConfigFile()), m_given);
-    connect(&m_search->questions, &LoginPrompts::hostKeyAsked, this, &ClusterFinder::hostKeyAsked);
-    connect(&m_search->questions, &LoginPrompts::secretAsked, this, &ClusterFinder::secretAsked);
+    connect(&m_search->prompts, &LoginPrompts::hostKeyAsked, this, &ClusterFinder::hostKeyAsked);
+    connect(&m_search->prompts, &LoginPrompts::secretAsked, this, &ClusterFinder::secretAsked);
     // Queued: the search may end, and its session with it, because of this very signal.
     connect(
         &m_search->session, &Transport::stateChanged, this,
@@ -98,7 +98,7 @@ void ClusterFinder::cancel()
 void ClusterFinder::answerHostKey(quint64 question, bool trust)
 {
     if (m_search)
-        m_search->questions.answerHostKey(question, trust);
+        m_search->prompts.answerHostKey(question, trust);
 }
 
 void ClusterFinder::answerSecret(quint64 question, const std::optional<QString> &secret,
@@ -107,6 +107,6 @@ void ClusterFinder::answerSecret(quint64 question, const std::optional<QString> 
     if (!m_search)
         return;
     m_search->answered = secret.has_value();
-    m_search->questions.answerSecret(question, secret, remember);
+    m_search->prompts.answerSecret(question, secret, remember);
 }
 } // namespace Core

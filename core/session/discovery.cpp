@@ -53,9 +53,9 @@ Command discoveryCommand(const ProfileMachine &first)
     const QByteArray end = "; printf '" + QByteArray(answerEnd).replace("\n", "\\n") + '\'';
     script += "; uname -n" + end + "; printf %s \"$L\"" + end;
     for (const Stack *stack : allStacks()) {
-        QByteArrayList questions = stack->peerQueries();
-        questions.first() = "{ " + questions.first() + "; } || exit";
-        script += "; " + questions.join(end + "; ") + end;
+        QByteArrayList queries = stack->peerQueries();
+        queries.first() = "{ " + queries.first() + "; } || exit";
+        script += "; " + queries.join(end + "; ") + end;
     }
     Command command
         = scriptCommand(QString::fromUtf8(script), {}, first.elevation == Elevation::Sudo);

@@ -15,7 +15,7 @@ struct RecordedMoment {
 };
 
 using AskedProbe = std::pair<NodeName, Probe>;
-// The contacts, and the last answer to each of the questions; behind it, that it is late. Main
+// The contacts, and the last output of each probe; behind it, that it is late. Main
 // thread.
 RecordedMoment momentOf(const SnapshotStore &store, const QList<AskedProbe> &asked,
                         const Clock &clock);

@@ -44,11 +44,6 @@ QString fileOf(const QString &cluster, const QString &folder)
         + QString::fromLatin1(cluster.toUtf8().toPercentEncoding()) + QStringLiteral(".db");
 }
 
-QString historyPath(const QString &cluster)
-{
-    return fileOf(cluster, QStringLiteral("history"));
-}
-
 BmcFactory bmcFactory(const ClusterProfile &profile)
 {
     if (!profile.ipmiFromWorkstation)
@@ -64,6 +59,11 @@ QString journalPath()
     return stateFolder() + QStringLiteral("/journal.db");
 }
 
+QString historyPath(const QString &cluster)
+{
+    return fileOf(cluster, QStringLiteral("history"));
+}
+
 QString confHistoryPath(const QString &cluster)
 {
     return fileOf(cluster, QStringLiteral("configurations"));
@@ -72,7 +72,7 @@ QString confHistoryPath(const QString &cluster)
 Session::Session(ClusterProfile profile, SharedSecrets given)
     : m_profile(std::move(profile)),
       m_collector(m_store, allProviders(), bmcFactory(m_profile), m_clock),
-      m_questions(m_keychain, std::move(given))
+      m_prompts(m_keychain, std::move(given))
 {
     m_store.reset(m_profile.name, machinesOf(m_profile));
     if (!m_profile.acceptedRisks.isEmpty())
@@ -80,7 +80,7 @@ Session::Session(ClusterProfile profile, SharedSecrets given)
             {{.observer = Workstation(), .facts = {AcceptedRisksFact{m_profile.acceptedRisks}}}});
     for (const ProfileMachine &machine : m_profile.machines) {
         auto transport = std::make_unique<SshSession>(endpointOf(machine, m_profile));
-        m_questions.listenTo(*transport);
+        m_prompts.listenTo(*transport);
         m_collector.add({{machine.name, kindOf(machine), machine.rootPrefix},
                          machine.elevation == Elevation::Sudo,
                          std::move(transport)});
@@ -95,8 +95,8 @@ Session::Session(ClusterProfile profile, SharedSecrets given)
                 m_collector.fencePaths().know(node, login, nodesOf(*m_store.current()));
             });
     connect(&m_actions, &ActionRunner::began, this, &Session::follow);
-    connect(&m_questions, &LoginPrompts::hostKeyAsked, this, &Session::hostKeyAsked);
-    connect(&m_questions, &LoginPrompts::secretAsked, this, &Session::secretAsked);
+    connect(&m_prompts, &LoginPrompts::hostKeyAsked, this, &Session::hostKeyAsked);
+    connect(&m_prompts, &LoginPrompts::secretAsked, this, &Session::secretAsked);
     connect(&m_store, &SnapshotStore::published, this, [this](const SnapshotPtr &snapshot) {
         if (m_collector.settled())
             m_actions.lookUp(*snapshot);
@@ -108,7 +108,7 @@ Session::~Session()
 {
     // Nobody is told anything any more: the window may be half gone.
     m_store.disconnect();
-    m_questions.disconnect();
+    m_prompts.disconnect();
 }
 
 ActionSetup Session::actionSetup()

@@ -20,6 +20,7 @@
 namespace Core
 {
 QString journalPath(); // of this workstation's user
+QString historyPath(const QString &cluster); // events, incidents and graphs
 // Where the versions of a cluster's cluster.conf are kept on this workstation.
 QString confHistoryPath(const QString &cluster);
 
@@ -72,13 +73,14 @@ public:
     // Whether each node could fence the other is tried some time after the start; for whoever does
     // not stay that long: now, once settled.
     void tryFencePaths() { m_collector.tryFencePaths(); }
+    void tryFencePathsWhenSettled() { m_collector.tryFencePathsWhenSettled(); }
     bool fencePathsTried() const { return m_collector.fencePathsTried(); }
 
-    void answerHostKey(quint64 question, bool trust) { m_questions.answerHostKey(question, trust); }
+    void answerHostKey(quint64 question, bool trust) { m_prompts.answerHostKey(question, trust); }
     // No secret: the person gave up. remember: kept in the system's keychain.
     void answerSecret(quint64 question, const std::optional<QString> &secret, bool remember)
     {
-        m_questions.answerSecret(question, secret, remember);
+        m_prompts.answerSecret(question, secret, remember);
     }
 
 signals:
@@ -99,8 +101,8 @@ private:
     Forecasts m_forecasts{m_store, m_clock};
     ClusterMonitor m_monitor{m_store, m_clock};
     Collector m_collector;
-    LoginPrompts m_questions;
-    BmcLogins m_bmcLogins{m_profile.name, m_collector.bmcs(), m_keychain, m_questions};
+    LoginPrompts m_prompts;
+    BmcLogins m_bmcLogins{m_profile.name, m_collector.bmcs(), m_keychain, m_prompts};
     std::unique_ptr<Recorder> m_recorder;
     std::unique_ptr<HistoryKeeper> m_historyKeeper;
     SessionReach m_reach{m_profile, m_collector};

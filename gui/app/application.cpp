@@ -3,6 +3,8 @@
 #include "gui/app/application.h"
 
 #include "core/base/terminal.h"
+#include "core/base/whendone.h"
+#include "core/monitor/samplehistory.h"
 #include "gui/app/crashreport.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/svgdrawing.h"
@@ -152,13 +154,25 @@ void Application::showStartupProblems()
 
 // ---- the training cluster
 
-void Application::connectTraining()
+void Application::openTraining(const QString &profile)
 {
-    connect(&m_training, &Training::ready, this, [this](const QString &profile) {
+    const auto open = [this, profile] {
         m_window.setTrainingCluster(m_known.open(profile));
         if (!m_options.demo)
             m_window.showPanel(QStringLiteral("training"));
-    });
+    };
+    const auto loaded = Core::loadProfile(profile);
+    if (!loaded)
+        return open(); // reports the error
+    // The session reports a history file that cannot be used.
+    Core::whenDone(Core::writeSampleHistory(Core::historyPath(loaded->profile.name),
+                                            QDateTime::currentDateTimeUtc()),
+                   this, [open](const Core::Expected<void> &) { open(); });
+}
+
+void Application::connectTraining()
+{
+    connect(&m_training, &Training::ready, this, &Application::openTraining);
     connect(&m_training, &Training::failed, this, [this](const QString &sentence) {
         m_notices.say(sentence);
         endTour();

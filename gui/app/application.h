@@ -27,6 +27,7 @@ public:
 private:
     void connectWindow();
     void connectTraining();
+    void openTraining(const QString &profile);
     void followSettings();
     void openFirst();
     void comeToFront();

@@ -83,6 +83,7 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
     m_window.addCluster(profile.name, *open.source, &open.session->actions());
     restoreWindow(profile.name);
     open.session->actions().concludeUnfinished();
+    open.session->tryFencePathsWhenSettled(); // the Failover verdict waits for them
     open.session->open();
 }
 

@@ -41,13 +41,13 @@ ClusterSnapshot allDark()
 // One run of the program, of what it has to do with the BMCs.
 struct Console {
     Console(const QString &folder, MemorySecrets &secrets)
-        : history(folder + u"/pair.db"_s), questions(secrets),
+        : history(folder + u"/pair.db"_s), prompts(secrets),
           watch([this](const BmcAddress &address,
                        const Password &password) { return bmc(address, password); },
                 clock),
-          logins(u"pair"_s, watch, secrets, questions)
+          logins(u"pair"_s, watch, secrets, prompts)
     {
-        QObject::connect(&questions, &LoginPrompts::secretAsked, &logins,
+        QObject::connect(&prompts, &LoginPrompts::secretAsked, &logins,
                          [this](const SecretQuestion &question) { asked << question; });
     }
 
@@ -73,7 +73,7 @@ struct Console {
 
     FakeClock clock;
     ConfHistory history;
-    LoginPrompts questions;
+    LoginPrompts prompts;
     BmcWatch watch;
     BmcLogins logins;
     QList<SecretQuestion> asked;
@@ -153,7 +153,7 @@ void TstBmclogins::withoutAKeychainAPersonIsAskedOnce()
     const SecretQuestion question = console.asked.first();
     QCOMPARE(question.kind, SecretKind::BmcPassword);
     QCOMPARE(question.user, u"fencer"_s);
-    console.questions.answerSecret(question.id, u"hunter2"_s, true);
+    console.prompts.answerSecret(question.id, u"hunter2"_s, true);
     QCOMPARE(console.reached, m_both); // the same login
     QTRY_COMPARE(m_secrets->texts().size(), 2);
     console.logins.follow(allDark());
@@ -174,7 +174,7 @@ void TstBmclogins::refusedPasswordIsAskedForAgain()
     };
     QVERIFY(askedTimes(1));
     QCOMPARE(console.asked.last().machine, Sample::node(1));
-    console.questions.answerSecret(console.asked.last().id, u"wrong"_s, true);
+    console.prompts.answerSecret(console.asked.last().id, u"wrong"_s, true);
     QVERIFY(askedTimes(2));
     QCOMPARE(console.asked.last().attempt, 2);
     QVERIFY(!m_secrets->texts().contains(u"wrong"_s));
@@ -186,7 +186,7 @@ void TstBmclogins::whoHasNoneIsNotAskedAgain()
     sawTheCluster();
     Console console(m_folder->path(), *m_secrets);
     QVERIFY(console.startInTheDark());
-    console.questions.answerSecret(console.asked.first().id, std::nullopt, false);
+    console.prompts.answerSecret(console.asked.first().id, std::nullopt, false);
     console.logins.follow(allDark());
     QCOMPARE(console.asked.size(), 1);
 }
@@ -227,7 +227,7 @@ void TstBmclogins::whatTheProfileHasIsAskedForAtOnce()
     QCOMPARE(first.asked.size(), 1);
     QCOMPARE(first.asked.first().user, u"ADMIN"_s);
     QCOMPARE(first.asked.first().port, 6230);
-    first.questions.answerSecret(first.asked.first().id, u"hunter2"_s, true);
+    first.prompts.answerSecret(first.asked.first().id, u"hunter2"_s, true);
     QVERIFY(first.reached.value(u"10.0.0.2"_s));
     QCOMPARE(given.size(), 1); // to be tried through the nodes, too
     QTRY_COMPARE(m_secrets->texts(), QStringList{u"hunter2"_s});

@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/samplehistory.h"
+
+#include "core/monitor/pastnotes.h"
+#include "core/store/history.h"
+
+#include <QThreadPool>
+
+#include <algorithm>
+#include <cmath>
+
+namespace Core
+{
+namespace
+{
+using namespace Qt::StringLiterals;
+
+// Seconds after the start of the sample.
+constexpr qint64 sampleLoss = 300;
+constexpr qint64 sampleFenced = 362;
+constexpr qint64 sampleRestarted = 375;
+constexpr qint64 sampleResyncStart = 900;
+constexpr qint64 sampleResyncEnd = 1500;
+constexpr qint64 sampleEnd = 1800;
+constexpr qint64 sampleAge = 2700; // of its start; leaves it apart from this session's incidents
+constexpr double sampleResyncRate = 8.0 * 1024 * 1024;
+
+class SampleStory
+{
+public:
+    explicit SampleStory(QDateTime start) : m_start(std::move(start)) { }
+
+    QList<PastNote> notes() const
+    {
+        QList<PastNote> all = lanes() + events();
+        all << PastNotes::of(incident());
+        std::ranges::stable_sort(all, {}, &PastNote::at);
+        return QList<PastNote>{PastNotes::opened(m_start)} + all;
+    }
+
+    QList<SeriesValue> valuesAt(qint64 second) const
+    {
+        const bool resyncing = second >= sampleResyncStart && second < sampleResyncEnd;
+        const double total = sampleResyncRate * (sampleResyncEnd - sampleResyncStart);
+        double outOfSync = 0;
+        if (resyncing)
+            outOfSync = sampleResyncRate * double(sampleResyncEnd - second);
+        else if (second >= sampleRestarted && second < sampleResyncStart)
+            outOfSync
+                = total * double(second - sampleRestarted) / (sampleResyncStart - sampleRestarted);
+        const bool lostNodeIsOff = second >= sampleLoss && second < sampleResyncStart;
+        QList<SeriesValue> values;
+        for (const NodeName &node : {m_lost, m_survivor}) {
+            if (node == m_lost && lostNodeIsOff)
+                continue;
+            values << SeriesValue{{node, m_resource.text(), Quantity::OutOfSync}, outOfSync};
+            if (resyncing)
+                values << SeriesValue{{node, m_resource.text(), Quantity::ResyncRate},
+                                      sampleResyncRate * (1 + std::sin(double(second) / 20) / 10)};
+        }
+        return values;
+    }
+
+private:
+    QDateTime at(qint64 second) const { return m_start.addSecs(second); }
+
+    static Message labelled(const Message &text)
+    {
+        return Message::tr("Sample data: %1", {MessageList{text}});
+    }
+
+    PastIncident incident() const
+    {
+        PastIncident incident{.from = at(sampleLoss), .until = at(sampleRestarted), .read = true};
+        incident.gravest.what = labelled(Message::tr("%1 lost power", {m_lost.text()}));
+        for (const int guest : m_guests)
+            incident.outages << GuestOutage{guest, incident.from, incident.until};
+        return incident;
+    }
+
+    QList<PastNote> events() const
+    {
+        const auto event = [this](qint64 second, EventKind kind, VerdictState severity,
+                                  const Message &text) {
+            const QString subject = kind == EventKind::Replication ? m_resource.text() : QString();
+            return PastNotes::of(TimedEvent{.at = at(second),
+                                            .event = {.kind = kind,
+                                                      .severity = severity,
+                                                      .machine = m_lost,
+                                                      .subject = subject,
+                                                      .text = text}});
+        };
+        return {event(sampleLoss, EventKind::Power, VerdictState::Bad, incident().gravest.what),
+                event(sampleFenced, EventKind::Fencing, VerdictState::Bad,
+                      labelled(Message::tr("%1 fenced %2", {m_survivor.text(), m_lost.text()}))),
+                event(sampleRestarted, EventKind::Service, VerdictState::Ok, summaryOf(incident())),
+                event(sampleResyncStart, EventKind::Replication, VerdictState::Warning,
+                      labelled(Message::tr("resync of %1 started", {m_resource.text()}))),
+                event(sampleResyncEnd, EventKind::Replication, VerdictState::Ok,
+                      labelled(Message::tr("resync of %1 finished", {m_resource.text()})))};
+    }
+
+    QList<PastNote> lanes() const
+    {
+        QList<PastNote> notes;
+        const auto add = [&](const Subject &subject, Tone degraded, qint64 recovery) {
+            for (const Span &span : {Span{at(0), Tone::Ok}, Span{at(sampleLoss), degraded},
+                                     Span{at(recovery), Tone::Ok}})
+                notes << PastNotes::of(LaneChange{subject, subject.id, span});
+        };
+        add(machineSubject(m_lost), Tone::Bad, sampleResyncStart);
+        add(machineSubject(m_survivor), Tone::Ok, sampleResyncStart);
+        add(resourceSubject(m_resource), Tone::Warning, sampleResyncEnd);
+        for (const int guest : m_guests)
+            add(guestSubject(guest), Tone::Bad, sampleRestarted);
+        return notes;
+    }
+
+    const QDateTime m_start;
+    const NodeName m_lost{u"node1"_s};
+    const NodeName m_survivor{u"node2"_s};
+    const ResourceName m_resource{u"r1"_s};
+    const QList<int> m_guests{100, 101};
+};
+
+Expected<void> writeSampleStory(History &history, const QDateTime &start)
+{
+    const qint64 first = start.toSecsSinceEpoch();
+    const Expected<Past> stored = history.past(first).result();
+    if (!stored)
+        return tl::unexpected(stored.error());
+    if (std::ranges::any_of(stored->watched,
+                            [first](const Watched &period) { return period.to >= first; }))
+        return {};
+    const SampleStory story(start);
+    for (qint64 second = 0; second < sampleEnd; ++second)
+        history.add(first + second, story.valuesAt(second));
+    return history.keep(story.notes()).result().and_then([&history] {
+        return history.flush().result();
+    });
+}
+} // namespace
+
+QFuture<Expected<void>> writeSampleHistory(const QString &file, const QDateTime &now)
+{
+    return QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), [file, now] {
+        History history(file);
+        return history.open().result().and_then(
+            [&] { return writeSampleStory(history, now.addSecs(-sampleAge)); });
+    });
+}
+} // namespace Core
