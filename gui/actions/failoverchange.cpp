@@ -7,8 +7,6 @@
 
 #include <QPainter>
 
-#include <algorithm>
-
 namespace Gui
 {
 namespace
@@ -16,6 +14,7 @@ namespace
 constexpr int pillLine = 20;
 constexpr int pillLineGap = 4;
 constexpr int arrowWidth = 28;
+constexpr QMargins wrappedMargins(8, 3, 8, 3);
 } // namespace
 
 FailoverChange::FailoverChange(const Theme &theme, QWidget *parent)
@@ -52,9 +51,35 @@ bool FailoverChange::fitsOneLine(int width) const
     return labelWidth() + arrowWidth + pills <= width;
 }
 
+QSize FailoverChange::sizeOf(const Pill &pill, int width) const
+{
+    const int room = width - labelWidth();
+    if (const QSize oneLine = pillSize(m_theme, pill.text); oneLine.width() <= room)
+        return oneLine;
+    const QRect text
+        = QFontMetrics(m_theme.font(TextSize::Small, true))
+              .boundingRect(QRect(0, 0, room, 0) - wrappedMargins, Qt::TextWordWrap, pill.text);
+    return {room, (text + wrappedMargins).height()};
+}
+
+void FailoverChange::paint(QPainter &painter, const QRect &rect, const Pill &pill) const
+{
+    if (rect.size() == pillSize(m_theme, pill.text))
+        return paintPill(painter, m_theme, rect, pill.text, pill.tone);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(toneFill(m_theme.colors(), pill.tone));
+    painter.drawRoundedRect(rect, pillLine / 2.0, pillLine / 2.0);
+    painter.setFont(m_theme.font(TextSize::Small, true));
+    painter.setPen(toneColor(m_theme.colors(), pill.tone));
+    painter.drawText(rect - wrappedMargins, Qt::TextWordWrap, pill.text);
+}
+
 int FailoverChange::heightForWidth(int width) const
 {
-    return fitsOneLine(width) ? pillLine : 2 * pillLine + pillLineGap;
+    if (fitsOneLine(width))
+        return pillLine;
+    return sizeOf(m_before, width).height() + pillLineGap + sizeOf(m_after, width).height();
 }
 
 QSize FailoverChange::sizeHint() const
@@ -64,22 +89,17 @@ QSize FailoverChange::sizeHint() const
 
 void FailoverChange::paintEvent(QPaintEvent *)
 {
-    const auto pillAt = [this](const QPoint &corner, const Pill &pill) {
-        const int wanted = pillSize(m_theme, pill.text).width();
-        return QRect(corner, QSize(std::min(wanted, width() - corner.x()), pillLine));
-    };
-    const QRect before = pillAt({labelWidth(), 0}, m_before);
-    const QRect after
-        = pillAt(fitsOneLine(width()) ? QPoint(before.x() + before.width() + arrowWidth, 0)
-                                      : QPoint(labelWidth(), pillLine + pillLineGap),
-                 m_after);
+    const QRect before(QPoint(labelWidth(), 0), sizeOf(m_before, width()));
+    const QRect after(fitsOneLine(width()) ? QPoint(before.x() + before.width() + arrowWidth, 0)
+                                           : QPoint(labelWidth(), before.height() + pillLineGap),
+                      sizeOf(m_after, width()));
     QPainter painter(this);
     painter.setFont(m_theme.font(TextSize::Body));
     painter.setPen(m_theme.colors().muted);
     painter.drawText(QRect(0, 0, labelWidth(), pillLine), Qt::AlignVCenter, tr("Failover"));
     painter.drawText(QRect(after.x() - arrowWidth, after.y(), arrowWidth, pillLine),
                      Qt::AlignCenter, QStringLiteral("→"));
-    paintPill(painter, m_theme, before, m_before.text, m_before.tone);
-    paintPill(painter, m_theme, after, m_after.text, m_after.tone);
+    paint(painter, before, m_before);
+    paint(painter, after, m_after);
 }
 } // namespace Gui

@@ -9,7 +9,7 @@
 
 namespace Gui
 {
-// The Failover verdict before and after a plan, as two pills. They take two lines if they must.
+// The Failover verdict before and after a plan, as two pills. They wrap if they must.
 class FailoverChange : public QWidget
 {
     Q_OBJECT
@@ -30,6 +30,8 @@ private:
     };
     int labelWidth() const;
     bool fitsOneLine(int width) const;
+    QSize sizeOf(const Pill &pill, int width) const; // in a widget that wide
+    void paint(QPainter &painter, const QRect &rect, const Pill &pill) const;
 
     const Theme &m_theme;
     Pill m_before;

@@ -10,6 +10,7 @@
 #include "gui/base/languagechange.h"
 #include "gui/base/switcher.h"
 #include "gui/base/widgets.h"
+#include "gui/base/wrappingrow.h"
 #include "gui/configuration/confeditor.h"
 #include "gui/configuration/conffindings.h"
 #include "gui/configuration/confform.h"
@@ -77,10 +78,9 @@ QLayout *ConfPanel::buildHead()
     m_reload = worded(linkButton(this, Qt::StrongFocus), [] { return tr("Reload"); });
     m_activate = worded(new QPushButton(this), [] { return tr("Activate…"); });
     // The state has a line of its own: it is a sentence.
-    return inColumn({inRow({m_switcher, label, m_version, space, find, m_recipes, m_secrets,
-                            m_reload, m_activate}),
-                     m_state},
-                    4);
+    auto *controls = new WrappingRow(inRow({m_switcher, label, m_version}),
+                                     inRow({find, m_recipes, m_secrets, m_reload, m_activate}));
+    return inColumn({controls, m_state}, 4);
 }
 
 QWidget *ConfPanel::buildPages()

@@ -10,6 +10,7 @@
 #include "gui/failover/matrixmodel.h"
 #include "gui/failover/matrixview.h"
 
+#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPromise>
@@ -36,7 +37,7 @@ FailoverPage::FailoverPage(const Theme &theme, QWidget *parent)
     card->setObjectName(QStringLiteral("panelCard"));
     QLayout *head = inRow({{m_title, 1}, m_filter, m_depth, m_parts}, 8, {8, 0, 4, 0});
     card->setLayout(inColumn({head, {m_matrix, 1}, {m_empty, 1}}, 2, {8, 8, 8, 6}));
-    setLayout(inColumn({{card, 3}, {m_details, 2}}, 10));
+    setLayout(inColumn({card, {m_details, 1}}, 10));
     QWidget *previous = m_filter;
     for (QWidget *next : m_depth->findChildren<QWidget *>() + QWidgetList{m_parts, m_matrix}) {
         setTabOrder(previous, next);
@@ -60,6 +61,8 @@ void FailoverPage::connectParts()
         refresh();
     });
     connect(m_filter, &QLineEdit::textChanged, this, &FailoverPage::refresh);
+    connect(m_matrix->horizontalHeader(), &QHeaderView::sortIndicatorChanged, this,
+            &FailoverPage::refresh);
     connect(m_parts, &QPushButton::clicked, this, &FailoverPage::partsRequested);
     connect(m_matrix->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &FailoverPage::showDetails);
@@ -133,7 +136,9 @@ void FailoverPage::showScenarios()
     MatrixContent content{.scenarios = m_scenarios.value_or(QList<Scenario>()),
                           .filter = m_filter->text(),
                           .resources = hasResources(m_view),
-                          .checking = m_source->awaitsFirstPoll()};
+                          .checking = m_source->awaitsFirstPoll(),
+                          .sortColumn = m_matrix->horizontalHeader()->sortIndicatorSection(),
+                          .sortOrder = m_matrix->horizontalHeader()->sortIndicatorOrder()};
     for (Scenario &scenario : content.scenarios)
         checkEvidenceAge(scenario, agesOf(*m_source));
     const std::optional<Scenario> before = selected() ? std::optional(*selected()) : std::nullopt;

@@ -31,6 +31,8 @@ public:
               const ClusterSource &source);
     void showDrill(const DrillStatus &drill);
     void retranslate(); // fixed texts; the others follow with the next show()
+    // The layout would treat that height as a minimum and shrink the matrix; the texts can scroll.
+    bool hasHeightForWidth() const override { return false; }
 
 signals:
     void fixRequested(const Gui::GapFix &fix);

@@ -11,6 +11,17 @@ namespace Gui
 namespace
 {
 constexpr qsizetype namesInToolTip = 30;
+
+void sortByOutcome(QList<Scenario> &scenarios, qsizetype guest, Qt::SortOrder order)
+{
+    const auto isWorse = [guest](const Scenario &a, const Scenario &b) {
+        const Tone second = impactTone(b.impact(guest));
+        return worse(impactTone(a.impact(guest)), second) != second;
+    };
+    std::ranges::stable_sort(scenarios, [&](const Scenario &a, const Scenario &b) {
+        return order == Qt::AscendingOrder ? isWorse(a, b) : isWorse(b, a);
+    });
+}
 } // namespace
 
 QList<MatrixModel::Column> MatrixModel::columnsOf(const MatrixContent &content)
@@ -37,16 +48,18 @@ QList<MatrixModel::Column> MatrixModel::columnsOf(const MatrixContent &content)
     return columns.isEmpty() ? QList<Column>{Column()} : columns;
 }
 
-void MatrixModel::setContent(const MatrixContent &content)
+void MatrixModel::setContent(MatrixContent content)
 {
+    const QList<Column> columns = columnsOf(content);
+    if (const Column sorted = columns.value(content.sortColumn); !sorted.isEmpty())
+        sortByOutcome(content.scenarios, sorted.first(), content.sortOrder);
     if (content == m_content)
         return;
-    const QList<Column> columns = columnsOf(content);
     const bool sameShape = columns.size() == m_columns.size()
         && std::ranges::equal(content.scenarios, m_content.scenarios, &Scenario::isSameFailure);
     if (!sameShape)
         beginResetModel();
-    m_content = content;
+    m_content = std::move(content);
     m_columns = columns;
     if (sameShape)
         retranslate();

@@ -13,6 +13,8 @@ struct MatrixContent {
     QString filter = {}; // part of a guest's number or name
     bool resources = false; // see hasResources()
     bool checking = false; // the first poll has not ended
+    int sortColumn = -1; // none: the order of `scenarios`
+    Qt::SortOrder sortOrder = Qt::AscendingOrder; // ascending: the worst outcome first
     friend bool operator==(const MatrixContent &, const MatrixContent &) = default;
 };
 
@@ -26,7 +28,7 @@ public:
     enum Role { MatrixToneRole = Qt::UserRole, BadgeRole };
     static constexpr int mostUngrouped = 4; // columns that fit a laptop's screen
 
-    void setContent(const MatrixContent &content); // resets only if rows or columns change
+    void setContent(MatrixContent content); // resets only if rows or columns change
     const QList<Scenario> &scenarios() const { return m_content.scenarios; }
     qsizetype guestCount() const; // regardless of the filter
     void retranslate();

@@ -19,7 +19,8 @@ namespace Gui
 {
 namespace
 {
-constexpr int matrixRowHeight = 28;
+constexpr int matrixRowHeight = 24;
+constexpr int visibleFailures = 12;
 constexpr int matrixPadding = 8;
 constexpr int matrixIconSize = 14;
 constexpr int matrixTextIndent = matrixPadding + matrixIconSize + 6;
@@ -141,7 +142,10 @@ MatrixView::MatrixView(const Theme &theme, MatrixModel &model, QWidget *parent)
     setHorizontalScrollMode(ScrollPerPixel);
     QHeaderView *guests = horizontalHeader();
     guests->setSectionResizeMode(QHeaderView::Stretch);
-    guests->setSectionsClickable(false);
+    guests->setSectionsClickable(true);
+    guests->setSortIndicator(-1, Qt::AscendingOrder);
+    guests->setSortIndicatorShown(true);
+    guests->setSortIndicatorClearable(true);
     guests->setHighlightSections(false);
     guests->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     guests->setTextElideMode(Qt::ElideRight);
@@ -149,6 +153,12 @@ MatrixView::MatrixView(const Theme &theme, MatrixModel &model, QWidget *parent)
     connect(&model, &MatrixModel::dataChanged, this, &MatrixView::fitColumns);
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this,
             [this] { verticalHeader()->viewport()->update(); });
+}
+
+QSize MatrixView::sizeHint() const
+{
+    const int frame = horizontalHeader()->sizeHint().height() + 2 * frameWidth();
+    return {QTableView::sizeHint().width(), frame + visibleFailures * matrixRowHeight};
 }
 
 int MatrixView::selectedRow() const
@@ -170,6 +180,7 @@ void MatrixView::fitColumns()
     }
     horizontalHeader()->setMinimumSectionSize(widest + matrixTextIndent + 3 * cellGap);
     updateGeometries();
+    updateGeometry(); // the header has no height until it has a column
 }
 
 QString MatrixView::asText() const

@@ -15,6 +15,7 @@ class MatrixView : public QTableView
     Q_OBJECT
 public:
     MatrixView(const Theme &theme, MatrixModel &model, QWidget *parent = nullptr);
+    QSize sizeHint() const override;
     int selectedRow() const; // -1: none
 
 protected:

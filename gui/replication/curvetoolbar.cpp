@@ -5,6 +5,7 @@
 #include "gui/base/svgdrawing.h"
 #include "gui/base/switcher.h"
 #include "gui/base/widgets.h"
+#include "gui/base/wrappingrow.h"
 
 #include <QComboBox>
 #include <QToolButton>
@@ -33,7 +34,9 @@ CurveToolbar::CurveToolbar(QWidget *parent)
     }
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_ranges->layout()->setSpacing(0);
-    setLayout(inRow({m_subjects, m_groups, space, m_ranges, m_live, m_export}, 6, {8, 0, 0, 0}));
+    auto *controls
+        = new WrappingRow(inRow({m_subjects, m_groups}, 6), inRow({m_ranges, m_live, m_export}, 6));
+    setLayout(inRow({controls}, 0, {8, 0, 0, 0}));
     connect(m_groups, &QComboBox::activated, this,
             [this](int index) { emit groupChosen(CurveGroup(index)); });
     connect(m_subjects, &QComboBox::activated, this,

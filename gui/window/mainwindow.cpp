@@ -253,7 +253,7 @@ void MainWindow::refreshSidebar()
         const PanelBadge badge = panel.badge ? panel.badge(*cluster) : PanelBadge();
         if (!panel.isTraining() || m_clusters.isTraining())
             panels << SidebarEntry{.id = panel.id,
-                                   .text = Panel::tr(panel.title),
+                                   .text = panel.titleOn(cluster->view),
                                    .icon = QString::fromLatin1(panel.icon),
                                    .tone = badge.tone,
                                    .badge = badge.text};

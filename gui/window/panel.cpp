@@ -3,6 +3,7 @@
 #include "gui/window/panel.h"
 
 #include "gui/base/words.h"
+#include "gui/failover/scenario.h"
 #include "gui/tables/eventmodel.h"
 #include "gui/tables/findingmodel.h"
 #include "gui/tables/guestmodel.h"
@@ -150,6 +151,11 @@ QList<Panel> PanelList::toolPages()
     };
 }
 } // namespace
+
+QString Panel::titleOn(const ClusterView &view) const
+{
+    return id == u"guests" && hasResources(view) ? tr("Resources") : tr(title);
+}
 
 const QList<Panel> &Panel::all()
 {

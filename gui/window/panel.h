@@ -34,6 +34,7 @@ struct Panel {
     PanelBadge (*badge)(const OpenCluster &) = nullptr;
     PanelTable table = {};
 
+    QString titleOn(const ClusterView &view) const; // translated, in the words of the stack
     bool isTraining() const { return id == u"training"; } // only on the training cluster
 
     static const QList<Panel> &all(); // in the order of the navigation, the overview first

@@ -119,6 +119,12 @@ private slots:
         change.show({ready, Verdict{VerdictState::Warning, message("No redundancy")}});
         QCOMPARE(change.accessibleName(), u"Failover now: Ready. After: No redundancy"_s);
         QVERIFY(change.heightForWidth(150) > change.heightForWidth(400));
+        const int twoLines = change.heightForWidth(200);
+        change.show(
+            {ready,
+             Verdict{VerdictState::Warning,
+                     message("No failover if node1 fails: 100, 101 and 102 would stay down")}});
+        QVERIFY(change.heightForWidth(200) > twoLines); // wrapped, not elided
         change.show({ready, std::nullopt});
         QVERIFY(change.accessibleName().endsWith(u"Not predicted"_s));
     }

@@ -17,9 +17,11 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSignalSpy>
 #include <QTest>
 #include <QToolButton>
@@ -102,9 +104,10 @@ struct Desk {
     int row(const QString &failure) const { return int(headings(Qt::Vertical).indexOf(failure)); }
     QStringList cells(const QString &failure) const
     {
+        static const QRegularExpression outage(uR"(, \d.*)"_s);
         QStringList texts;
         for (int column = 0; column < model().columnCount(); ++column)
-            texts << model().index(row(failure), column).data().toString().section(u',', 0, 0);
+            texts << model().index(row(failure), column).data().toString().remove(outage);
         return texts;
     }
     Tone tone(const QString &failure, int column) const
@@ -153,6 +156,21 @@ private slots:
         QCOMPARE(desk.cells(node1WithBmc).first(), u"Stays down"_s);
         QCOMPARE(desk.headings(Qt::Vertical).count(node1Fails), 1);
         QCOMPARE(desk.page.selected()->title(), node1WithBmc); // the first gap
+    }
+
+    void sortsByTheOutcomeOfAGuestAndKeepsTheSelection()
+    {
+        const Desk desk(withGuests(4));
+        const QStringList original = desk.headings(Qt::Vertical);
+        desk.select(node2Fails);
+        QHeaderView *guests = desk.page.matrix().horizontalHeader();
+        guests->setSortIndicator(0, Qt::AscendingOrder);
+        QCOMPARE(desk.row(node1WithBmc), 0);
+        QCOMPARE(desk.page.selected()->title(), node2Fails);
+        guests->setSortIndicator(0, Qt::DescendingOrder);
+        QVERIFY(desk.row(node1WithBmc) > desk.row(node1Fails));
+        guests->setSortIndicator(-1, Qt::AscendingOrder);
+        QCOMPARE(desk.headings(Qt::Vertical), original);
     }
 
     void aRestartWithAnUncheckedRequirementIsNotGreen()

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/actions/sheethost.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languages.h"
-#include "gui/base/tablepanel.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
@@ -15,6 +15,7 @@
 #include <QPushButton>
 #include <QScopeGuard>
 #include <QScrollArea>
+#include <QTableView>
 #include <QTest>
 #include <QToolButton>
 
@@ -104,7 +105,7 @@ private slots:
             QTRY_COMPARE(page + problemsOf(window), page);
             QCOMPARE(window.size(), laptop);
             QCOMPARE(window.topology().view().zoom(), 1.0);
-            for (const TablePanel *table : window.findChildren<TablePanel *>()) {
+            for (const QTableView *table : window.findChildren<QTableView *>()) {
                 // The resource table is as high as its rows, and leaves the rest to the graphs.
                 if (!table->isVisible() || page == u"replication"_s)
                     continue;
@@ -112,6 +113,13 @@ private slots:
                     = table->viewport()->height() / table->verticalHeader()->defaultSectionSize();
                 QVERIFY2(rows >= 12, qPrintable(u"%1: %2 rows"_s.arg(page).arg(rows)));
             }
+        }
+
+        window.findChild<SheetHost *>()->show();
+        for (const QString &page : MainWindow::panelIds()) {
+            window.showPanel(page);
+            QCoreApplication::processEvents();
+            QTRY_COMPARE(page + problemsOf(window), page);
         }
     }
 };

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerstack.h"
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
@@ -7,6 +8,7 @@
 #include "tests/testmain.h"
 
 #include <QDockWidget>
+#include <QListWidget>
 #include <QScreen>
 #include <QTest>
 
@@ -55,6 +57,19 @@ class TstPages : public QObject
 {
     Q_OBJECT
 private slots:
+    void pacemakerHasResourcesInsteadOfGuests()
+    {
+        Laptop laptop;
+        const auto *pages = laptop.window.findChild<QListWidget *>(u"panelList"_s);
+        QCOMPARE(pages->findItems(u"Guests"_s, Qt::MatchExactly).size(), 1);
+        Core::ClusterSnapshot pacemaker = SampleCluster::healthy();
+        pacemaker.kind = &Core::pacemakerStack();
+        SampleCluster::Source source(pacemaker);
+        laptop.window.addCluster(u"pair"_s, source);
+        QTRY_COMPARE(pages->findItems(u"Resources"_s, Qt::MatchExactly).size(), 1);
+        laptop.window.removeCluster(u"pair"_s);
+    }
+
     void theFirstWindowFitsTheScreen()
     {
         Theme theme;
