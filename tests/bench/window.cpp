@@ -107,7 +107,7 @@ void startToPainted()
         std::printf("the topology was never painted\n");
     const double taken = sinceProcessStart();
     std::printf("%-58s %.0f ms%s\n", "process start to painted topology", taken,
-                asked("< 400 ms", taken < 400).constData());
+                asked("< 250 ms", taken < 250).constData());
 }
 
 // A publication as it comes twice a second: counters everywhere, a resync that moves.
@@ -229,8 +229,8 @@ bool quietProgram(const BenchLab &lab, int seconds)
     const double share = 100 * (processorSeconds(process) - before) / seconds;
     const double resident = residentMiB(process);
     std::printf("%-58s %.2f %% of a core%s, %.0f MiB resident%s\n", "window on a quiet lab", share,
-                asked("< 1 %", share < 1).constData(), resident,
-                asked("< 120 MiB", resident < 120).constData());
+                asked("< 0.5 %", share < 0.5).constData(), resident,
+                asked("< 100 MiB", resident < 100).constData());
     program.terminate();
     program.waitForFinished();
     return true;

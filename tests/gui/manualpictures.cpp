@@ -10,6 +10,7 @@
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
+#include "tests/gui/resyncsource.h"
 #include "tests/unit/provensample.h"
 
 #include <QTemporaryDir>
@@ -97,10 +98,11 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     window.journal().setJournal(&journal);
     window.resize(1280, 800);
     window.show();
-    save(window, folder, QStringLiteral("start"));
     save(window.topology(), folder, QStringLiteral("topology"));
     window.resize(narrow);
     for (const QString &panel : Gui::MainWindow::panelIds().mid(1)) {
+        if (panel == QStringLiteral("replication"))
+            continue; // see paintResync()
         if (panel == QStringLiteral("failover")) // the other samples leave requirements unchecked
             source.publish(Sample::proven());
         else
@@ -111,11 +113,40 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
         save(*window.page().pages().page(panel), folder, Gui::Manual::chapterOf(panel));
     }
 }
+
+void paintResync(Gui::Theme &theme, const QDir &folder)
+{
+    ResyncSource source(SampleCluster::resyncing());
+    Gui::MainWindow window(theme);
+    window.addCluster(QStringLiteral("pve-ha"), source);
+    window.resize(narrow);
+    window.show();
+    const QString panel = QStringLiteral("replication");
+    window.showPanel(panel);
+    save(*window.page().pages().page(panel), folder, Gui::Manual::chapterOf(panel));
+}
+
+// After a failover: node2 was fenced, and its guests run on node1.
+void paintIncident(Gui::Theme &theme, const QDir &folder)
+{
+    SampleCluster::Source source(SampleCluster::healthy());
+    source.pass(-std::chrono::minutes(40));
+    Gui::MainWindow window(theme);
+    window.addCluster(QStringLiteral("pve-ha"), source);
+    source.pass(std::chrono::minutes(40));
+    source.publish(SampleCluster::fencedNode2());
+    source.pass(std::chrono::minutes(3));
+    window.resize(1280, 800);
+    window.show();
+    save(window, folder, QStringLiteral("start"));
+}
 } // namespace
 
 void paintManual(Gui::Theme &theme, const QDir &folder)
 {
     folder.mkpath(QStringLiteral("."));
+    paintIncident(theme, folder);
+    paintResync(theme, folder);
     paintPanels(theme, folder);
     SampleCluster::Source split(SampleCluster::provenSplit());
     Gui::SplitBrainDialog dialog(theme, split);

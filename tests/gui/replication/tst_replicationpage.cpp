@@ -7,13 +7,12 @@
 #include "gui/replication/jobmodel.h"
 #include "gui/replication/replicationpanel.h"
 #include "gui/replication/resyncgraph.h"
-#include "tests/gui/samplecluster.h"
+#include "tests/gui/resyncsource.h"
 #include "tests/testmain.h"
 
 #include <QApplication>
 #include <QMenu>
 #include <QPushButton>
-#include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
 
@@ -24,47 +23,6 @@ using SampleCluster::node;
 
 namespace
 {
-// The sample cluster with half an hour of resync in its history, and five minutes to go.
-class ResyncSource : public SampleCluster::Source
-{
-public:
-    explicit ResyncSource(const Core::ClusterSnapshot &snapshot)
-        : Source(snapshot), m_history(m_folder.filePath(u"history.db"_s))
-    {
-        constexpr double mebibyte = 1024 * 1024;
-        m_history.open().waitForFinished();
-        QFuture<Core::Expected<void>> added;
-        for (int ago = 1800; ago >= 0; --ago) {
-            QList<Core::SeriesValue> values;
-            for (const int id : {1, 2}) {
-                values << Core::SeriesValue{{node(id), u"r1"_s, Core::Quantity::OutOfSync},
-                                            (12704 + 36.0 * ago) * mebibyte};
-                values << Core::SeriesValue{{node(id), u"r1"_s, Core::Quantity::ResyncRate},
-                                            (34 + ago / 60 % 5) * mebibyte};
-            }
-            added = m_history.add(SampleCluster::now().toSecsSinceEpoch() - ago, values);
-        }
-        added.waitForFinished();
-    }
-    Core::History *history() const override { return &m_history; }
-    std::optional<Core::RunForecast> forecast(const Core::ResourceName &name) const override
-    {
-        const ClusterView view = viewOf(snapshot());
-        const Core::ReplicationView *resource = resourceOf(view, name);
-        if (!resource || !resource->target)
-            return std::nullopt;
-        return Core::RunForecast{.forecast = {.state = state, .remaining = 300s}};
-    }
-    QDateTime now() const override { return Source::now().addMSecs(drifts ? ++m_drift : 0); }
-    Core::ForecastState state = Core::ForecastState::Running;
-    bool drifts = false; // like a real clock, between any two readings
-
-private:
-    mutable int m_drift = 0;
-    QTemporaryDir m_folder;
-    mutable Core::History m_history;
-};
-
 struct Page {
     explicit Page(const Core::ClusterSnapshot &snapshot) : source(snapshot)
     {
