@@ -30,7 +30,7 @@ ClusterMonitor::~ClusterMonitor() = default;
 std::optional<Incident> ClusterMonitor::incident() const
 {
     const QDateTime now = m_now();
-    return m_fenceLoop.explain(incidentOf(*m_view.snapshot, now), *m_view.snapshot, now);
+    return m_fenceLoop.explain(incidentOf(*m_view.snapshot, now), now);
 }
 
 void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &events)

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/monitor/fenceloop.h"
 
-#include "core/model/membership.h"
-#include "core/model/powerproof.h"
+#include "core/model/freshfacts.h"
 
 #include <algorithm>
 
@@ -24,9 +23,9 @@ bool isWithinOneTurn(const QDateTime &loss, const QDateTime &now)
     return loss.secsTo(now) <= longestLoopTurn.count();
 }
 
-bool areBothMembers(const ClusterSnapshot &snapshot)
+bool haveRejoined(const ClusterSnapshot &snapshot)
 {
-    return std::ranges::all_of(nodesOf(snapshot), [&snapshot](const NodeName &name) {
+    return std::ranges::any_of(nodesOf(snapshot), [&snapshot](const NodeName &name) {
         const QuorumState *quorum = freshFact(snapshot, name, &Machine::quorum);
         return quorum && quorum->memberCount > 1;
     });
@@ -35,10 +34,11 @@ bool areBothMembers(const ClusterSnapshot &snapshot)
 
 void FenceLoop::record(const ClusterSnapshot &snapshot, const QDateTime &now)
 {
-    if (areBothMembers(snapshot)
-        || (!m_losses.isEmpty() && !isWithinOneTurn(m_losses.last().at, now)))
-        m_losses.clear();
     const std::optional<Incident> current = incidentOf(snapshot, now);
+    const bool stoppedByUser = current && current->kind == IncidentKind::SwitchedOff;
+    const bool expired = !m_losses.isEmpty() && !isWithinOneTurn(m_losses.last().at, now);
+    if (stoppedByUser || expired || haveRejoined(snapshot))
+        m_losses.clear();
     if (!current || !isNodeLoss(*current))
         return;
     if (m_losses.isEmpty() || m_losses.last().node != current->node)
@@ -48,7 +48,6 @@ void FenceLoop::record(const ClusterSnapshot &snapshot, const QDateTime &now)
 }
 
 std::optional<Incident> FenceLoop::explain(const std::optional<Incident> &current,
-                                           const ClusterSnapshot &snapshot,
                                            const QDateTime &now) const
 {
     if (m_losses.size() < lossesInLoop || !isWithinOneTurn(m_losses.last().at, now))
@@ -57,8 +56,7 @@ std::optional<Incident> FenceLoop::explain(const std::optional<Incident> &curren
     const bool hasOwnRemedy
         = current && current->remedy != Remedy::None && current->remedy != Remedy::PowerOn;
     const bool isUrgent = current && current->kind < IncidentKind::Fencing;
-    if (hasOwnRemedy || isUrgent
-        || orderedState(machineOf(snapshot, victim), snapshot) == OrderedState::Off)
+    if (hasOwnRemedy || isUrgent)
         return current;
     return Incident{
         .kind = IncidentKind::Fencing,

@@ -14,7 +14,7 @@ public:
     void record(const ClusterSnapshot &snapshot, const QDateTime &now); // in chronological order
     // The loop as an incident, or `current` if there is no loop or `current` is more urgent.
     std::optional<Incident> explain(const std::optional<Incident> &current,
-                                    const ClusterSnapshot &snapshot, const QDateTime &now) const;
+                                    const QDateTime &now) const;
 
 private:
     struct Loss {

@@ -31,7 +31,7 @@ struct Night {
     }
     std::optional<Incident> incident() const
     {
-        return loop.explain(incidentOf(snapshot, now), snapshot, now);
+        return loop.explain(incidentOf(snapshot, now), now);
     }
     bool showsLoop() const { return incident() && incident()->remedy == Remedy::PowerOff; }
 
@@ -67,6 +67,15 @@ private slots:
         Night night;
         QVERIFY(night.then(without(1)).then(without(2)).then(without(1)).showsLoop());
         QVERIFY(!night.then(Sample::healthy()).incident());
+    }
+
+    void aLoopEndsBeforeTheRejoinedNodeIsReachable()
+    {
+        Night night;
+        ClusterSnapshot rejoined = Sample::healthy();
+        rejoined.machines[Sample::node(1)].contact.state = ContactState::Lost;
+        night.then(without(1)).then(without(2)).then(without(1));
+        QVERIFY(!night.then(rejoined).showsLoop());
     }
 
     void aLoopEndsWhenOneNodeStaysDown()
