@@ -71,7 +71,9 @@ void takePlacement(GuestView &guest, const ClusterSnapshot &snapshot)
     bool fresh = false;
     for (const Machine &machine : snapshot.machines) {
         const bool better = answers(machine) && machine.placements.known();
-        for (const VmPlacement &placement : machine.placements.value.value_or(VmPlacements())) {
+        // Const, or the loop would copy the list for every guest.
+        const VmPlacements placements = machine.placements.value.value_or(VmPlacements());
+        for (const VmPlacement &placement : placements) {
             if (placement.id == guest.id && (guest.home.isEmpty() || (better && !fresh))) {
                 guest.home = placement.node;
                 fresh = better;

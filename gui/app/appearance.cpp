@@ -12,7 +12,8 @@ Appearance::Appearance(Core::Settings &settings, const Options &options)
     : m_settings(settings), m_language(options.language), m_colors(options.theme)
 {
     applyLanguage();
-    applyTheme();
+    configureTheme();
+    m_theme.prepare(*qApp);
     connect(&settings, &Core::Settings::changed, this, &Appearance::follow);
     // Who changes the system's colours does so elsewhere, and comes back.
     connect(qApp, &QApplication::applicationStateChanged, this, [this](Qt::ApplicationState state) {
@@ -41,12 +42,17 @@ void Appearance::applyLanguage()
     m_languages.choose(m_language.value_or(m_settings.value<SettingKey::Language>()));
 }
 
-void Appearance::applyTheme()
+void Appearance::configureTheme()
 {
     m_theme.setReduceMotion(m_settings.value<SettingKey::ReduceMotion>());
     m_theme.choose(m_colors.value_or(m_settings.value<SettingKey::Theme>()));
     m_theme.setEvidenceFont(m_settings.value<SettingKey::EvidenceFont>(),
                             m_settings.value<SettingKey::EvidenceFontSize>());
+}
+
+void Appearance::applyTheme()
+{
+    configureTheme();
     m_theme.applyTo(*qApp);
 }
 

@@ -19,6 +19,7 @@ public:
 
     Theme &theme() { return m_theme; }
     const QString &language() const { return m_languages.code(); }
+    void applyTheme(); // call it once the window is built; see Theme::prepare()
     void toggleLanguage(); // in the settings
     void toggleTheme();
     void choose(Core::Language language); // for this run
@@ -27,7 +28,7 @@ public:
 private:
     void follow(Core::SettingKey key);
     void applyLanguage();
-    void applyTheme();
+    void configureTheme();
 
     Core::Settings &m_settings;
     std::optional<Core::Language> m_language; // of this run

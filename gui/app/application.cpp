@@ -47,6 +47,7 @@ Application::Application(Options options, QObject *parent)
     connectWindow();
     connectTraining();
     followSettings();
+    m_appearance.applyTheme();
     connect(qApp, &QApplication::aboutToQuit, this, [this] {
         m_sessions.keepWindow();
         m_training.stop();

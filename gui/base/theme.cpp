@@ -145,17 +145,23 @@ void Theme::setEvidenceFont(const QString &family, int points)
     emit changed();
 }
 
+void Theme::prepare(QApplication &application) const
+{
+    // A style sheet wraps the style, so its presence shows that the style is set.
+    if (application.styleSheet().isEmpty() && !dynamic_cast<QuietStyle *>(application.style())) {
+        application.setStyle(new QuietStyle);
+        application.setFont(font(TextSize::Body));
+    }
+    application.setPalette(paletteOf(colors()));
+}
+
 void Theme::applyTo(QApplication &application) const
 {
     // Each time styles every widget anew, and the window stands still for some tenths of a second.
     const QString sheet = styleSheet(colors());
     if (application.styleSheet() == sheet)
         return;
-    if (application.styleSheet().isEmpty()) {
-        application.setStyle(new QuietStyle);
-        application.setFont(font(TextSize::Body));
-    }
-    application.setPalette(paletteOf(colors()));
+    prepare(application);
     application.setStyleSheet(sheet);
 }
 } // namespace Gui

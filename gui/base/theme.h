@@ -42,6 +42,9 @@ public:
     void setEvidenceFont(const QString &family, int points);
     // Palette, style and style sheet of the whole program.
     void applyTo(QApplication &application) const;
+    // The same without the style sheet, which restyles a widget and its children each time it gets
+    // a parent. A window is built in half the time if applyTo() comes afterwards.
+    void prepare(QApplication &application) const;
 
 signals:
     void changed();

@@ -96,9 +96,10 @@ void tell(const char *what, const QList<double> &values, int allowed)
 void startToPainted()
 {
     Gui::Theme theme;
-    theme.applyTo(*qApp);
+    theme.prepare(*qApp); // in the order of Gui::Application
     SampleCluster::Source source(SampleCluster::healthy());
     Gui::MainWindow window(theme);
+    theme.applyTo(*qApp);
     Paintings paintings(window);
     window.resize(1280, 800);
     window.addCluster(u"pve-ha"_s, source);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/firstof.h"
 #include "core/store/history.h"
 #include "tests/gui/samplecluster.h"
 
@@ -34,8 +35,8 @@ public:
     Core::History *history() const override { return &m_history; }
     std::optional<Core::RunForecast> forecast(const Core::ResourceName &name) const override
     {
-        const Core::ClusterView view = Core::viewOf(snapshot());
-        const Core::ReplicationView *resource = Core::resourceOf(view, name);
+        const QList<Core::ReplicationView> resources = Core::replicationOf(*snapshot());
+        const auto *resource = Core::firstWith(resources, &Core::ReplicationView::name, name);
         if (!resource || !resource->target)
             return std::nullopt;
         return Core::RunForecast{.forecast
