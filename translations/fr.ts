@@ -92,7 +92,7 @@
     </message>
     <message>
         <source>%1 remaining at %2, syncing from %3</source>
-        <translation>%1 avant la fin, à %2, source&#xa0;: %3</translation>
+        <translation>encore %1 à %2, source : %3</translation>
     </message>
     <message>
         <source>%1 done</source>
@@ -1536,8 +1536,8 @@
         <translation>programme du nœud qui affiche le mot de passe</translation>
     </message>
     <message>
-        <source>failover domain: which nodes may run it, and in which order</source>
-        <translation>domaine de bascule&#xa0;: nœuds autorisés à exécuter le service, par ordre de priorité</translation>
+        <source>failover domain: the nodes that may run the service, in order of priority</source>
+        <translation>domaine de bascule : nœuds autorisés à exécuter le service, par ordre de priorité</translation>
     </message>
     <message>
         <source>This character cannot be encoded in ISO 8859-1, the encoding of this file</source>
@@ -1608,8 +1608,8 @@
         <translation>Le service de %1 n’est pas gelé</translation>
     </message>
     <message>
-        <source>%1 is %2, not failed</source>
-        <translation>%1 est dans l’état %2, et non failed</translation>
+        <source>%1 is in state “%2”, not “failed”</source>
+        <translation>%1 est dans l’état « %2 », et non « failed »</translation>
     </message>
     <message>
         <source>%1 is not under HA</source>
@@ -2243,12 +2243,12 @@
         <translation>%1 n’est pas dans le domaine de fencing</translation>
     </message>
     <message>
-        <source>if %2 fails, %1 does not fence it and starts nothing</source>
-        <translation>en cas de panne de %2, %1 ne lance pas de fencing et ne démarre aucune VM</translation>
+        <source>if %2 fails, %1 will not fence it or start any guests</source>
+        <translation>en cas de panne de %2, %1 ne lancera pas de fencing et ne démarrera aucune VM</translation>
     </message>
     <message>
-        <source>if %2 fails, its HA guests do not start on %1</source>
-        <translation>en cas de panne de %2, ses VM en HA ne démarrent pas sur %1</translation>
+        <source>if %2 fails, its HA guests will not start on %1</source>
+        <translation>en cas de panne de %2, ses VM en HA ne démarreront pas sur %1</translation>
     </message>
     <message>
         <source>%1 is Primary on an incomplete copy: %2 missing, not replicating</source>
@@ -2293,8 +2293,8 @@
         <translation>La VM est interrompue jusqu’à ce qu’elle ait redémarré</translation>
     </message>
     <message>
-        <source>its failover domain or another service forbids it</source>
-        <translation>son domaine de bascule ou un autre service l’interdit</translation>
+        <source>its failover domain or another service prevents this operation</source>
+        <translation>son domaine de bascule ou un autre service empêche cette opération</translation>
     </message>
     <message>
         <source>%1 accepts only keys (%2), and none was found on this computer: choose a key file</source>
@@ -2302,7 +2302,7 @@
     </message>
     <message>
         <source>%1 was busy with other commands for %2: nothing was sent</source>
-        <translation>%1 était occupé par d’autres commandes pendant %2&#xa0;: rien n’a été envoyé</translation>
+        <translation>%1 est resté occupé par d’autres commandes pendant %2. Rien n’a été envoyé</translation>
     </message>
     <message>
         <source>%1 keeps quorum (votes left: %2, needed: %3)</source>
@@ -2549,20 +2549,20 @@
         <translation>encore en marche sur %1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>These guests move to %1 and return to their original node afterwards: %2</source>
-        <translation>Ces VM sont déplacées vers %1 et reviennent ensuite sur leur nœud d’origine&#xa0;: %2</translation>
+        <source>These guests will move to %1 and return to their original node afterwards: %2</source>
+        <translation>Ces VM seront déplacées vers %1 et reviendront ensuite sur leur nœud d’origine : %2</translation>
     </message>
     <message>
-        <source>These guests are not under HA and stay on %1: %2</source>
-        <translation>Ces VM ne sont pas en HA et restent sur %1&#xa0;: %2</translation>
+        <source>These guests are not under HA and will stay on %1: %2</source>
+        <translation>Ces VM ne sont pas en HA et resteront sur %1 : %2</translation>
     </message>
     <message>
         <source>%1 is not in maintenance</source>
         <translation>%1 n’est pas en maintenance</translation>
     </message>
     <message>
-        <source>restart on %1 with the data of its last replication</source>
-        <translation>redémarrage sur %1 avec les données de sa dernière réplication</translation>
+        <source>restart on %1 with data from the last replication</source>
+        <translation>redémarrage sur %1 avec les données de la dernière réplication</translation>
     </message>
     <message>
         <source>“key: value”, “section {” or “}”</source>
@@ -2729,8 +2729,8 @@
         <translation>«&#xa0;%1&#xa0;» ne correspond pas à l’identifiant et à l’adresse d’une carte IPMI.</translation>
     </message>
     <message>
-        <source>%1 runs version %2 of corosync.conf, and its file is version %3</source>
-        <translation>%1 utilise la version %2 de corosync.conf, alors que son fichier est en version %3</translation>
+        <source>%1 has loaded version %2 of corosync.conf, but the file on disk is version %3</source>
+        <translation>%1 a chargé la version %2 de corosync.conf, mais le fichier sur disque est en version %3</translation>
     </message>
     <message>
         <source>%3 differs between %1 and %2</source>
@@ -2769,8 +2769,8 @@
         <translation>Arrêter Pacemaker et corosync sur %1</translation>
     </message>
     <message>
-        <source>HA could not start it on %1: %2</source>
-        <translation>La HA ne pourrait pas la démarrer sur %1&#xa0;: %2</translation>
+        <source>HA would not be able to start the guest on %1: %2</source>
+        <translation>La HA ne pourrait pas démarrer la VM sur %1 : %2</translation>
     </message>
     <message>
         <source>Put %1 under HA</source>
@@ -3496,20 +3496,20 @@
         <translation>L’étape de rétablissement «&#xa0;%1&#xa0;» n’a pas été exécutée, car elle nécessite le bail. Exécutez-la manuellement si elle est encore utile.</translation>
     </message>
     <message>
-        <source>This console stopped because no node confirmed its lease after a suspend. Check the cluster before you continue.</source>
+        <source>This console stopped the action because no node confirmed its lease after the computer resumed from sleep. Check the cluster before you continue.</source>
         <translation>Cette console a interrompu l’action, car aucun nœud n’a confirmé son bail après une mise en veille. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
-        <source>This console stopped because another console or an administrator removed its lease on %1. Check the cluster before you continue.</source>
+        <source>This console stopped the action because another console or an administrator removed its lease on %1. Check the cluster before you continue.</source>
         <translation>Cette console a interrompu l’action, car une autre console ou un administrateur a supprimé son bail sur %1. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
-        <source>This console stopped because %1 took over its lease on %2. Check the cluster before you continue.</source>
-        <translation>Cette console a interrompu l’action, car %1 a repris son bail sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
+        <source>This console stopped the action because %1 took over the lease on %2. Check the cluster before you continue.</source>
+        <translation>Cette console a interrompu l’action, car %1 a repris le bail sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
-        <source>%1 has %2 of changes not replicated to %3. Once it is Secondary, DRBD may discard them on reconnection (%4).</source>
-        <translation>%1 a %2 de modifications non répliquées vers %3. Après son passage en Secondary, DRBD risque de les écraser dès la reconnexion (%4).</translation>
+        <source>%1 has %2 of changes not replicated to %3. Once %1 is Secondary, DRBD may discard these changes on reconnection (%4).</source>
+        <translation>%1 a %2 de modifications non répliquées vers %3. Une fois %1 passé en Secondary, DRBD risque d’écraser ces modifications dès la reconnexion (%4).</translation>
     </message>
     <message>
         <source>%1 is Secondary on %2. Make it Primary there first.</source>
@@ -3540,8 +3540,8 @@
         <translation>Aucune copie de secours de %1 n’est enregistrée</translation>
     </message>
     <message>
-        <source>Guest %1 is then started on %2</source>
-        <translation>La VM %1 est ensuite démarrée sur %2</translation>
+        <source>Guest %1 will then be started on %2</source>
+        <translation>La VM %1 sera ensuite démarrée sur %2</translation>
     </message>
     <message>
         <source>Record the restart</source>
@@ -3581,7 +3581,7 @@
     </message>
     <message>
         <source>%1 was modified on %2 during the repair, and the changes are not in any saved copy. Nothing was discarded. Plan the repair again.</source>
-        <translation>%1 a subi des modifications sur %2 pendant la réparation, qui ne figurent dans aucune copie de secours. Rien n’a été écrasé. Relancez la réparation.</translation>
+        <translation>%1 a subi sur %2, pendant la réparation, des modifications qui ne figurent dans aucune copie de secours. Rien n’a été écrasé. Relancez la réparation.</translation>
     </message>
     <message>
         <source>The replication link is down: %1 cannot reach %2. Restore the link first.</source>
@@ -3616,8 +3616,8 @@
         <translation>Connecter %1 sur %2 si elle est StandAlone</translation>
     </message>
     <message>
-        <source>The running option “%1” could make DRBD overwrite %2. Nothing was discarded. Finish the repair to use a full resync instead.</source>
-        <translation>L’option active «&#xa0;%1&#xa0;» pourrait amener DRBD à écraser %2. Rien n’a été écrasé. Terminez la réparation pour effectuer à la place une resynchronisation complète.</translation>
+        <source>The active option “%1” could make DRBD overwrite %2. Nothing was discarded. Finish the repair to use a full resync instead.</source>
+        <translation>L’option active « %1 » pourrait amener DRBD à écraser %2. Rien n’a été écrasé. Terminez la réparation pour effectuer à la place une resynchronisation complète.</translation>
     </message>
     <message>
         <source>Resource %1 failed to connect. Check the replication link and the kernel log, then finish the repair.</source>
@@ -3676,8 +3676,8 @@
         <translation>%1 n’indique pas la taille de %2</translation>
     </message>
     <message>
-        <source>%1 is being written to on %2, so no checksum is taken</source>
-        <translation>Des écritures sont en cours dans %1 sur %2&#xa0;: aucune somme de contrôle n’est calculée</translation>
+        <source>Writes to %1 are in progress on %2, so no checksum is computed</source>
+        <translation>Des écritures sont en cours dans %1 sur %2 : aucune somme de contrôle n’est calculée</translation>
     </message>
     <message>
         <source>The resync of %1 ran in the wrong direction and overwrote %2.</source>
@@ -3736,8 +3736,8 @@
         <translation>La VM %1 s’exécute sur les deux nœuds. Elle sera arrêtée sur %2 et restera en marche sur %3.</translation>
     </message>
     <message>
-        <source>Guest %1 is managed on %3, so its process on %2 is killed without a shutdown.</source>
-        <translation>La VM %1 est gérée sur %3&#xa0;: son processus sur %2 sera arrêté de force, sans arrêt propre.</translation>
+        <source>Guest %1 is managed on %3, so its process on %2 will be killed without a clean shutdown.</source>
+        <translation>La VM %1 est gérée sur %3 : son processus sur %2 sera arrêté de force, sans arrêt propre.</translation>
     </message>
     <message>
         <source>%1 is Primary on %2. Stop or move the services that use it until it is Secondary.</source>
@@ -3764,36 +3764,36 @@
         <translation>Les volumes de %1 sur %2 sont inconnus</translation>
     </message>
     <message>
-        <source>The volume group %1 was changed during the split: its sequence number is %2 on %3 and %4 on %5.</source>
-        <translation>Le groupe de volumes %1 a été modifié pendant la coupure&#xa0;: numéro de séquence %2 sur %3, %4 sur %5.</translation>
+        <source>Volume group %1 has changed since the split brain: its sequence number is %2 on %3 and %4 on %5.</source>
+        <translation>Le groupe de volumes %1 a été modifié depuis le split-brain : numéro de séquence %2 sur %3, %4 sur %5.</translation>
     </message>
     <message>
-        <source>Not saved, because their guests have run on %2 only: %1</source>
-        <translation>Volumes non sauvegardés, car leurs VM ne se sont exécutées que sur %2&#xa0;: %1</translation>
+        <source>These volumes will not be saved, because their guests have only run on %2: %1</source>
+        <translation>Ces volumes ne seront pas sauvegardés, car leurs VM ne se sont exécutées que sur %2 : %1</translation>
     </message>
     <message>
-        <source>%1 may hold writes that exist on %2 only. Choose a folder on %2 for the copies.</source>
+        <source>%1 may contain changes that exist only on %2. Choose a folder on %2 for the copies.</source>
         <translation>%1 peut contenir des modifications présentes uniquement sur %2. Choisissez un dossier sur %2 pour les copies.</translation>
     </message>
     <message>
-        <source>Saved to %3 on %2 first: %1</source>
-        <translation>Sauvegarde préalable dans %3 sur %2&#xa0;: %1</translation>
+        <source>The following will first be saved to %3 on %2: %1</source>
+        <translation>Sauvegarde préalable dans %3 sur %2 : %1</translation>
     </message>
     <message>
-        <source>Whole disks are saved, because %1. Binôme cannot restore a single guest from such a copy.</source>
-        <translation>Les disques sont sauvegardés en entier, car %1. Binôme ne peut pas restaurer une VM individuellement à partir d’une telle copie.</translation>
+        <source>Entire disks will be saved, because %1. Binôme cannot restore an individual guest from such a copy.</source>
+        <translation>Les disques seront sauvegardés en entier, car %1. Binôme ne peut pas restaurer une VM individuellement à partir d’une telle copie.</translation>
     </message>
     <message>
         <source>Guest %1 cannot be restored, because only some of its disks are saved.</source>
         <translation>La VM %1 ne pourra pas être restaurée, car seule une partie de ses disques est sauvegardée.</translation>
     </message>
     <message>
-        <source>%1 has written nothing since the split</source>
-        <translation>Aucune écriture sur %1 depuis la coupure</translation>
+        <source>No data has been written on %1 since the split brain</source>
+        <translation>Aucune écriture sur %1 depuis le split-brain</translation>
     </message>
     <message>
-        <source>Up to %1 written on %2 since the split are overwritten</source>
-        <translation>Jusqu’à %1 écrits sur %2 depuis la coupure seront écrasés</translation>
+        <source>Changes made on %2 since the split brain (up to %1) will be overwritten</source>
+        <translation>Les modifications effectuées sur %2 depuis le split-brain (jusqu’à %1) seront écrasées</translation>
     </message>
     <message>
         <source>No recommendation: both nodes have unreplicated changes</source>
@@ -3804,12 +3804,12 @@
         <translation>Les options after-sb de %1 diffèrent entre les nœuds&#xa0;: DRBD refuserait la connexion. Harmonisez-les d’abord.</translation>
     </message>
     <message>
-        <source>DRBD&apos;s after-sb policy is unknown and could overwrite %1. To prevent that, %2 is invalidated and gets a full resync.</source>
-        <translation>La politique after-sb de DRBD est inconnue et pourrait écraser %1. Pour l’éviter, %2 est invalidé et entièrement resynchronisé.</translation>
+        <source>DRBD's after-sb policy is unknown and could overwrite %1. To prevent this, %2 will be invalidated and fully resynced.</source>
+        <translation>La politique after-sb de DRBD est inconnue et pourrait écraser %1. Pour l’éviter, %2 sera invalidé et entièrement resynchronisé.</translation>
     </message>
     <message>
-        <source>The option “%3” could make DRBD overwrite %1. To prevent that, %2 is invalidated and gets a full resync.</source>
-        <translation>L’option «&#xa0;%3&#xa0;» pourrait amener DRBD à écraser %1. Pour l’éviter, %2 est invalidé et entièrement resynchronisé.</translation>
+        <source>The option “%3” could make DRBD overwrite %1. To prevent this, %2 will be invalidated and fully resynced.</source>
+        <translation>L’option « %3 » pourrait amener DRBD à écraser %1. Pour l’éviter, %2 sera invalidé et entièrement resynchronisé.</translation>
     </message>
     <message>
         <source>%1 has no disk to resync to (%2)</source>
@@ -3824,16 +3824,16 @@
         <translation>Le lien de réplication est coupé. Rétablissez-le d’abord.</translation>
     </message>
     <message>
-        <source>This cannot be undone: the data on %1 is overwritten with the data from %2</source>
-        <translation>Opération irréversible&#xa0;: les données de %1 sont écrasées par celles de %2</translation>
+        <source>This cannot be undone: the data on %1 will be overwritten with the data from %2</source>
+        <translation>Opération irréversible : les données de %1 seront écrasées par celles de %2</translation>
     </message>
     <message>
-        <source>These guests remain stopped until you restore or drop their saved copies: %1</source>
-        <translation>Ces VM restent arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours&#xa0;: %1</translation>
+        <source>These guests will remain stopped until you restore or drop their saved copies: %1</source>
+        <translation>Ces VM resteront arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours : %1</translation>
     </message>
     <message>
-        <source>Guests restarted after the repair with the data from %2: %1</source>
-        <translation>VM redémarrées en fin de réparation avec les données de %2&#xa0;: %1</translation>
+        <source>After the repair, these guests will be restarted with the data from %2: %1</source>
+        <translation>Après la réparation, ces VM seront redémarrées avec les données de %2 : %1</translation>
     </message>
     <message>
         <source>Guests stopped on %2: %1</source>
@@ -3877,7 +3877,7 @@
         <translation>%1 est déconnectée. Reconnectez-la d’abord.</translation>
     </message>
     <message>
-        <source>%1 has a new split brain. Choose the node whose changes to discard.</source>
+        <source>%1 has a new split brain. Choose the node whose changes will be discarded.</source>
         <translation>%1 est de nouveau en split-brain. Choisissez le nœud dont les données seront écrasées.</translation>
     </message>
     <message>
@@ -3917,12 +3917,12 @@
         <translation>Déconseillé. %1</translation>
     </message>
     <message>
-        <source>Restored: %1, saved from %2 on %3</source>
-        <translation>Restauration de %1 (sauvegarde effectuée depuis %2 le %3)</translation>
+        <source>Data to restore: %1, saved from %2 on %3</source>
+        <translation>Données à restaurer : %1 (sauvegarde effectuée depuis %2 le %3)</translation>
     </message>
     <message>
-        <source>The current version (%1) is saved in the same folder as the copy, then replaced</source>
-        <translation>La version actuelle (%1) est sauvegardée dans le même dossier que la copie, puis remplacée</translation>
+        <source>The current version (%1) will be saved in the same folder as the copy, then replaced</source>
+        <translation>La version actuelle (%1) sera sauvegardée dans le même dossier que la copie, puis remplacée</translation>
     </message>
     <message>
         <source>The older copy from %1 is no longer tracked. Its files are not deleted: %2</source>
@@ -4065,16 +4065,16 @@
         <translation>ce nœud ne peut pas être passé en Primary sans risque pour lire ses volumes</translation>
     </message>
     <message>
-        <source>The amount written on %1 since the split is unknown</source>
-        <translation>La quantité de données écrites sur %1 depuis la coupure est inconnue</translation>
+        <source>The amount of data written on %1 since the split brain is unknown</source>
+        <translation>La quantité de données écrites sur %1 depuis le split-brain est inconnue</translation>
     </message>
     <message>
-        <source>nothing: %1 has not written since the split</source>
-        <translation>rien&#xa0;: aucune écriture sur %1 depuis la coupure</translation>
+        <source>nothing (no writes on %1 since the split brain)</source>
+        <translation>rien (aucune écriture sur %1 depuis le split-brain)</translation>
     </message>
     <message>
-        <source>%1 written on %2 since the split</source>
-        <translation>%1 écrits sur %2 depuis la coupure</translation>
+        <source>%1 written on %2 since the split brain</source>
+        <translation>%1 écrits sur %2 depuis le split-brain</translation>
     </message>
     <message>
         <source>Guest %1 is partly restored. Restore it again first.</source>
@@ -4121,8 +4121,8 @@
         <translation>--force et --from nécessitent --restore ou --drop</translation>
     </message>
     <message>
-        <source>overwritten if discarded: %1</source>
-        <translation>données écrasées si ce nœud est sacrifié&#xa0;: %1</translation>
+        <source>data lost if this side is discarded: %1</source>
+        <translation>données perdues si la copie de ce nœud est sacrifiée : %1</translation>
     </message>
     <message>
         <source>running guests: %1</source>
@@ -4142,15 +4142,15 @@
     </message>
     <message>
         <source>Recommended side to discard: %1</source>
-        <translation>Nœud qu’il est recommandé de sacrifier&#xa0;: %1</translation>
+        <translation>Copie à sacrifier de préférence : celle de %1</translation>
     </message>
     <message>
         <source>Restore the replication link, then choose the side to keep</source>
-        <translation>Rétablissez le lien de réplication, puis choisissez le nœud à conserver</translation>
+        <translation>Rétablissez le lien de réplication, puis choisissez la copie à conserver</translation>
     </message>
     <message>
         <source>Choose the side to keep</source>
-        <translation>Choisissez le nœud à conserver</translation>
+        <translation>Choisissez la copie à conserver</translation>
     </message>
     <message>
         <source>%1 is partly restored</source>
@@ -4165,7 +4165,7 @@
         <translation>%1&#xa0;: écritures non restaurées</translation>
     </message>
     <message>
-        <source>The data in use lacks the writes saved from %1 on %2. Recover the data you need, then drop the copy.</source>
+        <source>The current data does not include the writes saved from %1 on %2. Recover the data you need, then drop the copy.</source>
         <translation>Les données en service ne contiennent pas les écritures sauvegardées depuis %1 le %2. Récupérez les données utiles, puis abandonnez la copie.</translation>
     </message>
     <message>
@@ -4194,7 +4194,7 @@
         <translation>Copie conservée de %1 modifiée</translation>
     </message>
     <message>
-        <source>The data on %1 differs from before the repair. Check it, then acknowledge this warning.</source>
+        <source>The data on %1 is not the same as before the repair. Check the data, then acknowledge this warning.</source>
         <translation>Les données de %1 ne sont plus celles d’avant la réparation. Vérifiez-les, puis acquittez cette alerte.</translation>
     </message>
     <message>
@@ -4210,7 +4210,7 @@
         <translation>La politique after-sb a écrasé sans sauvegarde jusqu’à %1 de %2. Vérifiez les VM, puis acquittez cette alerte.</translation>
     </message>
     <message>
-        <source>DRBD discarded writes of %1</source>
+        <source>DRBD discarded changes on %1</source>
         <translation>Écritures de %1 abandonnées par DRBD</translation>
     </message>
     <message>
@@ -4226,12 +4226,12 @@
         <translation>%1 n’a pas été sauvegardé&#xa0;: une restauration mélangerait anciens et nouveaux disques.</translation>
     </message>
     <message>
-        <source>The disks have been in use since the repair. A restore replaces those newer writes.</source>
-        <translation>Les disques ont été utilisés depuis la réparation. Une restauration écrase ces écritures plus récentes.</translation>
+        <source>The disks have been in use since the repair. Restoring will overwrite the data written since then.</source>
+        <translation>Les disques ont été utilisés depuis la réparation. La restauration écrasera les données écrites depuis.</translation>
     </message>
     <message>
-        <source>The guest&apos;s HA state has changed since the repair, so it may have run again.</source>
-        <translation>L’état HA de la VM a changé depuis la réparation&#xa0;: elle a peut-être été démarrée entre-temps.</translation>
+        <source>The guest's HA state has changed since the repair, so the guest may have run in the meantime.</source>
+        <translation>L’état HA de la VM a changé depuis la réparation : elle a peut-être été démarrée entre-temps.</translation>
     </message>
     <message>
         <source>There is no evidence that writes occurred only on %1. The version from %2 may be newer.</source>
@@ -4267,7 +4267,7 @@
     </message>
     <message>
         <source>from %1, as of the repair on %2</source>
-        <translation>celle de %1, lors de la réparation du %2</translation>
+        <translation>celle de %1, au moment de la réparation du %2</translation>
     </message>
     <message>
         <source>a row of “df -P -T -k”</source>
@@ -4283,7 +4283,7 @@
     </message>
     <message>
         <source>No node reports its repair records</source>
-        <translation>Aucun nœud n’indique l’état de ses réparations</translation>
+        <translation>Aucun nœud ne fournit l’état des réparations</translation>
     </message>
     <message>
         <source>The repair records on %1 cannot be read: %2. Check the files in %3.</source>
@@ -4294,7 +4294,7 @@
         <translation>la ressource a plusieurs volumes ou utilise DRBD 9</translation>
     </message>
     <message>
-        <source>Guest %1 starts when %2 boots, without the data in its saved copy. Restore or drop the copy first.</source>
+        <source>Guest %1 will start when %2 boots, without the data from its saved copy. Restore or drop the copy first.</source>
         <translation>La VM %1 sera lancée au démarrage de %2, sans les données de sa copie de secours. Restaurez ou abandonnez d’abord la copie.</translation>
     </message>
     <message>
@@ -4407,12 +4407,12 @@
         <translation>Aucune VM n’est en HA</translation>
     </message>
     <message>
-        <source>no guest restarts if its node fails</source>
-        <translation>aucune VM ne redémarre en cas de panne de son nœud</translation>
+        <source>guests will not restart if their node fails</source>
+        <translation>aucune VM ne redémarrera en cas de panne de son nœud</translation>
     </message>
     <message>
-        <source>both nodes keep quorum; %1 survives because its fencing is delayed</source>
-        <translation>les deux nœuds gardent le quorum&#xa0;; %1 survit grâce à son délai avant fencing</translation>
+        <source>both nodes keep quorum; %1 survives because it is protected by a fence delay</source>
+        <translation>les deux nœuds gardent le quorum ; %1 survit grâce à son délai avant fencing</translation>
     </message>
     <message>
         <source>the cluster&apos;s rules allow the guest on %1</source>
@@ -4450,8 +4450,8 @@
         <translation>Démarrage&#xa0;: %1</translation>
     </message>
     <message>
-        <source>This action causes an unrequested, lasting outage: %1</source>
-        <translation>Cette action provoque un arrêt durable non demandé&#xa0;: %1</translation>
+        <source>This action will also stop resources that you did not ask to stop, and they will stay down: %1</source>
+        <translation>Cette action arrêtera aussi, de façon durable, des ressources dont vous n’avez pas demandé l’arrêt : %1</translation>
     </message>
     <message>
         <source>Remove the location constraint if the move failed</source>
@@ -4509,8 +4509,8 @@
         <translation>Pacemaker est encore occupé</translation>
     </message>
     <message>
-        <source>%1 would power itself off: %3, the fence device for %2, has the address of the BMC of %1</source>
-        <translation>%1 s’éteindrait lui-même&#xa0;: %3, l’équipement de fencing de %2, a l’adresse de la carte IPMI de %1</translation>
+        <source>%1 would power itself off: the fence device for %2 (%3) points to the BMC of %1</source>
+        <translation>%1 s’éteindrait lui-même : l’équipement de fencing de %2 (%3) pointe vers la carte IPMI de %1</translation>
     </message>
     <message>
         <source>%1 fences %2 with %3</source>
@@ -4565,12 +4565,12 @@
         <translation>%1 est déjà en marche</translation>
     </message>
     <message>
-        <source>%1 does not move to %2; check its constraints and dependencies</source>
-        <translation>Pacemaker ne déplace pas %1 vers %2&#xa0;; vérifiez ses contraintes et ses dépendances</translation>
+        <source>Pacemaker will not move %1 to %2; check the resource's constraints and dependencies</source>
+        <translation>Pacemaker ne déplacera pas %1 vers %2 ; vérifiez les contraintes et les dépendances de la ressource</translation>
     </message>
     <message>
-        <source>%1 does not move to %2 (%3)</source>
-        <translation>Pacemaker ne déplace pas %1 vers %2 (%3)</translation>
+        <source>Pacemaker will not move %1 to %2 (%3)</source>
+        <translation>Pacemaker ne déplacera pas %1 vers %2 (%3)</translation>
     </message>
     <message>
         <source>%1 cannot be moved, because it does not run on exactly one node</source>
@@ -4637,8 +4637,8 @@
         <translation>crm_simulate a échoué sur %1</translation>
     </message>
     <message>
-        <source>Pacemaker does not recover it until it is cleaned up</source>
-        <translation>Pacemaker ne la relance qu’après l’effacement de ses échecs (cleanup)</translation>
+        <source>Pacemaker will not recover the resource until its failures are cleaned up</source>
+        <translation>Pacemaker ne relancera la ressource qu’après l’effacement de ses échecs (cleanup)</translation>
     </message>
     <message>
         <source>Pacemaker is recovering it</source>
@@ -4668,12 +4668,12 @@
         <translation>Vérification…</translation>
     </message>
     <message>
-        <source>These guests remain stopped until you extract their data manually and drop the saved copies: %1</source>
-        <translation>Ces VM restent arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours&#xa0;: %1</translation>
+        <source>These guests will remain stopped until you extract their data manually and drop the saved copies: %1</source>
+        <translation>Ces VM resteront arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours : %1</translation>
     </message>
     <message>
-        <source>Nothing is replaced, because the data existed on %1 only</source>
-        <translation>Rien n’est remplacé, car les données n’existaient que sur %1</translation>
+        <source>Nothing will be replaced, because the data existed only on %1</source>
+        <translation>Rien ne sera remplacé, car les données n’existaient que sur %1</translation>
     </message>
     <message>
         <source>If the repair is not running in any console, plan it again or finish it with the same options.</source>
@@ -4688,8 +4688,8 @@
         <translation>La réparation de %1 est inachevée.</translation>
     </message>
     <message>
-        <source>An earlier copy holds the guest&apos;s last writes if the guest has not run since: %1</source>
-        <translation>Une copie antérieure contient les dernières écritures de la VM si celle-ci n’a pas été démarrée depuis&#xa0;: %1</translation>
+        <source>Unless the guest has run since then, its latest data is in an earlier copy: %1</source>
+        <translation>Si la VM n’a pas été démarrée entre-temps, ses données les plus récentes se trouvent dans une copie antérieure : %1</translation>
     </message>
     <message>
         <source>%1 has %2 of %3 votes</source>
@@ -4704,8 +4704,8 @@
         <translation>%1&#xa0;; arrêtez d’abord corosync sur tous les nœuds</translation>
     </message>
     <message>
-        <source>if the cluster uses SBD without a disk, first raise SBD_WATCHDOG_TIMEOUT above the sync_timeout of 30 s and stonith-watchdog-timeout with it, and restart the cluster: otherwise SBD can reset both nodes</source>
-        <translation>si le cluster utilise SBD sans disque, portez d’abord SBD_WATCHDOG_TIMEOUT au-delà du sync_timeout de 30 s, augmentez stonith-watchdog-timeout en conséquence et redémarrez le cluster&#xa0;: sinon SBD peut réinitialiser les deux nœuds</translation>
+        <source>if the cluster uses diskless SBD, first raise SBD_WATCHDOG_TIMEOUT above the sync_timeout of 30 s, raise stonith-watchdog-timeout accordingly, and restart the cluster; otherwise SBD can reset both nodes</source>
+        <translation>si le cluster utilise SBD sans disque, portez d’abord SBD_WATCHDOG_TIMEOUT au-delà du sync_timeout de 30 s, augmentez stonith-watchdog-timeout en conséquence et redémarrez le cluster : sinon SBD peut réinitialiser les deux nœuds</translation>
     </message>
     <message>
         <source>corosync %1 does not start with this file</source>
@@ -4840,7 +4840,7 @@
         <translation>le transport udp exige mcastaddr ou cluster_name</translation>
     </message>
     <message>
-        <source>a running corosync disables the quorum device, and its next start fails</source>
+        <source>if corosync is running, it disables the quorum device and then fails at its next start</source>
         <translation>s’il est en cours d’exécution, corosync désactive le QDevice, et son prochain démarrage échoue</translation>
     </message>
     <message>
@@ -4884,8 +4884,8 @@
         <translation>aucun nœud n’a l’ID %1</translation>
     </message>
     <message>
-        <source>if this file is for Proxmox VE: its nodes fence themselves when they lose quorum, and with two_node they never lose it</source>
-        <translation>si ce fichier est destiné à Proxmox VE&#xa0;: les nœuds se réinitialisent (self-fencing) à la perte du quorum, ce qui n’arrive jamais avec two_node</translation>
+        <source>Proxmox VE only: nodes self-fence when they lose quorum, which never happens with two_node</source>
+        <translation>Proxmox VE uniquement : les nœuds se réinitialisent (self-fencing) à la perte du quorum, ce qui n’arrive jamais avec two_node</translation>
     </message>
     <message>
         <source>corosync ignores two_node when auto_tie_breaker is set</source>
@@ -5032,12 +5032,12 @@
         <translation>L’état des liens de %1 est inconnu&#xa0;: aucun lien ne peut être retiré. Vérifiez «&#xa0;corosync-cfgtool -s&#xa0;» sur ce nœud</translation>
     </message>
     <message>
-        <source>This file would split the cluster: it keeps no link that is connected on %1. Keep a connected link</source>
-        <translation>Ce fichier partitionnerait le cluster&#xa0;: il ne conserve aucun lien connecté sur %1. Conservez un lien connecté</translation>
+        <source>This file would split the cluster: it removes every link that is currently connected on %1. Keep at least one connected link</source>
+        <translation>Ce fichier partitionnerait le cluster : il supprime tous les liens actuellement connectés sur %1. Conservez au moins un lien connecté</translation>
     </message>
     <message>
-        <source>corosync-qdevice is still running and fails when its section is removed. Stop it on all nodes first</source>
-        <translation>corosync-qdevice est encore en service et échoue quand sa section est retirée. Arrêtez-le d’abord sur tous les nœuds</translation>
+        <source>corosync-qdevice is still running and will fail if its section is removed from the file. Stop the service on all nodes first</source>
+        <translation>corosync-qdevice est encore actif et échouera si sa section est retirée du fichier. Arrêtez d’abord ce service sur tous les nœuds</translation>
     </message>
     <message>
         <source>%1 (restart %2 afterwards)</source>
@@ -5056,8 +5056,8 @@
         <translation>SBD réinitialiserait %1&#xa0;: le sync_timeout du QDevice (%2 s) dépasse SBD_WATCHDOG_TIMEOUT (%3 s). Augmentez d’abord le délai du watchdog</translation>
     </message>
     <message>
-        <source>corosync on %1 has not loaded the change of %2. Check “journalctl -u corosync” there</source>
-        <translation>Sur %1, corosync n’a pas chargé la modification de %2. Consultez «&#xa0;journalctl -u corosync&#xa0;» sur ce nœud</translation>
+        <source>corosync on %1 has not loaded the change to %2. Check “journalctl -u corosync” on that node</source>
+        <translation>Sur %1, corosync n’a pas chargé la modification de %2. Consultez « journalctl -u corosync » sur ce nœud</translation>
     </message>
     <message>
         <source>Check that corosync on %1 has loaded the changes</source>
@@ -5088,7 +5088,7 @@
         <translation>Les membres et les votes n’ont pas été vérifiés</translation>
     </message>
     <message>
-        <source>%1 differs between %2 and %3, so they could not communicate. Copy the same key to all nodes</source>
+        <source>%1 differs between %2 and %3, so the nodes would be unable to communicate. Copy the same key to all nodes</source>
         <translation>%1 diffère entre %2 et %3, qui ne pourraient donc pas communiquer. Copiez la même clé sur tous les nœuds</translation>
     </message>
     <message>
@@ -5100,8 +5100,8 @@
         <translation>Tester le nouveau fichier avec corosync sur %1</translation>
     </message>
     <message>
-        <source>the replica is %1 old, with schedule %2</source>
-        <translation>le réplica date de %1, pour une planification %2</translation>
+        <source>the replica is %1 old (schedule: %2)</source>
+        <translation>le réplica date de %1 (planification : %2)</translation>
     </message>
     <message>
         <source>replication failed</source>
@@ -5167,8 +5167,8 @@
         <translation>sa tâche de réplication est désactivée</translation>
     </message>
     <message>
-        <source>%1 has no replica of its disks: %2</source>
-        <translation>%1 n’a pas de réplica de ses disques&#xa0;: %2</translation>
+        <source>%1 has no replica of the guest's disks: %2</source>
+        <translation>%1 n’a pas de réplica des disques de la VM : %2</translation>
     </message>
     <message>
         <source>restart on %1 with old data: %2</source>
@@ -5179,7 +5179,7 @@
         <translation>%1 n’est pas en cours d’exécution sur %2</translation>
     </message>
     <message>
-        <source>pve-ha-lrm on %1 has not reported for %2</source>
+        <source>pve-ha-lrm on %1 has not reported its status for %2</source>
         <translation>pve-ha-lrm sur %1 n’a pas signalé son état depuis %2</translation>
     </message>
     <message>
@@ -5199,7 +5199,7 @@
         <translation>le gestionnaire HA est inactif&#xa0;: aucune VM n’est en HA</translation>
     </message>
     <message>
-        <source>the HA manager does not count %1 as online</source>
+        <source>the HA manager does not consider %1 online</source>
         <translation>le gestionnaire HA ne considère pas %1 comme en ligne</translation>
     </message>
     <message>
@@ -5231,16 +5231,16 @@
         <translation>Le gestionnaire HA n’a pas atteint l’état attendu (%1)</translation>
     </message>
     <message>
-        <source>HA cannot continue until this is fixed: %1</source>
-        <translation>La HA ne peut pas continuer tant que ce problème subsiste&#xa0;: %1</translation>
+        <source>HA cannot continue until the following problem is fixed: %1</source>
+        <translation>La HA ne peut pas continuer tant que ce problème subsiste : %1</translation>
     </message>
     <message>
         <source>If %1 has not shut down after 60 s, the command fails</source>
-        <translation>Si %1 ne s’est pas arrêtée après 60 s, la commande échoue</translation>
+        <translation>Si %1 ne s’est pas arrêtée au bout de 60 s, la commande échouera</translation>
     </message>
     <message>
-        <source>If %1 has not shut down after 60 s, HA powers it off, and unsaved data is lost</source>
-        <translation>Si %1 ne s’est pas arrêtée après 60 s, la HA l’éteint, et les données non enregistrées sont perdues</translation>
+        <source>If %1 has not shut down after 60 s, HA will power it off and unsaved data will be lost</source>
+        <translation>Si %1 ne s’est pas arrêtée au bout de 60 s, la HA forcera son arrêt et les données non enregistrées seront perdues</translation>
     </message>
     <message>
         <source>HA would immediately migrate %1 back, because group %3 prefers %2. Change the group&apos;s priorities or set nofailback</source>
@@ -5260,40 +5260,40 @@
         <translation>%1 est une ressource HA dans l’état «&#xa0;ignored&#xa0;». Pour la gérer de nouveau, lancez&#xa0;: ha-manager set %2 --state started</translation>
     </message>
     <message>
-        <source>%1 is removed from HA rule %2. Adding the guest to HA again does not restore its rule membership</source>
-        <translation>%1 est retirée de la règle HA %2. La remettre en HA ne la réintègre pas dans cette règle</translation>
+        <source>%1 will be removed from HA rule %2. Adding the guest back to HA will not restore its rule membership</source>
+        <translation>%1 sera retirée de la règle HA %2. Remettre la VM en HA ne la réintégrera pas dans cette règle</translation>
     </message>
     <message>
-        <source>%1 is removed from HA group %2. Adding the guest to HA again does not restore its group membership</source>
-        <translation>%1 est retirée du groupe HA %2. La remettre en HA ne la réintègre pas dans ce groupe</translation>
+        <source>%1 will be removed from HA group %2. Adding the guest back to HA will not restore its group membership</source>
+        <translation>%1 sera retirée du groupe HA %2. Remettre la VM en HA ne la réintégrera pas dans ce groupe</translation>
     </message>
     <message>
-        <source>HA rule %2 is deleted, because %1 is its only resource. Adding the guest again does not restore it</source>
-        <translation>La règle HA %2 est supprimée, car %1 en est la seule ressource. Remettre la VM en HA ne rétablit pas la règle</translation>
+        <source>HA rule %2 will be deleted because %1 is its only resource. Adding the guest back to HA will not restore the rule</source>
+        <translation>La règle HA %2 sera supprimée, car %1 en est la seule ressource. Remettre la VM en HA ne rétablira pas la règle</translation>
     </message>
     <message>
         <source>HA rules keep these guests running on %1: %2</source>
         <translation>Des règles HA maintiennent ces VM en marche sur %1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>These guests return to %1: %2</source>
-        <translation>Ces VM reviennent sur %1&#xa0;: %2</translation>
+        <source>These guests will return to %1: %2</source>
+        <translation>Ces VM reviendront sur %1 : %2</translation>
     </message>
     <message>
-        <source>%1 starts from its replica and loses the changes since the last replication. Migrate it first to keep them</source>
-        <translation>%1 démarre depuis son réplica et perd les modifications faites depuis la dernière réplication. Migrez-la d’abord pour les conserver</translation>
+        <source>%1 will start from its replica, and changes made since the last replication will be lost. To keep them, migrate the guest first</source>
+        <translation>%1 démarrera depuis son réplica, et les modifications faites depuis la dernière réplication seront perdues. Pour les conserver, migrez d’abord la VM</translation>
     </message>
     <message>
-        <source>These guests are shut down, and HA cannot start them on %1: %2</source>
-        <translation>Ces VM sont arrêtées et la HA ne peut pas les démarrer sur %1&#xa0;: %2</translation>
+        <source>These guests will be shut down, and HA cannot start them on %1: %2</source>
+        <translation>Ces VM seront arrêtées et la HA ne pourra pas les démarrer sur %1 : %2</translation>
     </message>
     <message>
-        <source>These guests are shut down, then started on %1 about 2 minutes later: %2</source>
-        <translation>Ces VM sont arrêtées, puis démarrées sur %1 environ 2 minutes plus tard&#xa0;: %2</translation>
+        <source>These guests will be shut down, then started on %1 about 2 minutes later: %2</source>
+        <translation>Ces VM seront arrêtées, puis démarrées sur %1 environ 2 minutes plus tard : %2</translation>
     </message>
     <message>
-        <source>With shutdown policy “migrate”, %1 would wait forever for guests that HA rules keep there. Stop them first: %2</source>
-        <translation>Avec la politique d’arrêt «&#xa0;migrate&#xa0;», %1 attendrait indéfiniment les VM que des règles HA y retiennent. Arrêtez-les d’abord&#xa0;: %2</translation>
+        <source>With shutdown policy “migrate”, %1 would wait indefinitely for guests that HA rules restrict to this node. Stop these guests first: %2</source>
+        <translation>Avec la politique d’arrêt « migrate », %1 attendrait indéfiniment les VM que des règles HA limitent à ce nœud. Arrêtez d’abord ces VM : %2</translation>
     </message>
     <message>
         <source>The HA shutdown policy is “%1”. To avoid an outage of VMs, put %2 into maintenance first</source>
@@ -5490,8 +5490,8 @@
         <translation>%1 est toujours en standby ou en mode maintenance</translation>
     </message>
     <message>
-        <source>Standby demotes %1, so resources that depend on it cannot migrate live. Move them first to avoid their outage.</source>
-        <translation>Le standby rétrograde %1&#xa0;: les ressources qui en dépendent ne peuvent pas migrer à chaud. Déplacez-les d’abord pour éviter la coupure.</translation>
+        <source>Standby will demote %1, so resources that depend on it cannot migrate live. Move them first to avoid an outage.</source>
+        <translation>Le standby rétrogradera %1 : les ressources qui en dépendent ne pourront pas migrer à chaud. Déplacez-les d’abord pour éviter une coupure.</translation>
     </message>
     <message>
         <source>%1 is already in standby</source>
@@ -5526,7 +5526,7 @@
         <translation>%1&#xa0;: de %2 à %3 (%4)</translation>
     </message>
     <message>
-        <source>Incident on the cluster %1</source>
+        <source>Incident on cluster %1</source>
         <translation>Incident sur le cluster %1</translation>
     </message>
     <message>
@@ -5571,7 +5571,7 @@
     </message>
     <message>
         <source>No guests expected to run</source>
-        <translation>Aucune VM attendue en marche</translation>
+        <translation>Aucune VM censée être en marche</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %n guest(s) running</source>
@@ -5610,7 +5610,7 @@
     </message>
     <message>
         <source>no valid copy: both sides are Inconsistent</source>
-        <translation>aucune copie valide&#xa0;: les deux nœuds sont à l’état Inconsistent</translation>
+        <translation>aucune copie valide : les deux disques sont à l’état Inconsistent</translation>
     </message>
     <message>
         <source>the copy on %1 is %2</source>
@@ -6014,15 +6014,15 @@
     </message>
     <message>
         <source>The service on %1, port %2 is not an SSH server</source>
-        <translation>Le service sur %1, port %2, n’est pas un serveur SSH</translation>
+        <translation>Le service sur le port %2 de %1 n’est pas un serveur SSH</translation>
     </message>
     <message>
         <source>The SSH server on %1, port %2 is not responding</source>
-        <translation>Le serveur SSH sur %1, port %2, ne répond pas</translation>
+        <translation>Le serveur SSH de %1 ne répond pas sur le port %2</translation>
     </message>
     <message>
-        <source>%1, port %2 closed the connection before sending the SSH banner</source>
-        <translation>%1, port %2, a fermé la connexion avant d’envoyer la bannière SSH</translation>
+        <source>%1 closed the connection on port %2 before sending the SSH banner</source>
+        <translation>%1 a fermé la connexion sur le port %2 avant d’envoyer la bannière SSH</translation>
     </message>
     <message>
         <source>%1 offers only old algorithms. To connect anyway, allow old algorithms for this machine</source>
@@ -6061,8 +6061,8 @@
         <translation>Impossible de lire les fichiers de configuration des VM sur %1</translation>
     </message>
     <message>
-        <source>%1 detected unrelated data: one side needs a full sync, and discarding its changes is not enough</source>
-        <translation>%1 a détecté des données sans origine commune&#xa0;: l’un des nœuds doit être entièrement resynchronisé, abandonner ses écritures ne suffit pas</translation>
+        <source>%1 detected unrelated data: discarding changes is not enough, and one node needs a full resync</source>
+        <translation>%1 a détecté des données sans origine commune : abandonner des écritures ne suffit pas, l’un des nœuds doit être entièrement resynchronisé</translation>
     </message>
     <message>
         <source>split brain: both copies have changed since their last common data generation</source>
@@ -6093,8 +6093,8 @@
         <translation>%1 résout automatiquement un split-brain en double primaire (after-sb-2pri %2). Des écritures sont abandonnées sans confirmation</translation>
     </message>
     <message>
-        <source>A node that boots alone waits indefinitely for the peer of %1. Keep an out-of-band console available, such as Serial over LAN</source>
-        <translation>Un nœud qui démarre seul attend indéfiniment le pair de %1. Prévoyez une console hors bande, par exemple Serial over LAN</translation>
+        <source>A node that boots alone will wait indefinitely for its DRBD peer on resource %1. Keep an out-of-band console available, such as Serial over LAN</source>
+        <translation>Un nœud qui démarre seul attendra indéfiniment son pair DRBD pour la ressource %1. Prévoyez une console hors bande, par exemple Serial over LAN</translation>
     </message>
     <message>
         <source>%1 is the only resource and guests run on both nodes, so any split-brain recovery loses writes. Use one resource per node</source>
@@ -6114,11 +6114,11 @@
     </message>
     <message>
         <source>split brain, no Primary: a node without changes syncs from the other; if both have changes, they stay disconnected</source>
-        <translation>split-brain, aucun Primary&#xa0;: un nœud sans écritures se synchronise sur l’autre&#xa0;; si les deux ont écrit, ils restent déconnectés</translation>
+        <translation>split-brain, aucun Primary : le nœud dont les données n’ont pas changé se synchronise depuis l’autre ; si elles ont changé des deux côtés, les nœuds restent déconnectés</translation>
     </message>
     <message>
         <source>split brain, no Primary: the node with fewer changes discards them automatically</source>
-        <translation>split-brain, aucun Primary&#xa0;: le nœud qui a le moins écrit abandonne automatiquement ses écritures</translation>
+        <translation>split-brain, aucun Primary : le nœud qui a le moins de modifications les abandonne automatiquement</translation>
     </message>
     <message>
         <source>split brain, no Primary: the node that became Primary last discards its changes automatically</source>
@@ -6266,7 +6266,7 @@
     </message>
     <message>
         <source>The history was written by a newer release</source>
-        <translation>L’historique provient d’une version plus récente</translation>
+        <translation>L’historique a été créé par une version plus récente de Binôme</translation>
     </message>
     <message>
         <source>split brain: %1 rejected the peer because the copies have diverged</source>
@@ -6339,7 +6339,7 @@
         <translation>config_version ne peut pas dépasser %1</translation>
     </message>
     <message>
-        <source>%1 is not in the quorate partition. It receives the new file when it rejoins</source>
+        <source>%1 is not in the quorate partition. The node will receive the new file when it rejoins</source>
         <translation>%1 n’est pas dans la partition qui a le quorum. Il recevra le nouveau fichier à sa réintégration</translation>
     </message>
     <message>
@@ -6351,8 +6351,8 @@
         <translation>La version validée de cluster.conf est inconnue</translation>
     </message>
     <message>
-        <source>cluster.conf on %1 has been modified by someone else since it was opened</source>
-        <translation>cluster.conf a été modifié par un tiers sur %1 depuis son ouverture</translation>
+        <source>Someone else has modified cluster.conf on %1 since you opened it</source>
+        <translation>Un autre utilisateur a modifié cluster.conf sur %1 depuis que vous l’avez ouvert</translation>
     </message>
     <message>
         <source>The file exceeds the pmxcfs limit of %1</source>
@@ -6395,8 +6395,8 @@
         <translation>%1 sur %2 ne correspond pas au nouveau fichier</translation>
     </message>
     <message>
-        <source>%1 is still running version %2. Check its syslog for the cause, then run “cman_tool version -r” on that node</source>
-        <translation>%1 utilise encore la version %2. Cherchez la cause dans son syslog, puis lancez «&#xa0;cman_tool version -r&#xa0;» sur ce nœud</translation>
+        <source>%1 is still using configuration version %2. Check its syslog for the cause, then run “cman_tool version -r” on that node</source>
+        <translation>%1 utilise encore la version %2 de la configuration. Cherchez la cause dans son syslog, puis lancez « cman_tool version -r » sur ce nœud</translation>
     </message>
     <message>
         <source>Check that %1 has received and loaded version %2</source>
@@ -6476,7 +6476,7 @@
     </message>
     <message>
         <source>The audit log was written by a newer release</source>
-        <translation>Le journal d’audit provient d’une version plus récente</translation>
+        <translation>Le journal d’audit a été créé par une version plus récente de Binôme</translation>
     </message>
     <message>
         <source>Line %1 of the audit log is missing</source>
@@ -6523,8 +6523,8 @@
         <translation>cet agent attend une confirmation manuelle et a été supprimé dans cluster 3</translation>
     </message>
     <message>
-        <source>guests can start on the other node while the first is still writing; “onoff” verifies that it is off</source>
-        <translation>les VM peuvent démarrer sur l’autre nœud alors que le premier écrit encore&#xa0;; «&#xa0;onoff&#xa0;» vérifie qu’il est éteint</translation>
+        <source>guests can start on the other node while the fenced node is still writing; “onoff” verifies that the node is off</source>
+        <translation>les VM peuvent démarrer sur l’autre nœud alors que le nœud visé écrit encore ; « onoff » vérifie qu’il est éteint</translation>
     </message>
     <message>
         <source>protect %1 with a 15 s fence delay</source>
@@ -6567,8 +6567,8 @@
         <translation>fenced n’utilise que les %1 premiers équipements d’une méthode</translation>
     </message>
     <message>
-        <source>this method has an on action without a preceding off</source>
-        <translation>cette méthode contient une action on sans action off préalable</translation>
+        <source>this method has an “on” action without a preceding “off” action</source>
+        <translation>cette méthode contient une action « on » sans action « off » préalable</translation>
     </message>
     <message>
         <source>the method reports success while the node keeps running</source>
@@ -6580,7 +6580,7 @@
     </message>
     <message>
         <source>the server never loses power: turn all outlets off, then all on, in a single method</source>
-        <translation>le serveur reste toujours alimenté&#xa0;: coupez toutes les prises, puis rallumez-les toutes, dans une même méthode</translation>
+        <translation>le serveur n’est jamais mis hors tension : coupez toutes les prises, puis rallumez-les toutes, dans une même méthode</translation>
     </message>
     <message>
         <source>this method only powers on</source>
@@ -6615,8 +6615,8 @@
         <translation>le second nœud a rejoint le cluster %1 s après le premier</translation>
     </message>
     <message>
-        <source>boot times often differ by more than that, so the first node up fences the other</source>
-        <translation>l’écart entre les temps de démarrage est souvent supérieur&#xa0;: le premier nœud démarré lance alors le fencing de l’autre</translation>
+        <source>boot times often differ by more than this delay, so the node that boots first fences the other</source>
+        <translation>l’écart entre les temps de démarrage dépasse souvent ce délai : le premier nœud démarré lance alors le fencing de l’autre</translation>
     </message>
     <message>
         <source>the file size is %1, above the safe pmxcfs limit of %2</source>
@@ -6850,8 +6850,8 @@
         <translation>le délai du token (%1 ms) ne dépasse pas deux fois interval × tko (%2 ms)</translation>
     </message>
     <message>
-        <source>qdiskd accepts this, but Red Hat recommends more: it leaves little margin for a slow disk</source>
-        <translation>qdiskd l’accepte, mais Red Hat recommande davantage&#xa0;: la marge est faible pour un disque lent</translation>
+        <source>qdiskd accepts this value, but it leaves little margin for a slow disk; Red Hat recommends a longer timeout</source>
+        <translation>qdiskd accepte cette valeur, mais la marge est faible pour un disque lent ; Red Hat recommande un délai plus long</translation>
     </message>
     <message>
         <source>if it is not set, cman uses the token timeout</source>
@@ -6985,8 +6985,8 @@
         <translation>à deux nœuds, le disque de quorum doit avoir 1 vote, et non %1</translation>
     </message>
     <message>
-        <source>a node could have quorum without its peer and the disk, or both nodes could lose quorum without the disk</source>
-        <translation>un nœud pourrait avoir le quorum sans l’autre nœud ni le disque, ou les deux nœuds pourraient le perdre en l’absence du disque</translation>
+        <source>one node could have quorum with neither its peer nor the disk, or losing the disk could leave both nodes without quorum</source>
+        <translation>un nœud pourrait avoir le quorum sans l’autre nœud ni le disque, ou la perte du disque pourrait priver les deux nœuds du quorum</translation>
     </message>
     <message>
         <source>without a vote, the disk has no effect</source>
@@ -7025,12 +7025,12 @@
         <translation>«&#xa0;&lt;%1&gt;&#xa0;» exige l’attribut «&#xa0;%2&#xa0;»</translation>
     </message>
     <message>
-        <source>qdiskd supports it, but the schema on the nodes does not, so the activation fails</source>
-        <translation>qdiskd le prend en charge, mais pas le schéma des nœuds&#xa0;: l’activation échoue</translation>
+        <source>qdiskd supports this attribute, but the schema on the nodes does not, so the activation will fail</source>
+        <translation>qdiskd prend en charge cet attribut, mais le schéma des nœuds le refuse : l’activation échouera</translation>
     </message>
     <message>
-        <source>no Proxmox VE 3 fence agent accepts it; a custom agent adds its attributes to the schema of the node where it is installed</source>
-        <translation>aucun agent de fencing de Proxmox VE 3 ne l’accepte&#xa0;; un agent personnalisé ajoute ses attributs au schéma du nœud où il est installé</translation>
+        <source>no Proxmox VE 3 fence agent accepts this attribute; a custom agent adds its own attributes to the schema of the node where it is installed</source>
+        <translation>aucun agent de fencing de Proxmox VE 3 n’accepte cet attribut ; un agent personnalisé ajoute ses propres attributs au schéma du nœud où il est installé</translation>
     </message>
     <message>
         <source>“%1” is not a valid fence device name</source>
@@ -7070,7 +7070,7 @@
     </message>
     <message>
         <source>The audit log was damaged. It was renamed to %1 and a new one was started. Nothing was sent</source>
-        <translation>Le journal d’audit était endommagé. Il a été renommé en %1 et un nouveau a été créé. Rien n’a été envoyé</translation>
+        <translation>Le journal d’audit était endommagé. Il a été renommé en %1 et un nouveau journal a été créé. Aucune commande n’a été envoyée</translation>
     </message>
     <message>
         <source>The plan is empty or contains a step that cannot be verified</source>
@@ -7173,8 +7173,8 @@
         <translation>vérifier que la VM %1 est toujours en marche, sinon la démarrer&#xa0;: rgmanager peut arrêter une VM retirée de la HA</translation>
     </message>
     <message>
-        <source>update the delay when the guests move: it protects %1 regardless of where they run</source>
-        <translation>adapter le délai si les VM changent de nœud&#xa0;: il protège %1, quel que soit leur emplacement</translation>
+        <source>update the delay when the guests move: the delay protects %1 even if they run on the other node</source>
+        <translation>adapter le délai si les VM changent de nœud : le délai protège %1, même si elles s’exécutent sur l’autre nœud</translation>
     </message>
     <message>
         <source>from both nodes, query each outlet of each PDU, and check that the outlets feed the right server</source>
@@ -7233,8 +7233,8 @@
         <translation>Cette action ne concerne pas DRBD</translation>
     </message>
     <message>
-        <source>%1 may also be Primary on %2. With both nodes Primary, this would cause a split brain</source>
-        <translation>%1 est peut-être aussi Primary sur %2. En mode double primaire, cette opération provoquerait un split-brain</translation>
+        <source>%1 may also be Primary on %2. If both nodes are Primary, this action will cause a split brain</source>
+        <translation>%1 est peut-être aussi Primary sur %2. Si les deux nœuds sont Primary, cette opération provoquera un split-brain</translation>
     </message>
     <message>
         <source>%1 is Primary on both nodes, so this would cause a split brain, even without writes. First migrate the guests off one node, deactivate its volumes (vgchange -an) and make it Secondary</source>
@@ -7253,8 +7253,8 @@
         <translation>La configuration de la connexion ou du disque a changé. L’appliquer déconnecterait la ressource alors que les deux nœuds sont Primary, ce qui provoquerait un split-brain</translation>
     </message>
     <message>
-        <source>Blocks changed in the meantime are resynced from the peer</source>
-        <translation>Les blocs modifiés entre-temps sont resynchronisés depuis l’autre nœud</translation>
+        <source>Blocks changed while the disk was detached will be resynced from the peer</source>
+        <translation>Les blocs modifiés pendant que le disque était détaché seront resynchronisés depuis l’autre nœud</translation>
     </message>
     <message>
         <source>disk attached</source>
@@ -7269,8 +7269,8 @@
         <translation>la configuration de %1 sur %2 est inconnue</translation>
     </message>
     <message>
-        <source>The configuration files are applied on this node. A modified connection is closed and re-established</source>
-        <translation>Les fichiers de configuration sont appliqués sur ce nœud. Une connexion modifiée est fermée puis rétablie</translation>
+        <source>The configuration files will be applied on this node. If the connection settings have changed, DRBD will disconnect and reconnect</source>
+        <translation>Les fichiers de configuration seront appliqués sur ce nœud. Si les paramètres de connexion ont changé, DRBD coupera puis rétablira la connexion</translation>
     </message>
     <message>
         <source>Both nodes may be Primary. The action aborts if it would close the connection</source>
@@ -7297,8 +7297,8 @@
         <translation>les VM stockées sur %1 sont inconnues. Une seule copie restera à jour&#xa0;: une VM redémarrée sur l’autre nœud utiliserait des données périmées</translation>
     </message>
     <message>
-        <source>The resync will be interrupted. The target copy stays Inconsistent and unusable</source>
-        <translation>La resynchronisation sera interrompue. La copie cible reste Inconsistent, donc inutilisable</translation>
+        <source>The resync will be interrupted. The target copy will remain Inconsistent and unusable</source>
+        <translation>La resynchronisation sera interrompue. La copie cible restera Inconsistent, donc inutilisable</translation>
     </message>
     <message>
         <source>%1 reports a different resync rate</source>
@@ -7321,8 +7321,8 @@
         <translation>À %1, les %2 restants prendront %3</translation>
     </message>
     <message>
-        <source>The highest rate observed is %1. The network or a disk may limit it</source>
-        <translation>Le débit maximal observé est de %1. Le réseau ou un disque peut le limiter</translation>
+        <source>The highest rate observed is %1. The network or a disk may be the bottleneck</source>
+        <translation>Le débit maximal observé est de %1. Le réseau ou un disque est peut-être le facteur limitant</translation>
     </message>
     <message>
         <source>The rate must be between %1 and %2</source>
@@ -7385,16 +7385,16 @@
         <translation>%1 doit être Connected, sans autre opération en cours. Son état est %2</translation>
     </message>
     <message>
-        <source>The copy on %1 is not confirmed UpToDate. This copy may be the only valid one</source>
+        <source>The copy on %1 is not confirmed UpToDate. The copy you are about to invalidate may be the only valid one</source>
         <translation>L’état UpToDate de la copie de %1 n’est pas confirmé. La copie à invalider est peut-être la seule valide</translation>
     </message>
     <message>
-        <source>The entire copy on %1 (%2) is discarded and resynced from %3. Only one copy is valid until the resync ends</source>
-        <translation>Toute la copie de %1 (%2) est écrasée par une resynchronisation depuis %3. Une seule copie reste valide pendant l’opération</translation>
+        <source>The entire copy on %1 (%2) will be discarded and resynced from %3. Only one copy will be valid until the resync ends</source>
+        <translation>Toute la copie de %1 (%2) sera écrasée par une resynchronisation depuis %3. Une seule copie restera valide pendant l’opération</translation>
     </message>
     <message>
-        <source>The entire copy on %1 is discarded and resynced from %2. Only one copy is valid until the resync ends</source>
-        <translation>Toute la copie de %1 est écrasée par une resynchronisation depuis %2. Une seule copie reste valide pendant l’opération</translation>
+        <source>The entire copy on %1 will be discarded and resynced from %2. Only one copy will be valid until the resync ends</source>
+        <translation>Toute la copie de %1 sera écrasée par une resynchronisation depuis %2. Une seule copie restera valide pendant l’opération</translation>
     </message>
     <message>
         <source>Invalidate the copy on %1</source>
@@ -7445,7 +7445,7 @@
         <translation>%1 n’est pas Primary sur %2. Sans Primary, DRBD ne resynchronise rien à la reconnexion</translation>
     </message>
     <message>
-        <source>the out-of-sync amount of %1 is unknown</source>
+        <source>the amount of out-of-sync data on %1 is unknown</source>
         <translation>la quantité de données désynchronisées de %1 est inconnue</translation>
     </message>
     <message>
@@ -7465,8 +7465,8 @@
         <translation>Rien à faire&#xa0;: %1 est déjà suspendue sur %2</translation>
     </message>
     <message>
-        <source>Only one copy is valid while the resync is paused. If its node fails, the other node cannot take over</source>
-        <translation>Une seule copie est valide tant que la resynchronisation est suspendue. En cas de panne de son nœud, aucune bascule n’est possible</translation>
+        <source>Only one copy is valid while the resync is paused. If the node holding that copy fails, the other node cannot take over</source>
+        <translation>Une seule copie est valide tant que la resynchronisation est suspendue. Si le nœud qui la détient tombe en panne, aucune bascule n’est possible</translation>
     </message>
     <message>
         <source>No resync is running. The next one will start paused</source>
@@ -7596,12 +7596,12 @@
         <translation>Vérifier via sa carte IPMI que %1 est éteint</translation>
     </message>
     <message>
-        <source>The fence device reboots %1. The node then rejoins and resyncs automatically</source>
-        <translation>L’équipement de fencing redémarre %1. Le nœud rejoint ensuite le cluster et se resynchronise automatiquement</translation>
+        <source>The fence device will reboot %1. The node will then rejoin the cluster and resync automatically</source>
+        <translation>L’équipement de fencing redémarrera %1. Le nœud rejoindra ensuite le cluster et se resynchronisera automatiquement</translation>
     </message>
     <message>
-        <source>The fence device leaves %1 off until it is powered on manually</source>
-        <translation>L’équipement de fencing laisse %1 éteint jusqu’à un rallumage manuel</translation>
+        <source>The fence device will leave %1 off until it is powered on manually</source>
+        <translation>L’équipement de fencing laissera %1 éteint jusqu’à sa remise sous tension manuelle</translation>
     </message>
     <message>
         <source>The BMC of %1 did not respond to the last query: %2</source>
@@ -7612,8 +7612,8 @@
         <translation>%1 n’est pas un nœud de ce cluster</translation>
     </message>
     <message>
-        <source>%1 is a cluster member. The other node would treat it as failed and fence it, and a reboot action would power it on again. Make it leave the cluster first, or fence it</source>
-        <translation>%1 est membre du cluster. L’autre nœud le considérerait en panne et lancerait son fencing, et une action reboot le rallumerait. Faites-le d’abord sortir du cluster, ou lancez son fencing</translation>
+        <source>%1 is a cluster member. The other node would treat it as failed and fence it, which powers it back on if the fence action is “reboot”. Make %1 leave the cluster first, or fence it instead</source>
+        <translation>%1 est membre du cluster. L’autre nœud le considérerait en panne et lancerait son fencing, ce qui le rallumerait si l’action de fencing est « reboot ». Faites d’abord sortir %1 du cluster, ou lancez plutôt son fencing</translation>
     </message>
     <message>
         <source>The cluster membership of %1 is unknown</source>
@@ -7660,8 +7660,8 @@
         <translation>%1 détient la seule copie valide de %2. Sans ce nœud, les données sont inaccessibles</translation>
     </message>
     <message>
-        <source>%1 is disconnected. Recent writes on %2 exist on %2 only, so guests started on another node would use outdated data</source>
-        <translation>%1 est déconnectée. Les dernières écritures de %2 n’existent que sur %2&#xa0;: des VM démarrées sur un autre nœud utiliseraient des données périmées</translation>
+        <source>%1 is disconnected. Recent changes exist only on %2, so guests started on another node would use outdated data</source>
+        <translation>%1 est déconnectée. Les dernières modifications n’existent que sur %2 : des VM démarrées sur un autre nœud utiliseraient des données périmées</translation>
     </message>
     <message>
         <source>Cannot determine which node has a valid copy of %1</source>
@@ -7676,24 +7676,24 @@
         <translation>arguments attendus&#xa0;: CLUSTER et NODE</translation>
     </message>
     <message>
-        <source>%1 has quorum. Activate the file normally, which is safer</source>
-        <translation>%1 a le quorum. Activez le fichier normalement, ce qui est plus sûr</translation>
+        <source>%1 has quorum. Use the normal activation procedure, which is safer</source>
+        <translation>%1 a le quorum. Utilisez la procédure d’activation normale, qui est plus sûre</translation>
     </message>
     <message>
         <source>cman is not running on %1, so its expected votes cannot be lowered</source>
         <translation>cman n’est pas démarré sur %1&#xa0;: son nombre de votes attendus ne peut pas être réduit</translation>
     </message>
     <message>
-        <source>Once quorate, %1 fences the missing node and starts the HA guests. Fencing by reboot powers the other node back on</source>
-        <translation>Une fois le quorum atteint, %1 lance le fencing du nœud absent et démarre les VM en HA. Un fencing par redémarrage (reboot) rallume l’autre nœud</translation>
+        <source>Once quorate, %1 will fence the missing node and start the HA guests. If the fence action is reboot, the missing node will be powered back on</source>
+        <translation>Une fois le quorum atteint, %1 lancera le fencing du nœud absent et démarrera les VM en HA. Si l’action de fencing est reboot, le nœud absent sera rallumé</translation>
     </message>
     <message>
-        <source>cman is running on %1. Stop rgmanager and cman there first, or its pmxcfs will conflict with the other nodes</source>
-        <translation>cman est démarré sur %1. Arrêtez d’abord rgmanager et cman sur ce nœud, sinon son pmxcfs entrera en conflit avec les autres nœuds</translation>
+        <source>cman is running on %1. Stop rgmanager and cman on that node first, or its pmxcfs will conflict with pmxcfs on the other nodes</source>
+        <translation>cman est démarré sur %1. Arrêtez d’abord rgmanager et cman sur ce nœud, sinon son pmxcfs entrera en conflit avec celui des autres nœuds</translation>
     </message>
     <message>
-        <source>%1 is unreachable. It needs the same /etc/cluster/cluster.conf before cman starts there, and without it %2 may not gain quorum</source>
-        <translation>%1 est injoignable. Ce nœud doit avoir le même /etc/cluster/cluster.conf avant le démarrage de cman, et sans lui %2 risque de rester sans quorum</translation>
+        <source>%1 is unreachable. It must have the same /etc/cluster/cluster.conf before cman starts on it. Without %1, %2 may not gain quorum</source>
+        <translation>%1 est injoignable. Ce nœud doit avoir le même /etc/cluster/cluster.conf avant que cman n’y démarre. Sans %1, %2 risque de ne pas obtenir le quorum</translation>
     </message>
     <message>
         <source>While pmxcfs is stopped, /etc/pve is unavailable on %1. Running guests are not affected, but none can be started or moved</source>
@@ -7760,7 +7760,7 @@
         <translation>comparer, activer et lister les versions de cluster.conf</translation>
     </message>
     <message>
-        <source>%1 is not in any file on the nodes, and passwords are not stored. Roll back in the graphical interface, which prompts for it</source>
+        <source>%1 is not in any file on the nodes, and passwords are not stored. Roll back in the graphical interface, which prompts for the password</source>
         <translation>%1 ne figure dans aucun fichier des nœuds, et les mots de passe ne sont pas conservés. Restaurez cette version dans l’interface graphique, qui demandera ce mot de passe</translation>
     </message>
     <message>
@@ -8120,16 +8120,16 @@
         <translation>Arrêter proprement %1 sur %2</translation>
     </message>
     <message>
-        <source>%1 is powered off immediately and loses any unwritten data. Use Shut down if it still responds</source>
-        <translation>%1 est éteinte immédiatement et perd les données non écrites. Préférez un arrêt propre si elle répond encore</translation>
+        <source>%1 will be powered off immediately and any unwritten data will be lost. Use Shut down if the guest still responds</source>
+        <translation>%1 sera éteinte immédiatement et les données non écrites seront perdues. Préférez un arrêt propre si la VM répond encore</translation>
     </message>
     <message>
         <source>Force stop %1 on %2</source>
         <translation>Forcer l’arrêt de %1 sur %2</translation>
     </message>
     <message>
-        <source>%1 is reset immediately and loses any unwritten data</source>
-        <translation>%1 est réinitialisée immédiatement et perd les données non écrites</translation>
+        <source>%1 will be reset immediately and any unwritten data will be lost</source>
+        <translation>%1 sera réinitialisée immédiatement et les données non écrites seront perdues</translation>
     </message>
     <message>
         <source>Reset %1 on %2</source>
@@ -8161,7 +8161,7 @@
     </message>
     <message>
         <source>%1 is %2 and must be disabled before rgmanager can start it</source>
-        <translation>%1 est dans l’état %2&#xa0;: son service doit être désactivé pour que rgmanager puisse le démarrer</translation>
+        <translation>%1 est dans l’état %2 : son service doit d’abord être désactivé pour que rgmanager puisse le redémarrer</translation>
     </message>
     <message>
         <source>%1 is already %2</source>
@@ -8176,8 +8176,8 @@
         <translation>%1 est dans l’état %2. Seul un service démarré peut être déplacé</translation>
     </message>
     <message>
-        <source>%1 is shut down and started on the other node, with an outage. Live migration avoids this</source>
-        <translation>%1 est arrêtée puis démarrée sur l’autre nœud, avec une coupure. Une migration à chaud l’évite</translation>
+        <source>%1 will be shut down and started on the other node. Use live migration to avoid this outage</source>
+        <translation>%1 sera arrêtée puis démarrée sur l’autre nœud. Utilisez la migration à chaud pour éviter cette coupure</translation>
     </message>
     <message>
         <source>Relocate %1 to the other node through rgmanager</source>
@@ -8188,8 +8188,8 @@
         <translation>%1 est dans l’état %2. Seul un service démarré peut être redémarré</translation>
     </message>
     <message>
-        <source>%1 is shut down and started again, with an outage</source>
-        <translation>%1 est arrêtée puis redémarrée, avec une coupure</translation>
+        <source>%1 will be shut down and restarted, causing an outage</source>
+        <translation>%1 sera arrêtée puis redémarrée, ce qui entraînera une coupure</translation>
     </message>
     <message>
         <source>Restart %1 in place through rgmanager</source>
@@ -8216,12 +8216,12 @@
         <translation>Vérifier que %1 n’est en marche sur aucun nœud</translation>
     </message>
     <message>
-        <source>No node reports a remaining process of %1. The service will be disabled, checked again and enabled</source>
+        <source>No node reports a leftover process for %1. The service will be disabled, checked again and then enabled</source>
         <translation>Aucun nœud ne signale de processus résiduel de %1. Le service sera désactivé, vérifié de nouveau, puis activé</translation>
     </message>
     <message>
         <source>The state of %1 is unknown: rgmanager returned no status</source>
-        <translation>L’état de %1 est inconnu&#xa0;: rgmanager n’a renvoyé aucun état</translation>
+        <translation>L’état de %1 est inconnu : rgmanager n’a renvoyé aucune information</translation>
     </message>
     <message>
         <source>rgmanager is not running on any reachable node with quorum</source>
@@ -8276,8 +8276,8 @@
         <translation>Aucune VM n’est en cours d’exécution sur %1</translation>
     </message>
     <message>
-        <source>%1 uses local devices of %2: %3</source>
-        <translation>%1 utilise des périphériques locaux de %2&#xa0;: %3</translation>
+        <source>%1 uses local devices on %2: %3</source>
+        <translation>%1 utilise des périphériques locaux de %2 : %3</translation>
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: host), and the nodes have different CPUs: %2, %3</source>
@@ -8292,8 +8292,8 @@
         <translation>Vérifier les verrous, les périphériques et le processeur sur %1, et la mémoire libre sur %2</translation>
     </message>
     <message>
-        <source>Not converging: the guest writes %1, the link transfers %2, %3 remaining</source>
-        <translation>La migration ne converge pas&#xa0;: écritures de la VM à %1, transfert à %2, reste %3</translation>
+        <source>Not converging: the guest writes at %1, the link transfers at %2, %3 remaining</source>
+        <translation>La migration ne converge pas : écritures de la VM à %1, transfert à %2, reste %3</translation>
     </message>
     <message>
         <source>Power cycle %1</source>
@@ -8348,8 +8348,8 @@
         <translation>sur le maître, arrêter qdiskd et vérifier que l’autre nœud affiche «&#xa0;Quorum device votes&#xa0;» à 1&#xa0;; arrêter ensuite rgmanager et cman sur l’ancien maître, les relancer, et vérifier que les deux nœuds ont le quorum</translation>
     </message>
     <message>
-        <source>The address, user name or a file path of %1 in the profile is not a valid ssh argument</source>
-        <translation>L’adresse, l’utilisateur ou un chemin de fichier de %1 dans le profil n’est pas un argument valide pour ssh</translation>
+        <source>The address, user name or file path set for %1 in the profile is not a valid ssh argument</source>
+        <translation>L’adresse, l’utilisateur ou un chemin de fichier défini pour %1 dans le profil n’est pas un argument valide pour ssh</translation>
     </message>
     <message>
         <source>Saved to %1. Passwords were removed.</source>
@@ -8421,7 +8421,7 @@
     </message>
     <message>
         <source>This computer cannot reach the BMC of %1, so the power-off will not be confirmed</source>
-        <translation>Ce poste ne parvient pas à joindre la carte IPMI de %1&#xa0;: son extinction ne sera pas confirmée</translation>
+        <translation>Ce poste ne parvient pas à joindre la carte IPMI de %1 : l’extinction du nœud ne sera pas confirmée</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) will be shut down without failover: %1. Note for the next start: %2 stops last</source>
@@ -8443,7 +8443,7 @@
         <translation>%1 est injoignable, mais allumé selon sa carte IPMI. Il est en cours de démarrage ou bloqué</translation>
     </message>
     <message>
-        <source>The node that stopped last has the newest data and is powered on first. The other follows immediately, so that it is not fenced while booting</source>
+        <source>The node that stopped last has the newest data and is powered on first. The other node is powered on immediately afterwards, so that it is not fenced while booting</source>
         <translation>Le nœud arrêté en dernier a les données les plus récentes et est allumé en premier. L’autre est allumé aussitôt après, pour éviter son fencing pendant le démarrage</translation>
     </message>
     <message>
@@ -8467,12 +8467,12 @@
         <translation>Réintégrer %1 au cluster</translation>
     </message>
     <message>
-        <source>%1 is unreachable. It joins automatically when it boots</source>
-        <translation>%1 est injoignable. Il rejoint automatiquement le cluster au démarrage</translation>
+        <source>%1 is unreachable. It will join the cluster automatically when it boots</source>
+        <translation>%1 est injoignable. Il rejoindra automatiquement le cluster à son démarrage</translation>
     </message>
     <message>
-        <source>No other node with quorum reports on %1. To stop or start both nodes, use the whole-cluster actions</source>
-        <translation>Aucun autre nœud ayant le quorum n’indique l’état de %1. Pour arrêter ou démarrer les deux nœuds, utilisez les actions sur tout le cluster</translation>
+        <source>No other node with quorum reports the state of %1. To stop or start both nodes, use the “Whole cluster” actions</source>
+        <translation>Aucun autre nœud ayant le quorum n’indique l’état de %1. Pour arrêter ou démarrer les deux nœuds, utilisez les actions « Tout le cluster »</translation>
     </message>
     <message>
         <source>%1 has left the cluster and is no longer a member</source>
@@ -8646,8 +8646,8 @@
         <translation>%1 attend le quorum pour lancer le fencing et ne peut pas encore accepter d’acquittement</translation>
     </message>
     <message>
-        <source>%1 will treat %2 as fenced and start its HA guests. If fencing succeeds first, nothing is acknowledged</source>
-        <translation>%1 considérera le fencing de %2 comme effectué et démarrera ses VM en HA. Si le fencing réussit entre-temps, rien n’est acquitté</translation>
+        <source>%1 will treat %2 as fenced and recover that node's HA guests. If fencing succeeds in the meantime, no acknowledgement is sent</source>
+        <translation>%1 considérera le fencing de %2 comme effectué et relancera les VM en HA de ce nœud. Si le fencing réussit entre-temps, aucun acquittement n’est envoyé</translation>
     </message>
     <message>
         <source>The fence daemon on %1 did not accept the acknowledgement within %2. Either it has already fenced %3, or the fence agent is hung</source>
@@ -8730,16 +8730,16 @@
         <translation>%1 n’a pas le quorum (votes&#xa0;: %2, requis&#xa0;: %3)</translation>
     </message>
     <message>
-        <source>A qm migration can be cancelled until its final pass, and the guest keeps running on %2. After that, it completes on %1</source>
-        <translation>Une migration par qm peut être annulée jusqu’à sa dernière passe&#xa0;: la VM reste alors sur %2. Au-delà, elle se termine sur %1</translation>
+        <source>If you cancel a qm migration before its final pass, the guest keeps running on %2. After that point, the migration to %1 can no longer be cancelled</source>
+        <translation>Si vous annulez une migration qm avant sa dernière passe, la VM reste sur %2. Au-delà, la migration vers %1 ne peut plus être annulée</translation>
     </message>
     <message>
         <source>%1 is locked (%2). The lock is released when its task ends. Only if no such task is running on either node, run: qm unlock %3</source>
         <translation>%1 est verrouillée (%2). Le verrou est levé à la fin de la tâche correspondante. Si, et seulement si, cette tâche n’est en cours sur aucun nœud, exécutez&#xa0;: qm unlock %3</translation>
     </message>
     <message>
-        <source>%1 uses local devices of %2: %3. Remove them from its hardware. If it needs them, it cannot be migrated</source>
-        <translation>%1 utilise des périphériques locaux de %2&#xa0;: %3. Retirez-les de sa configuration matérielle. S’ils sont indispensables, la migration est impossible</translation>
+        <source>%1 uses local devices on %2: %3. Remove them from the guest's hardware. A guest that requires them cannot be migrated</source>
+        <translation>%1 utilise des périphériques locaux de %2 : %3. Retirez-les de sa configuration matérielle. S’ils sont indispensables, la migration est impossible</translation>
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: %2), and the nodes have different CPUs: %3, %4. Set its CPU type to kvm64 (effective at its next start), or shut it down and start it on the target node</source>
@@ -8774,8 +8774,8 @@
         <translation>Migration de %1 annulée, mais le retour à la normale de la VM sur %2 n’est pas confirmé&#xa0;: %3</translation>
     </message>
     <message>
-        <source>%1 is trying to fence %2. Continue only if that fails. A fence device set to reboot may power the node on again. %1 still waits for its own confirmation, so acknowledge the fencing manually once %2 is confirmed off</source>
-        <translation>%1 tente le fencing de %2. Ne continuez qu’en cas d’échec. Un équipement de fencing réglé sur reboot peut rallumer le nœud. %1 attend toujours sa propre confirmation&#xa0;: acquittez manuellement le fencing une fois l’extinction de %2 confirmée</translation>
+        <source>%1 is trying to fence %2. Continue only if that attempt fails. A fence device set to “reboot” may power the node back on. %1 will keep waiting for fencing to succeed, so acknowledge the fencing manually once %2 is confirmed off</source>
+        <translation>%1 tente le fencing de %2. Ne continuez que si cette tentative échoue. Un équipement de fencing réglé sur « reboot » peut rallumer le nœud. %1 continuera d’attendre la réussite du fencing : acquittez-le manuellement une fois l’extinction de %2 confirmée</translation>
     </message>
     <message>
         <source>No console: guest %1 is not running on %2</source>
@@ -8858,12 +8858,12 @@
         <translation>%1 est déjà éteint. Arrêtez %2 pour terminer l’arrêt du cluster</translation>
     </message>
     <message>
-        <source>%1 is powered off. Its fence action is reboot, which powers it on, possibly while someone is working on it</source>
-        <translation>%1 est éteint. Son action de fencing est reboot&#xa0;: il sera rallumé, alors qu’une intervention est peut-être en cours</translation>
+        <source>%1 is powered off. Its fence action is “reboot”, so fencing will power the node on, possibly while someone is working on it</source>
+        <translation>%1 est éteint. Son action de fencing est « reboot » : il sera rallumé, alors qu’une intervention est peut-être en cours</translation>
     </message>
     <message>
-        <source>%1 has already left the cluster, possibly for maintenance. No fencing is pending, and anything running on it will be stopped abruptly</source>
-        <translation>%1 a déjà quitté le cluster, peut-être pour maintenance. Aucun fencing n’est en attente, et tout ce qui s’y exécute sera arrêté brutalement</translation>
+        <source>%1 has already left the cluster, possibly for maintenance. No fencing is pending, and anything running on the node will be stopped abruptly</source>
+        <translation>%1 a déjà quitté le cluster, peut-être pour maintenance. Aucun fencing n’est en attente, et tout ce qui s’exécute sur ce nœud sera arrêté brutalement</translation>
     </message>
     <message>
         <source>The cluster cannot fence without quorum. An administrator can reset %1 through its BMC</source>
@@ -8874,12 +8874,12 @@
         <translation>Certains nœuds ne fournissent pas la liste de leurs VM&#xa0;: le résultat pour %1 ne pourra pas être confirmé</translation>
     </message>
     <message>
-        <source>No BMC confirms that %1 is off. You must have verified yourself that it is powered off or unplugged</source>
-        <translation>Aucune carte IPMI ne confirme l’extinction de %1. Vous devez avoir vérifié vous-même qu’il est éteint ou débranché</translation>
+        <source>No BMC confirms that %1 is off. Before you continue, verify for yourself that the node is powered off or unplugged</source>
+        <translation>Aucune carte IPMI ne confirme l’extinction de %1. Avant de continuer, vérifiez vous-même que le nœud est éteint ou débranché</translation>
     </message>
     <message>
-        <source>%1 is the last running node, so all services stop. Power it on first when you restart the cluster</source>
-        <translation>%1 est le dernier nœud en marche&#xa0;: tous les services s’arrêtent. Allumez-le en premier au redémarrage du cluster</translation>
+        <source>%1 is the last running node, so all services will stop. When you restart the cluster, power on this node first</source>
+        <translation>%1 est le dernier nœud en marche : tous les services s’arrêteront. Au redémarrage du cluster, allumez ce nœud en premier</translation>
     </message>
     <message>
         <source>%1 is already running all the cluster services that it can run alone</source>
@@ -8894,12 +8894,12 @@
         <translation>Attendre que %1 démarre et réponde</translation>
     </message>
     <message>
-        <source>No other node has quorum, so the cluster cannot fence %1 and you are doing so manually. Everything still running on it stops. A node that gains quorum later fences %1 again, and a reboot action powers it on</source>
-        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster ne peut pas fencer %1 et vous le faites manuellement. Tout ce qui y tourne encore s’arrête. Un nœud qui obtient ensuite le quorum fencera de nouveau %1, et une action reboot le rallumera</translation>
+        <source>No other node has quorum, so the cluster cannot fence %1; this action fences it manually. Everything still running on %1 will stop. A node that gains quorum later will fence %1 again, which powers it back on if the fence action is “reboot”</source>
+        <translation>Aucun autre nœud n’a le quorum et le cluster ne peut donc pas fencer %1 : cette action constitue un fencing manuel. Tout ce qui s’exécute encore sur %1 sera arrêté. Un nœud qui obtiendra ensuite le quorum relancera le fencing de %1, ce qui le rallumera si l’action de fencing est « reboot »</translation>
     </message>
     <message>
-        <source>No other node is running. With the quorum disk, %1 gains quorum alone, fences the other node and starts the guests from its own copy, which may be outdated. “Start the whole cluster” powers on both nodes, beginning with the one that stopped last</source>
-        <translation>Aucun autre nœud n’est en marche. Avec le disque de quorum, %1 obtient seul le quorum, fence l’autre nœud et démarre les VM sur sa propre copie, peut-être périmée. «&#xa0;Démarrer tout le cluster&#xa0;» allume les deux nœuds, en commençant par celui arrêté en dernier</translation>
+        <source>No other node is running. With the quorum disk, %1 will gain quorum on its own, fence the other node and start the guests from its own copy of the data, which may be outdated. “Start the whole cluster” powers on both nodes, beginning with the one that stopped last</source>
+        <translation>Aucun autre nœud n’est en marche. Avec le disque de quorum, %1 obtiendra seul le quorum, lancera le fencing de l’autre nœud et démarrera les VM sur sa propre copie des données, peut-être périmée. « Démarrer tout le cluster » allume les deux nœuds, en commençant par celui arrêté en dernier</translation>
     </message>
     <message>
         <source>data from %1</source>
@@ -8918,11 +8918,11 @@
         <translation>%1 démarrerait sur %2 avec %3. %4 a peut-être écrit sur %5 entre-temps</translation>
     </message>
     <message>
-        <source>%1 would start on %2 with %3, without the later writes of %4 to %5. Connect %5 first</source>
+        <source>%1 would start on %2 with %3, without the changes that %4 has since written to %5. Connect %5 first</source>
         <translation>%1 démarrerait sur %2 avec %3, sans les écritures plus récentes de %4 sur %5. Connectez d’abord %5</translation>
     </message>
     <message>
-        <source>%1 would start on %2 with %3, without the later writes of %4 to %5. If %4 rejoins, only one of the two copies can be kept</source>
+        <source>%1 would start on %2 with %3, without the changes that %4 has since written to %5. If %4 rejoins, only one of the two copies can be kept</source>
         <translation>%1 démarrerait sur %2 avec %3, sans les écritures plus récentes de %4 sur %5. Si %4 réintègre le cluster, une seule des deux copies pourra être conservée</translation>
     </message>
     <message>
@@ -8943,7 +8943,7 @@
     </message>
     <message>
         <source>The remaining node fences NODE. The command then checks that NODE leaves the cluster and either rejoins or stays off. --acknowledge confirms to the cluster that NODE is down (fence_ack_manual). Use it only when fencing is failing and you have verified that NODE is powered off.</source>
-        <translation>Le nœud restant effectue le fencing de NODE. La commande vérifie ensuite que NODE quitte le cluster, puis le rejoint ou reste éteint. --acknowledge confirme au cluster que NODE est hors service (fence_ack_manual). Ne l’utilisez que si le fencing échoue et après avoir vérifié que NODE est éteint.</translation>
+        <translation>Le nœud restant effectue le fencing de NODE. La commande vérifie ensuite que NODE quitte le cluster, puis le réintègre ou reste éteint. --acknowledge confirme au cluster que NODE est hors service (fence_ack_manual). N’utilisez cette option que si le fencing échoue, et après avoir vérifié que NODE est éteint.</translation>
     </message>
     <message>
         <source>status queries the BMC directly from this computer and with ipmitool from every other node, and shows each result. Commands are sent from this computer, or with ipmitool from the other node if that fails; the power state is read twice. A cluster member is never powered off. reset is for a hung node, soft presses the power button, and identify turns on the identification LED.</source>
@@ -8962,8 +8962,8 @@
         <translation>--plan affiche le plan sans l’exécuter. --yes supprime les demandes de confirmation. --confirm fournit le texte de confirmation, exigé en plus de --yes quand un plan contourne une protection du cluster. --json affiche un document JSON.</translation>
     </message>
     <message>
-        <source>Not finished: the action is still running, or its program has exited.</source>
-        <translation>Non terminée&#xa0;: l’action est en cours, ou le programme qui l’exécutait s’est arrêté.</translation>
+        <source>Not finished: the action is still in progress, or the program that started it has exited.</source>
+        <translation>Non terminée : l’action est en cours, ou le programme qui l’exécutait s’est arrêté.</translation>
     </message>
     <message>
         <source>No actions have been run on this cluster from this computer.</source>
@@ -9002,7 +9002,7 @@
         <translation>cman(5) l’exige, même si cman accorde de toute façon le quorum avec un vote</translation>
     </message>
     <message>
-        <source>XML parsers read a space there, which changes the value</source>
+        <source>XML parsers replace this character with a space, which changes the value</source>
         <translation>les analyseurs XML remplacent ce caractère par une espace, ce qui modifie la valeur</translation>
     </message>
     <message>
@@ -9046,8 +9046,8 @@
         <translation>le fichier est encodé en UTF-16</translation>
     </message>
     <message>
-        <source>the token timeout of %1 ms is less than one interval above the %2 ms that the quorum disk requires</source>
-        <translation>le délai du token (%1 ms) dépasse de moins d’un intervalle les %2 ms nécessaires au disque de quorum</translation>
+        <source>the token timeout (%1 ms) leaves a margin of less than one interval over the %2 ms that the quorum disk requires</source>
+        <translation>le délai du token (%1 ms) laisse une marge inférieure à un intervalle par rapport aux %2 ms nécessaires au disque de quorum</translation>
     </message>
     <message>
         <source>the token timeout of %1 ms must exceed the %2 ms that the quorum disk requires: interval %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)</source>
@@ -9074,8 +9074,8 @@
         <translation>si cet équipement tombe en panne, le fencing échoue et les VM restent arrêtées jusqu’à une intervention manuelle</translation>
     </message>
     <message>
-        <source>both nodes have written. Lost by discarding %1: %2. Lost by discarding %3: %4</source>
-        <translation>des écritures ont eu lieu sur les deux nœuds. Données perdues si %1 est écrasé&#xa0;: %2. Données perdues si %3 est écrasé&#xa0;: %4</translation>
+        <source>data has changed on both nodes. Discarding the copy on %1 loses %2; discarding the copy on %3 loses %4</source>
+        <translation>les données ont changé sur les deux nœuds. Écraser la copie de %1 fait perdre %2 ; écraser celle de %3 fait perdre %4</translation>
     </message>
     <message>
         <source>two instances are running and no migration is in progress</source>
@@ -9155,8 +9155,8 @@
         <translation>%1 n’est plus répliquée et les deux nœuds y écrivent&#xa0;: les copies divergent</translation>
     </message>
     <message>
-        <source>Stop the resource&apos;s guests on one node. New writes on that node will be lost in the repair</source>
-        <translation>Arrêtez les VM de cette ressource sur l’un des nœuds. Les nouvelles écritures de ce nœud seront perdues lors de la réparation</translation>
+        <source>Stop the guests that use this resource on one of the nodes. New writes on that node will be lost during the repair</source>
+        <translation>Sur l’un des nœuds, arrêtez les VM qui utilisent cette ressource. Les nouvelles écritures de ce nœud seront perdues lors de la réparation</translation>
     </message>
     <message>
         <source>Resolved (%1 to %2): %3. No guest was down</source>
@@ -9168,7 +9168,7 @@
     </message>
     <message>
         <source>No redundancy: %1 down, only %2 up</source>
-        <translation>Mode dégradé&#xa0;: %1 hors service, %2 seul</translation>
+        <translation>Mode dégradé : %1 en panne, seul %2 en service</translation>
     </message>
     <message>
         <source>if %2 also fails, all guests stop</source>
@@ -9212,7 +9212,7 @@
     </message>
     <message>
         <source>%1 has the local volume %2, unused or held by a snapshot. qm cannot migrate the guest live until that volume is deleted</source>
-        <translation>%1 a un volume local, %2, inutilisé ou lié à un snapshot. qm ne peut pas migrer la VM à chaud tant qu’il n’est pas supprimé</translation>
+        <translation>%1 a un volume local, %2, inutilisé ou lié à un snapshot. qm ne peut pas migrer la VM à chaud tant que ce volume n’est pas supprimé</translation>
     </message>
     <message numerus="yes">
         <source>%n HA guest(s) on %1 will stop immediately and restart on another node: %2</source>
@@ -9253,8 +9253,8 @@
         <translation>rgmanager a désactivé le service sans pouvoir l’arrêter complètement&#xa0;; un processus peut subsister</translation>
     </message>
     <message>
-        <source>If a guest has not shut down after 75 s, rgmanager kills it, and unsaved data is lost</source>
-        <translation>Si une VM ne s’est pas arrêtée après 75 s, rgmanager force son arrêt, et les données non enregistrées sont perdues</translation>
+        <source>If a guest has not shut down after 75 s, rgmanager will force it to stop and unsaved data will be lost</source>
+        <translation>Si une VM ne s’est pas arrêtée au bout de 75 s, rgmanager forcera son arrêt et les données non enregistrées seront perdues</translation>
     </message>
     <message>
         <source>replace this curly quotation mark with a straight one</source>
@@ -9270,7 +9270,7 @@
     </message>
     <message>
         <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Check the user name, and that sshd allows this login method (PermitRootLogin)</source>
-        <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Vérifiez le nom d’utilisateur, et que sshd autorise cette méthode (PermitRootLogin)</translation>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. Vérifiez le nom d’utilisateur et assurez-vous que sshd autorise cette méthode (PermitRootLogin)</translation>
     </message>
     <message>
         <source>Login to %1 as %2 failed after too many attempts. Tried: %3. Accepted methods: %4. Choose a key file for this machine so that it is offered first</source>
@@ -9321,8 +9321,8 @@
         <translation>%1 n’a pas indiqué ses VM en marche</translation>
     </message>
     <message>
-        <source>the remaining votes of %1 cannot be determined</source>
-        <translation>impossible de déterminer les votes restants de %1</translation>
+        <source>the number of votes %1 would have left is unknown</source>
+        <translation>impossible de déterminer combien de votes il resterait à %1</translation>
     </message>
     <message>
         <source>down until an administrator intervenes</source>
@@ -9389,7 +9389,7 @@
     </message>
     <message>
         <source>%1 is not in the fence domain and cannot fence</source>
-        <translation>%1 n’est pas dans le domaine de fencing et ne peut pas fencer</translation>
+        <translation>%1 n’est pas dans le domaine de fencing et ne peut pas lancer de fencing</translation>
     </message>
     <message>
         <source>%1 has not reported its fence domain membership</source>
@@ -9416,8 +9416,8 @@
         <translation>sans quorum, %1 ne peut pas lancer de fencing et arrête ses VM en HA</translation>
     </message>
     <message>
-        <source>%1 fences %2 through its BMC, which is reachable</source>
-        <translation>%1 fence %2 par sa carte IPMI, qui est joignable</translation>
+        <source>%1 fences %2 through the BMC of %2, which is reachable</source>
+        <translation>%1 effectue le fencing via la carte IPMI de %2, qui est joignable</translation>
     </message>
     <message>
         <source>the second fence method of %2 is not verified</source>
@@ -9468,7 +9468,7 @@
         <translation>le disque %1 est sur un stockage local&#xa0;: %2</translation>
     </message>
     <message>
-        <source>volume group %1 may not be shared by both nodes</source>
+        <source>volume group %1 might not be shared by both nodes</source>
         <translation>le groupe de volumes %1 n’est peut-être pas partagé par les deux nœuds</translation>
     </message>
     <message>
@@ -9681,8 +9681,8 @@
         <translation>Pas de redondance pendant le standby&#xa0;: en cas de panne de %1, aucune ressource ne démarre sur %2</translation>
     </message>
     <message>
-        <source>The HA manager does not list %1. Nodes are listed once a guest is under HA</source>
-        <translation>Le gestionnaire HA ne répertorie pas %1. Les nœuds n’y figurent que lorsqu’une VM est en HA</translation>
+        <source>The HA manager does not list %1. Nodes are listed only after at least one guest is under HA</source>
+        <translation>Le gestionnaire HA ne répertorie pas %1. Les nœuds n’y figurent que si au moins une VM est en HA</translation>
     </message>
     <message>
         <source>%1 is already in maintenance</source>
@@ -9705,7 +9705,7 @@
         <translation>%1 n’a pas le quorum (votes&#xa0;: %2 sur %3)&#xa0;: %4</translation>
     </message>
     <message>
-        <source>The node resumes when it reconnects to %1 or the quorum server</source>
+        <source>The node will resume operation when it reconnects to %1 or the quorum server</source>
         <translation>Le nœud reprendra son activité dès sa reconnexion à %1 ou au serveur de quorum</translation>
     </message>
     <message numerus="yes">
@@ -9751,8 +9751,8 @@
         <translation>%1 attend l’expiration du watchdog de %2</translation>
     </message>
     <message>
-        <source>frozen, so %1 does not recover it</source>
-        <translation>VM gelée&#xa0;: %1 ne la relance pas</translation>
+        <source>the guest is frozen, so %1 will not recover it</source>
+        <translation>VM gelée : %1 ne la relancera pas</translation>
     </message>
     <message>
         <source>recovery by %1 cannot be predicted in state %2</source>
@@ -9864,8 +9864,8 @@
         <translation>%1 n’a pas indiqué son état</translation>
     </message>
     <message>
-        <source>unmanaged, so %1 does not recover it</source>
-        <translation>ressource non gérée&#xa0;: %1 ne la relance pas</translation>
+        <source>the resource is unmanaged, so %1 will not recover it</source>
+        <translation>ressource non gérée : %1 ne la relancera pas</translation>
     </message>
     <message>
         <source>%1: %2 reports %3</source>
@@ -9892,12 +9892,12 @@
         <translation>drbdsetup ne répond pas sur %1</translation>
     </message>
     <message>
-        <source>the last replication to %1 is not reported</source>
-        <translation>la dernière réplication vers %1 n’est pas indiquée</translation>
+        <source>the time of the last replication to %1 is unknown</source>
+        <translation>la date de la dernière réplication vers %1 est inconnue</translation>
     </message>
     <message>
-        <source>corosync is not responding on %1. The node keeps its old file and may be unable to join until it has the new one</source>
-        <translation>corosync ne répond pas sur %1. Ce nœud garde son ancien fichier et risque de ne pas rejoindre le cluster avant d’avoir reçu le nouveau</translation>
+        <source>corosync is not responding on %1. The node will keep its old file and may be unable to join the cluster until it receives the new one</source>
+        <translation>corosync ne répond pas sur %1. Ce nœud gardera son ancien fichier et risque de ne pas pouvoir rejoindre le cluster avant d’avoir reçu le nouveau</translation>
     </message>
     <message>
         <source>No node has quorum, so /etc/pve is read-only</source>
@@ -9944,8 +9944,8 @@
         <translation>%2 ne répond pas sur %1&#xa0;: impossible d’abaisser les votes attendus</translation>
     </message>
     <message>
-        <source>No other node has quorum, so the cluster takes no action and you are fencing %1 manually. Everything still running on it stops</source>
-        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster n’intervient pas et vous effectuez manuellement le fencing de %1. Tout ce qui s’y exécute encore sera arrêté</translation>
+        <source>No other node has quorum, so the cluster will not act and you will be fencing %1 manually. Everything still running on that node will stop</source>
+        <translation>Aucun autre nœud n’a le quorum : le cluster n’interviendra pas et vous effectuerez manuellement le fencing de %1. Tout ce qui s’y exécute encore sera arrêté</translation>
     </message>
     <message>
         <source>Wait for %1 to leave the cluster</source>
@@ -9972,12 +9972,12 @@
         <translation>Il ne resterait aucun autre nœud avec le quorum</translation>
     </message>
     <message>
-        <source>Moved to %2, some with an outage: %3. To migrate them live, put %1 into maintenance first</source>
-        <translation>Déplacées vers %2, certaines avec une coupure&#xa0;: %3. Pour les migrer à chaud, mettez d’abord %1 en maintenance</translation>
+        <source>These guests will move to %2, some with an outage: %3. To migrate them live, put %1 into maintenance first</source>
+        <translation>Ces VM seront déplacées vers %2, certaines avec une coupure : %3. Pour les migrer à chaud, mettez d’abord %1 en maintenance</translation>
     </message>
     <message>
         <source>Pacemaker has no pending fencing of %1 to acknowledge</source>
-        <translation>Pacemaker n’a aucun fencing de %1 en attente à acquitter</translation>
+        <translation>Pacemaker n’a aucun fencing en attente pour %1 : il n’y a rien à acquitter</translation>
     </message>
     <message>
         <source>Pacemaker is still waiting for %1 to be fenced</source>
@@ -9988,8 +9988,8 @@
         <translation>Confirmer à Pacemaker que %1 est éteint</translation>
     </message>
     <message>
-        <source>Once quorate, %1 starts the HA guests of the missing node after about two minutes</source>
-        <translation>Une fois le quorum atteint, %1 démarre les VM en HA du nœud absent au bout de deux minutes environ</translation>
+        <source>Once quorate, %1 will start the HA guests of the missing node after about two minutes</source>
+        <translation>Une fois le quorum atteint, %1 démarrera les VM en HA du nœud absent au bout de deux minutes environ</translation>
     </message>
     <message>
         <source>The file changed while it was being read. Try again</source>
@@ -10108,7 +10108,7 @@
         <translation>Pacemaker gère déjà %1</translation>
     </message>
     <message>
-        <source>While unmanaged, %1 is not recovered if its node fails</source>
+        <source>While unmanaged, %1 will not be recovered if its node fails</source>
         <translation>En mode non géré, %1 ne sera pas relancée en cas de panne de son nœud</translation>
     </message>
     <message>
@@ -10144,8 +10144,8 @@
         <translation>%1 est déjà en HA</translation>
     </message>
     <message>
-        <source>The guest keeps running, but is not recovered if its node fails</source>
-        <translation>La VM reste en marche, mais ne sera pas relancée en cas de panne de son nœud</translation>
+        <source>The guest will keep running, but will not be recovered if its node fails</source>
+        <translation>La VM restera en marche, mais ne sera pas relancée en cas de panne de son nœud</translation>
     </message>
     <message>
         <source>Remove %1 from HA</source>
@@ -10161,7 +10161,7 @@
     </message>
     <message>
         <source>No self-fencing or failover takes place until HA is armed again. Requires pve-ha-manager 5.1.3 or later</source>
-        <translation>Ni réinitialisation par le watchdog ni bascule jusqu’au réarmement de la HA. Nécessite pve-ha-manager 5.1.3 ou ultérieur</translation>
+        <translation>L’auto-fencing (watchdog) et la bascule sont suspendus jusqu’au réarmement de la HA. Nécessite pve-ha-manager 5.1.3 ou une version ultérieure</translation>
     </message>
     <message>
         <source>Arm the HA manager</source>
@@ -10245,7 +10245,7 @@
     </message>
     <message>
         <source>pvestatd on %1 has stopped reporting, possibly because a storage is not responding</source>
-        <translation>pvestatd ne remonte plus d’état sur %1, peut-être à cause d’un stockage qui ne répond pas</translation>
+        <translation>pvestatd ne remonte plus d’état sur %1, peut-être parce qu’un stockage ne répond pas</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) may be paused</source>
@@ -10343,8 +10343,8 @@
         <translation>installer corosync-qnetd sur %1, et corosync-qdevice sur les deux nœuds, qui doivent pouvoir joindre ce serveur sur le port TCP 5403</translation>
     </message>
     <message>
-        <source>check with corosync-qnetd-tool -l that %1 serves no other cluster named %2: one of the two would lose its vote</source>
-        <translation>vérifier avec corosync-qnetd-tool -l qu’aucun autre cluster nommé %2 n’utilise %1&#xa0;: l’un des deux perdrait son vote</translation>
+        <source>check with corosync-qnetd-tool -l that %1 serves no other cluster named %2; otherwise one of the two clusters will lose its vote</source>
+        <translation>vérifier avec corosync-qnetd-tool -l qu’aucun autre cluster nommé %2 n’utilise %1 ; sinon l’un des deux clusters perdra son vote</translation>
     </message>
     <message>
         <source>create the certificates, as root on one node: corosync-qdevice-net-certutil -Q -n %1 %2 %3</source>
@@ -10404,7 +10404,7 @@
     </message>
     <message>
         <source>with a token timeout above 20 s, Proxmox VE nodes may self-fence before a failed node is detected: they wait only one minute</source>
-        <translation>avec un délai de token supérieur à 20 s, les nœuds Proxmox VE peuvent se réinitialiser avant la détection d’une panne&#xa0;: ils n’attendent qu’une minute</translation>
+        <translation>avec un délai de token supérieur à 20 s, les nœuds Proxmox VE peuvent se réinitialiser (self-fencing) avant la détection d’une panne : ils n’attendent qu’une minute</translation>
     </message>
     <message>
         <source>check that corosync-cmapctl runtime.config.totem.token shows %1 on each node: a node failure is detected only after this time</source>
@@ -10420,7 +10420,7 @@
     </message>
     <message>
         <source>%1 has been unreachable from this computer for %2</source>
-        <translation>%1 ne répond plus à ce poste depuis %2</translation>
+        <translation>%1 est injoignable depuis ce poste, et ce depuis %2</translation>
     </message>
     <message>
         <source>no outage</source>
@@ -10439,8 +10439,8 @@
         <translation>La prévision ne garantit pas que le cluster résistera à ce test&#xa0;: %1</translation>
     </message>
     <message>
-        <source>The BMC of %1 is not responding, so the node could not be powered on again</source>
-        <translation>La carte IPMI de %1 ne répond pas&#xa0;: le nœud ne pourrait pas être rallumé</translation>
+        <source>The BMC of %1 is not responding, so you will not be able to power the node back on remotely</source>
+        <translation>La carte IPMI de %1 ne répond pas : vous ne pourrez pas rallumer le nœud à distance</translation>
     </message>
     <message>
         <source>Test failover: power off %1</source>
@@ -10448,7 +10448,7 @@
     </message>
     <message>
         <source>Find the guests of %1 and test access from this computer</source>
-        <translation>Identifier les VM de %1 et tester leur accès depuis ce poste</translation>
+        <translation>Identifier les VM de %1 et vérifier qu’elles sont joignables depuis ce poste</translation>
     </message>
     <message>
         <source>The BMC of %1 does not report power on. Nothing was changed</source>
@@ -10459,12 +10459,12 @@
         <translation>Refaire les contrôles, puis couper l’alimentation de %1</translation>
     </message>
     <message>
-        <source>Wait for %1 to fence %2 and start its HA guests</source>
-        <translation>Attendre que %1 fence %2 et démarre ses VM en HA</translation>
+        <source>Wait for %1 to fence %2 and recover the HA guests</source>
+        <translation>Attendre le fencing de %2 par %1 et la relance des VM en HA</translation>
     </message>
     <message>
-        <source>Power on %1 through its BMC, unless fencing already did</source>
-        <translation>Rallumer %1 par sa carte IPMI, sauf si le fencing l’a déjà fait</translation>
+        <source>Power on %1 through its BMC, unless fencing has already restarted it</source>
+        <translation>Rallumer %1 par sa carte IPMI, sauf si le fencing l’a déjà redémarré</translation>
     </message>
     <message>
         <source>%1 has not joined a quorate cluster yet</source>
@@ -10511,8 +10511,8 @@
         <translation>%1 n’apparaît pas en cours d’exécution sur %2</translation>
     </message>
     <message>
-        <source>HA migrations cannot be cancelled</source>
-        <translation>une migration gérée par la HA ne peut pas être annulée</translation>
+        <source>the HA manager does not support cancellation</source>
+        <translation>le gestionnaire HA ne prend pas en charge l’annulation</translation>
     </message>
     <message>
         <source>%3 cannot cancel a migration once it has started. The guest moves to %1, or stays on %2 if qm aborts</source>
@@ -10523,7 +10523,7 @@
         <translation>Impossible de déterminer si %2 exécute %1, qui est en HA</translation>
     </message>
     <message>
-        <source>%4 reports %1 as %2. It can only migrate a service that it started on %3</source>
+        <source>%4 reports %1 as %2, and can only migrate a service that it has started on %3</source>
         <translation>%4 signale %1 à l’état %2 et ne peut migrer qu’un service qu’il a démarré sur %3</translation>
     </message>
     <message>
@@ -10531,12 +10531,12 @@
         <translation>La configuration du cluster n’indique aucune carte IPMI. Pour surveiller et commander l’alimentation des nœuds, saisissez compte@adresse dans le champ «&#xa0;Carte IPMI&#xa0;».</translation>
     </message>
     <message>
-        <source>no data is lost, because neither node has written since the split</source>
-        <translation>aucune perte de données, car aucun nœud n’a effectué d’écriture depuis la coupure</translation>
+        <source>no data will be lost, because neither node has written any since the split brain</source>
+        <translation>aucune perte de données, car aucun nœud n’a effectué d’écriture depuis le split-brain</translation>
     </message>
     <message>
-        <source>no data is lost, because %1 has not written since the split</source>
-        <translation>aucune perte de données, car %1 n’a effectué aucune écriture depuis la coupure</translation>
+        <source>no data will be lost, because %1 has not written any since the split brain</source>
+        <translation>aucune perte de données, car %1 n’a effectué aucune écriture depuis le split-brain</translation>
     </message>
     <message>
         <source>Could not open a local port for the console</source>
@@ -10551,8 +10551,8 @@
         <translation>Le flux du journal de %1 est interrompu</translation>
     </message>
     <message>
-        <source>the cluster uses another link; guests stay on %1, unreachable for their users</source>
-        <translation>le cluster utilise un autre lien&#xa0;; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
+        <source>the cluster uses another link; guests stay on %1, but users cannot reach them</source>
+        <translation>le cluster utilise un autre lien ; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
     </message>
     <message>
         <source>Cluster link %1 is down on %2. The cluster is using the remaining links</source>
@@ -10603,8 +10603,8 @@
         <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster.</translation>
     </message>
     <message>
-        <source>%1 takes %2 down and restores it automatically after %3, even if the node is unreachable. A reboot also restores it</source>
-        <translation>%1 désactive l’interface %2, puis la réactive automatiquement au bout de %3, même si le nœud est injoignable. Un redémarrage la réactive aussi</translation>
+        <source>%1 will bring interface %2 down and restore it automatically after %3, even if the node is unreachable. A reboot also restores the interface</source>
+        <translation>%1 désactivera l’interface %2, puis la réactivera automatiquement au bout de %3, même si le nœud est injoignable. Un redémarrage la réactive aussi</translation>
     </message>
     <message>
         <source>Test failover: disconnect the network of %1</source>
@@ -10631,11 +10631,11 @@
         <translation>L’interface de %1 sur le réseau du cluster est inconnue</translation>
     </message>
     <message>
-        <source>%1 may keep access to the quorum disk without its network, so the nodes could fence each other</source>
-        <translation>%1 pourrait garder l’accès au disque de quorum sans son réseau&#xa0;: les nœuds risqueraient de se fencer mutuellement</translation>
+        <source>%1 may still reach the quorum disk while its network is down, so the nodes could fence each other</source>
+        <translation>%1 pourrait garder l’accès au disque de quorum pendant la coupure réseau : les nœuds risqueraient de se fencer mutuellement</translation>
     </message>
     <message>
-        <source>Schedule %1 to restore its network after %2</source>
+        <source>Schedule the network of %1 to be restored after %2</source>
         <translation>Programmer le rétablissement du réseau de %1 au bout de %2</translation>
     </message>
     <message>
@@ -10651,16 +10651,16 @@
         <translation>Désactiver %2 sur %1 supprimerait des adresses IPv6 ou des routes de tables personnalisées jusqu’au prochain démarrage. Rien n’a été modifié</translation>
     </message>
     <message>
-        <source>%1 did not fence %2 within the predicted time, so its guests are not recovered</source>
-        <translation>%1 n’a pas effectué le fencing de %2 dans le délai prévu&#xa0;: ses VM ne sont pas relancées</translation>
+        <source>%1 did not fence %2 within the predicted time, so the guests of %2 have not been recovered</source>
+        <translation>%1 n’a pas effectué le fencing de %2 dans le délai prévu : les VM de %2 n’ont pas été relancées</translation>
     </message>
     <message>
         <source>%1 could not be powered on again (%2). Power it on manually</source>
         <translation>%1 n’a pas pu être rallumé (%2). Allumez-le manuellement</translation>
     </message>
     <message>
-        <source>the network of %1 is restored automatically, but its power state is unknown: %2</source>
-        <translation>le réseau de %1 se rétablit automatiquement, mais son état d’alimentation est inconnu&#xa0;: %2</translation>
+        <source>the network of %1 will be restored automatically, but the node's power state is unknown: %2</source>
+        <translation>le réseau de %1 sera rétabli automatiquement, mais l’état d’alimentation du nœud est inconnu : %2</translation>
     </message>
     <message>
         <source>command output, but the command printed nothing or only the command line was copied</source>
@@ -10711,16 +10711,16 @@
         <translation>son lecteur de CD contient %1, local à %2&#xa0;; éjectez-le</translation>
     </message>
     <message>
-        <source>its local disks on %1 are copied, which can take a long time: %2</source>
-        <translation>ses disques locaux sur %1 sont copiés, ce qui peut être long&#xa0;: %2</translation>
+        <source>its local disks on %1 (%2) will be copied, which can take a long time</source>
+        <translation>ses disques locaux sur %1 (%2) seront copiés, ce qui peut être long</translation>
     </message>
     <message>
         <source>HA also moves: %1</source>
         <translation>la HA déplace aussi&#xa0;: %1</translation>
     </message>
     <message>
-        <source>its mapped devices are migrated too, which is experimental in Proxmox VE: %1</source>
-        <translation>ses périphériques mappés sont aussi migrés, ce qui est expérimental dans Proxmox VE&#xa0;: %1</translation>
+        <source>its mapped devices (%1) will also be migrated, which is experimental in Proxmox VE</source>
+        <translation>ses périphériques mappés (%1) seront aussi migrés, ce qui est expérimental dans Proxmox VE</translation>
     </message>
     <message>
         <source>Proxmox VE does not allow migrating %1 to %2: %3</source>
@@ -10731,8 +10731,8 @@
         <translation>Proxmox VE autorise la migration de %1 vers %2&#xa0;: %3</translation>
     </message>
     <message>
-        <source>%1 cannot check the migration preconditions of %2 (%3). Any problem will appear during the migration</source>
-        <translation>%1 ne peut pas vérifier les prérequis de migration de %2 (%3). Un éventuel problème apparaîtra pendant la migration</translation>
+        <source>%1 cannot check the migration preconditions of %2 (%3). Problems will only be detected during the migration</source>
+        <translation>%1 ne peut pas vérifier les prérequis de migration de %2 (%3). Les éventuels problèmes ne seront détectés que pendant la migration</translation>
     </message>
     <message>
         <source>Check the preconditions for migrating %1 to %2</source>
@@ -10772,7 +10772,7 @@
     </message>
     <message>
         <source>The configuration history was written by a newer release</source>
-        <translation>L’historique de la configuration provient d’une version plus récente</translation>
+        <translation>L’historique de la configuration a été créé par une version plus récente de Binôme</translation>
     </message>
     <message>
         <source>The content of this configuration version is not stored</source>
@@ -10780,19 +10780,19 @@
     </message>
     <message>
         <source>if %1 fails now, %2</source>
-        <translation>en cas de panne immédiate de %1&#xa0;: %2</translation>
+        <translation>si %1 tombe en panne maintenant : %2</translation>
     </message>
     <message>
         <source>if %1 fails now, %2, because %3</source>
-        <translation>en cas de panne immédiate de %1&#xa0;: %2, car %3</translation>
+        <translation>si %1 tombe en panne maintenant : %2, car %3</translation>
     </message>
     <message>
-        <source>To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). It stays stopped until started manually</source>
-        <translation>Pour garder une VM en HA à l’arrêt, arrêtez-la d’abord via Pacemaker (target-role=Stopped). Elle le restera jusqu’à un démarrage manuel</translation>
+        <source>To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). The guest will stay stopped until you start it manually</source>
+        <translation>Pour garder une VM en HA à l’arrêt, arrêtez-la d’abord via Pacemaker (target-role=Stopped). Elle restera arrêtée jusqu’à un démarrage manuel</translation>
     </message>
     <message>
-        <source>To keep an HA guest off, stop it through ha-manager first (--state stopped). It stays stopped until started manually</source>
-        <translation>Pour garder une VM en HA à l’arrêt, arrêtez-la d’abord via ha-manager (--state stopped). Elle le restera jusqu’à un démarrage manuel</translation>
+        <source>To keep an HA guest off, stop it through ha-manager first (--state stopped). The guest will stay stopped until you start it manually</source>
+        <translation>Pour garder une VM en HA à l’arrêt, arrêtez-la d’abord via ha-manager (--state stopped). Elle restera arrêtée jusqu’à un démarrage manuel</translation>
     </message>
     <message>
         <source>Guest %1 cannot be disabled: %2 is not responding on any node with quorum</source>
@@ -10807,24 +10807,24 @@
         <translation>À la reconnexion, DRBD 9 peut perdre la trace des blocs désynchronisés et ne rien resynchroniser. Invalidez plutôt une copie pour forcer une resynchronisation complète</translation>
     </message>
     <message>
-        <source>Pacemaker controls which node is Primary (%1). Move the resources that depend on it, or unmanage %1 first</source>
-        <translation>Pacemaker choisit le nœud Primary (%1). Déplacez les ressources qui en dépendent, ou passez d’abord %1 en mode non géré</translation>
+        <source>Pacemaker controls which node is Primary (%1). First move the resources that depend on %1, or set it to unmanaged</source>
+        <translation>Pacemaker choisit le nœud Primary (%1). Déplacez d’abord les ressources qui dépendent de %1, ou passez cette ressource en mode non géré</translation>
     </message>
     <message>
         <source>DRBD 9 promotes a node automatically on write access, for example when a guest starts (auto-promote)</source>
         <translation>DRBD 9 passe automatiquement un nœud en Primary dès le premier accès en écriture, par exemple au démarrage d’une VM (auto-promote)</translation>
     </message>
     <message>
-        <source>Only one copy will stay up to date. If its node fails, %2 may restart guest %1 on the outdated copy without warning</source>
-        <translation>Une seule copie restera à jour. En cas de panne de son nœud, %2 peut redémarrer la VM %1 sur la copie périmée, sans avertissement</translation>
+        <source>Only one copy will stay up to date. If the node holding that copy fails, %2 may restart guest %1 on the outdated copy without warning</source>
+        <translation>Une seule copie restera à jour. Si le nœud qui la détient tombe en panne, %2 peut redémarrer la VM %1 sur la copie périmée, sans avertissement</translation>
     </message>
     <message>
         <source>The copies differ by %1. DRBD 9 may lose track of the differing blocks on reconnection, so verify again afterwards</source>
         <translation>Les copies diffèrent de %1. DRBD 9 peut perdre la trace des blocs concernés à la reconnexion&#xa0;: relancez ensuite une vérification</translation>
     </message>
     <message>
-        <source>%1 on %2 is %3, and adjusting would connect it. Use Connect first, which checks why it is disconnected</source>
-        <translation>%1 est %3 sur %2&#xa0;: l’application de la configuration (adjust) connecterait la ressource. Utilisez d’abord l’action Connecter, qui vérifie la cause de la déconnexion</translation>
+        <source>%1 on %2 is %3, and adjusting the resource would reconnect it. Use Connect first, which checks the cause of the disconnection</source>
+        <translation>%1 est %3 sur %2 : l’application de la configuration (adjust) connecterait la ressource. Utilisez d’abord l’action Connecter, qui vérifie la cause de la déconnexion</translation>
     </message>
     <message>
         <source>This action affects all volumes of %1. Run it on %1</source>
@@ -10839,12 +10839,12 @@
         <translation>Le lien %1 du cluster est instable&#xa0;: %2 coupures en %3</translation>
     </message>
     <message>
-        <source>The local disks of %1 are first copied from %2 to %3, which can take a long time</source>
-        <translation>Les disques locaux de %1 sont d’abord copiés de %2 vers %3, ce qui peut être long</translation>
+        <source>The local disks of %1 will first be copied from %2 to %3, which can take a long time</source>
+        <translation>Les disques locaux de %1 seront d’abord copiés de %2 vers %3, ce qui peut être long</translation>
     </message>
     <message>
-        <source>%1 has local disks on %2 that are copied to %3 first: %4. This can take a long time, and the migration cannot be cancelled during the copy</source>
-        <translation>%1 a des disques locaux sur %2, qui sont d’abord copiés vers %3&#xa0;: %4. La copie peut être longue, et la migration ne peut être annulée qu’ensuite</translation>
+        <source>%1 has local disks on %2 that will be copied to %3 first: %4. This can take a long time, and the migration cannot be cancelled during the copy</source>
+        <translation>%1 a des disques locaux sur %2, qui seront d’abord copiés vers %3 : %4. La copie peut être longue, et la migration ne peut pas être annulée pendant ce temps</translation>
     </message>
     <message>
         <source>%1 does not report the change yet</source>
@@ -10859,8 +10859,8 @@
         <translation>«&#xa0;%1&#xa0;» n’est pas un encodage valide</translation>
     </message>
     <message>
-        <source>%2 is in use on %3, and its writes are not replicated to %4. If %1 is stored on it, it would start there with outdated data or fail to start</source>
-        <translation>%2 est utilisée sur %3, et ses écritures ne sont pas répliquées vers %4. Si les disques de %1 s’y trouvent, son démarrage sur ce nœud se ferait avec des données périmées, ou échouerait</translation>
+        <source>%2 is in use on %3, and changes are not replicated to %4. If %1 is stored on %2, it would start on %4 with outdated data or fail to start</source>
+        <translation>%2 est utilisée sur %3, et les modifications ne sont pas répliquées vers %4. Si les disques de %1 sont sur %2, son démarrage sur %4 se ferait avec des données périmées, ou échouerait</translation>
     </message>
     <message>
         <source>rgmanager is running on %1</source>
@@ -10871,12 +10871,12 @@
         <translation>Suivi interrompu à votre demande. Les commandes déjà envoyées se poursuivent&#xa0;; les étapes restantes n’ont pas été exécutées.</translation>
     </message>
     <message>
-        <source>%1: the writes saved from %2 on %3 are discarded, and the current version (%4) is kept</source>
-        <translation>%1&#xa0;: abandon des écritures sauvegardées depuis %2 le %3&#xa0;; la version actuelle est conservée (%4)</translation>
+        <source>%1: the data saved from %2 on %3 will be discarded, and the current version (%4) will be kept</source>
+        <translation>%1 : les données sauvegardées depuis %2 le %3 seront abandonnées, et la version actuelle (%4) sera conservée</translation>
     </message>
     <message>
-        <source>Changes made by %1 to %2 are discarded without a saved copy</source>
-        <translation>Les modifications apportées par %1 à %2 seront écrasées sans copie de secours</translation>
+        <source>Changes made to %2 on %1 will be discarded without a saved copy</source>
+        <translation>Les modifications apportées à %2 sur %1 seront écrasées sans copie de secours</translation>
     </message>
     <message>
         <source>Recommended: the data was modified on %1 only and has not changed since the repair</source>
@@ -10899,7 +10899,7 @@
         <translation>lien du cluster coupé</translation>
     </message>
     <message>
-        <source>The node resumes when it reconnects to %1</source>
+        <source>The node will resume operation when it reconnects to %1</source>
         <translation>Le nœud reprendra son activité dès sa reconnexion à %1</translation>
     </message>
     <message>
@@ -10931,8 +10931,8 @@
         <translation>en attente de crm_simulate pour prévoir le placement des ressources</translation>
     </message>
     <message>
-        <source>These unmanaged resources keep running on %1: %2. %1 must rejoin before Pacemaker manages them again, or it will be fenced.</source>
-        <translation>Ces ressources non gérées continueront de tourner sur %1&#xa0;: %2. Réintégrez %1 avant que Pacemaker ne les gère de nouveau, sinon il sera fencé.</translation>
+        <source>These unmanaged resources will keep running on %1: %2. %1 must rejoin the cluster before Pacemaker manages them again, or the node will be fenced.</source>
+        <translation>Ces ressources non gérées continueront de tourner sur %1 : %2. Réintégrez %1 avant que Pacemaker ne les gère de nouveau, sinon il sera fencé.</translation>
     </message>
     <message>
         <source>%2 has not reported the status of %1</source>
@@ -10967,16 +10967,16 @@
         <translation>pour ses disques répliqués, seules les modifications sont envoyées&#xa0;: %1</translation>
     </message>
     <message>
-        <source>HA does not move these guests, so they remain stopped until %1 rejoins: %3</source>
-        <translation>La HA ne déplace pas ces VM, qui restent arrêtées jusqu’au retour de %1&#xa0;: %3</translation>
+        <source>HA will not move these guests, so they will remain stopped until %1 rejoins: %3</source>
+        <translation>La HA ne déplacera pas ces VM, qui resteront arrêtées jusqu’au retour de %1 : %3</translation>
     </message>
     <message>
         <source>%1 is not listed as a member</source>
         <translation>%1 n’apparaît pas parmi les membres</translation>
     </message>
     <message>
-        <source>%1 may not have enough memory for the VMs: it has %2 free, and %3 uses %4</source>
-        <translation>la mémoire de %1 pourrait ne pas suffire&#xa0;: il lui reste %2, et %3 utilise %4</translation>
+        <source>%1 may not have enough memory for the VMs: %2 is free, and %4 is in use on %3</source>
+        <translation>%1 risque de manquer de mémoire pour les VM : %2 libres, contre %4 utilisés sur %3</translation>
     </message>
     <message>
         <source>%1 is in standby, which persists across reboots. No resource starts there until standby is ended</source>
@@ -11011,8 +11011,8 @@
         <translation>en cas d’erreur d’E/S&#xa0;: le disque est détaché et le nœud utilise la copie du pair</translation>
     </message>
     <message>
-        <source>%1 on %2 contains someone else&apos;s pending change. Nothing was written</source>
-        <translation>%1 sur %2 contient une modification d’un tiers, pas encore activée. Rien n’a été écrit</translation>
+        <source>%1 on %2 contains someone else's pending change. Nothing was written</source>
+        <translation>%1 sur %2 contient une modification d’un autre utilisateur, pas encore activée. Rien n’a été écrit</translation>
     </message>
     <message>
         <source>no heuristic and no master_wins: both nodes keep the disk&apos;s vote after a network split</source>
@@ -11063,8 +11063,8 @@
         <translation>si le PDU ou son réseau tombe en panne, le fencing échoue et les VM restent arrêtées&#xa0;; ajoutez la carte IPMI du serveur comme seconde méthode</translation>
     </message>
     <message>
-        <source>To keep an HA guest off, disable its service first (clusvcadm -d). It stays disabled until the cluster loses quorum or the last rgmanager stops. To make this permanent, also set autostart=&quot;0&quot; for it in cluster.conf</source>
-        <translation>Pour garder une VM en HA à l’arrêt, désactivez d’abord son service (clusvcadm -d). Il reste désactivé jusqu’à la perte du quorum ou l’arrêt du dernier rgmanager. Pour un effet permanent, définissez aussi autostart=&quot;0&quot; dans cluster.conf</translation>
+        <source>To keep an HA guest off, disable its service first (clusvcadm -d). The service stays disabled until the cluster loses quorum or rgmanager has stopped on all nodes. To make this permanent, also set autostart="0" for the service in cluster.conf</source>
+        <translation>Pour garder une VM en HA à l’arrêt, désactivez d’abord son service (clusvcadm -d). Le service reste désactivé jusqu’à la perte du quorum ou l’arrêt de rgmanager sur tous les nœuds. Pour un effet permanent, définissez aussi autostart="0" pour ce service dans cluster.conf</translation>
     </message>
     <message>
         <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. This computer&apos;s crypto policy may forbid old RSA signatures. Use an ECDSA key, or run update-crypto-policies --set DEFAULT:SHA1</source>
@@ -11075,16 +11075,16 @@
         <translation>risque de split-brain&#xa0;: des VM des deux nœuds écrivent sur %1, et seules les écritures d’un nœud pourront être conservées</translation>
     </message>
     <message>
-        <source>“%1” has lanplus=&quot;%2&quot;, which means off since Proxmox VE 3.3 and on in earlier versions</source>
-        <translation>«&#xa0;%1&#xa0;» utilise lanplus=&quot;%2&quot;, interprété comme désactivé depuis Proxmox VE 3.3 et comme activé dans les versions antérieures</translation>
+        <source>“%1” has lanplus="%2", which is treated as disabled since Proxmox VE 3.3 and as enabled in earlier versions</source>
+        <translation>« %1 » utilise lanplus="%2", interprété comme désactivé depuis Proxmox VE 3.3 et comme activé dans les versions antérieures</translation>
     </message>
     <message>
         <source>No BMC is configured for %1. Enter its login and address in the cluster&apos;s machine list</source>
         <translation>Aucune carte IPMI n’est configurée pour %1. Indiquez son identifiant et son adresse dans la liste des machines du cluster</translation>
     </message>
     <message>
-        <source>No other node is known to have quorum. With the quorum server&apos;s vote, %1 gains quorum alone and starts the guests from its own copy, which may be outdated</source>
-        <translation>Aucun autre nœud ayant le quorum n’est détecté. Avec le vote du serveur de quorum, %1 obtient seul le quorum et démarre les VM sur sa propre copie, peut-être périmée</translation>
+        <source>No other node is known to have quorum. With the quorum server's vote, %1 will gain quorum alone and start the guests from its own copy of the data, which may be outdated</source>
+        <translation>Aucun autre nœud ayant le quorum n’est détecté. Avec le vote du serveur de quorum, %1 obtiendra seul le quorum et démarrera les VM sur sa propre copie des données, peut-être périmée</translation>
     </message>
     <message>
         <source>the members&apos; configuration versions</source>
@@ -11151,11 +11151,11 @@
     </message>
     <message>
         <source>The test file %1 may remain on %2. It is unused and can be deleted</source>
-        <translation>Le fichier de test %1 peut être resté sur %2. Il est inutilisé et peut être supprimé</translation>
+        <translation>Le fichier de test %1 est peut-être resté sur %2. Il est inutilisé et peut être supprimé</translation>
     </message>
     <message>
         <source>%1 may remain on %2 as a pending change. Activate it or delete it</source>
-        <translation>%1 peut être resté sur %2 comme modification en attente. Activez-le ou supprimez-le</translation>
+        <translation>%1 est peut-être resté sur %2 en tant que modification en attente. Activez ou supprimez ce fichier</translation>
     </message>
     <message>
         <source>No failover if %1 fails</source>
@@ -11292,7 +11292,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Votre rôle est en lecture seule. Choisissez un autre rôle dans le menu Actions.</translation>
     </message>
     <message>
-        <source>Commands already sent keep running, and the remaining steps will not run. The task bar shows the result when you open the cluster again.</source>
+        <source>Commands already sent will keep running, but the remaining steps will not run. The task bar will show the result when you open the cluster again.</source>
         <translation>Les commandes déjà envoyées se poursuivent, mais les étapes restantes ne seront pas exécutées. La barre des tâches affichera le résultat à la prochaine ouverture du cluster.</translation>
     </message>
     <message>
@@ -11424,8 +11424,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Relisez les changements signalés, puis confirmez à nouveau.</translation>
     </message>
     <message>
-        <source>Stopped since this action: %1.</source>
-        <translation>À l’arrêt depuis cette action&#xa0;: %1.</translation>
+        <source>Guests still stopped after this action: %1.</source>
+        <translation>VM toujours à l’arrêt après cette action : %1.</translation>
     </message>
     <message>
         <source>Plan again</source>
@@ -11547,7 +11547,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>This action overrides a blocker. Enter a reason.</source>
-        <translation>Cette action passe outre un blocage. Indiquez un motif.</translation>
+        <translation>Cette action contourne un blocage. Indiquez un motif.</translation>
     </message>
     <message>
         <source>Completed and not undone: %1</source>
@@ -11712,7 +11712,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Read so far: sensors %1, events %2</source>
-        <translation>Déjà lus&#xa0;: capteurs %1, événements %2</translation>
+        <translation>Capteurs lus : %1, événements lus : %2</translation>
     </message>
     <message>
         <source>%1 of %2 events read. Times come from the BMC&apos;s clock.</source>
@@ -11801,7 +11801,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>No BMC reading</source>
-        <translation>BMC non lu</translation>
+        <translation>Aucun relevé BMC</translation>
     </message>
     <message>
         <source>Power state unknown</source>
@@ -11989,8 +11989,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Interroger les cartes &amp;IPMI depuis ce poste</translation>
     </message>
     <message>
-        <source>Turn this off if this computer cannot reach the BMC network. The nodes then query the BMCs.</source>
-        <translation>À décocher si ce poste n’accède pas au réseau des cartes IPMI. Les nœuds les interrogent alors.</translation>
+        <source>Turn this off if this computer cannot reach the BMC network. The nodes will query the BMCs instead.</source>
+        <translation>Décochez cette option si ce poste n’a pas accès au réseau des cartes IPMI. Ce sont alors les nœuds qui les interrogent.</translation>
     </message>
     <message>
         <source>Connect</source>
@@ -12001,8 +12001,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Administrateur&#xa0;: peut aussi passer outre un blocage, avec un motif</translation>
     </message>
     <message>
-        <source>Replacing it deletes its connection settings. If this is a different cluster, choose another name.</source>
-        <translation>Le remplacer supprime ses paramètres de connexion. S’il s’agit d’un autre cluster, choisissez un autre nom.</translation>
+        <source>Replacing that cluster will delete its connection settings. If you are adding a different cluster, choose another name.</source>
+        <translation>Si vous le remplacez, ses paramètres de connexion seront supprimés. S’il s’agit d’un autre cluster, choisissez un autre nom.</translation>
     </message>
     <message>
         <source>Machines found</source>
@@ -12206,7 +12206,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Modifications non activées</translation>
     </message>
     <message>
-        <source>Closing discards your changes to the configuration of %1.</source>
+        <source>If you close now, your changes to the configuration of %1 will be lost.</source>
         <translation>Si vous fermez, vos modifications de la configuration de %1 seront perdues.</translation>
     </message>
     <message>
@@ -12364,7 +12364,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>None. Use the recipe to add one safely.</source>
-        <translation>Aucun. Utilisez la recette pour en ajouter un sans risque.</translation>
+        <translation>Aucun. Utilisez la recette correspondante pour en ajouter un en toute sécurité.</translation>
     </message>
     <message>
         <source>Guests under HA</source>
@@ -12463,7 +12463,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>This version is not well-formed: no node would start with it.</source>
-        <translation>Cette version est mal formée&#xa0;: aucun nœud ne démarrerait avec elle.</translation>
+        <translation>Cette version est mal formée : aucun nœud ne pourrait démarrer avec cette configuration.</translation>
     </message>
 </context>
 <context>
@@ -12488,7 +12488,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Leur version</translation>
     </message>
     <message>
-        <source>Replaces your draft. Undo restores it</source>
+        <source>Replaces your draft. Use Undo to restore the draft</source>
         <translation>Remplace votre brouillon. La commande Annuler le rétablit</translation>
     </message>
     <message>
@@ -12500,7 +12500,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Affiche le plan avant tout envoi</translation>
     </message>
     <message>
-        <source>%2 on %1 changed after it was opened</source>
+        <source>%2 has changed on %1 since you opened it</source>
         <translation>%2 a changé sur %1 depuis son ouverture</translation>
     </message>
     <message>
@@ -12582,7 +12582,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Version</translation>
     </message>
     <message>
-        <source>Passwords are masked, also in the clipboard, until you show them</source>
+        <source>Passwords are masked on screen and in the clipboard until you show them</source>
         <translation>Les mots de passe sont masqués, y compris dans le presse-papiers, tant que vous ne les affichez pas</translation>
     </message>
     <message>
@@ -12948,15 +12948,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>No data in this time range. Graphs are recorded while the cluster is open.</source>
-        <translation>Aucune donnée sur cette période. Les mesures sont enregistrées tant que le cluster est ouvert.</translation>
+        <translation>Aucune donnée sur cette période. Les mesures ne sont enregistrées que lorsque le cluster est ouvert.</translation>
     </message>
     <message>
         <source>Graph</source>
         <translation>Graphique</translation>
     </message>
     <message>
-        <source>Arrow keys pan, plus and minus zoom, End returns to the current time.</source>
-        <translation>Les flèches déplacent la vue, plus et moins zooment, Fin revient à l’instant présent.</translation>
+        <source>Use the arrow keys to pan, + and - to zoom, and End to return to the current time.</source>
+        <translation>Utilisez les flèches pour déplacer la vue, + et - pour zoomer, et Fin pour revenir à l’instant présent.</translation>
     </message>
 </context>
 <context>
@@ -13318,8 +13318,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Rebranchez le câble.</translation>
     </message>
     <message>
-        <source>Both sides were Primary while disconnected, so both are now StandAlone. For each resource, discard the side on which no guest was running.</source>
-        <translation>Les deux nœuds étaient Primary pendant la coupure&#xa0;: ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez la copie du nœud où aucune VM n’était en marche.</translation>
+        <source>Both nodes were Primary while disconnected, so both are now StandAlone. For each resource, discard the copy on the node where no guest was running.</source>
+        <translation>Les deux nœuds étaient Primary pendant la déconnexion : ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez la copie du nœud où aucune VM n’était en marche.</translation>
     </message>
     <message>
         <source>r1: the guests were on node1, so discard node2&apos;s copy.</source>
@@ -13418,12 +13418,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Binôme affiche la VM 100 sur node2</translation>
     </message>
     <message>
-        <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each side has writes that the other lacks. You must choose which writes to lose; here, keep node1&apos;s copy.</source>
-        <translation>La VM 101 s’exécutait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1&#xa0;: chaque copie contient des écritures absentes de l’autre. Vous devez choisir lesquelles sacrifier&#xa0;; ici, conservez la copie de node1.</translation>
+        <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each copy contains changes that are missing from the other. You must choose which changes to discard. In this exercise, keep node1's copy.</source>
+        <translation>La VM 101 s’exécutait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1 : chaque copie contient des modifications absentes de l’autre. Vous devez choisir lesquelles sacrifier. Dans cet exercice, conservez la copie de node1.</translation>
     </message>
     <message>
-        <source>Nothing may write to the discarded side, so disable guest 101 first (rgmanager would undo a qm stop).</source>
-        <translation>Aucune écriture ne doit avoir lieu sur la copie sacrifiée&#xa0;: désactivez d’abord la VM 101 (rgmanager annulerait un qm stop).</translation>
+        <source>The copy to be discarded must not receive any writes, so disable guest 101 first (after a qm stop, rgmanager would restart it).</source>
+        <translation>Aucune écriture ne doit avoir lieu sur la copie à sacrifier : désactivez d’abord la VM 101 (après un qm stop, rgmanager la redémarrerait).</translation>
     </message>
     <message>
         <source>Start guest 101 again.</source>
@@ -13487,7 +13487,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>node2 fences node1 and starts its guests</source>
-        <translation>node2 fence node1 et démarre ses VM</translation>
+        <translation>node2 effectue le fencing de node1 et relance ses VM</translation>
     </message>
     <message>
         <source>Both nodes lose quorum: HA guests stop, and no node is fenced</source>
@@ -13507,15 +13507,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>With the quorum disk, node2 has two of three votes. It keeps quorum and fences node1 through its BMC after the token timeout of 54 seconds.</source>
-        <translation>node2 a deux votes sur trois, avec le disque de quorum&#xa0;: il garde le quorum et fence node1 par sa carte IPMI après le délai du token de 54 secondes.</translation>
+        <translation>Avec le disque de quorum, node2 a deux votes sur trois : il garde le quorum et lance le fencing de node1 via la carte IPMI après le délai du token (54 secondes).</translation>
     </message>
     <message>
         <source>What is the fence daemon doing?</source>
         <translation>Que fait le démon fenced&#xa0;?</translation>
     </message>
     <message>
-        <source>node1 was reset and boots, but cannot join without its network: plug the cable in again.</source>
-        <translation>node1 a été réinitialisé et démarre, mais ne peut pas être réintégré sans son réseau&#xa0;: rebranchez le câble.</translation>
+        <source>node1 was reset and is booting, but cannot join the cluster without its network. Plug the cable back in.</source>
+        <translation>node1 a été réinitialisé et démarre, mais ne peut pas rejoindre le cluster sans réseau. Rebranchez le câble.</translation>
     </message>
     <message>
         <source>r1 and r2 resynchronize from node2 to node1 automatically. Wait until they finish.</source>
@@ -13534,8 +13534,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Enfin, remettez node1 sous tension. Il démarre, réintègre le cluster et se resynchronise.</translation>
     </message>
     <message>
-        <source>Save the recent writes of guest 101 now, or they are lost. Then deactivate its volumes: DRBD stays Primary while they are open.</source>
-        <translation>Sauvegardez maintenant les dernières écritures de la VM 101, sinon elles seront perdues. Désactivez ensuite ses volumes&#xa0;: DRBD reste Primary tant qu’ils sont ouverts.</translation>
+        <source>Back up the recent changes of guest 101 now, or they will be lost. Then deactivate its volumes: DRBD stays Primary while they are open.</source>
+        <translation>Sauvegardez maintenant les dernières modifications de la VM 101, sinon elles seront perdues. Désactivez ensuite ses volumes : DRBD reste Primary tant qu’ils sont ouverts.</translation>
     </message>
 </context>
 <context>
@@ -13661,7 +13661,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Aucun test n’est disponible pour cette panne sur ce cluster.</translation>
     </message>
     <message>
-        <source>No drill of this failure yet.</source>
+        <source>This failure has not been tested in a drill yet.</source>
         <translation>Cette panne n’a pas encore été testée.</translation>
     </message>
     <message>
@@ -13710,8 +13710,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Alimentations et commutateurs…</translation>
     </message>
     <message>
-        <source>Record shared power supplies and switches to predict their failure</source>
-        <translation>Déclarer les alimentations et commutateurs partagés pour prévoir leur panne</translation>
+        <source>Specify shared power supplies and switches to predict the impact of their failure</source>
+        <translation>Déclarer les alimentations et commutateurs partagés pour prévoir l’impact de leur panne</translation>
     </message>
     <message>
         <source>Predicted outcome of each failure</source>
@@ -13795,8 +13795,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Voir les nœuds</translation>
     </message>
     <message>
-        <source>Connect the devices on %1 to a second supply or switch, and record it</source>
-        <translation>Raccorder les équipements de %1 à une seconde alimentation ou un second commutateur, puis le déclarer</translation>
+        <source>Connect the devices that depend on %1 to a second power supply or switch, then record the change</source>
+        <translation>Raccorder les équipements qui dépendent de %1 à une seconde alimentation ou à un second commutateur, puis déclarer ce raccordement</translation>
     </message>
     <message>
         <source>Resolve the warnings in the sequence of events</source>
@@ -13835,8 +13835,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Ajouter un serveur de quorum (QDevice)</translation>
     </message>
     <message>
-        <source>Repair a failed quorum server promptly: one node alone has no quorum</source>
-        <translation>Réparer sans attendre un serveur de quorum en panne&#xa0;: un nœud seul n’a pas le quorum</translation>
+        <source>If the quorum server fails, repair it promptly: without it, a single node has no quorum</source>
+        <translation>Réparer sans attendre le serveur de quorum en cas de panne : sans lui, un nœud seul n’a pas le quorum</translation>
     </message>
     <message>
         <source>Restore the missing quorum vote</source>
@@ -13847,8 +13847,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Ajouter un PDU commandé comme second niveau de fencing</translation>
     </message>
     <message>
-        <source>If %1 has two supplies on separate feeds, record them</source>
-        <translation>Si %1 a deux alimentations sur des arrivées distinctes, les déclarer</translation>
+        <source>If %1 has two power supplies on separate feeds, record both feeds</source>
+        <translation>Si %1 a deux alimentations sur des arrivées électriques distinctes, déclarer ces deux arrivées</translation>
     </message>
     <message>
         <source>Configure fencing for %1</source>
@@ -13907,7 +13907,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Lever la règle ou l’état qui empêche le démarrage sur %1</translation>
     </message>
     <message>
-        <source>Bond two replication links, and repair a failed one promptly</source>
+        <source>Bond two replication links, and promptly repair any link that fails</source>
         <translation>Doubler le lien de réplication et le réparer sans attendre en cas de panne</translation>
     </message>
     <message>
@@ -14064,7 +14064,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>État HA depuis</translation>
     </message>
     <message>
-        <source>The node where the guest was first seen, or where it has since run for a week</source>
+        <source>The node where the guest was first seen, or a node where it later ran for a week</source>
         <translation>Le nœud sur lequel la VM a été détectée pour la première fois, ou sur lequel elle a ensuite fonctionné pendant une semaine</translation>
     </message>
 </context>
@@ -14075,8 +14075,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>%1&#xa0;: coupure d’environ %2.</translation>
     </message>
     <message>
-        <source>%1 has not been seen running again.</source>
-        <translation>%1&#xa0;: aucun redémarrage constaté.</translation>
+        <source>%1 is not confirmed to be running again.</source>
+        <translation>%1 : aucun redémarrage constaté.</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) restarted. Longest outage: about %1.</source>
@@ -14167,8 +14167,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>sain, et vérifié récemment</translation>
     </message>
     <message>
-        <source>no redundancy left, but nothing is lost</source>
-        <translation>redondance perdue, sans autre perte</translation>
+        <source>redundancy lost, but no other impact</source>
+        <translation>redondance perdue, sans autre impact</translation>
     </message>
     <message>
         <source>an outage, or data at risk</source>
@@ -14190,8 +14190,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Vérifier la clé d’hôte de %1</translation>
     </message>
     <message>
-        <source>%1, port %2, is an unknown host. It presents this %3 key:</source>
-        <translation>%1, port %2, est un hôte inconnu. Il présente cette clé %3&#xa0;:</translation>
+        <source>The host %1 (port %2) is unknown. It presents this %3 key:</source>
+        <translation>L’hôte %1 (port %2) est inconnu. Il présente cette clé %3 :</translation>
     </message>
     <message>
         <source>Fingerprint of the host key</source>
@@ -14206,8 +14206,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Ne pas se connecter</translation>
     </message>
     <message>
-        <source>Compare it with the output of ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub on the machine&apos;s console. Current systems print the first line, Proxmox VE 3 the second. If it differs, do not connect: the connection may be intercepted.</source>
-        <translation>Comparez-la à la sortie de ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub sur la console de la machine. Les systèmes actuels affichent la première ligne, Proxmox VE 3 la seconde. Si elle diffère, ne vous connectez pas&#xa0;: la connexion est peut-être interceptée.</translation>
+        <source>Compare the fingerprint with the output of ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub on the machine's console. Current systems print the first line; Proxmox VE 3 prints the second. If the fingerprints differ, do not connect: the connection may be intercepted.</source>
+        <translation>Comparez l’empreinte à la sortie de ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub sur la console de la machine. Les systèmes récents affichent la première ligne, Proxmox VE 3 la seconde. Si les empreintes diffèrent, ne vous connectez pas : la connexion est peut-être interceptée.</translation>
     </message>
 </context>
 <context>
@@ -14707,8 +14707,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>%1 a été ouvert depuis un fichier externe, que Binôme ne modifie pas&#xa0;: %2</translation>
     </message>
     <message>
-        <source>An action is running on %1. Remove the cluster when it has finished.</source>
-        <translation>Une action est en cours sur %1. Attendez sa fin pour retirer le cluster.</translation>
+        <source>An action is running on %1. Wait for it to finish before you remove the cluster.</source>
+        <translation>Une action est en cours sur %1. Attendez qu’elle se termine pour retirer le cluster.</translation>
     </message>
     <message>
         <source>Remove cluster</source>
@@ -14719,8 +14719,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Retirer %1&#xa0;?</translation>
     </message>
     <message>
-        <source>Its connection settings and saved passwords are removed from this computer. The audit log, graphs, recordings and configuration versions are kept, and reappear if you add the cluster under the same name. The cluster itself is not changed.</source>
-        <translation>Ses paramètres de connexion et ses mots de passe sont supprimés de ce poste. Le journal d’audit, les graphiques, les enregistrements et les versions de la configuration sont conservés, et réapparaissent si vous ajoutez le cluster sous le même nom. Le cluster lui-même n’est pas modifié.</translation>
+        <source>The cluster's connection settings and saved passwords will be removed from this computer. The audit log, graphs, recordings and configuration versions are kept, and will reappear if you add the cluster again under the same name. The cluster itself is not changed.</source>
+        <translation>Les paramètres de connexion et les mots de passe du cluster seront supprimés de ce poste. Le journal d’audit, les graphiques, les enregistrements et les versions de la configuration sont conservés, et réapparaîtront si vous ajoutez de nouveau le cluster sous le même nom. Le cluster lui-même n’est pas modifié.</translation>
     </message>
     <message>
         <source>Keep</source>
@@ -15065,12 +15065,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Les mots de passe ont été retirés. L’archive contient des noms d’hôtes et des adresses&#xa0;: vérifiez son contenu avant de la transmettre.</translation>
     </message>
     <message>
-        <source>Serial console through the BMC. To exit, press Enter, then type ~ and a period. You are prompted for the BMC password next.</source>
+        <source>Serial console through the BMC. To exit, press Enter, then type ~ and a period. You will now be prompted for the BMC password.</source>
         <translation>Console série par la carte IPMI. Pour quitter, appuyez sur Entrée, puis tapez ~ et un point. Le mot de passe de la carte va être demandé.</translation>
     </message>
     <message>
-        <source>The console ended with the error above. If another session holds it (SOL payload already active), release it with:</source>
-        <translation>La console s’est terminée sur l’erreur ci-dessus. Si une autre session l’occupe (SOL payload already active), libérez-la avec&#xa0;:</translation>
+        <source>The console ended with the error above. If another session is using the console (SOL payload already active), release it with:</source>
+        <translation>La console s’est fermée avec l’erreur ci-dessus. Si une autre session l’utilise (SOL payload already active), libérez-la avec :</translation>
     </message>
     <message>
         <source>Press Enter to close this terminal.</source>
@@ -15208,7 +15208,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Jump host</source>
-        <translation>Rebond</translation>
+        <translation>Hôte de rebond</translation>
     </message>
     <message>
         <source>sudo</source>
@@ -15259,8 +15259,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Commutateurs auxquels la machine et sa carte IPMI sont reliées, au même format.</translation>
     </message>
     <message>
-        <source>The machine&apos;s power feed, such as “UPS A”, or “A, B” for two. Machines on the same single feed fail together, and the Failover verdict takes this into account.</source>
-        <translation>Source d’alimentation de la machine&#xa0;: «&#xa0;Onduleur A&#xa0;», ou «&#xa0;A, B&#xa0;» s’il y en a deux. Les machines qui dépendent d’une même source unique tombent en panne ensemble&#xa0;; l’état Bascule en tient compte.</translation>
+        <source>The machine's power feed, such as “UPS A”, or “A, B” for two feeds. Machines that depend on the same single feed fail together, and the Failover status takes this into account.</source>
+        <translation>Source d’alimentation de la machine : « Onduleur A », ou « A, B » s’il y en a deux. Les machines qui dépendent d’une même source unique tombent en panne ensemble ; l’état Bascule en tient compte.</translation>
     </message>
 </context>
 <context>
@@ -16047,8 +16047,8 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>%1 rejoint le cluster.</translation>
     </message>
     <message>
-        <source>HA stops using %1.</source>
-        <translation>La HA n’utilise plus %1.</translation>
+        <source>HA will no longer use %1.</source>
+        <translation>La HA n’utilisera plus %1.</translation>
     </message>
     <message>
         <source>HA can use %1 again.</source>
@@ -16091,7 +16091,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>%1 in %2 to %3</source>
-        <translation>%1 en %2 à %3</translation>
+        <translation>%1 dans un délai de %2 à %3</translation>
     </message>
     <message>
         <source>Migrates live to %1</source>
@@ -16291,8 +16291,8 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <message numerus="yes">
         <source>%1 of %n line(s) logged since startup. At most 2,000 are kept, and passwords are removed.</source>
         <translation>
-            <numerusform>%1 sur %n ligne journalisée depuis le démarrage. 2 000 au plus sont conservées, sans les mots de passe.</numerusform>
-            <numerusform>%1 sur %n lignes journalisées depuis le démarrage. 2 000 au plus sont conservées, sans les mots de passe.</numerusform>
+            <numerusform>%1 sur %n ligne journalisée depuis le démarrage. Le journal conserve au plus 2 000 lignes, sans les mots de passe.</numerusform>
+            <numerusform>%1 sur %n lignes journalisées depuis le démarrage. Le journal conserve au plus 2 000 lignes, sans les mots de passe.</numerusform>
         </translation>
     </message>
 </context>
@@ -16331,8 +16331,8 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>Réparation de %1 inachevée</translation>
     </message>
     <message>
-        <source>If no other console is running the repair, finish it here. The repair resumes where it stopped.</source>
-        <translation>Si aucune autre console n’exécute la réparation, terminez-la ici. Elle reprend là où elle s’est arrêtée.</translation>
+        <source>If no other console is running the repair, finish it here. The repair will resume where it stopped.</source>
+        <translation>Si aucune autre console n’exécute la réparation, terminez-la ici. Elle reprendra là où elle s’est arrêtée.</translation>
     </message>
     <message>
         <source>Restore…</source>
@@ -16465,9 +16465,9 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>No replication data.
-Resources and jobs appear here once a node reports them. If none do, check the connections on the Machines page.</source>
+Resources and jobs appear here once a node reports them. If nothing appears, check the connections on the Machines page.</source>
         <translation>Aucune donnée de réplication.
-Les ressources et les tâches s’affichent dès qu’un nœud les signale. Sinon, vérifiez les connexions sur la page Machines.</translation>
+Les ressources et les tâches s’affichent dès qu’un nœud les signale. Si rien ne s’affiche, vérifiez les connexions sur la page Machines.</translation>
     </message>
     <message>
         <source>This cluster has no DRBD resource and no ZFS replication job.
@@ -16611,15 +16611,15 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>The action is past the point of no return and cannot be cancelled.</source>
-        <translation>Le point de non-retour est passé&#xa0;: l’action ne peut plus être annulée.</translation>
+        <translation>Le point de non-retour est franchi : l’action ne peut plus être annulée.</translation>
     </message>
     <message>
         <source>Repeating the pre-checks. Nothing has been changed yet.</source>
         <translation>Derniers contrôles en cours. Rien n’a encore été modifié.</translation>
     </message>
     <message>
-        <source>All commands were sent. Stop waiting to allow other actions on the cluster.</source>
-        <translation>Toutes les commandes ont été envoyées. Cessez d’attendre pour pouvoir lancer d’autres actions.</translation>
+        <source>All commands were sent. To run other actions on the cluster, click “Stop waiting”.</source>
+        <translation>Toutes les commandes ont été envoyées. Pour lancer d’autres actions sur le cluster, cliquez sur « Ne plus attendre ».</translation>
     </message>
     <message numerus="yes">
         <source>If you stop waiting, %n step(s) will not run: %1</source>
@@ -16652,7 +16652,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <name>Gui::Scenario</name>
     <message>
         <source>%1 crashes or loses power</source>
-        <translation>Plantage ou coupure de %1</translation>
+        <translation>Plantage ou coupure électrique de %1</translation>
     </message>
     <message>
         <source>%1 loses its network</source>
@@ -16826,8 +16826,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Message de %1&#xa0;:</translation>
     </message>
     <message>
-        <source>Binôme needs it to read the power state of %1 and to power it on. Login: %2</source>
-        <translation>Binôme en a besoin pour lire l’état d’alimentation de %1 et l’allumer. Compte&#xa0;: %2</translation>
+        <source>Binôme needs this password to read the power state of %1 and to power the node on. Login: %2</source>
+        <translation>Binôme a besoin de ce mot de passe pour lire l’état d’alimentation de %1 et allumer ce nœud. Compte : %2</translation>
     </message>
 </context>
 <context>
@@ -16865,7 +16865,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Output font si&amp;ze</source>
-        <translation>&amp;Taille des sorties</translation>
+        <translation>&amp;Taille de police des sorties</translation>
     </message>
     <message>
         <source>System default</source>
@@ -17029,8 +17029,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>conservé</translation>
     </message>
     <message>
-        <source>Written since the split</source>
-        <translation>Écrit depuis la coupure</translation>
+        <source>Changes since split brain</source>
+        <translation>Écritures depuis le split-brain</translation>
     </message>
     <message>
         <source>Running guests</source>
@@ -17084,15 +17084,15 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Fermer</translation>
     </message>
     <message>
-        <source>Written on %1 since the split: %2</source>
-        <translation>Écrit sur %1 depuis la coupure&#xa0;: %2</translation>
+        <source>Data written on %1 since the split brain: %2</source>
+        <translation>Données écrites sur %1 depuis le split-brain : %2</translation>
     </message>
     <message>
         <source>The resource is connected again.</source>
         <translation>La ressource est de nouveau connectée.</translation>
     </message>
     <message>
-        <source>Choose the side to keep for at least one resource.</source>
+        <source>Choose the node to keep for at least one resource.</source>
         <translation>Choisissez le nœud à conserver pour au moins une ressource.</translation>
     </message>
     <message>
@@ -17112,16 +17112,16 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>2. Choisir le nœud à conserver</translation>
     </message>
     <message>
-        <source>The other node&apos;s data is first saved to files, then overwritten.</source>
-        <translation>Les données de l’autre nœud sont d’abord sauvegardées dans des fichiers, puis écrasées.</translation>
+        <source>The other node's data will first be saved to files, then overwritten.</source>
+        <translation>Les données de l’autre nœud seront d’abord sauvegardées dans des fichiers, puis écrasées.</translation>
     </message>
     <message>
         <source>3. Repair and restore</source>
         <translation>3. Réparer et restaurer</translation>
     </message>
     <message>
-        <source>Repair each resource. Its saved copies then appear here.</source>
-        <translation>Réparez chaque ressource. Ses copies de secours apparaissent ensuite ici.</translation>
+        <source>Repair each resource. The saved copies will then appear here.</source>
+        <translation>Réparez chaque ressource. Les copies de secours apparaîtront ensuite ici.</translation>
     </message>
     <message>
         <source>Hide command output</source>
@@ -17132,8 +17132,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Afficher la sortie des commandes</translation>
     </message>
     <message>
-        <source>In a split brain, both nodes have changed their copy while they were disconnected.</source>
-        <translation>Lors d’un split-brain, les deux nœuds ont modifié leur copie pendant qu’ils étaient déconnectés.</translation>
+        <source>In a split brain, data has changed on both nodes while they were disconnected.</source>
+        <translation>Lors d’un split-brain, les données ont été modifiées sur les deux nœuds pendant qu’ils étaient déconnectés.</translation>
     </message>
 </context>
 <context>
@@ -17151,8 +17151,8 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Volumes de %1 à sauvegarder d’abord&#xa0;:</translation>
     </message>
     <message>
-        <source>Nothing needs saving. Select any volume you want to keep:</source>
-        <translation>Aucune sauvegarde n’est nécessaire. Cochez les volumes à conserver malgré tout&#xa0;:</translation>
+        <source>No backup is required. Select any volumes you want to back up anyway:</source>
+        <translation>Aucune sauvegarde n’est nécessaire. Cochez les volumes à sauvegarder malgré tout :</translation>
     </message>
     <message>
         <source>Changes made on %1 to these volumes are not saved and will be lost: %2</source>
@@ -17163,12 +17163,12 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Dossier de destination sur %1 (disque local, hors DRBD)&#xa0;:</translation>
     </message>
     <message>
-        <source>Whole disks are saved. You must extract the data you need manually.</source>
+        <source>Disks are saved in full. You will have to extract the data you need manually.</source>
         <translation>Les disques sont sauvegardés en entier. Vous devrez en extraire manuellement les données utiles.</translation>
     </message>
     <message>
-        <source>Guests whose disks are saved stay stopped until you restore or drop their copies in the next step.</source>
-        <translation>Les VM dont les disques sont sauvegardés restent arrêtées jusqu’à ce que vous restauriez ou abandonniez leur copie, à l’étape suivante.</translation>
+        <source>Guests whose disks are saved will remain stopped until you restore or drop the saved copies in the next step.</source>
+        <translation>Les VM dont les disques sont sauvegardés resteront arrêtées jusqu’à la restauration ou l’abandon des copies de secours, à l’étape suivante.</translation>
     </message>
 </context>
 <context>
@@ -17476,11 +17476,11 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>The live training cluster requires Linux, so a recording plays instead: node1 loses power, and node2 fences it and restarts its guests.</source>
-        <translation>Le cluster d’entraînement interactif nécessite Linux. Un enregistrement est lu à la place&#xa0;: node1 perd son alimentation, node2 le fence et redémarre ses VM.</translation>
+        <translation>Le cluster d’entraînement interactif nécessite Linux. Un enregistrement est lu à la place : node1 perd son alimentation, puis node2 effectue son fencing et relance ses VM.</translation>
     </message>
     <message>
         <source>The live training cluster is not installed (binome-lab was not found), so a recording plays instead: node1 loses power, and node2 fences it and restarts its guests.</source>
-        <translation>Le cluster d’entraînement interactif n’est pas installé (binome-lab est introuvable). Un enregistrement est lu à la place&#xa0;: node1 perd son alimentation, node2 le fence et redémarre ses VM.</translation>
+        <translation>Le cluster d’entraînement interactif n’est pas installé (binome-lab est introuvable). Un enregistrement est lu à la place : node1 perd son alimentation, puis node2 effectue son fencing et relance ses VM.</translation>
     </message>
 </context>
 <context>
@@ -17701,7 +17701,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Ajouter un cluster…</translation>
     </message>
     <message>
-        <source>Enter the address of one node. Binôme reads the rest from the cluster and shows it before connecting to the other machines.</source>
+        <source>Enter the address of one node. Binôme discovers the rest of the cluster and shows the result before connecting to the other machines.</source>
         <translation>Saisissez l’adresse d’un nœud. Binôme détecte le reste de la configuration et l’affiche avant de se connecter aux autres machines.</translation>
     </message>
     <message>
@@ -17967,7 +17967,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Ra&amp;ttacher toutes les pages</translation>
     </message>
     <message>
-        <source>&amp;Keep the overview on wide screens</source>
+        <source>&amp;Keep the overview visible on wide screens</source>
         <translation>&amp;Garder la vue d’ensemble sur grand écran</translation>
     </message>
     <message>

@@ -90,8 +90,8 @@ Expected<QStringList> sshArguments(const SshEndpoint &endpoint, const QString &k
 {
     if (!isPlain(endpoint) || !isPlainFile(knownHosts))
         return failure(ErrorKind::Refused,
-                       Message::tr("The address, user name or a file path of %1 in the profile is "
-                                   "not a valid ssh argument",
+                       Message::tr("The address, user name or file path set for %1 in the profile "
+                                   "is not a valid ssh argument",
                                    {endpoint.machine.text()}));
     QStringList words = options(endpoint, knownHosts);
     if (endpoint.jump) {

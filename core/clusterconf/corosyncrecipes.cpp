@@ -180,14 +180,14 @@ QList<Message> stepsOfTheServer(const CorosyncFileDraft &draft, const QString &h
                         "must be able to reach it on TCP port 5403",
                         {host}),
             Message::tr("check with corosync-qnetd-tool -l that %1 serves no other cluster named "
-                        "%2: one of the two would lose its vote",
+                        "%2; otherwise one of the two clusters will lose its vote",
                         {host, cluster}),
             Message::tr("create the certificates, as root on one node: "
                         "corosync-qdevice-net-certutil -Q -n %1 %2 %3",
                         {cluster, host, nodes.join(u' ')}),
-            Message::tr("if the cluster uses SBD without a disk, first raise SBD_WATCHDOG_TIMEOUT "
-                        "above the sync_timeout of 30 s and stonith-watchdog-timeout with it, and "
-                        "restart the cluster: otherwise SBD can reset both nodes"),
+            Message::tr("if the cluster uses diskless SBD, first raise SBD_WATCHDOG_TIMEOUT above "
+                        "the sync_timeout of 30 s, raise stonith-watchdog-timeout accordingly, and "
+                        "restart the cluster; otherwise SBD can reset both nodes"),
             Message::tr("check that both nodes are online: after activation, 2 of 3 votes are "
                         "required and the quorum server does not vote yet"),
             newVersion(),

@@ -101,7 +101,8 @@ const Gloss glosses[]{
     {u"", u"recovery",
      Message::tr(
          "recovery policy: restart on the same node, relocate to another node, or disable")},
-    {u"", u"domain", Message::tr("failover domain: which nodes may run it, and in which order")},
+    {u"", u"domain",
+     Message::tr("failover domain: the nodes that may run the service, in order of priority")},
     {u"failoverdomain", u"", Message::tr("nodes that may run a service, with their priorities")},
     {u"", u"nofailback",
      Message::tr("1: the service does not fail back when a preferred node rejoins")},

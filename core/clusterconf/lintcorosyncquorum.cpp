@@ -14,8 +14,8 @@ namespace
 void stopsVotequorum(CorosyncSheet &sheet, const char *id, TextRange at, Message text)
 {
     sheet.tell(id, Severity::Error, at, votequorumManual, std::move(text),
-               Message::tr("a running corosync disables the quorum device, and its next start "
-                           "fails"));
+               Message::tr("if corosync is running, it disables the quorum device and then fails "
+                           "at its next start"));
 }
 
 void checkDeviceVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
@@ -105,8 +105,8 @@ void checkTwoNode(CorosyncSheet &sheet)
     if (const std::optional<Severity> severity = sheet.severityOnProxmoxVe()) {
         sheet.tell("C18", *severity, line, votequorumManual,
                    Message::tr("two_node is incompatible with Proxmox VE HA"),
-                   Message::tr("if this file is for Proxmox VE: its nodes fence themselves when "
-                               "they lose quorum, and with two_node they never lose it"));
+                   Message::tr("Proxmox VE only: nodes self-fence when they lose quorum, which "
+                               "never happens with two_node"));
         sheet.fixBy(u"quorum.two_node"_s, u"0"_s);
     }
     if (conf.find(u"quorum.wait_for_all") && !conf.isOn(u"quorum.wait_for_all")) {

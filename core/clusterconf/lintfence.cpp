@@ -110,8 +110,8 @@ void judgeAgents(LintSheet &sheet)
         if (device && element.value(u"method") == u"cycle")
             sheet.tell("C06", Severity::Error, sheet.place(i, u"method"), "fence_ipmilan(8)",
                        Message::tr("method “cycle” may report success before the node is off"),
-                       Message::tr("guests can start on the other node while the first is still "
-                                   "writing; “onoff” verifies that it is off"),
+                       Message::tr("guests can start on the other node while the fenced node is "
+                                   "still writing; “onoff” verifies that the node is off"),
                        sheet.setting(i, u"method"_s, u"onoff"_s));
     }
 }
@@ -260,8 +260,8 @@ void judgeLanplus(LintSheet &sheet)
             continue;
         sheet.tell(
             "fence.lanplus", Severity::Warning, sheet.place(device), "fence_ipmilan(8)",
-            said ? Message::tr("“%1” has lanplus=\"%2\", which means off since Proxmox VE 3.3 and "
-                               "on in earlier versions",
+            said ? Message::tr("“%1” has lanplus=\"%2\", which is treated as disabled since "
+                               "Proxmox VE 3.3 and as enabled in earlier versions",
                                {element.value(u"name"), said->value})
                  : Message::tr("“%1” uses IPMI 1.5: lanplus is not set", {element.value(u"name")}),
             Message::tr("the password is sent with little protection, and many BMCs no longer "

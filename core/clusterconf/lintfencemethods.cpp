@@ -74,9 +74,10 @@ void judgeSupplies(LintSheet &sheet, int method)
         if (isOutlet(sheet, use) && (action.isEmpty() || action == u"reboot"))
             rebooting << use;
         if (action == u"on" && !off && isOutlet(sheet, use))
-            sheet.tell("fence.on", Severity::Error, sheet.place(use, u"action"), "fenced(8)",
-                       Message::tr("this method has an on action without a preceding off"),
-                       Message::tr("the method reports success while the node keeps running"));
+            sheet.tell(
+                "fence.on", Severity::Error, sheet.place(use, u"action"), "fenced(8)",
+                Message::tr("this method has an “on” action without a preceding “off” action"),
+                Message::tr("the method reports success while the node keeps running"));
         off = off || action == u"off";
     }
     if (rebooting.size() > 1)
@@ -173,16 +174,16 @@ void judgeFenceDaemon(LintSheet &sheet)
     const int delay = daemon < 0 ? 6 : sheet.number(daemon, u"post_join_delay").value_or(6);
     if (sheet.nodes.size() < 2 || delay < 0 || std::chrono::seconds(delay) >= gap)
         return;
-    sheet.tell(
-        "C14", Severity::Warning, sheet.place(std::max(daemon, 0), u"post_join_delay"), "fenced(8)",
-        Message::tr("at startup, a node waits %1 s for its peer before fencing it",
-                    {QString::number(delay)}),
-        sheet.context.bootGap
-            ? Message::tr("the second node was observed to join %1 s after the first",
-                          {QString::number(gap.count())})
-            : Message::tr(
-                "boot times often differ by more than that, so the first node up fences the other"),
-        sheet.setting(u"fence_daemon"_s, u"post_join_delay"_s,
-                      QString::number(std::max<qint64>(30, gap.count()))));
+    sheet.tell("C14", Severity::Warning, sheet.place(std::max(daemon, 0), u"post_join_delay"),
+               "fenced(8)",
+               Message::tr("at startup, a node waits %1 s for its peer before fencing it",
+                           {QString::number(delay)}),
+               sheet.context.bootGap
+                   ? Message::tr("the second node was observed to join %1 s after the first",
+                                 {QString::number(gap.count())})
+                   : Message::tr("boot times often differ by more than this delay, so the node "
+                                 "that boots first fences the other"),
+               sheet.setting(u"fence_daemon"_s, u"post_join_delay"_s,
+                             QString::number(std::max<qint64>(30, gap.count()))));
 }
 } // namespace Core

@@ -118,7 +118,8 @@ void judgeAttribute(LintSheet &sheet, const ConfAttribute &attribute)
     if (isBroken(sheet.document, attribute))
         sheet.tell("conf.break", Severity::Error, attribute.range, "XML 1.0",
                    brokenValue(attribute),
-                   Message::tr("XML parsers read a space there, which changes the value"));
+                   Message::tr(
+                       "XML parsers replace this character with a space, which changes the value"));
     if (isSecret(attribute.name) && !attribute.value.isEmpty())
         sheet.tell(
             "C27", Severity::Note, attribute.range, "fence_ipmilan(8)",

@@ -201,8 +201,8 @@ void judgeToken(LintSheet &sheet, const QuorumTiming &timing)
     else if (timing.token < timing.leastToken())
         sheet.tell(
             "C10", Severity::Warning, tokenPlace(sheet), "qdisk/main.c",
-            Message::tr("the token timeout of %1 ms is less than one interval above the %2 ms that "
-                        "the quorum disk requires",
+            Message::tr("the token timeout (%1 ms) leaves a margin of less than one interval over "
+                        "the %2 ms that the quorum disk requires",
                         {milliseconds(timing.token), milliseconds(timing.settled())}),
             Message::tr("qdiskd starts, but recommends %1 ms", {milliseconds(timing.leastToken())}),
             tokenFix(sheet, timing));
@@ -211,8 +211,8 @@ void judgeToken(LintSheet &sheet, const QuorumTiming &timing)
             "C10", Severity::Warning, tokenPlace(sheet), "Red Hat, qdisk(5)",
             Message::tr("the token timeout of %1 ms does not exceed twice interval × tko (%2 ms)",
                         {milliseconds(timing.token), milliseconds(timing.carefulToken())}),
-            Message::tr("qdiskd accepts this, but Red Hat recommends more: it leaves little margin "
-                        "for a slow disk"),
+            Message::tr("qdiskd accepts this value, but it leaves little margin for a slow disk; "
+                        "Red Hat recommends a longer timeout"),
             tokenFix(sheet, timing));
 }
 

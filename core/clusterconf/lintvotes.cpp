@@ -184,10 +184,10 @@ void judgeDiskVotes(LintSheet &sheet, const Votes &votes)
         sheet.tell("C09", Severity::Error, sheet.place(votes.disk, u"votes"), "qdisk(5)",
                    Message::tr("with two nodes, the quorum disk must have 1 vote, not %1",
                                {QString::number(*ofDisk)}),
-                   *ofDisk > 1
-                       ? Message::tr("a node could have quorum without its peer and the disk, or "
-                                     "both nodes could lose quorum without the disk")
-                       : Message::tr("without a vote, the disk has no effect"),
+                   *ofDisk > 1 ? Message::tr(
+                       "one node could have quorum with neither its peer nor the disk, or losing "
+                       "the disk could leave both nodes without quorum")
+                               : Message::tr("without a vote, the disk has no effect"),
                    sheet.setting(votes.disk, u"votes"_s, u"1"_s));
     for (const int node : sheet.nodes) {
         if (sheet.votesOf(node) != 1)

@@ -302,12 +302,11 @@ Expected<Recipe> withProtectedNode(const Document &document, const NodeName &nod
         else
             draft.remove(onDevice ? device : use, "delay");
     }
-    return draft.finished(
-        highestKnown,
-        {activation(),
-         Message::tr(
-             "update the delay when the guests move: it protects %1 regardless of where they run",
-             {node.text()})});
+    return draft.finished(highestKnown,
+                          {activation(),
+                           Message::tr("update the delay when the guests move: the delay protects "
+                                       "%1 even if they run on the other node",
+                                       {node.text()})});
 }
 
 Expected<Recipe> withSecondMethod(const Document &document, const QList<PowerStrip> &strips,

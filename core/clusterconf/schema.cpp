@@ -115,11 +115,12 @@ private:
     {
         Message reason;
         if (attribute.name == u"master_wait")
-            reason = Message::tr("qdiskd supports it, but the schema on the nodes does not, so the "
-                                 "activation fails");
+            reason = Message::tr("qdiskd supports this attribute, but the schema on the nodes does "
+                                 "not, so the activation will fail");
         if (element == u"device" || element == u"fencedevice")
-            reason = Message::tr("no Proxmox VE 3 fence agent accepts it; a custom agent adds its "
-                                 "attributes to the schema of the node where it is installed");
+            reason = Message::tr(
+                "no Proxmox VE 3 fence agent accepts this attribute; a custom agent adds its own "
+                "attributes to the schema of the node where it is installed");
         add(attribute.range, Message::tr("“<%1>” has no attribute “%2”", {element, attribute.name}),
             reason);
     }

@@ -68,7 +68,7 @@ std::variant<QByteArray, int> restored(Session &session, const QString &name)
                      rollback.error().what);
     for (const SecretPlace &place : rollback->missing)
         complain(Message::tr("%1 is not in any file on the nodes, and passwords are not stored. "
-                             "Roll back in the graphical interface, which prompts for it",
+                             "Roll back in the graphical interface, which prompts for the password",
                              {MessageList{placeText(place)}}));
     return rollback->missing.isEmpty() ? std::variant<QByteArray, int>(rollback->text)
                                        : std::variant<QByteArray, int>(int(NotAllowed));

@@ -90,8 +90,8 @@ void sayJson(const QString &cluster, const Found &found)
 QString endOf(const JournalEntry &entry)
 {
     if (!entry.outcome)
-        return rendered(
-            Message::tr("Not finished: the action is still running, or its program has exited."));
+        return rendered(Message::tr("Not finished: the action is still in progress, or the program "
+                                    "that started it has exited."));
     const std::optional<Error> &error = entry.outcome->error;
     return outcomeText(*entry.outcome) + (error ? u' ' + rendered(error->what) : QString());
 }

@@ -39,7 +39,7 @@ QString sideText(const SplitSide &side)
                        .arg(side.node.text(), word(side.state.connection), word(side.state.role),
                             word(side.state.disk));
     text += QStringLiteral("    ")
-        + rendered(Message::tr("overwritten if discarded: %1", {MessageList{side.loss}}))
+        + rendered(Message::tr("data lost if this side is discarded: %1", {MessageList{side.loss}}))
         + QStringLiteral("\n    ")
         + rendered(Message::tr("running guests: %1", {idsIn(side.guests)})) + u'\n';
     for (const SplitVolume &volume : side.mustSave.value_or(QList<SplitVolume>()))

@@ -93,8 +93,8 @@ constexpr std::array signs{
                            "split brain: %1 rejected the peer because the copies have diverged")},
     Sign{DrbdLogKind::UnrelatedData, ApartKind::UnrelatedData,
          QT_TRANSLATE_NOOP("Core",
-                           "%1 detected unrelated data: one side needs a full sync, and discarding "
-                           "its changes is not enough")},
+                           "%1 detected unrelated data: discarding changes is not enough, and one "
+                           "node needs a full resync")},
     Sign{DrbdLogKind::SecretMismatch, ApartKind::SecretMismatch,
          QT_TRANSLATE_NOOP(
              "Core",

@@ -75,9 +75,10 @@ void judgeResource(QList<Finding> &findings, const DrbdResourceConfig &resource,
     const QString wait = valueOf(resource, "startup/wfc-timeout");
     if (wait.isEmpty() || wait == QStringLiteral("0"))
         find("C23", Severity::Warning,
-             QT_TRANSLATE_NOOP("Core",
-                               "A node that boots alone waits indefinitely for the peer of %1. "
-                               "Keep an out-of-band console available, such as Serial over LAN"));
+             QT_TRANSLATE_NOOP(
+                 "Core",
+                 "A node that boots alone will wait indefinitely for its DRBD peer on resource %1. "
+                 "Keep an out-of-band console available, such as Serial over LAN"));
 }
 
 bool guestsOnBothNodes(const ClusterSnapshot &snapshot)

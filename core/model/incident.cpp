@@ -95,9 +95,11 @@ Message afterQuorum(const Scene &scene, const NodeName &node, const NodeName &pe
             {*reset, peer.text()});
     const auto &config = scene.snapshot.configuration;
     if (config && !config->quorumDisk && !config->quorumServer)
-        return Message::tr("The node resumes when it reconnects to %1", {peer.text()});
-    return Message::tr("The node resumes when it reconnects to %1 or the quorum server",
-                       {peer.text()});
+        return Message::tr("The node will resume operation when it reconnects to %1",
+                           {peer.text()});
+    return Message::tr(
+        "The node will resume operation when it reconnects to %1 or the quorum server",
+        {peer.text()});
 }
 
 MaybeIncident quorumLost(const Scene &scene)
@@ -326,8 +328,8 @@ MaybeIncident apartSides(const Scene &scene)
         .what
         = Message::tr("%1 is not replicating and both nodes write to it: the copies are diverging",
                       {drifting.join(QStringLiteral(", "))}),
-        .next = Message::tr("Stop the resource's guests on one node. New writes on that node will "
-                            "be lost in the repair"),
+        .next = Message::tr("Stop the guests that use this resource on one of the nodes. New "
+                            "writes on that node will be lost during the repair"),
         .resource = ResourceName(drifting.first())};
 }
 

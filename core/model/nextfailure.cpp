@@ -35,11 +35,11 @@ void addWeakness(QList<Verdict> &found, const Machine &node, const ClusterSnapsh
              QT_TRANSLATE_NOOP("Core", "if %2 fails, nothing starts on %1"), node.quorum.evidence);
     else if (isOutsideFenceDomain(node))
         weak(QT_TRANSLATE_NOOP("Core", "%1 is not in the fence domain"),
-             QT_TRANSLATE_NOOP("Core", "if %2 fails, %1 does not fence it and starts nothing"),
+             QT_TRANSLATE_NOOP("Core", "if %2 fails, %1 will not fence it or start any guests"),
              node.fenceDomain.evidence);
     else if (isWithoutHaManager(node, snapshot))
         weak(QT_TRANSLATE_NOOP("Core", "%3 is not running on %1"),
-             QT_TRANSLATE_NOOP("Core", "if %2 fails, its HA guests do not start on %1"),
+             QT_TRANSLATE_NOOP("Core", "if %2 fails, its HA guests will not start on %1"),
              node.ha.evidence);
     else if (!answers(node) && isDeniedByPeer(node, snapshot))
         weak(QT_TRANSLATE_NOOP("Core", "No redundancy: %1 down, only %2 up"),
@@ -207,7 +207,7 @@ Verdict nextFailureVerdict(QList<Prediction> failures, const AgeOf &age, int ope
         return notKnown(Message::tr("no node is reachable"));
     if (worst->state == VerdictState::Ok && protectsNoGuest(failures))
         return {VerdictState::Warning, Message::tr("No guest is under HA"),
-                Message::tr("no guest restarts if its node fails"), proofsOf(failures)};
+                Message::tr("guests will not restart if their node fails"), proofsOf(failures)};
     if (worst->state == VerdictState::Ok)
         return survives(failures, age, openRisks);
     const Consequence cause = *causeOf(*worst);

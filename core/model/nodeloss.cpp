@@ -23,7 +23,7 @@ Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
     if (!votes)
         return timelineEntry(
             VerdictState::Unknown, "rule 2",
-            QT_TRANSLATE_NOOP("Core", "the remaining votes of %1 cannot be determined"),
+            QT_TRANSLATE_NOOP("Core", "the number of votes %1 would have left is unknown"),
             {observer.text()}, evidence);
     // With wait_for_all, a node can have enough votes and still no quorum.
     if (!machine.quorum.value->quorate && votes->left >= votes->needed) {
@@ -177,8 +177,8 @@ void NodeLoss::raceToFence(Prediction &told, const LostParts &loss) const
     }
     told.timeline = {timelineEntry(
         VerdictState::Ok, "rule 20",
-        QT_TRANSLATE_NOOP("Core",
-                          "both nodes keep quorum; %1 survives because its fencing is delayed"),
+        QT_TRANSLATE_NOOP(
+            "Core", "both nodes keep quorum; %1 survives because it is protected by a fence delay"),
         {winner.text()})};
     decide(told, [](const GuestView &guest, GuestFate &fate) {
         fate = {.id = fate.id, .name = fate.name, .evidence = guest.evidence};

@@ -33,8 +33,8 @@ Verdict copyVerdict(const SavedVersion &version)
     if (version.state == CopyState::Superseded)
         return {VerdictState::Warning,
                 Message::tr("%1 has unrestored writes", {owner}),
-                Message::tr("The data in use lacks the writes saved from %1 on %2. Recover the "
-                            "data you need, then drop the copy.",
+                Message::tr("The current data does not include the writes saved from %1 on %2. "
+                            "Recover the data you need, then drop the copy.",
                             source),
                 {}};
     const bool newer = version.objection.isEmpty();
@@ -74,8 +74,8 @@ void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record,
             .kind = NoticeKind::KeptChanged,
             .verdict = {VerdictState::Bad,
                         Message::tr("Retained copy of %1 changed", {resource}),
-                        Message::tr("The data on %1 differs from before the repair. Check it, "
-                                    "then acknowledge this warning.",
+                        Message::tr("The data on %1 is not the same as before the repair. Check "
+                                    "the data, then acknowledge this warning.",
                                     {record.kept.text()}),
                         {}},
             .resource = record.resource,
@@ -102,7 +102,7 @@ RepairNotice discardNotice(const AutoDiscard &discard)
                       words.first(2));
     return {.kind = NoticeKind::AutoDiscard,
             .verdict = {VerdictState::Warning,
-                        Message::tr("DRBD discarded writes of %1", {discard.node.text()}),
+                        Message::tr("DRBD discarded changes on %1", {discard.node.text()}),
                         reason,
                         {discard.evidence}},
             .resource = discard.resource,

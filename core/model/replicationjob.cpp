@@ -50,7 +50,7 @@ void judgeAge(ReplicationJob &judged, const GuestCopy &job, const PveCopy &copy)
     } else if (*judged.age > *allowed) {
         judged.state = ReplicaState::Overdue;
         judged.detail
-            = Message::tr("the replica is %1 old, with schedule %2", {*judged.age, job.schedule});
+            = Message::tr("the replica is %1 old (schedule: %2)", {*judged.age, job.schedule});
     } else {
         judged.state = ReplicaState::Current;
         judged.detail = {};
@@ -183,9 +183,9 @@ const GuestCopy *replicationTo(int guest, const NodeName &target, const GuestSto
 
 ReplicationJob judgeReplication(const GuestCopy &job, const ClusterSnapshot &snapshot)
 {
-    ReplicationJob judged{
-        .guest = job.guest,
-        .detail = Message::tr("the last replication to %1 is not reported", {job.target.text()})};
+    ReplicationJob judged{.guest = job.guest,
+                          .detail = Message::tr("the time of the last replication to %1 is unknown",
+                                                {job.target.text()})};
     for (const Teller<PveCopies> &node : tellersOf(snapshot, &Machine::pveCopies)) {
         const PveCopy *copy = firstOf(node.told, [&job](const PveCopy &one) {
             return one.guest == job.guest && one.target == job.target;

@@ -71,14 +71,14 @@ Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot
     });
     for (const CopyPart &part : version.parts) {
         if (hasRunAgain(part.copy, snapshot))
-            return Message::tr("The disks have been in use since the repair. A restore replaces "
-                               "those newer writes.");
+            return Message::tr("The disks have been in use since the repair. Restoring will "
+                               "overwrite the data written since then.");
         if (mayHaveRunAgain(part.copy, snapshot))
-            return Message::tr("The guest's HA state has changed since the repair, so it may have "
-                               "run again.");
+            return Message::tr("The guest's HA state has changed since the repair, so the guest "
+                               "may have run in the meantime.");
         if (part.copy.origin != WriteOrigin::DiscardedSide && waiting)
             return Message::tr(
-                "An earlier copy holds the guest's last writes if the guest has not run since: %1",
+                "Unless the guest has run since then, its latest data is in an earlier copy: %1",
                 {filesOf(waiting->copy)});
         if (part.copy.origin != WriteOrigin::DiscardedSide)
             return Message::tr("There is no evidence that writes occurred only on %1. The version "

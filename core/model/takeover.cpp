@@ -190,12 +190,12 @@ void Takeover::seeReplicated(GuestFate &fate, const NodeName &to) const
         worsen(fate, Fate::Unknown, "rule 13", job.detail.source, job.detail.args);
     else if (!job.hasReplica)
         worsen(fate, Fate::StaysDown, "rule 20",
-               QT_TRANSLATE_NOOP("Core", "%1 has no replica of its disks: %2"), words);
+               QT_TRANSLATE_NOOP("Core", "%1 has no replica of the guest's disks: %2"), words);
     else if (job.state != ReplicaState::Current)
         worsen(fate, Fate::RestartsOnOldData, "rule 13",
                QT_TRANSLATE_NOOP("Core", "restart on %1 with old data: %2"), words);
     else if (fate.fate == Fate::Restarts)
-        fate.why = Message::tr("restart on %1 with the data of its last replication", {to.text()});
+        fate.why = Message::tr("restart on %1 with data from the last replication", {to.text()});
 }
 
 void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &to, bool apart) const
@@ -228,7 +228,7 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
             {disk.slot, disk.storage.isEmpty() ? disk.volume : disk.storage + u':' + disk.volume});
     if (!storage.volumeGroup.isEmpty())
         worsen(fate, Fate::Unknown, "rule 20",
-               QT_TRANSLATE_NOOP("Core", "volume group %1 may not be shared by both nodes"),
+               QT_TRANSLATE_NOOP("Core", "volume group %1 might not be shared by both nodes"),
                {storage.volumeGroup});
 }
 
@@ -345,9 +345,9 @@ Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &
                    QT_TRANSLATE_NOOP("Core", "%1 has enough memory for the load of %2"),
                    {to.text(), other.name.text()})
             : line(VerdictState::Unknown,
-                   QT_TRANSLATE_NOOP(
-                       "Core",
-                       "%1 may not have enough memory for the VMs: it has %2 free, and %3 uses %4"),
+                   QT_TRANSLATE_NOOP("Core",
+                                     "%1 may not have enough memory for the VMs: %2 is free, and "
+                                     "%4 is in use on %3"),
                    {to.text(), there->freeMemory, other.name.text(), *used.usedMemory});
     }
     return line(VerdictState::Unknown, unknown, {to.text()});

@@ -37,7 +37,7 @@ QString outageLine(const GuestOutage &one)
 QString incidentReport(const QString &cluster, const PastIncident &incident,
                        const QList<TimedEvent> &events)
 {
-    QStringList lines{rendered(Message::tr("Incident on the cluster %1", {cluster})),
+    QStringList lines{rendered(Message::tr("Incident on cluster %1", {cluster})),
                       rendered(Message::tr("From %1 to %2 (%3)",
                                            {dated(incident.from), dated(incident.until),
                                             lasted(incident.from, incident.until)})),

@@ -96,7 +96,7 @@ Error exchangeError(const SshEndpoint &endpoint, ssh_session session, const QByt
     if (!named)
         return error(
             ErrorKind::Unreachable,
-            Message::tr("%1, port %2 closed the connection before sending the SSH banner"));
+            Message::tr("%1 closed the connection on port %2 before sending the SSH banner"));
     const bool noCommon = detail.contains(noMatch) || detail.contains(QLatin1String("RSA key"));
     if (noCommon)
         return error(ErrorKind::Refused,

@@ -275,8 +275,8 @@ void ActionCenter::whenMayLeave(const QString &cluster, std::function<void()> th
     m_question
         = askFirst({tr("An action is running"),
                     tr("“%1” is not finished.").arg(Core::rendered(runs->plan().title)),
-                    tr("Commands already sent keep running, and the remaining steps will not run. "
-                       "The task bar shows the result when you open the cluster again."),
+                    tr("Commands already sent will keep running, but the remaining steps will not "
+                       "run. The task bar will show the result when you open the cluster again."),
                     tr("Stay"), tr("Leave anyway")},
                    m_window, std::move(then));
 }

@@ -33,7 +33,7 @@ QString nodeSentence(const Core::NodeName &node, Core::NodeChange change,
             ? Text::tr("%1 leaves the cluster, then rejoins it.").arg(node.text())
             : Text::tr("%1 joins the cluster.").arg(node.text());
     case Core::NodeChange::StopsServing:
-        return Text::tr("HA stops using %1.").arg(node.text());
+        return Text::tr("HA will no longer use %1.").arg(node.text());
     case Core::NodeChange::ServesAgain:
         return Text::tr("HA can use %1 again.").arg(node.text());
     }

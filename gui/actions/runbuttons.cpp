@@ -91,7 +91,8 @@ QString RunButtons::stopText() const
     const int count = int(skipped.size());
     if (plan.watches(step))
         return count == 0
-            ? tr("All commands were sent. Stop waiting to allow other actions on the cluster.")
+            ? tr("All commands were sent. To run other actions on the cluster, click “Stop "
+                 "waiting”.")
             : tr("If you stop waiting, %n step(s) will not run: %1", nullptr, count).arg(list);
     return count == 0
         ? QString()

@@ -140,16 +140,18 @@ void KnownClusters::askToForget(const QString &file)
         ? tr("%1 was opened from an external file, which Binôme does not modify: %2")
               .arg(name, QDir::toNativeSeparators(file))
         : m_window.actionCenter().runsOn(name)
-        ? tr("An action is running on %1. Remove the cluster when it has finished.").arg(name)
+        ? tr("An action is running on %1. Wait for it to finish before you remove the cluster.")
+              .arg(name)
         : QString();
     if (!whyNot.isEmpty()) {
         m_notices.say(whyNot);
         return;
     }
     askFirst({tr("Remove cluster"), tr("Remove %1?").arg(name),
-              tr("Its connection settings and saved passwords are removed from this computer. The "
-                 "audit log, graphs, recordings and configuration versions are kept, and reappear "
-                 "if you add the cluster under the same name. The cluster itself is not changed."),
+              tr("The cluster's connection settings and saved passwords will be removed from this "
+                 "computer. The audit log, graphs, recordings and configuration versions are kept, "
+                 "and will reappear if you add the cluster again under the same name. The cluster "
+                 "itself is not changed."),
               tr("Keep"), tr("Remove")},
              m_window, [this, name, file] {
                  m_window.configurations().whenDraftsMayGo(

@@ -23,8 +23,9 @@ QMessageBox *askAboutDrafts(const QStringList &clusters, QWidget &window,
     box->setIcon(QMessageBox::Warning);
     box->setTextFormat(Qt::PlainText);
     box->setWindowTitle(DraftWords::tr("Changes not activated"));
-    box->setText(DraftWords::tr("Closing discards your changes to the configuration of %1.")
-                     .arg(QLocale().createSeparatedList(clusters)));
+    box->setText(
+        DraftWords::tr("If you close now, your changes to the configuration of %1 will be lost.")
+            .arg(QLocale().createSeparatedList(clusters)));
     box->setInformativeText(DraftWords::tr("The draft may contain passwords, so it is not saved to "
                                            "disk. Activate it to keep the changes."));
     auto *keep = box->addButton(DraftWords::tr("Keep editing"), QMessageBox::RejectRole);

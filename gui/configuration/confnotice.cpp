@@ -30,7 +30,7 @@ void ConfNotice::refresh()
         && m_activation.rescuePlanner().has_value();
     const QString why = m_activation.whyNotRescued();
     m_takeTheirs->setVisible(theirs.has_value());
-    m_takeTheirs->setToolTip(tr("Replaces your draft. Undo restores it"));
+    m_takeTheirs->setToolTip(tr("Replaces your draft. Use Undo to restore the draft"));
     m_rescue->setVisible(rescuable);
     m_rescue->setEnabled(why.isEmpty());
     m_rescue->setToolTip(why.isEmpty() ? tr("Shows the plan before anything is sent") : why);
@@ -41,7 +41,8 @@ void ConfNotice::refresh()
     };
     if (theirs)
         say(Tone::Warning,
-            tr("%2 on %1 changed after it was opened").arg(theirs->node.text(), m_conf.fileName()),
+            tr("%2 has changed on %1 since you opened it")
+                .arg(theirs->node.text(), m_conf.fileName()),
             tr("Your draft is kept, but cannot be activated until the changes are merged."));
     else if (rescuable)
         say(Tone::Bad, tr("No quorum: activation is not possible"),

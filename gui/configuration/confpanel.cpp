@@ -73,7 +73,9 @@ QLayout *ConfPanel::buildHead()
     m_recipes = new ConfRecipeButton(m_theme, *m_conf, this);
     m_secrets = link(
         [] { return tr("Passwords"); },
-        [] { return tr("Passwords are masked, also in the clipboard, until you show them"); });
+        [] {
+            return tr("Passwords are masked on screen and in the clipboard until you show them");
+        });
     m_secrets->setCheckable(true);
     m_reload = worded(linkButton(this, Qt::StrongFocus), [] { return tr("Reload"); });
     m_activate = worded(new QPushButton(this), [] { return tr("Activate…"); });

@@ -104,7 +104,8 @@ DrillStatus FailoverControl::drillStatus(const QList<Core::Failure> &failures) c
     if (!verb || !Core::hasVerb(verb->kind, *m_view.snapshot))
         return {.text = tr("No drill is available for this failure on this cluster.")};
     const std::optional<Fact> last = lastDrill(failures);
-    return {DrillStatus::Offer::Plan, last ? last->value : tr("No drill of this failure yet.")};
+    return {DrillStatus::Offer::Plan,
+            last ? last->value : tr("This failure has not been tested in a drill yet.")};
 }
 
 DrillStatus FailoverControl::trialStatus(const QList<Core::Failure> &failures) const

@@ -239,7 +239,8 @@ void FailoverPage::retranslate()
     m_filter->setAccessibleName(tr("Filter by name"));
     m_depth->setTexts({tr("Single failures"), tr("Double failures")});
     m_parts->setText(tr("Power and switches…"));
-    m_parts->setToolTip(tr("Record shared power supplies and switches to predict their failure"));
+    m_parts->setToolTip(
+        tr("Specify shared power supplies and switches to predict the impact of their failure"));
     m_matrix->setAccessibleName(tr("Predicted outcome of each failure"));
     m_model->retranslate();
     m_details->retranslate();

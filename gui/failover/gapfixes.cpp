@@ -48,7 +48,8 @@ public:
         const bool gap = m_prediction.state == Core::VerdictState::Warning
             || m_prediction.state == Core::VerdictState::Bad;
         if (gap && !m_prediction.shared.isEmpty())
-            addParts(tr("Connect the devices on %1 to a second supply or switch, and record it")
+            addParts(tr("Connect the devices that depend on %1 to a second power supply or switch, "
+                        "then record the change")
                          .arg(m_prediction.shared));
         fixQuorum();
         fixFencing();
@@ -150,7 +151,8 @@ private:
         if (!hasQuorumServer())
             addQuorumServer();
         else if (includes(m_prediction, Core::FailureKind::QuorumDisk) && !m_lost.isEmpty())
-            add({tr("Repair a failed quorum server promptly: one node alone has no quorum")});
+            add({tr("If the quorum server fails, repair it promptly: without it, a single node has "
+                    "no quorum")});
         else
             addChecks(tr("Restore the missing quorum vote"));
     }
@@ -164,7 +166,8 @@ private:
             addRecipe(tr("Add a switched PDU as a second fencing level"),
                       ConfRecipeId::SecondMethod);
             if (m_prediction.designRisk)
-                addParts(tr("If %1 has two supplies on separate feeds, record them").arg(node));
+                addParts(tr("If %1 has two power supplies on separate feeds, record both feeds")
+                             .arg(node));
             return;
         }
         const Core::ClusterConfig configuration
@@ -230,7 +233,7 @@ private:
         if (!failing(Kind::Storage).isEmpty()) {
             const bool replicated = !m_view.replication.isEmpty();
             if (includes(m_prediction, Core::FailureKind::ReplicationLink))
-                add({tr("Bond two replication links, and repair a failed one promptly")});
+                add({tr("Bond two replication links, and promptly repair any link that fails")});
             else if (replicated)
                 addPage(tr("Give %1 an up-to-date copy of every disk").arg(node),
                         tr("Show replication"), QStringLiteral("replication"));

@@ -371,8 +371,8 @@ void CurvePanel::retranslate()
     m_legend->setAccessibleName(tr("Legend and values"));
     updateControls();
     for (CurvePlot *plot : {m_plot, m_ratePlot}) {
-        plot->setAccessibleDescription(
-            tr("Arrow keys pan, plus and minus zoom, End returns to the current time."));
+        plot->setAccessibleDescription(tr(
+            "Use the arrow keys to pan, + and - to zoom, and End to return to the current time."));
         plot->restyle();
     }
     listSeries();

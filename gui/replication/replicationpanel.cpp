@@ -129,7 +129,7 @@ void ReplicationPanel::arrange()
     jobs().setEmptyText(
         m_view.health.data.applies
             ? tr("No replication data.\nResources and jobs appear here once a node reports them. "
-                 "If none do, check the connections on the Machines page.")
+                 "If nothing appears, check the connections on the Machines page.")
             : tr("This cluster has no DRBD resource and no ZFS replication job.\nThat is normal "
                  "with shared storage. Guests on local disks need replication to fail over."));
     updateHeadline();

@@ -27,7 +27,7 @@ struct Line {
 QList<Line> comparison(const Core::SplitBrain &split)
 {
     namespace W = SplitBrainWords;
-    QList<Line> lines{{SplitBrainCard::tr("Written since the split"), W::changed},
+    QList<Line> lines{{SplitBrainCard::tr("Changes since split brain"), W::changed},
                       {SplitBrainCard::tr("State"), W::state},
                       {SplitBrainCard::tr("Running guests"), W::guests},
                       {SplitBrainCard::tr("Volume groups"),

@@ -185,7 +185,7 @@ void SplitBrainDialog::addEvidence(QVBoxLayout &box, const Core::SplitBrain &spl
                                textLabel(SplitBrainWords::since(split.apart, m_source), "muted")});
     for (const Core::SplitSide &side : split.sides) {
         if (split.apart.kind == Core::ApartKind::SplitBrain)
-            in->addWidget(textLabel(tr("Written on %1 since the split: %2")
+            in->addWidget(textLabel(tr("Data written on %1 since the split brain: %2")
                                         .arg(side.node.text(), SplitBrainWords::changed(side))));
     }
     if (!split.apart.evidence.isEmpty())
@@ -282,7 +282,7 @@ QString SplitBrainDialog::missing() const
         if (const QString missing = card->missing(); !missing.isEmpty())
             return missing;
     }
-    return m_requests.isEmpty() ? tr("Choose the side to keep for at least one resource.")
+    return m_requests.isEmpty() ? tr("Choose the node to keep for at least one resource.")
                                 : QString();
 }
 
@@ -307,14 +307,15 @@ void SplitBrainDialog::retranslate()
                              : tr("All resources are connected. These items need a decision."));
     } else if (page() == Evidence) {
         m_title->setText(tr("1. Diagnose the split brain"));
-        m_intro->setText(tr(
-            "In a split brain, both nodes have changed their copy while they were disconnected."));
+        m_intro->setText(
+            tr("In a split brain, data has changed on both nodes while they were disconnected."));
     } else if (page() == Choice) {
         m_title->setText(tr("2. Choose the node to keep"));
-        m_intro->setText(tr("The other node's data is first saved to files, then overwritten."));
+        m_intro->setText(
+            tr("The other node's data will first be saved to files, then overwritten."));
     } else {
         m_title->setText(tr("3. Repair and restore"));
-        m_intro->setText(tr("Repair each resource. Its saved copies then appear here."));
+        m_intro->setText(tr("Repair each resource. The saved copies will then appear here."));
     }
     m_next->setText(page() == Evidence ? tr("Compare the nodes") : tr("Go to the repair"));
     updateButtons();

@@ -93,8 +93,9 @@ void SplitBrainSaving::retell()
     const QString node = m_victim.text();
     const bool any = std::any_of(m_offers.cbegin(), m_offers.cend(),
                                  [](const Offer &offer) { return offer.must; });
-    m_intro->setText(any ? tr("Volumes of %1 to save first:").arg(node)
-                         : tr("Nothing needs saving. Select any volume you want to keep:"));
+    m_intro->setText(
+        any ? tr("Volumes of %1 to save first:").arg(node)
+            : tr("No backup is required. Select any volumes you want to back up anyway:"));
     m_intro->setVisible(!m_offers.isEmpty());
     const QStringList lost = paths(true, false);
     m_lost->setText(tr("Changes made on %1 to these volumes are not saved and will be lost: %2")
@@ -106,9 +107,10 @@ void SplitBrainSaving::retell()
     m_where->setVisible(saves);
     m_folder->setVisible(saves);
     m_afterwards->setText(
-        m_whole ? tr("Whole disks are saved. You must extract the data you need manually.")
-                : tr("Guests whose disks are saved stay stopped until you restore or drop their "
-                     "copies in the next step."));
+        m_whole
+            ? tr("Disks are saved in full. You will have to extract the data you need manually.")
+            : tr("Guests whose disks are saved will remain stopped until you restore or drop the "
+                 "saved copies in the next step."));
     m_afterwards->setVisible(saves);
 }
 

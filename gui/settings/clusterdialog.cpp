@@ -196,8 +196,8 @@ void ClusterDialog::askToReplace()
 {
     const auto *box
         = askFirst({windowTitle(), tr("A cluster named %1 already exists.").arg(profile().name),
-                    tr("Replacing it deletes its connection settings. If this is a different "
-                       "cluster, choose another name."),
+                    tr("Replacing that cluster will delete its connection settings. If you are "
+                       "adding a different cluster, choose another name."),
                     tr("Change the name"), tr("Replace")},
                    *this, [this] { finish(); });
     connect(box->defaultButton(), &QPushButton::clicked, m_name, qOverload<>(&QWidget::setFocus));
@@ -277,7 +277,7 @@ void ClusterDialog::retranslate()
     m_role->setItemText(2, tr("Administrator: can also override a blocker, with a reason"));
     m_ipmi->setText(tr("Query the &BMCs from this computer"));
     m_ipmi->setToolTip(tr("Turn this off if this computer cannot reach the BMC network. The nodes "
-                          "then query the BMCs."));
+                          "will query the BMCs instead."));
     QStringList notes;
     for (const Core::Message &note : std::as_const(m_noteList))
         notes << rendered(note, locale());

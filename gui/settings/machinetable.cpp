@@ -116,8 +116,9 @@ void MachineTable::retranslate()
          tr("login@address of the machine's BMC, if the cluster configuration does not name it. "
             "Binôme prompts for the password.")},
         {tr("Power feed"),
-         tr("The machine's power feed, such as “UPS A”, or “A, B” for two. Machines on the same "
-            "single feed fail together, and the Failover verdict takes this into account.")},
+         tr("The machine's power feed, such as “UPS A”, or “A, B” for two feeds. Machines that "
+            "depend on the same single feed fail together, and the Failover status takes this into "
+            "account.")},
         {tr("Switch"),
          tr("The switches that the machine and its BMC are connected to, in the same format.")}};
     for (int line = 0; line < Lines; ++line) {

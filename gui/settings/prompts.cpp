@@ -90,8 +90,8 @@ Asked wordsOf(const Core::SecretQuestion &question)
                 QStringLiteral("%1\n%2").arg(where, question.prompt)};
     case Core::SecretKind::BmcPassword:
         return {SecretPrompt::tr("Password for the BMC of %1").arg(machine),
-                SecretPrompt::tr(
-                    "Binôme needs it to read the power state of %1 and to power it on. Login: %2")
+                SecretPrompt::tr("Binôme needs this password to read the power state of %1 and to "
+                                 "power the node on. Login: %2")
                     .arg(machine, where)};
     }
     return {};
@@ -105,7 +105,7 @@ HostKeyPrompt::HostKeyPrompt(const Core::HostKeyQuestion &question, QWidget *par
     worded(titleLabel(layout),
            [name = question.machine.text()] { return tr("Verify the host key of %1").arg(name); });
     worded(wrappedLabel(layout), [question] {
-        return tr("%1, port %2, is an unknown host. It presents this %3 key:")
+        return tr("The host %1 (port %2) is unknown. It presents this %3 key:")
             .arg(question.host, QString::number(question.port), question.keyType);
     });
     QLabel *fingerprint = evidenceLabel(layout);
@@ -113,9 +113,10 @@ HostKeyPrompt::HostKeyPrompt(const Core::HostKeyQuestion &question, QWidget *par
                              ? question.sha256
                              : QStringLiteral("%1\nMD5:%2").arg(question.sha256, question.md5));
     worded(wrappedLabel(layout), [] {
-        return tr("Compare it with the output of ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub on the "
-                  "machine's console. Current systems print the first line, Proxmox VE 3 the "
-                  "second. If it differs, do not connect: the connection may be intercepted.");
+        return tr("Compare the fingerprint with the output of ssh-keygen -lf "
+                  "/etc/ssh/ssh_host_…_key.pub on the machine's console. Current systems print the "
+                  "first line; Proxmox VE 3 prints the second. If the fingerprints differ, do not "
+                  "connect: the connection may be intercepted.");
     });
     QDialogButtonBox *buttons = buttonsIn(layout, this);
     worded(buttons->addButton(QString(), QDialogButtonBox::AcceptRole), [] {

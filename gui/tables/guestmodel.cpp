@@ -61,7 +61,8 @@ QStringList GuestModel::headings() const
 QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (section == UsualNode && orientation == Qt::Horizontal && role == Qt::ToolTipRole)
-        return tr("The node where the guest was first seen, or where it has since run for a week");
+        return tr(
+            "The node where the guest was first seen, or a node where it later ran for a week");
     return RowModel::headerData(section, orientation, role);
 }
 

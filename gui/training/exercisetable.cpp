@@ -99,8 +99,8 @@ public:
 QList<Hint> Incidents::joinCopies()
 {
     return {
-        {QT_TR_NOOP("Both sides were Primary while disconnected, so both are now StandAlone. For "
-                    "each resource, discard the side on which no guest was running.")},
+        {QT_TR_NOOP("Both nodes were Primary while disconnected, so both are now StandAlone. For "
+                    "each resource, discard the copy on the node where no guest was running.")},
         {QT_TR_NOOP("r1: the guests were on node1, so discard node2's copy."), "node2",
          "drbdadm secondary r1 && drbdadm -- --discard-my-data connect r1"},
         {QT_TR_NOOP("Reconnect the node whose data is kept."), "node1", "drbdadm connect r1"},
@@ -155,14 +155,14 @@ Exercise Incidents::plug()
 Exercise Incidents::splitBrain()
 {
     QList<Hint> hints{
-        {QT_TR_NOOP("Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each side has "
-                    "writes that the other lacks. You must choose which writes to lose; here, keep "
-                    "node1's copy.")},
-        {QT_TR_NOOP("Nothing may write to the discarded side, so disable guest 101 first "
-                    "(rgmanager would undo a qm stop)."),
+        {QT_TR_NOOP("Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each copy "
+                    "contains changes that are missing from the other. You must choose which "
+                    "changes to discard. In this exercise, keep node1's copy.")},
+        {QT_TR_NOOP("The copy to be discarded must not receive any writes, so disable guest 101 "
+                    "first (after a qm stop, rgmanager would restart it)."),
          "node2", "clusvcadm -d pvevm:101"},
-        {QT_TR_NOOP("Save the recent writes of guest 101 now, or they are lost. Then deactivate "
-                    "its volumes: DRBD stays Primary while they are open."),
+        {QT_TR_NOOP("Back up the recent changes of guest 101 now, or they will be lost. Then "
+                    "deactivate its volumes: DRBD stays Primary while they are open."),
          "node2", "vgchange -an drbd1vg"}};
     QList<Hint> after{{QT_TR_NOOP("Start guest 101 again."), "node2", "clusvcadm -e pvevm:101"}};
     return {
@@ -222,9 +222,8 @@ Exercise Incidents::networkCut()
             {{QT_TR_NOOP("With the quorum disk, node2 has two of three votes. It keeps quorum and "
                          "fences node1 through its BMC after the token timeout of 54 seconds.")},
              {QT_TR_NOOP("What is the fence daemon doing?"), "node2", "fence_tool ls"},
-             {QT_TR_NOOP(
-                  "node1 was reset and boots, but cannot join without its network: plug the cable "
-                  "in again."),
+             {QT_TR_NOOP("node1 was reset and is booting, but cannot join the cluster without its "
+                         "network. Plug the cable back in."),
               "", "binome-lab heal lan:node1"},
              {QT_TR_NOOP("r1 and r2 resynchronize from node2 to node1 automatically. Wait until "
                          "they finish.")}},

@@ -22,7 +22,7 @@ public:
     static constexpr const char *all[]{
         QT_TR_NOOP("stopped or disabled on purpose"),
         QT_TR_NOOP("healthy, and recently checked"),
-        QT_TR_NOOP("no redundancy left, but nothing is lost"),
+        QT_TR_NOOP("redundancy lost, but no other impact"),
         QT_TR_NOOP("an outage, or data at risk"),
         QT_TR_NOOP("the state is unknown (always hatched)"),
     };

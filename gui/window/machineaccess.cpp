@@ -53,9 +53,9 @@ using Core::SerialHints; // lupdate takes a qualified one for the class that tra
 SerialHints serialHints()
 {
     return {MachineAccess::tr("Serial console through the BMC. To exit, press Enter, then type ~ "
-                              "and a period. You are prompted for the BMC password next."),
-            MachineAccess::tr("The console ended with the error above. If another session holds it "
-                              "(SOL payload already active), release it with:"),
+                              "and a period. You will now be prompted for the BMC password."),
+            MachineAccess::tr("The console ended with the error above. If another session is using "
+                              "the console (SOL payload already active), release it with:"),
             MachineAccess::tr("Press Enter to close this terminal.")};
 }
 } // namespace

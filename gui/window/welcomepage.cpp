@@ -126,8 +126,8 @@ void WelcomePage::retranslate()
                                 "link or pull a plug to see how the cluster reacts, at no risk.")
                                                         : m_trainingInstead);
     m_add->setText(tr("Add cluster…"));
-    m_addText->setText(tr("Enter the address of one node. Binôme reads the rest from the cluster "
-                          "and shows it before connecting to the other machines."));
+    m_addText->setText(tr("Enter the address of one node. Binôme discovers the rest of the cluster "
+                          "and shows the result before connecting to the other machines."));
     m_knownTitle->setText(tr("Known clusters"));
     m_known->setAccessibleName(m_knownTitle->text());
     const QStringList wishes{tr("Open"), tr("Edit…"), tr("Remove…")};

@@ -56,7 +56,7 @@ public:
         {ActionId::ResetPlaces, 1, QT_TR_NOOP("Reset &machine positions"), "", true},
         {ActionId::DetachPage, 1, QT_TR_NOOP("&Detach this page"), "", true},
         {ActionId::ResetPanels, 1, QT_TR_NOOP("&Attach all pages"), ""},
-        {ActionId::OverviewBeside, 1, QT_TR_NOOP("&Keep the overview on wide screens"), ""},
+        {ActionId::OverviewBeside, 1, QT_TR_NOOP("&Keep the overview visible on wide screens"), ""},
         {ActionId::FullScreen, 1, QT_TR_NOOP("F&ull screen"), "F11"},
         {ActionId::Reconnect, 2, QT_TR_NOOP("Re&connect"), "Ctrl+R"},
         {ActionId::CopyFacts, 2, QT_TR_NOOP("Copy details and &evidence"), "Ctrl+Shift+C"},

@@ -44,8 +44,8 @@ bool DrbdDraft::blockedWhileBothPrimary(const char *id)
     const std::optional<bool> both = pair.bothPrimary();
     if (!both)
         block(id,
-              Message::tr("%1 may also be Primary on %2. With both nodes Primary, this would cause "
-                          "a split brain",
+              Message::tr("%1 may also be Primary on %2. If both nodes are Primary, this action "
+                          "will cause a split brain",
                           {name().text(), peer().text()}),
               "rule 14");
     else if (*both)

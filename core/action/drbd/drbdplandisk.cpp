@@ -42,8 +42,8 @@ void judgeAdjust(DrbdDraft &draft, const DrbdSide &side)
 {
     if (side.connection() == DrbdConnection::StandAlone)
         draft.block("drbd.connection",
-                    Message::tr("%1 on %2 is %3, and adjusting would connect it. Use Connect "
-                                "first, which checks why it is disconnected",
+                    Message::tr("%1 on %2 is %3, and adjusting the resource would reconnect it. "
+                                "Use Connect first, which checks the cause of the disconnection",
                                 {draft.name().text(), side.node.text(), word(side.connection())}));
 }
 
@@ -71,8 +71,9 @@ void planAttach(DrbdDraft &draft)
 {
     if (attached(draft.pair.own.disk()))
         draft.blockNothing(word(draft.pair.own.disk()));
-    draft.note("drbd.resync",
-               Message::tr("Blocks changed in the meantime are resynced from the peer"));
+    draft.note(
+        "drbd.resync",
+        Message::tr("Blocks changed while the disk was detached will be resynced from the peer"));
     draft.order(QT_TRANSLATE_NOOP("Core", "Attach the disk on %1"), "attach",
                 sees(draft.node(), draft.name(), Message::tr("disk attached"),
                      [](const DrbdResource &side) { return attached(side.disk); }));
@@ -101,8 +102,8 @@ void planAdjust(DrbdDraft &draft)
         draft.blockNoConfig(draft.node());
     judgeAdjust(draft, draft.pair.own);
     draft.note("drbd.adjust",
-               Message::tr("The configuration files are applied on this node. A modified "
-                           "connection is closed and re-established"));
+               Message::tr("The configuration files will be applied on this node. If the "
+                           "connection settings have changed, DRBD will disconnect and reconnect"));
     if (draft.pair.bothPrimary().value_or(true)) {
         draft.warn(
             "drbd.bothprimary",

@@ -102,8 +102,8 @@ void judgeStaleRestart(DrbdDraft &draft)
     if (restarted.isEmpty())
         return;
     draft.warn("drbd.stale",
-               Message::tr("Only one copy will stay up to date. If its node fails, %2 may restart "
-                           "guest %1 on the outdated copy without warning",
+               Message::tr("Only one copy will stay up to date. If the node holding that copy "
+                           "fails, %2 may restart guest %1 on the outdated copy without warning",
                            {numbersOf(restarted), kindOf(draft.snapshot).words().haManager}),
                "rule 13");
     reportHowToKeepOff(draft.plan, draft.snapshot);
@@ -145,10 +145,9 @@ void planDisconnect(DrbdDraft &draft)
         draft.blockNothing(word(now));
     draft.blockedWhileBothPrimary("drbd.bothprimary");
     if (isSyncing(now))
-        draft.warn(
-            "drbd.resync",
-            Message::tr(
-                "The resync will be interrupted. The target copy stays Inconsistent and unusable"));
+        draft.warn("drbd.resync",
+                   Message::tr("The resync will be interrupted. The target copy will remain "
+                               "Inconsistent and unusable"));
     judgeStaleRestart(draft);
     reportForgotten(draft);
     draft.askName(draft.name().text());

@@ -113,8 +113,9 @@ void reportForecast(DrbdDraft &draft, Rate wished)
     if (wished.bytesPerSecond > seen.bytesPerSecond && seen.bytesPerSecond > 0)
         draft.note(
             "drbd.hope",
-            Message::tr("The highest rate observed is %1. The network or a disk may limit it",
-                        {seen}));
+            Message::tr(
+                "The highest rate observed is %1. The network or a disk may be the bottleneck",
+                {seen}));
 }
 
 std::optional<Rate> wantedRate(DrbdDraft &draft, const DrbdSide &side)

@@ -172,8 +172,8 @@ void judgeDiscarding(DrbdDraft &draft)
     if (connectedNow(draft) || alone.value == 0 || option.isEmpty())
         return;
     draft.warn("drbd.discards",
-               Message::tr("%1 has %2 of changes not replicated to %3. Once it is Secondary, DRBD "
-                           "may discard them on reconnection (%4).",
+               Message::tr("%1 has %2 of changes not replicated to %3. Once %1 is Secondary, DRBD "
+                           "may discard these changes on reconnection (%4).",
                            {draft.node().text(), alone, draft.peer().text(), option}),
                "rule 15");
     draft.askName(draft.node().text());
@@ -192,12 +192,11 @@ void judgeVictim(DrbdDraft &draft)
             Message::tr("%1 must be Connected, with no other operation running. Its state is %2",
                         {draft.name().text(), word(draft.pair.own.connection())}));
     if (draft.pair.peerDisk() != DiskState::UpToDate)
-        draft.block(
-            "drbd.onlycopy",
-            Message::tr(
-                "The copy on %1 is not confirmed UpToDate. This copy may be the only valid one",
-                {draft.peer().text()}),
-            "rule 8");
+        draft.block("drbd.onlycopy",
+                    Message::tr("The copy on %1 is not confirmed UpToDate. The copy you are about "
+                                "to invalidate may be the only valid one",
+                                {draft.peer().text()}),
+                    "rule 8");
 }
 
 void reportSize(DrbdDraft &draft)
@@ -208,14 +207,14 @@ void reportSize(DrbdDraft &draft)
             if (draft.use.groups.contains(volume.group))
                 return draft.warn(
                     "drbd.overwrites",
-                    Message::tr("The entire copy on %1 (%2) is discarded and resynced from %3. "
-                                "Only one copy is valid until the resync ends",
+                    Message::tr("The entire copy on %1 (%2) will be discarded and resynced from "
+                                "%3. Only one copy will be valid until the resync ends",
                                 {draft.node().text(), volume.size, draft.peer().text()}));
         }
     }
     draft.warn("drbd.overwrites",
-               Message::tr("The entire copy on %1 is discarded and resynced from %2. Only one copy "
-                           "is valid until the resync ends",
+               Message::tr("The entire copy on %1 will be discarded and resynced from %2. Only one "
+                           "copy will be valid until the resync ends",
                            {draft.node().text(), draft.peer().text()}));
 }
 

@@ -133,7 +133,8 @@ Expected<void> reportDifference(Shell &shell, const ClusterSnapshot &seen, const
 {
     const std::optional<Bytes> differs = outOfSync(volumesOf(seen, node, resource));
     if (!differs)
-        return untold(Message::tr("the out-of-sync amount of %1 is unknown", {resource.text()}));
+        return untold(
+            Message::tr("the amount of out-of-sync data on %1 is unknown", {resource.text()}));
     shell.tell({differs->value > 0 ? Message::tr("the copies differ by %1", {*differs})
                                    : Message::tr("no differing blocks"),
                 1.0});
@@ -201,8 +202,9 @@ void judgeDifference(DrbdDraft &draft)
 {
     const std::optional<Bytes> differs = outOfSync(draft.pair.volumes);
     if (!differs)
-        draft.block("drbd.unknown",
-                    Message::tr("the out-of-sync amount of %1 is unknown", {draft.name().text()}));
+        draft.block(
+            "drbd.unknown",
+            Message::tr("the amount of out-of-sync data on %1 is unknown", {draft.name().text()}));
     else if (differs->value == 0)
         draft.block("drbd.nothing",
                     Message::tr("No blocks of %1 are marked out of sync. Verify it first",
@@ -248,8 +250,8 @@ void planPaused(DrbdDraft &draft)
                                          {draft.name().text(), draft.node().text()}));
     if (pauses && isSyncing(draft.pair.own.connection()))
         draft.warn("drbd.margin",
-                   Message::tr("Only one copy is valid while the resync is paused. If its node "
-                               "fails, the other node cannot take over"),
+                   Message::tr("Only one copy is valid while the resync is paused. If the node "
+                               "holding that copy fails, the other node cannot take over"),
                    "rule 16");
     else if (pauses)
         draft.note("drbd.noresync",

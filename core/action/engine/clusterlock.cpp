@@ -219,9 +219,10 @@ Expected<void> ClusterLock::renewAndWait(QObject &main, ActionReach &reach,
     if (const std::optional<Error> lost = m_state->loss())
         return tl::unexpected(*lost);
     if (m_state->isInDoubt())
-        return failure(ErrorKind::Unreachable,
-                       Message::tr("This console stopped because no node confirmed its lease after "
-                                   "a suspend. Check the cluster before you continue."));
+        return failure(
+            ErrorKind::Unreachable,
+            Message::tr("This console stopped the action because no node confirmed its lease after "
+                        "the computer resumed from sleep. Check the cluster before you continue."));
     return {};
 }
 

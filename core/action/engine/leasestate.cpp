@@ -92,13 +92,15 @@ std::optional<Error> LeaseState::loss() const
     if (m_lostOn.isEmpty())
         return std::nullopt;
     if (m_lostTo.isEmpty())
-        return Error{ErrorKind::Refused,
-                     Message::tr("This console stopped because another console or an administrator "
-                                 "removed its lease on %1. Check the cluster before you continue.",
-                                 {m_lostOn.text()})};
+        return Error{
+            ErrorKind::Refused,
+            Message::tr(
+                "This console stopped the action because another console or an administrator "
+                "removed its lease on %1. Check the cluster before you continue.",
+                {m_lostOn.text()})};
     return Error{ErrorKind::Refused,
-                 Message::tr("This console stopped because %1 took over its lease on %2. Check the "
-                             "cluster before you continue.",
+                 Message::tr("This console stopped the action because %1 took over the lease on "
+                             "%2. Check the cluster before you continue.",
                              {m_lostTo, m_lostOn.text()})};
 }
 

@@ -101,8 +101,8 @@ void planStop(GuestDraft &draft)
     checkProcesses(draft.plan, draft.guest, 1, draft.snapshot);
     askWhatIsLost(draft,
                   QT_TRANSLATE_NOOP("Core",
-                                    "%1 is powered off immediately and loses any unwritten data. "
-                                    "Use Shut down if it still responds"));
+                                    "%1 will be powered off immediately and any unwritten data "
+                                    "will be lost. Use Shut down if the guest still responds"));
     draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Force stop %1 on %2"), stopWords(draft),
                      stopping, seesGuestOn(draft.guest.id, {})));
 }
@@ -115,8 +115,9 @@ void planReset(GuestDraft &draft)
         draft.block("guest.container",
                     Message::tr("%1 is a container and cannot be reset. Stop it, then start it",
                                 {draft.name()}));
-    askWhatIsLost(
-        draft, QT_TRANSLATE_NOOP("Core", "%1 is reset immediately and loses any unwritten data"));
+    askWhatIsLost(draft,
+                  QT_TRANSLATE_NOOP(
+                      "Core", "%1 will be reset immediately and any unwritten data will be lost"));
     draft.add(provenByAnswer(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Reset %1 on %2"),
                                     {QStringLiteral("reset")}, stopping,
                                     seesGuestOn(draft.guest.id, {draft.node()}))));

@@ -49,8 +49,9 @@ void checkService(const Draft &draft, const GuestView &guest)
     if (service.state != ServiceState::Started || service.owner != move.source)
         draft.block(
             "migrate.service",
-            Message::tr("%4 reports %1 as %2. It can only migrate a service that it started on %3",
-                        {guest.service->name.text(), word(service), move.source.text(), manager}),
+            Message::tr(
+                "%4 reports %1 as %2, and can only migrate a service that it has started on %3",
+                {guest.service->name.text(), word(service), move.source.text(), manager}),
             "P22");
     if (service.frozen)
         draft.block("migrate.frozen",
@@ -246,8 +247,8 @@ void reportCopied(const Draft &draft, const QList<GuestDisk> &disks)
     }
     if (!names.isEmpty())
         warn(draft.plan, "migrate.copied",
-             Message::tr("%1 has local disks on %2 that are copied to %3 first: %4. This can take "
-                         "a long time, and the migration cannot be cancelled during the copy",
+             Message::tr("%1 has local disks on %2 that will be copied to %3 first: %4. This can "
+                         "take a long time, and the migration cannot be cancelled during the copy",
                          {draft.move.name, draft.move.source.text(), draft.move.target.text(),
                           names.join(QStringLiteral(", "))}),
              "P29", evidence);

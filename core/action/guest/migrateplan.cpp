@@ -45,9 +45,10 @@ void reportRecall(ActionPlan &plan, const QList<Move> &moves, const ClusterSnaps
                                kindOf(snapshot).words().haManager};
     if (!std::ranges::all_of(moves, managed))
         note(plan, "migrate.recall",
-             Message::tr("A qm migration can be cancelled until its final pass, and the guest "
-                         "keeps running on %2. After that, it completes on %1",
-                         ends),
+             Message::tr(
+                 "If you cancel a qm migration before its final pass, the guest keeps running on "
+                 "%2. After that point, the migration to %1 can no longer be cancelled",
+                 ends),
              "P29");
     if (std::ranges::any_of(moves, managed))
         note(plan, "migrate.nocancel",

@@ -35,8 +35,8 @@ void checkSettings(ActionPlan &plan, const Move &move, const GuestSettings &gues
     if (!guest.devices.isEmpty())
         block(
             plan, "migrate.devices",
-            Message::tr("%1 uses local devices of %2: %3. Remove them from its hardware. If it "
-                        "needs them, it cannot be migrated",
+            Message::tr("%1 uses local devices on %2: %3. Remove them from the guest's hardware. A "
+                        "guest that requires them cannot be migrated",
                         {move.name, move.source.text(), guest.devices.join(QStringLiteral(", "))}),
             rule, {lineOf(source.guestStorage, guest.deviceLine)});
 }
@@ -154,7 +154,7 @@ Expected<GuestSettings> settingsNow(Shell &shell, const Move &move)
         return refused(Message::tr("%1 is locked: %2", {move.name, guest->lock}));
     if (guest && !guest->devices.isEmpty())
         return refused(Message::tr(
-            "%1 uses local devices of %2: %3",
+            "%1 uses local devices on %2: %3",
             {move.name, move.source.text(), guest->devices.join(QStringLiteral(", "))}));
     return guest;
 }

@@ -177,7 +177,7 @@ Step moveStep(const Move &move)
                   .mayStopWatching = move.copiesDisks, // for hours, perhaps
                   .goesOnAlone = move.copiesDisks};
     if (move.manager)
-        info.noRecall = Message::tr("HA migrations cannot be cancelled");
+        info.noRecall = Message::tr("the HA manager does not support cancellation");
     else
         info.recall = QStringLiteral("echo migrate_cancel | ") + previewOf(recallOf(move));
     return {std::move(info), [move](Shell &shell) { return migrate(shell, move); },

@@ -123,7 +123,7 @@ StepProgress MigrationWatch::told(const Point &now) const
                                     {now.progress.transferred, left, now.progress.total});
     } else if (!converges()) {
         progress.text = Message::tr(
-            "Not converging: the guest writes %1, the link transfers %2, %3 remaining",
+            "Not converging: the guest writes at %1, the link transfers at %2, %3 remaining",
             {Rate{dirtiedPerSecond(now)}, Rate{rate}, left});
     } else {
         const double net = std::max(rate - dirtiedPerSecond(now), rate / 100);

@@ -125,8 +125,8 @@ Expected<NetworkCut> networkCutOf(const NodeName &node, const ClusterSnapshot &s
             Message::tr("The cluster network interface of %1 is unknown", {node.text()}));
     cut.over << others->nodeAddresses.constFirst();
     if (own->quorumDeviceVotes.value_or(0) > 0 && (!disks || disks->isEmpty()))
-        return refused(Message::tr("%1 may keep access to the quorum disk without its network, so "
-                                   "the nodes could fence each other",
+        return refused(Message::tr("%1 may still reach the quorum disk while its network is down, "
+                                   "so the nodes could fence each other",
                                    {node.text()}));
     for (const IscsiSession &disk : disks ? *disks : IscsiSessions())
         cut.over << disk.portal.left(disk.portal.lastIndexOf(u':')).remove(u'[').remove(u']');

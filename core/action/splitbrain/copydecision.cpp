@@ -117,7 +117,7 @@ void chooseRestart(ActionPlan &plan, CopyDecision &decision, const PlannedRoles 
     plan.changes.guests.insert(
         stopped->id, {.kind = GuestChangeKind::Starts, .name = decision.owner.text(), .to = on});
     note(plan, "restore.restart",
-         Message::tr("Guest %1 is then started on %2", {decision.owner.text(), on.text()}));
+         Message::tr("Guest %1 will then be started on %2", {decision.owner.text(), on.text()}));
 }
 
 void changeCopies(const CopyDecision &decision, const std::function<void(SavedCopy &)> &change)

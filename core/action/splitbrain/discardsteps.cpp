@@ -227,7 +227,7 @@ Expected<void> checkRunningPolicy(Shell &shell, const Repair &repair)
     const QString option = optionAgainstKept(repair, policy, *shell.freshSnapshot());
     if (option.isEmpty())
         return {};
-    return unseen(Message::tr("The running option “%1” could make DRBD overwrite %2. Nothing was "
+    return unseen(Message::tr("The active option “%1” could make DRBD overwrite %2. Nothing was "
                               "discarded. Finish the repair to use a full resync instead.",
                               {option, repair.keptNode().text()}));
 }

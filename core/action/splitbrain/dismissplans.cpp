@@ -22,8 +22,8 @@ void describeDrop(ActionPlan &plan, const SavedVersion &version, const CopyReque
                   const ClusterSnapshot &snapshot)
 {
     addOwnerFinding(plan, Severity::Warning, "drop.loss", version.owner,
-                    Message::tr("%1: the writes saved from %2 on %3 are discarded, and the current "
-                                "version (%4) is kept",
+                    Message::tr("%1: the data saved from %2 on %3 will be discarded, and the "
+                                "current version (%4) will be kept",
                                 {MessageList{labelOf(version.owner)}, version.node.text(),
                                  datedTime(version.savedAt()),
                                  MessageList{currentVersionOf(version, snapshot)}}));

@@ -135,7 +135,7 @@ Expected<void> checksumDisksBefore(Shell &shell, const Repair &repair)
     if (!state)
         return tl::unexpected(state.error());
     if (state->writtenKiB != first->writtenKiB) {
-        shell.tell({Message::tr("%1 is being written to on %2, so no checksum is taken",
+        shell.tell({Message::tr("Writes to %1 are in progress on %2, so no checksum is computed",
                                 {repair.resource().text(), repair.keptNode().text()}),
                     std::nullopt});
         return {};

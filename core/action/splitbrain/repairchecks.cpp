@@ -67,8 +67,8 @@ void checkGuest(ActionPlan &plan, const Repair &repair, const SplitGuest &guest,
                         words));
     if (guest.managedElsewhere)
         warn(plan, "splitbrain.process",
-             Message::tr("Guest %1 is managed on %3, so its process on %2 is killed without a "
-                         "shutdown.",
+             Message::tr("Guest %1 is managed on %3, so its process on %2 will be killed without a "
+                         "clean shutdown.",
                          words));
     else if (guest.highlyAvailable)
         checkService(plan, repair, guest, snapshot);
@@ -140,7 +140,7 @@ void checkVolumes(ActionPlan &plan, const Repair &repair, const ClusterSnapshot 
         const quint64 there = repair.kept.seqno.value(group);
         if (here != 0 && there != 0 && here != there)
             warn(plan, "splitbrain.seqno",
-                 Message::tr("The volume group %1 was changed during the split: its sequence "
+                 Message::tr("Volume group %1 has changed since the split brain: its sequence "
                              "number is %2 on %3 and %4 on %5.",
                              {group, QString::number(here), victim, QString::number(there),
                               repair.keptNode().text()}));
@@ -153,8 +153,9 @@ void checkSavedCopies(ActionPlan &plan, const Repair &repair, const ClusterSnaps
     skipped.removeIf([&repair](const SplitVolume &one) { return repair.saved.contains(one); });
     if (!skipped.isEmpty())
         note(plan, "splitbrain.unsaved",
-             Message::tr("Not saved, because their guests have run on %2 only: %1",
-                         {listOf(skipped, &SplitVolume::path), repair.keptNode().text()}));
+             Message::tr(
+                 "These volumes will not be saved, because their guests have only run on %2: %1",
+                 {listOf(skipped, &SplitVolume::path), repair.keptNode().text()}));
     if (repair.saved.isEmpty())
         return;
     const FolderNeed need = folderNeedOf(repair);
@@ -162,15 +163,16 @@ void checkSavedCopies(ActionPlan &plan, const Repair &repair, const ClusterSnaps
                                 need.folder};
     if (need.folder.isEmpty())
         return block(plan, "splitbrain.save",
-                     Message::tr("%1 may hold writes that exist on %2 only. Choose a folder on %2 "
-                                 "for the copies.",
+                     Message::tr("%1 may contain changes that exist only on %2. Choose a folder on "
+                                 "%2 for the copies.",
                                  words.first(2)));
     checkFolder(plan, need, snapshot);
-    note(plan, "splitbrain.saves", Message::tr("Saved to %3 on %2 first: %1", words));
+    note(plan, "splitbrain.saves",
+         Message::tr("The following will first be saved to %3 on %2: %1", words));
     if (repair.victim.whole)
         warn(plan, "splitbrain.whole",
-             Message::tr("Whole disks are saved, because %1. Binôme cannot restore a single guest "
-                         "from such a copy.",
+             Message::tr("Entire disks will be saved, because %1. Binôme cannot restore an "
+                         "individual guest from such a copy.",
                          {MessageList{repair.victim.whyWhole}}));
 }
 
@@ -184,7 +186,7 @@ void describeGivenUp(ActionPlan &plan, const Repair &repair)
             plan,
             {.id = QStringLiteral("splitbrain.givenup"),
              .severity = Severity::Warning,
-             .text = Message::tr("Changes made by %1 to %2 are discarded without a saved copy",
+             .text = Message::tr("Changes made to %2 on %1 will be discarded without a saved copy",
                                  {repair.victimNode().text(), volume.path()}),
              .source = QString::fromLatin1(repairRule),
              .guest = guest});
@@ -203,11 +205,12 @@ void describeLoss(ActionPlan &plan, const Repair &repair)
         return block(plan, "splitbrain.loss", victim.loss);
     if (repair.victimWroteNothing())
         return note(plan, "splitbrain.loss",
-                    Message::tr("%1 has written nothing since the split", {victim.node.text()}));
+                    Message::tr("No data has been written on %1 since the split brain",
+                                {victim.node.text()}));
     const bool grows = !victim.guests || !victim.guests->isEmpty();
     warn(plan, "splitbrain.loss",
          Message::tr(
-             "Up to %1 written on %2 since the split are overwritten",
+             "Changes made on %2 since the split brain (up to %1) will be overwritten",
              {grows ? roundedUp(Bytes{std::max<qint64>(victim.lost->value, 1)}) : *victim.lost,
               victim.node.text()}),
          repairRule);
@@ -244,10 +247,10 @@ void checkPolicies(ActionPlan &plan, const Repair &repair, const ClusterSnapshot
     warn(plan, "splitbrain.policy",
          option.isEmpty()
              ? Message::tr("DRBD's after-sb policy is unknown and could overwrite %1. To prevent "
-                           "that, %2 is invalidated and gets a full resync.",
+                           "this, %2 will be invalidated and fully resynced.",
                            words.first(2))
-             : Message::tr("The option “%3” could make DRBD overwrite %1. To prevent that, %2 is "
-                           "invalidated and gets a full resync.",
+             : Message::tr("The option “%3” could make DRBD overwrite %1. To prevent this, %2 will "
+                           "be invalidated and fully resynced.",
                            words),
          repairRule);
 }
@@ -292,8 +295,9 @@ void checkHandshake(ActionPlan &plan, const Repair &repair, const Apart &apart,
     checkThirdPeers(plan, repair);
     checkPolicies(plan, repair, snapshot);
     warn(plan, "splitbrain.final",
-         Message::tr("This cannot be undone: the data on %1 is overwritten with the data from %2",
-                     {repair.victimNode().text(), repair.keptNode().text()}),
+         Message::tr(
+             "This cannot be undone: the data on %1 will be overwritten with the data from %2",
+             {repair.victimNode().text(), repair.keptNode().text()}),
          repairRule, apart.evidence);
 }
 
@@ -316,14 +320,14 @@ void describeRestarts(ActionPlan &plan, const Repair &repair)
         return one && !one->twice;
     };
     const Message waits = repair.record->wholeDisks
-        ? Message::tr("These guests remain stopped until you extract their data manually and drop "
-                      "the saved copies: %1",
+        ? Message::tr("These guests will remain stopped until you extract their data manually and "
+                      "drop the saved copies: %1",
                       {idsOf(repair.waiting)})
         : Message::tr(
-            "These guests remain stopped until you restore or drop their saved copies: %1",
+            "These guests will remain stopped until you restore or drop their saved copies: %1",
             {idsOf(repair.waiting)});
     const Message restarts
-        = Message::tr("Guests restarted after the repair with the data from %2: %1",
+        = Message::tr("After the repair, these guests will be restarted with the data from %2: %1",
                       {idsOf(repair.restarted), repair.keptNode().text()});
     if (!repair.waiting.isEmpty())
         warn(plan, "splitbrain.waiting", waits);

@@ -351,8 +351,9 @@ ActionPlan planRepair(const RepairRequest &request, const ClusterSnapshot &snaps
     if (unfinished.isEmpty() || latest.stage > RepairStage::Saved)
         return blockedPlan(
             request, "splitbrain.choice",
-            Message::tr("%1 has a new split brain. Choose the node whose changes to discard.",
-                        {resource}),
+            Message::tr(
+                "%1 has a new split brain. Choose the node whose changes will be discarded.",
+                {resource}),
             snapshot);
     return planNewRepair({.resource = request.resource,
                           .victim = latest.discarded,

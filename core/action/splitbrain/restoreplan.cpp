@@ -120,7 +120,7 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
 {
     const SavedVersion &version = restore.version;
     note(plan, "restore.restored",
-         Message::tr("Restored: %1, saved from %2 on %3",
+         Message::tr("Data to restore: %1, saved from %2 on %3",
                      {listOf(version.volumes(), &SavedVolume::path), version.node.text(),
                       datedTime(version.savedAt())}));
     const bool onlyCreates = version.state == CopyState::Waiting
@@ -129,14 +129,13 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
                              });
     if (onlyCreates)
         note(plan, "restore.created",
-             Message::tr("Nothing is replaced, because the data existed on %1 only",
+             Message::tr("Nothing will be replaced, because the data existed only on %1",
                          {version.node.text()}));
     else
-        addOwnerFinding(
-            plan, Severity::Warning, "restore.replaced", version.owner,
-            Message::tr(
-                "The current version (%1) is saved in the same folder as the copy, then replaced",
-                {MessageList{currentVersionOf(version, snapshot)}}));
+        addOwnerFinding(plan, Severity::Warning, "restore.replaced", version.owner,
+                        Message::tr("The current version (%1) will be saved in the same folder as "
+                                    "the copy, then replaced",
+                                    {MessageList{currentVersionOf(version, snapshot)}}));
     for (const CopyPart &older : version.olderParts)
         addOwnerFinding(
             plan, Severity::Warning, "restore.older", version.owner,

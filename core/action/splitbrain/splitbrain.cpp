@@ -149,11 +149,11 @@ bool runsHere(const SplitSide &side, const SplitVolume &volume)
 Message lossOf(const SplitSide &side)
 {
     if (!side.lost)
-        return Message::tr("The amount written on %1 since the split is unknown",
+        return Message::tr("The amount of data written on %1 since the split brain is unknown",
                            {side.node.text()});
     if (side.lost->value == 0)
-        return Message::tr("nothing: %1 has not written since the split", {side.node.text()});
-    return Message::tr("%1 written on %2 since the split", {*side.lost, side.node.text()});
+        return Message::tr("nothing (no writes on %1 since the split brain)", {side.node.text()});
+    return Message::tr("%1 written on %2 since the split brain", {*side.lost, side.node.text()});
 }
 
 bool stayedOnOtherSide(const SplitVolume &volume, const SplitSide &side, const SplitSide &other,
@@ -256,15 +256,17 @@ bool proposeByChanges(SplitBrain &brain, const Weight &a, const Weight &b)
     if (a.unchanged() && b.unchanged()) {
         const Weight &idle = b.hasGuests() && !a.hasGuests() ? a : b;
         propose(brain, idle,
-                Message::tr("no data is lost, because neither node has written since the split"));
+                Message::tr("no data will be lost, because neither node has written any since the "
+                            "split brain"));
         return true;
     }
     if (!a.unchanged() && !b.unchanged())
         return false;
     const Weight &idle = a.unchanged() ? a : b;
-    propose(brain, idle,
-            Message::tr("no data is lost, because %1 has not written since the split",
-                        {idle.side.node.text()}));
+    propose(
+        brain, idle,
+        Message::tr("no data will be lost, because %1 has not written any since the split brain",
+                    {idle.side.node.text()}));
     return true;
 }
 
@@ -279,10 +281,10 @@ void recommend(SplitBrain &brain)
         return;
     // Rule 15: nobody but a person can choose between two losses. That no guest runs on a side now
     // says nothing of what was written there.
-    brain.why = Message::tr(
-        "both nodes have written. Lost by discarding %1: %2. Lost by discarding %3: %4",
-        {a.side.node.text(), MessageList{a.side.loss}, b.side.node.text(),
-         MessageList{b.side.loss}});
+    brain.why = Message::tr("data has changed on both nodes. Discarding the copy on %1 loses %2; "
+                            "discarding the copy on %3 loses %4",
+                            {a.side.node.text(), MessageList{a.side.loss}, b.side.node.text(),
+                             MessageList{b.side.loss}});
 }
 
 // DRBD discards all volumes of a resource at once: what each side wrote alone is that of all of

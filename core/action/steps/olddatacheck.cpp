@@ -163,13 +163,13 @@ void reportFound(ActionPlan &plan, Found found, const QStringList &guests, const
     }
     const bool answering = answers(snapshot.machines.value(start.there.node));
     tell(answering ? Severity::Blocker : Severity::Error, "copy.older",
-         answering ? QT_TRANSLATE_NOOP(
-             "Core",
-             "%1 would start on %2 with %3, without the later writes of %4 to %5. Connect %5 first")
+         answering ? QT_TRANSLATE_NOOP("Core",
+                                       "%1 would start on %2 with %3, without the changes that %4 "
+                                       "has since written to %5. Connect %5 first")
                    : QT_TRANSLATE_NOOP(
                        "Core",
-                       "%1 would start on %2 with %3, without the later writes of %4 to %5. If %4 "
-                       "rejoins, only one of the two copies can be kept"),
+                       "%1 would start on %2 with %3, without the changes that %4 has since "
+                       "written to %5. If %4 rejoins, only one of the two copies can be kept"),
          {names, here, dataOf(start.view, snapshot), there, resource});
 }
 
@@ -244,8 +244,8 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
         if (!unplaced.isEmpty() && inUse)
             addFinding(plan, Severity::Error, "copy.place",
                        Message::tr(
-                           "%2 is in use on %3, and its writes are not replicated to %4. If %1 is "
-                           "stored on it, it would start there with outdated data or fail to start",
+                           "%2 is in use on %3, and changes are not replicated to %4. If %1 is "
+                           "stored on %2, it would start on %4 with outdated data or fail to start",
                            {unplaced.join(QStringLiteral(", ")), view.name.text(),
                             start.there.node.text(), node.text()}),
                        rule, view.evidence);
@@ -264,8 +264,8 @@ void warnOfBootWithoutCopy(ActionPlan &plan, const NodeName &node, const Cluster
         if (version.blocksStart() && guest && guest->startsAtBoot && !guest->highlyAvailable
             && guest->home == node)
             warn(plan, "copy.saved",
-                 Message::tr("Guest %1 starts when %2 boots, without the data in its saved copy. "
-                             "Restore or drop the copy first.",
+                 Message::tr("Guest %1 will start when %2 boots, without the data from its saved "
+                             "copy. Restore or drop the copy first.",
                              {version.owner.text(), node.text()}));
     }
 }
@@ -319,8 +319,8 @@ void reportDisconnected(ActionPlan &plan, const NodeName &node, const Replicatio
     warn(
         plan, "copy.apart",
         restarted.isEmpty()
-            ? Message::tr("%1 is disconnected. Recent writes on %2 exist on %2 only, so guests "
-                          "started on another node would use outdated data",
+            ? Message::tr("%1 is disconnected. Recent changes exist only on %2, so guests started "
+                          "on another node would use outdated data",
                           words)
             : Message::tr(
                 "%1 is disconnected. Without %2, %5 would start %3 on another node with %4", words),

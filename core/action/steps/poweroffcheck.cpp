@@ -60,15 +60,14 @@ Step lowerVotesStep(const NodeName &node, bool hasPvecm)
 
 void reportRecovery(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    warn(
-        plan, "rescue.recovers",
-        kindOf(snapshot).fencesByBmc()
-            ? Message::tr("Once quorate, %1 fences the missing node and starts the HA guests. "
-                          "Fencing by reboot powers the other node back on",
-                          {node.text()})
-            : Message::tr(
-                "Once quorate, %1 starts the HA guests of the missing node after about two minutes",
-                {node.text()}),
-        "rules 1, 5, 6");
+    warn(plan, "rescue.recovers",
+         kindOf(snapshot).fencesByBmc() ? Message::tr(
+             "Once quorate, %1 will fence the missing node and start the HA guests. If the fence "
+             "action is reboot, the missing node will be powered back on",
+             {node.text()})
+                                        : Message::tr("Once quorate, %1 will start the HA guests "
+                                                      "of the missing node after about two minutes",
+                                                      {node.text()}),
+         "rules 1, 5, 6");
 }
 } // namespace Core

@@ -32,13 +32,14 @@ void findWriters(CorosyncDraft &draft)
         if (!quorum)
             draft.warn(
                 "conf.member",
-                draft.shared ? Message::tr(
-                    "%1 is not in the quorate partition. It receives the new file when it rejoins",
-                    {machine.name.text()})
-                             : Message::tr(
-                                 "corosync is not responding on %1. The node keeps its old file "
-                                 "and may be unable to join until it has the new one",
-                                 {machine.name.text()}));
+                draft.shared
+                    ? Message::tr("%1 is not in the quorate partition. The node will receive the "
+                                  "new file when it rejoins",
+                                  {machine.name.text()})
+                    : Message::tr(
+                        "corosync is not responding on %1. The node will keep its old file and may "
+                        "be unable to join the cluster until it receives the new one",
+                        {machine.name.text()}));
     }
     if (draft.writers.isEmpty())
         draft.find(Severity::Blocker, "conf.quorum",
@@ -163,10 +164,11 @@ void checkConnectedLinks(CorosyncDraft &draft)
                                            "removed. Check “corosync-cfgtool -s” there",
                                            {name}));
         if (links && std::ranges::any_of(links->peers, isLost))
-            return draft.block("conf.links",
-                               Message::tr("This file would split the cluster: it keeps no link "
-                                           "that is connected on %1. Keep a connected link",
-                                           {name}));
+            return draft.block(
+                "conf.links",
+                Message::tr("This file would split the cluster: it removes every link that is "
+                            "currently connected on %1. Keep at least one connected link",
+                            {name}));
     }
 }
 
@@ -199,8 +201,8 @@ void warnOfRunningQdevice(CorosyncDraft &draft)
     });
     if (isRegistered && !draft.conf.has(u"quorum.device"))
         draft.warn("conf.qdevice",
-                   Message::tr("corosync-qdevice is still running and fails when its section is "
-                               "removed. Stop it on all nodes first"));
+                   Message::tr("corosync-qdevice is still running and will fail if its section is "
+                               "removed from the file. Stop the service on all nodes first"));
 }
 
 // Where nothing is said corosync adds up all votes, the quorum server's with them.

@@ -136,8 +136,8 @@ Expected<void> holdsValues(Shell &shell, const NodeName &node, const QMap<QStrin
         bool isNumber = false;
         const QString asNumber = QString::number(wanted->toLongLong(&isNumber));
         if (held != *wanted && !(isNumber && held == asNumber))
-            return unseen(Message::tr("corosync on %1 has not loaded the change of %2. Check "
-                                      "“journalctl -u corosync” there",
+            return unseen(Message::tr("corosync on %1 has not loaded the change to %2. Check "
+                                      "“journalctl -u corosync” on that node",
                                       {node.text(), wanted.key()}));
     }
     return {};
@@ -265,8 +265,8 @@ Step nodeCheckStep(const CorosyncDraft &draft)
             const QString key = firstCapture(facts, uR"(^key (\w+))"_s);
             firstKey = node == nodes.first() ? key : firstKey;
             if (key != firstKey)
-                return refused(Message::tr("%1 differs between %2 and %3, so they could not "
-                                           "communicate. Copy the same key to all nodes",
+                return refused(Message::tr("%1 differs between %2 and %3, so the nodes would be "
+                                           "unable to communicate. Copy the same key to all nodes",
                                            {keyFile, nodes.first().text(), node.text()}));
         }
         return {};

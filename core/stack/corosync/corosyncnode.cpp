@@ -41,12 +41,12 @@ void checkCut(NodeOrder &order)
     order.expect(NodeChange::Leaves);
     if (isLeftToPeople(order.node(), order.snapshot)) {
         order.plan.needs = UserRole::Administrator;
-        order.tell(
-            Severity::Error, "power.unfenced",
-            QT_TRANSLATE_NOOP("Core",
-                              "No other node has quorum, so the cluster takes no action and you "
-                              "are fencing %1 manually. Everything still running on it stops"),
-            "rules 6, 8");
+        order.tell(Severity::Error, "power.unfenced",
+                   QT_TRANSLATE_NOOP(
+                       "Core",
+                       "No other node has quorum, so the cluster will not act and you will be "
+                       "fencing %1 manually. Everything still running on that node will stop"),
+                   "rules 6, 8");
     } else {
         checkVotes(order.plan, order.node(), order.snapshot);
     }
@@ -142,13 +142,12 @@ void planOn(NodeOrder &order)
             QT_TRANSLATE_NOOP(
                 "Core", "The BMC reports that %1 is powered on. If the node is hung, reset it"));
     else if (order.stays.isEmpty())
-        order.tell(
-            Severity::Warning, "power.alone",
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "No other node is known to have quorum. With the quorum server's vote, %1 gains "
-                "quorum alone and starts the guests from its own copy, which may be outdated"),
-            "rules 4, 13");
+        order.tell(Severity::Warning, "power.alone",
+                   QT_TRANSLATE_NOOP("Core",
+                                     "No other node is known to have quorum. With the quorum "
+                                     "server's vote, %1 will gain quorum alone and start the "
+                                     "guests from its own copy of the data, which may be outdated"),
+                   "rules 4, 13");
     order.add(powerStep(order.way, PowerState::On));
     addJoin(order);
 }
@@ -200,8 +199,8 @@ void reportManaged(NodeOrder &order)
         return;
     const QString names = namesOf(managed);
     warn(order.plan, "services.move",
-         Message::tr("Moved to %2, some with an outage: %3. To migrate them live, put %1 into "
-                     "maintenance first",
+         Message::tr("These guests will move to %2, some with an outage: %3. To migrate them live, "
+                     "put %1 into maintenance first",
                      {order.node().text(), order.stays.text(), names}),
          "rule 11");
 }

@@ -73,8 +73,9 @@ void addDrift(QList<Finding> &findings, const Machine &node)
              && *file->version != quint32(quorum->configVersion))
         findings << findingOf(
             "corosync.version", Severity::Warning,
-            QT_TRANSLATE_NOOP("Core",
-                              "%1 runs version %2 of corosync.conf, and its file is version %3"),
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "%1 has loaded version %2 of corosync.conf, but the file on disk is version %3"),
             {node.name.text(), qint64(quorum->configVersion), qint64(*file->version)},
             node.configuration.evidence);
 }

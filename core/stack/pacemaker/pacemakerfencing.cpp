@@ -196,8 +196,8 @@ FencingAnswer judgeDevices(const FencingPath &path, const PacemakerFencer &fence
         if (path.pointsAtOwnBmc(device))
             return {VerdictState::Warning,
                     QT_TRANSLATE_NOOP("Core",
-                                      "%1 would power itself off: %3, the fence device for %2, has "
-                                      "the address of the BMC of %1"),
+                                      "%1 would power itself off: the fence device for %2 (%3) "
+                                      "points to the BMC of %1"),
                     device.id};
     }
     if (std::ranges::any_of(fencer.levels,

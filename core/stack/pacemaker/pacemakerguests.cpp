@@ -157,11 +157,11 @@ ChangeGoal runsOn(const QString &name, const NodeName &target, const PacemakerSt
         };
         if (std::ranges::any_of(guestResources(status), there))
             return Message();
-        return obstacle.isEmpty()
-            ? Message::tr("%1 does not move to %2; check its constraints and dependencies",
-                          {name, target.text()})
-            : Message::tr("%1 does not move to %2 (%3)",
-                          {name, target.text(), MessageList{obstacle}});
+        return obstacle.isEmpty() ? Message::tr("Pacemaker will not move %1 to %2; check the "
+                                                "resource's constraints and dependencies",
+                                                {name, target.text()})
+                                  : Message::tr("Pacemaker will not move %1 to %2 (%3)",
+                                                {name, target.text(), MessageList{obstacle}});
     };
 }
 
@@ -241,9 +241,10 @@ void planCleaned(ResourceDraft &draft)
 
 void planLeftAlone(ResourceDraft &draft)
 {
-    draft.warn("service.unprotected",
-               Message::tr("While unmanaged, %1 is not recovered if its node fails", {draft.name}),
-               "rule 19");
+    draft.warn(
+        "service.unprotected",
+        Message::tr("While unmanaged, %1 will not be recovered if its node fails", {draft.name}),
+        "rule 19");
     draft.change(
         QT_TRANSLATE_NOOP("Core", "Set %1 to unmanaged"),
         setMeta(draft.name, u"is-managed"_s, u"false"_s),

@@ -62,8 +62,8 @@ void warnOfDualPrimary(NodeDraft &draft)
     for (auto one = placements.cbegin(); one != placements.cend(); ++one) {
         if (one->promoted.size() > 1)
             draft.warn("node.moveFirst",
-                       Message::tr("Standby demotes %1, so resources that depend on it cannot "
-                                   "migrate live. Move them first to avoid their outage.",
+                       Message::tr("Standby will demote %1, so resources that depend on it cannot "
+                                   "migrate live. Move them first to avoid an outage.",
                                    {one.key()}));
     }
 }

@@ -98,7 +98,7 @@ Message obstacleOn(const NodeName &node, const QString &name, const PacemakerSta
         return Message::tr("%1 is in maintenance mode", {node.text()});
     for (const PacemakerResource &resource : resourcesNamed(name, status)) {
         if (!resource.managed && !resource.blocked)
-            return Message::tr("unmanaged, so %1 does not recover it",
+            return Message::tr("the resource is unmanaged, so %1 will not recover it",
                                {QStringLiteral("Pacemaker")});
         const auto bans = [&](const PacemakerBan &ban) { return isBanned(resource, node, ban); };
         if (const PacemakerBan *ban = firstOf(status.bans, bans))

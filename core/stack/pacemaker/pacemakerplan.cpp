@@ -103,8 +103,10 @@ void checkMembership(NodeDraft &draft, bool joins)
 {
     const QList<Argument> name{draft.node().text()};
     if (!draft.answering())
-        draft.block("node.silent",
-                    Message::tr("%1 is unreachable. It joins automatically when it boots", name));
+        draft.block(
+            "node.silent",
+            Message::tr("%1 is unreachable. It will join the cluster automatically when it boots",
+                        name));
     else if (bool(pacemakerOn(draft.node(), draft.snapshot)) == joins)
         draft.block("node.member",
                     joins ? Message::tr("Pacemaker is already running on %1", name)
@@ -134,10 +136,11 @@ void warnOfUnmanaged(NodeDraft &draft, const QList<GuestView> &guests)
     staying.removeIf(
         [](const GuestView &guest) { return !guest.service || !guest.service->frozen; });
     if (!staying.isEmpty())
-        draft.warn("services.stay",
-                   Message::tr("These unmanaged resources keep running on %1: %2. %1 must rejoin "
-                               "before Pacemaker manages them again, or it will be fenced.",
-                               {draft.node().text(), namesOf(staying)}));
+        draft.warn(
+            "services.stay",
+            Message::tr("These unmanaged resources will keep running on %1: %2. %1 must rejoin the "
+                        "cluster before Pacemaker manages them again, or the node will be fenced.",
+                        {draft.node().text(), namesOf(staying)}));
 }
 
 // For the resources, a node that leaves is like one in standby.

@@ -19,7 +19,8 @@ Verdict failedResource(const PacemakerResource &resource, const Placements &plac
                                                                       : !left.nodes.isEmpty();
     return {stillServes ? VerdictState::Warning : VerdictState::Bad,
             Message::tr("%1 has failed on %2", {name, resource.nodes.value(0).text()}),
-            resource.blocked ? Message::tr("Pacemaker does not recover it until it is cleaned up")
+            resource.blocked ? Message::tr(
+                "Pacemaker will not recover the resource until its failures are cleaned up")
                              : Message::tr("Pacemaker is recovering it")};
 }
 } // namespace

@@ -143,8 +143,9 @@ PacemakerStack::PacemakerStack()
           QStringLiteral("/etc/corosync/corosync.conf")},
          true,
          false,
-         Message::tr("To keep an HA guest off, stop it through Pacemaker first "
-                     "(target-role=Stopped). It stays stopped until started manually"),
+         Message::tr(
+             "To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). The "
+             "guest will stay stopped until you start it manually"),
          QT_TRANSLATE_NOOP("Core", "without quorum, %1 cannot fence or start resources")})
 {
 }
@@ -281,8 +282,8 @@ Message PacemakerStack::keepsDrbdRole(const NodeName &node, const ClusterSnapsho
     const PacemakerStatus *told = pacemakerOn(node, snapshot);
     for (const PacemakerResource &one : told ? told->resources : QList<PacemakerResource>()) {
         if (one.managed && one.agent.endsWith(QStringLiteral(":drbd")))
-            return Message::tr("Pacemaker controls which node is Primary (%1). Move the resources "
-                               "that depend on it, or unmanage %1 first",
+            return Message::tr("Pacemaker controls which node is Primary (%1). First move the "
+                               "resources that depend on %1, or set it to unmanaged",
                                {one.within.isEmpty() ? one.id : one.within});
     }
     return {};

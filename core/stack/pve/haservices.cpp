@@ -68,7 +68,7 @@ Message lrmFaultOf(const NodeName &node, const ClusterSnapshot &snapshot)
     if (!lrm)
         return {};
     if (lrm->silentFor)
-        return Message::tr("pve-ha-lrm on %1 has not reported for %2",
+        return Message::tr("pve-ha-lrm on %1 has not reported its status for %2",
                            {node.text(), std::chrono::milliseconds(*lrm->silentFor)});
     if (lrm->state == u"lost_agent_lock")
         return Message::tr("pve-ha-lrm on %1 has lost its lock", {node.text()});
@@ -120,7 +120,7 @@ Consequence haServicesOf(const NodeName &node, const ClusterSnapshot &snapshot)
     const PveHaNode *member = firstWith(status->nodes, &PveHaNode::name, node);
     if (!member || member->state != PveNodeState::Online)
         return line(VerdictState::Warning,
-                    Message::tr("the HA manager does not count %1 as online", {node.text()}));
+                    Message::tr("the HA manager does not consider %1 online", {node.text()}));
     return line(VerdictState::Ok, Message::tr("the HA services are running on %1", {node.text()}));
 }
 

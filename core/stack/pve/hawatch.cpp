@@ -269,8 +269,8 @@ Expected<void> HaWatch::await(Shell &shell)
         const Message fault = daemonFault(*now);
         faultLasts = fault.isEmpty() ? 0ms : faultLasts + pause;
         if (faultLasts > m_goal.patience)
-            return unseen(
-                Message::tr("HA cannot continue until this is fixed: %1", {MessageList{fault}}));
+            return unseen(Message::tr("HA cannot continue until the following problem is fixed: %1",
+                                      {MessageList{fault}}));
         if (!shell.sleepFor(pause))
             return seen;
     }

@@ -90,13 +90,13 @@ MessageList notes(const MovePreflight &told, const Move &move, const ClusterSnap
         all << Message::tr("only changes are sent for its replicated disks: %1",
                            {updated.join(QStringLiteral(", "))});
     if (!copied.isEmpty())
-        all << Message::tr("its local disks on %1 are copied, which can take a long time: %2",
+        all << Message::tr("its local disks on %1 (%2) will be copied, which can take a long time",
                            {move.source.text(), copied});
     if (!told.followers.isEmpty())
         all << Message::tr("HA also moves: %1", {told.followers.join(QStringLiteral(", "))});
     if (!told.liveDevices.isEmpty())
         all << Message::tr(
-            "its mapped devices are migrated too, which is experimental in Proxmox VE: %1",
+            "its mapped devices (%1) will also be migrated, which is experimental in Proxmox VE",
             {told.liveDevices.join(QStringLiteral(", "))});
     return all;
 }
@@ -120,8 +120,8 @@ Expected<void> judged(Shell &shell, const MovePreflight &told, const Move &move)
 
 Expected<void> leftOpen(Shell &shell, const Move &move, const Argument &why)
 {
-    shell.tell({Message::tr("%1 cannot check the migration preconditions of %2 (%3). Any problem "
-                            "will appear during the migration",
+    shell.tell({Message::tr("%1 cannot check the migration preconditions of %2 (%3). Problems will "
+                            "only be detected during the migration",
                             {move.source.text(), move.name, why}),
                 {}});
     return {};

@@ -45,8 +45,8 @@ void warnOfShutdownLimit(ManagedDraft &draft)
             Message::tr("If %1 has not shut down after 60 s, the command fails", {draft.name()}));
     else
         draft.warn("service.killed",
-                   Message::tr("If %1 has not shut down after 60 s, HA powers it off, and unsaved "
-                               "data is lost",
+                   Message::tr("If %1 has not shut down after 60 s, HA will power it off and "
+                               "unsaved data will be lost",
                                {draft.name()}));
 }
 
@@ -137,12 +137,11 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
     checkRules(draft, target);
     const bool copies = copiesDisks(draft.guest.id, draft.node(), draft.snapshot);
     if (copies && !noteReplicatedDisks(draft.plan, draft.guest, target, draft.snapshot))
-        draft.warn(
-            "migrate.copied",
-            Message::tr(
-                "The local disks of %1 are first copied from %2 to %3, which can take a long time",
-                {draft.name(), draft.node().text(), target.text()}),
-            "P29");
+        draft.warn("migrate.copied",
+                   Message::tr("The local disks of %1 will first be copied from %2 to %3, which "
+                               "can take a long time",
+                               {draft.name(), draft.node().text(), target.text()}),
+                   "P29");
     // Of a virtual machine it tells what holds it while it runs: one that is relocated does not.
     if (live || draft.isContainer())
         draft.add(preflightStep({draft.guest.id, draft.name(), draft.node(), target},
@@ -162,7 +161,7 @@ void planReset(ManagedDraft &draft)
 {
     draft.askNumber();
     if (draft.state() != ServiceState::Failed)
-        return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not failed"));
+        return draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is in state “%2”, not “failed”"));
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     draft.want(QStringLiteral("disabled"),
                QT_TRANSLATE_NOOP("Core", "Clear the HA error state of %1"),

@@ -31,10 +31,10 @@ void warnOfDisks(GuestDraft &draft)
         return;
     const GuestFate fate = Takeover(draft.snapshot, copies).disksOn(peer, draft.guest, false);
     if (fate.fate == Fate::StaysDown)
-        draft.warn(
-            "service.disks",
-            Message::tr("HA could not start it on %1: %2", {peer.text(), MessageList{fate.why}}),
-            "rule 20");
+        draft.warn("service.disks",
+                   Message::tr("HA would not be able to start the guest on %1: %2",
+                               {peer.text(), MessageList{fate.why}}),
+                   "rule 20");
 }
 
 void planJoining(GuestDraft &draft, const NodeName &by, const PveHaStatus &status)
@@ -69,17 +69,16 @@ void warnOfLostRules(GuestDraft &draft, const PveHaStatus &status)
         if (!rule.services.contains(sid))
             continue;
         const char *text = QT_TRANSLATE_NOOP("Core",
-                                             "%1 is removed from HA rule %2. Adding the guest to "
-                                             "HA again does not restore its rule membership");
+                                             "%1 will be removed from HA rule %2. Adding the guest "
+                                             "back to HA will not restore its rule membership");
         if (rule.isGroup)
             text = QT_TRANSLATE_NOOP("Core",
-                                     "%1 is removed from HA group %2. Adding the guest to HA again "
-                                     "does not restore its group membership");
+                                     "%1 will be removed from HA group %2. Adding the guest back "
+                                     "to HA will not restore its group membership");
         else if (rule.services.size() == 1)
-            text = QT_TRANSLATE_NOOP(
-                "Core",
-                "HA rule %2 is deleted, because %1 is its only resource. Adding the guest "
-                "again does not restore it");
+            text = QT_TRANSLATE_NOOP("Core",
+                                     "HA rule %2 will be deleted because %1 is its only resource. "
+                                     "Adding the guest back to HA will not restore the rule");
         draft.warn("service.purged", message(text, {draft.name(), rule.name}));
     }
 }
@@ -95,9 +94,10 @@ void planLeaving(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
                     Message::tr("%1 is moving from %2 to %3",
                                 {draft.name(), service->node.text(), service->target.text()}),
                     "P22");
-    draft.warn("service.unprotected",
-               Message::tr("The guest keeps running, but is not recovered if its node fails"),
-               "rule 19");
+    draft.warn(
+        "service.unprotected",
+        Message::tr("The guest will keep running, but will not be recovered if its node fails"),
+        "rule 19");
     warnOfLostRules(draft, status);
     draft.add(haCommandStep(by, draft.plan.title, {QStringLiteral("remove"), sid.text()},
                             {.services = {{sid, HaGoalState::Removed}}}, 60s));

@@ -84,7 +84,7 @@ HaGoal planEmptying(const LeavingNode &leaving)
     unmanaged.removeIf([](const GuestView &guest) { return guest.service.has_value(); });
     if (!unmanaged.isEmpty())
         warn(plan, "node.stays",
-             Message::tr("These guests are not under HA and stay on %1: %2",
+             Message::tr("These guests are not under HA and will stay on %1: %2",
                          {node, namesOf(unmanaged)}));
     if (!leaving.pinned.isEmpty())
         warn(plan, "node.pinned",
@@ -97,9 +97,10 @@ HaGoal planEmptying(const LeavingNode &leaving)
     checkNode(plan, leaving.peer, leaving.snapshot);
     if (leaving.movable.isEmpty())
         return goal;
-    note(plan, "node.moves",
-         Message::tr("These guests move to %1 and return to their original node afterwards: %2",
-                     {peer, leaving.namesOf(leaving.movable)}));
+    note(
+        plan, "node.moves",
+        Message::tr("These guests will move to %1 and return to their original node afterwards: %2",
+                    {peer, leaving.namesOf(leaving.movable)}));
     checkHaTarget(plan, leaving.peer, leaving.snapshot);
     goal.services = planHaMoves(plan, leaving.movable, leaving.peer, leaving.snapshot);
     goal.workers << leaving.peer;
@@ -118,7 +119,8 @@ HaGoal planReturning(const LeavingNode &back)
     if (returning.isEmpty())
         return goal;
     note(back.plan, "node.moves",
-         Message::tr("These guests return to %1: %2", {back.node.text(), back.namesOf(returning)}));
+         Message::tr("These guests will return to %1: %2",
+                     {back.node.text(), back.namesOf(returning)}));
     checkLrm(back.plan, back.peer, back.snapshot);
     goal.services = planHaMoves(back.plan, returning, back.node, back.snapshot);
     goal.workers << back.peer;
@@ -143,8 +145,9 @@ void warnOfFreeze(const LeavingNode &leaving, const QList<GuestView> &guests)
         return;
     const QList<Argument> words{leaving.node.text(), leaving.peer.text(), namesOf(guests)};
     warn(leaving.plan, "services.move",
-         Message::tr("HA does not move these guests, so they remain stopped until %1 rejoins: %3",
-                     words),
+         Message::tr(
+             "HA will not move these guests, so they will remain stopped until %1 rejoins: %3",
+             words),
          "rule 11");
     expectStop(leaving.plan, guests, StoppedUntil::NodeReturns);
 }
@@ -163,14 +166,14 @@ QList<ServiceName> planFailover(const LeavingNode &leaving)
         (starts ? recovered : down) << guest.service->name;
         if (starts && !localDisksOf(guest.id, leaving.peer, leaving.snapshot).replicated.isEmpty())
             warn(leaving.plan, "services.replica",
-                 Message::tr("%1 starts from its replica and loses the changes since the last "
-                             "replication. Migrate it first to keep them",
+                 Message::tr("%1 will start from its replica, and changes made since the last "
+                             "replication will be lost. To keep them, migrate the guest first",
                              {guestName(guest)}),
                  "rule 13");
     }
     if (!down.isEmpty()) {
         const Message text
-            = Message::tr("These guests are shut down, and HA cannot start them on %1: %2",
+            = Message::tr("These guests will be shut down, and HA cannot start them on %1: %2",
                           {leaving.peer.text(), leaving.namesOf(down)});
         warn(leaving.plan, "services.down", text, "rule 20");
         expectStop(leaving.plan, guestsOfServices(down, leaving.snapshot),
@@ -178,7 +181,7 @@ QList<ServiceName> planFailover(const LeavingNode &leaving)
     }
     if (!recovered.isEmpty()) {
         const Message text = Message::tr(
-            "These guests are shut down, then started on %1 about 2 minutes later: %2",
+            "These guests will be shut down, then started on %1 about 2 minutes later: %2",
             {leaving.peer.text(), leaving.namesOf(recovered)});
         warn(leaving.plan, "services.move", text, "rule 11");
         expectRestart(leaving.plan, guestsOfServices(recovered, leaving.snapshot), leaving.peer);
@@ -192,16 +195,17 @@ void planMigrateFirst(const LeavingNode &leaving)
     const QString node = leaving.node.text();
     if (!leaving.pinned.isEmpty())
         block(leaving.plan, "node.pinned",
-              Message::tr("With shutdown policy “migrate”, %1 would wait forever for guests that "
-                          "HA rules keep there. Stop them first: %2",
+              Message::tr("With shutdown policy “migrate”, %1 would wait indefinitely for guests "
+                          "that HA rules restrict to this node. Stop these guests first: %2",
                           {node, leaving.namesOf(leaving.pinned)}));
     if (leaving.movable.isEmpty())
         return;
     checkHaTarget(leaving.plan, leaving.peer, leaving.snapshot);
-    warn(leaving.plan, "services.move",
-         Message::tr("These guests move to %1 and return to their original node afterwards: %2",
-                     {leaving.peer.text(), leaving.namesOf(leaving.movable)}),
-         "rule 11");
+    warn(
+        leaving.plan, "services.move",
+        Message::tr("These guests will move to %1 and return to their original node afterwards: %2",
+                    {leaving.peer.text(), leaving.namesOf(leaving.movable)}),
+        "rule 11");
     planHaMoves(leaving.plan, leaving.movable, leaving.peer, leaving.snapshot);
 }
 
@@ -295,9 +299,9 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
         blockWithoutHaManager(plan);
     else if (!haNodeOf(verb.node, snapshot))
         block(plan, "node.untold",
-              Message::tr(
-                  "The HA manager does not list %1. Nodes are listed once a guest is under HA",
-                  {node}));
+              Message::tr("The HA manager does not list %1. Nodes are listed only after at least "
+                          "one guest is under HA",
+                          {node}));
     else if (isInHaMaintenance(verb.node, snapshot) == begins)
         block(plan, "node.maintenance",
               begins ? Message::tr("%1 is already in maintenance", {node})

@@ -155,7 +155,7 @@ PveStack::PveStack()
          false,
          false,
          Message::tr("To keep an HA guest off, stop it through ha-manager first (--state stopped). "
-                     "It stays stopped until started manually"),
+                     "The guest will stay stopped until you start it manually"),
          QT_TRANSLATE_NOOP("Core",
                            "without quorum, %1 self-fences after one minute if it has HA guests"),
          {},
@@ -224,7 +224,8 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
         return is(Fate::Unprotected,
                   QT_TRANSLATE_NOOP("Core", "not under HA, down until its node is back"));
     if (guest.service->frozen)
-        return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "frozen, so %1 does not recover it"),
+        return is(Fate::StaysDown,
+                  QT_TRANSLATE_NOOP("Core", "the guest is frozen, so %1 will not recover it"),
                   {words().haManager});
     if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
         return is(Fate::Unknown,

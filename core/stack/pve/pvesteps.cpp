@@ -56,7 +56,7 @@ bool checkHaTarget(ActionPlan &plan, const NodeName &node, const ClusterSnapshot
     block(plan, "service.target",
           isInHaMaintenance(node, snapshot)
               ? Message::tr("%1 is in maintenance and cannot start guests", {node.text()})
-              : Message::tr("the HA manager does not count %1 as online", {node.text()}),
+              : Message::tr("the HA manager does not consider %1 online", {node.text()}),
           "rule 19");
     return true;
 }

@@ -52,8 +52,8 @@ void checkFencer(ActionPlan &plan, const NodeName &victim, const NodeName &fence
                 {fencer.text()}),
             ackRule);
     note(plan, "ack.recovers",
-         Message::tr("%1 will treat %2 as fenced and start its HA guests. If fencing succeeds "
-                     "first, nothing is acknowledged",
+         Message::tr("%1 will treat %2 as fenced and recover that node's HA guests. If fencing "
+                     "succeeds in the meantime, no acknowledgement is sent",
                      {fencer.text(), victim.text()}),
          ackRule);
 }

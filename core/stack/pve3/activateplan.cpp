@@ -33,12 +33,11 @@ void chooseNode(ConfDraft &draft)
                 draft.node = machine.name;
             continue;
         }
-        draft.warn(
-            "conf.member",
-            Message::tr(
-                "%1 is not in the quorate partition. It receives the new file when it rejoins",
-                {machine.name.text()}),
-            "formats 1.3");
+        draft.warn("conf.member",
+                   Message::tr("%1 is not in the quorate partition. The node will receive the new "
+                               "file when it rejoins",
+                               {machine.name.text()}),
+                   "formats 1.3");
     }
     if (draft.members.isEmpty())
         draft.block(
@@ -58,11 +57,10 @@ void checkCommitted(ConfDraft &draft)
         return;
     const Machine &machine = *draft.snapshot.machines.find(draft.node);
     if (machine.configFile.value->sha256 != draft.wish.openedSha256)
-        draft.block(
-            "conf.changed",
-            Message::tr("cluster.conf on %1 has been modified by someone else since it was opened",
-                        {draft.node.text()}),
-            "formats 1.2");
+        draft.block("conf.changed",
+                    Message::tr("Someone else has modified cluster.conf on %1 since you opened it",
+                                {draft.node.text()}),
+                    "formats 1.2");
     else if (draft.wish.openedSha256 == sha256Of(draft.wish.text))
         draft.block("conf.same", Message::tr("There is nothing to change"), "formats 1.2");
 }

@@ -204,8 +204,9 @@ void planColdStart(BothDraft &draft)
     checkDownNow(draft, draft.other);
     draft.note(
         "start.order",
-        Message::tr("The node that stopped last has the newest data and is powered on first. The "
-                    "other follows immediately, so that it is not fenced while booting"),
+        Message::tr(
+            "The node that stopped last has the newest data and is powered on first. The other "
+            "node is powered on immediately afterwards, so that it is not fenced while booting"),
         "rule 4");
     reportForgotten(draft.plan, draft.snapshot);
     draft.askName(draft.first().text());

@@ -48,8 +48,8 @@ Expected<void> runsIt(Shell &on, const NodeName &node, int version)
         return tl::unexpected(running.error());
     if (*running == version)
         return {};
-    return unseen(Message::tr("%1 is still running version %2. Check its syslog for the cause, "
-                              "then run “cman_tool version -r” on that node",
+    return unseen(Message::tr("%1 is still using configuration version %2. Check its syslog for "
+                              "the cause, then run “cman_tool version -r” on that node",
                               {node.text(), qint64(*running)}));
 }
 } // namespace Core

@@ -21,7 +21,8 @@ constexpr Answer refusals[] = {
     {251, QT_TRANSLATE_NOOP("Core", "the operation would deadlock rgmanager")},
     {250, QT_TRANSLATE_NOOP("Core", "rgmanager is busy or locked: try again later")},
     // Of a migration: a restricted failover domain, or a service that must be alone (rg_state.c).
-    {249, QT_TRANSLATE_NOOP("Core", "its failover domain or another service forbids it")},
+    {249,
+     QT_TRANSLATE_NOOP("Core", "its failover domain or another service prevents this operation")},
     {248, QT_TRANSLATE_NOOP("Core", "the service state does not allow this operation")},
     {247, QT_TRANSLATE_NOOP("Core", "rgmanager has no quorum")},
     {245, QT_TRANSLATE_NOOP("Core", "the service is frozen")},

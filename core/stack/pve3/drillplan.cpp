@@ -55,9 +55,9 @@ void checkWay(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapsh
     const Observed<BmcState> view = snapshot.machines.value(way.of).bmc.value(by);
     if (!view.known())
         block(plan, "drill.way",
-              Message::tr(
-                  "The BMC of %1 is not responding, so the node could not be powered on again",
-                  {way.of.text()}),
+              Message::tr("The BMC of %1 is not responding, so you will not be able to power the "
+                          "node back on remotely",
+                          {way.of.text()}),
               "rule 9", {view.evidence});
     else
         reportBmcPath(plan, way, snapshot);
@@ -68,8 +68,8 @@ void reportCut(ActionPlan &plan, const Expected<NetworkCut> &cut)
     if (!cut)
         return addFinding(plan, Severity::Blocker, "drill.network", cut.error().what);
     note(plan, "drill.network",
-         Message::tr("%1 takes %2 down and restores it automatically after %3, even if the node is "
-                     "unreachable. A reboot also restores it",
+         Message::tr("%1 will bring interface %2 down and restore it automatically after %3, even "
+                     "if the node is unreachable. A reboot also restores the interface",
                      {cut->node.text(), cut->interface, std::chrono::milliseconds(cut->lasts)}));
 }
 } // namespace

@@ -76,7 +76,7 @@ Condition isStillSafe(const TestPtr &test)
 Step timerStep(const TestPtr &test)
 {
     const auto lasts = test->network.lasts;
-    return {{Message::tr("Schedule %1 to restore its network after %2",
+    return {{Message::tr("Schedule the network of %1 to be restored after %2",
                          {test->verb.node.text(), std::chrono::milliseconds(lasts)}),
              QStringLiteral("sleep %1; ip link set %2 up")
                  .arg(lasts.count())
@@ -174,9 +174,9 @@ Expected<void> followFailover(Shell &shell, Test &test)
         if (seen && !tookOver.isValid())
             tookOver = at;
         if (test.drill->isOver() && waitsToFence(test.survivor, *now))
-            return unseen(Message::tr(
-                "%1 did not fence %2 within the predicted time, so its guests are not recovered",
-                {test.survivor.text(), test.verb.node.text()}));
+            return unseen(Message::tr("%1 did not fence %2 within the predicted time, so the "
+                                      "guests of %2 have not been recovered",
+                                      {test.survivor.text(), test.verb.node.text()}));
         const bool answers = !isSilent(test) || tookOver.addDuration(guestBoots) < at;
         if ((seen && answers) || !shell.sleepFor(between))
             return seen;
@@ -190,7 +190,7 @@ void reportResult(Shell &shell, const Test &test)
 
 Step failoverStep(const TestPtr &test)
 {
-    return watchStep({Message::tr("Wait for %1 to fence %2 and start its HA guests",
+    return watchStep({Message::tr("Wait for %1 to fence %2 and recover the HA guests",
                                   {test->survivor.text(), test->verb.node.text()}),
                       QStringLiteral("fence_tool ls\nclustat"), failoverTakes},
                      [test](Shell &shell) {
@@ -210,9 +210,9 @@ Expected<void> reportStaysOff(const Test &test, const Expected<void> &isOn)
     if (isOn)
         return isOn;
     const char *text = test.isOfNetwork()
-        ? QT_TRANSLATE_NOOP(
-            "Core",
-            "the network of %1 is restored automatically, but its power state is unknown: %2")
+        ? QT_TRANSLATE_NOOP("Core",
+                            "the network of %1 will be restored automatically, but the node's "
+                            "power state is unknown: %2")
         : QT_TRANSLATE_NOOP("Core", "%1 could not be powered on again (%2). Power it on manually");
     return failure(isOn.error().kind,
                    message(text, {test.verb.node.text(), MessageList{isOn.error().what}}),
@@ -223,8 +223,9 @@ Expected<void> reportStaysOff(const Test &test, const Expected<void> &isOn)
 Step wayBackStep(const TestPtr &test)
 {
     Step step = powerStep(test->way, PowerState::On);
-    step.info.title = Message::tr("Power on %1 through its BMC, unless fencing already did",
-                                  {test->verb.node.text()});
+    step.info.title
+        = Message::tr("Power on %1 through its BMC, unless fencing has already restarted it",
+                      {test->verb.node.text()});
     step.info.pointOfNoReturn = false;
     step.info.wayBack = true;
     step.execute = [test](Shell &shell) -> Expected<void> {

@@ -45,15 +45,14 @@ Step fenceStep(const Member &victim, const NodeName &survivor)
 void predict(NodeDraft &draft, AfterFence after)
 {
     if (after == AfterFence::Reboots)
-        draft.note(
-            "fence.reboots",
-            Message::tr(
-                "The fence device reboots %1. The node then rejoins and resyncs automatically",
-                {draft.node().text()}),
-            "rule 6");
+        draft.note("fence.reboots",
+                   Message::tr("The fence device will reboot %1. The node will then rejoin the "
+                               "cluster and resync automatically",
+                               {draft.node().text()}),
+                   "rule 6");
     if (after == AfterFence::StaysOff)
         draft.note("fence.staysoff",
-                   Message::tr("The fence device leaves %1 off until it is powered on manually",
+                   Message::tr("The fence device will leave %1 off until it is powered on manually",
                                {draft.node().text()}),
                    "rule 6");
 }
@@ -65,15 +64,15 @@ void checkNeeded(NodeDraft &draft, AfterFence after)
     const MemberState state = draft.member ? draft.member->state : MemberState::Member;
     if (off && after == AfterFence::Reboots)
         draft.warn("fence.off",
-                   Message::tr("%1 is powered off. Its fence action is reboot, which powers it on, "
-                               "possibly while someone is working on it",
+                   Message::tr("%1 is powered off. Its fence action is “reboot”, so fencing will "
+                               "power the node on, possibly while someone is working on it",
                                {draft.node().text()}),
                    "rule 6");
     else if (!off && (state == MemberState::NotInCluster || state == MemberState::Dead))
         draft.warn(
             "fence.left",
             Message::tr("%1 has already left the cluster, possibly for maintenance. No fencing is "
-                        "pending, and anything running on it will be stopped abruptly",
+                        "pending, and anything running on the node will be stopped abruptly",
                         {draft.node().text()}),
             "rule 6");
 }

@@ -146,8 +146,8 @@ void planRelocate(ServiceDraft &draft)
         draft.block("service.there",
                     Message::tr("%1 is already running on %2", {draft.name(), target.text()}));
     draft.warn("service.outage",
-               Message::tr("%1 is shut down and started on the other node, with an outage. Live "
-                           "migration avoids this",
+               Message::tr("%1 will be shut down and started on the other node. Use live migration "
+                           "to avoid this outage",
                            {draft.name()}),
                "rule 11");
     reportRestart(draft.plan, draft.snapshot);
@@ -167,8 +167,9 @@ void planRestart(ServiceDraft &draft)
     if (draft.state() != ServiceState::Started)
         draft.blockState(
             QT_TRANSLATE_NOOP("Core", "%1 is %2. Only a started service can be restarted"));
-    draft.warn("service.outage",
-               Message::tr("%1 is shut down and started again, with an outage", {draft.name()}));
+    draft.warn(
+        "service.outage",
+        Message::tr("%1 will be shut down and restarted, causing an outage", {draft.name()}));
     reportRestart(draft.plan, draft.snapshot);
     draft.askNumber();
     expectRestart(draft.plan, {draft.guest}, draft.owner());
@@ -211,7 +212,7 @@ void planRecover(ServiceDraft &draft)
 {
     const NodeName on = draft.verb.target.isEmpty() ? draft.guest.home : draft.verb.target;
     if (draft.state() != ServiceState::Failed)
-        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2, not failed"));
+        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is in state “%2”, not “failed”"));
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     checkTarget(draft, on);
     draft.askNumber();
@@ -219,8 +220,8 @@ void planRecover(ServiceDraft &draft)
     if (draft.plan.blocked())
         return;
     draft.note("service.proof",
-               Message::tr("No node reports a remaining process of %1. The service will be "
-                           "disabled, checked again and enabled",
+               Message::tr("No node reports a leftover process for %1. The service will be "
+                           "disabled, checked again and then enabled",
                            {draft.name()}),
                "P22");
     addProofs(draft);

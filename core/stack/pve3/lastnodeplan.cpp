@@ -37,8 +37,8 @@ void checkOthersOff(NodeDraft &draft)
         }
         draft.plan.confirmation.expected = QStringLiteral("absolutely ") + other.text();
         draft.find(Severity::Error, "dead.attested",
-                   Message::tr("No BMC confirms that %1 is off. You must have verified yourself "
-                               "that it is powered off or unplugged",
+                   Message::tr("No BMC confirms that %1 is off. Before you continue, verify for "
+                               "yourself that the node is powered off or unplugged",
                                {other.text()}),
                    "rule 2");
     }
@@ -73,8 +73,8 @@ void planLastDown(NodeDraft &draft)
                                    {draft.node().text()}),
                        "rule 9");
         draft.warn("last.down",
-                   Message::tr("%1 is the last running node, so all services stop. Power it on "
-                               "first when you restart the cluster",
+                   Message::tr("%1 is the last running node, so all services will stop. When you "
+                               "restart the cluster, power on this node first",
                                {draft.node().text()}),
                    "rule 4");
     }

@@ -28,13 +28,14 @@ struct ServicesDraft : NodeDraft {
 void checkBoth(ServicesDraft &draft)
 {
     if (!draft.answering())
-        draft.block("node.silent",
-                    Message::tr("%1 is unreachable. It joins automatically when it boots",
-                                {draft.node().text()}));
+        draft.block(
+            "node.silent",
+            Message::tr("%1 is unreachable. It will join the cluster automatically when it boots",
+                        {draft.node().text()}));
     if (draft.stays.isEmpty() || !draft.member)
         return draft.block("node.alone",
-                           Message::tr("No other node with quorum reports on %1. To stop or start "
-                                       "both nodes, use the whole-cluster actions",
+                           Message::tr("No other node with quorum reports the state of %1. To stop "
+                                       "or start both nodes, use the “Whole cluster” actions",
                                        {draft.node().text()}),
                            "rule 2");
     checkNode(draft.plan, draft.stays, draft.snapshot);

@@ -45,9 +45,9 @@ void allowVictim(NodeDraft &draft)
         return;
     draft.find(
         Severity::Error, "fencing.victim",
-        Message::tr("%1 is trying to fence %2. Continue only if that fails. A fence device set to "
-                    "reboot may power the node on again. %1 still waits for its own confirmation, "
-                    "so acknowledge the fencing manually once %2 is confirmed off",
+        Message::tr("%1 is trying to fence %2. Continue only if that attempt fails. A fence device "
+                    "set to “reboot” may power the node back on. %1 will keep waiting for fencing "
+                    "to succeed, so acknowledge the fencing manually once %2 is confirmed off",
                     {draft.stays.text(), draft.node().text()}),
         "rule 6");
 }
@@ -59,12 +59,14 @@ void allowUnfenced(NodeDraft &draft)
         || !leaveToAdministrator(draft.plan,
                                  {QStringLiteral("votes.unknown"), QStringLiteral("power.member")}))
         return;
-    draft.find(Severity::Error, "power.unfenced",
-               Message::tr("No other node has quorum, so the cluster cannot fence %1 and you are "
-                           "doing so manually. Everything still running on it stops. A node that "
-                           "gains quorum later fences %1 again, and a reboot action powers it on",
-                           {draft.node().text()}),
-               "rules 6, 8");
+    draft.find(
+        Severity::Error, "power.unfenced",
+        Message::tr(
+            "No other node has quorum, so the cluster cannot fence %1; this action fences it "
+            "manually. Everything still running on %1 will stop. A node that gains quorum later "
+            "will fence %1 again, which powers it back on if the fence action is “reboot”",
+            {draft.node().text()}),
+        "rules 6, 8");
 }
 
 void checkTaken(NodeDraft &draft, Severity onlyCopy)
@@ -116,11 +118,11 @@ void planPowerOn(NodeDraft &draft)
     else if (startsAlone(draft))
         draft.warn(
             "power.alone",
-            Message::tr(
-                "No other node is running. With the quorum disk, %1 gains quorum alone, fences the "
-                "other node and starts the guests from its own copy, which may be outdated. “Start "
-                "the whole cluster” powers on both nodes, beginning with the one that stopped last",
-                {draft.node().text()}),
+            Message::tr("No other node is running. With the quorum disk, %1 will gain quorum on "
+                        "its own, fence the other node and start the guests from its own copy of "
+                        "the data, which may be outdated. “Start the whole cluster” powers on both "
+                        "nodes, beginning with the one that stopped last",
+                        {draft.node().text()}),
             "rules 4, 13");
     draft.add(powerStep(draft.way, PowerState::On));
     addBootAndJoin(draft);
@@ -131,8 +133,8 @@ void planPowerOff(NodeDraft &draft)
     if (draft.isMember())
         draft.block("power.member",
                     Message::tr("%1 is a cluster member. The other node would treat it as failed "
-                                "and fence it, and a reboot action would power it on again. Make "
-                                "it leave the cluster first, or fence it",
+                                "and fence it, which powers it back on if the fence action is "
+                                "“reboot”. Make %1 leave the cluster first, or fence it instead",
                                 {draft.node().text()}),
                     "rule 6");
     checkTaken(draft, Severity::Blocker);

@@ -188,13 +188,14 @@ Pve3Stack::Pve3Stack()
           QStringLiteral("/etc/cluster/cluster.conf")},
          true,
          true,
-         Message::tr("To keep an HA guest off, disable its service first (clusvcadm -d). It stays "
-                     "disabled until the cluster loses quorum or the last rgmanager stops. To make "
-                     "this permanent, also set autostart=\"0\" for it in cluster.conf"),
+         Message::tr(
+             "To keep an HA guest off, disable its service first (clusvcadm -d). The service stays "
+             "disabled until the cluster loses quorum or rgmanager has stopped on all nodes. To "
+             "make this permanent, also set autostart=\"0\" for the service in cluster.conf"),
          QT_TRANSLATE_NOOP("Core", "without quorum, %1 cannot fence and stops its HA guests"),
          {VerdictState::Warning,
-          Message::tr("If a guest has not shut down after 75 s, rgmanager kills it, and unsaved "
-                      "data is lost"),
+          Message::tr("If a guest has not shut down after 75 s, rgmanager will force it to stop "
+                      "and unsaved data will be lost"),
           QStringLiteral("pvevm"),
           {}},
          &clusvcadm(),
@@ -227,8 +228,9 @@ Consequence Pve3Stack::fencing(const NodeName &victim, bool bmcDied, const NodeN
         return fencingIs(state, text, {by.text(), victim.text()}, path.evidence);
     };
     if (!bmcDied && path.known() && path.value->power != PowerState::Unknown)
-        return line(VerdictState::Ok,
-                    QT_TRANSLATE_NOOP("Core", "%1 fences %2 through its BMC, which is reachable"));
+        return line(
+            VerdictState::Ok,
+            QT_TRANSLATE_NOOP("Core", "%1 fences %2 through the BMC of %2, which is reachable"));
     if (!bmcDied && !path.error)
         return line(VerdictState::Unknown,
                     QT_TRANSLATE_NOOP("Core", "access from %1 to the BMC of %2 is not verified"));
@@ -286,7 +288,8 @@ GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
         return is(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
                   {manager});
     if (guest.service->frozen)
-        return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "frozen, so %1 does not recover it"),
+        return is(Fate::StaysDown,
+                  QT_TRANSLATE_NOOP("Core", "the guest is frozen, so %1 will not recover it"),
                   {manager});
     if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
         return is(Fate::Unknown,

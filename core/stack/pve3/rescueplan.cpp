@@ -36,7 +36,7 @@ void checkNoQuorum(ActionPlan &plan, const ClusterSnapshot &snapshot)
         const QuorumState *cman = isNode(machine) ? cmanOf(machine) : nullptr;
         if (cman && cman->quorate)
             block(plan, "rescue.quorate",
-                  Message::tr("%1 has quorum. Activate the file normally, which is safer",
+                  Message::tr("%1 has quorum. Use the normal activation procedure, which is safer",
                               {machine.name.text()}),
                   rule);
     }
@@ -70,14 +70,14 @@ void checkLocalMode(ActionPlan &plan, const RescueTarget &target, const ClusterS
             continue;
         if (cmanOf(machine))
             block(plan, "rescue.cman",
-                  Message::tr("cman is running on %1. Stop rgmanager and cman there first, or its "
-                              "pmxcfs will conflict with the other nodes",
+                  Message::tr("cman is running on %1. Stop rgmanager and cman on that node first, "
+                              "or its pmxcfs will conflict with pmxcfs on the other nodes",
                               {machine.name.text()}),
                   rule);
         else if (!answers(machine))
             warn(plan, "rescue.unreached",
-                 Message::tr("%1 is unreachable. It needs the same /etc/cluster/cluster.conf "
-                             "before cman starts there, and without it %2 may not gain quorum",
+                 Message::tr("%1 is unreachable. It must have the same /etc/cluster/cluster.conf "
+                             "before cman starts on it. Without %1, %2 may not gain quorum",
                              {machine.name.text(), target.wish.node.text()}),
                  rule);
     }
