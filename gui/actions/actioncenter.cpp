@@ -238,7 +238,10 @@ void ActionCenter::showCurrentTask()
 // The audit log does not keep the configuration that was to be activated.
 bool ActionCenter::canPlanAgain(const Task &task)
 {
-    return task.verb && task.verb->kind != Core::VerbKind::ActivateConfig;
+    // The verb does not hold the new file. A split-brain repair shares its verb with the repair
+    // after a verify, which is a different action.
+    return task.verb && task.verb->kind != Core::VerbKind::ActivateConfig
+        && task.verb->kind != Core::VerbKind::Repair;
 }
 
 void ActionCenter::planTask(int id)

@@ -213,6 +213,21 @@ private slots:
         desk.button(u"planTaskAgain"_s)->click();
         QCOMPARE(desk.center().sheet()->plan().verb, verb);
     }
+
+    void anInterruptedRepairIsNotPlannedAgainAsAnotherAction()
+    {
+        Desk desk;
+        JournalEntry entry = AuditLog::entry("Repair r1: keep node1, discard node2");
+        entry.id = 4;
+        entry.wish = wishJson({.kind = VerbKind::Repair,
+                               .node = SampleCluster::node(2),
+                               .resource = SampleCluster::r1});
+        entry.outcome = Outcome{OutcomeKind::Unknown, 1, {}};
+        entry.foundAtStart = true;
+        desk.center().tasks().addInterrupted({entry});
+        QCOMPARE(desk.center().tasks().unresolved().size(), 1);
+        QVERIFY(desk.button(u"planTaskAgain"_s)->isHidden());
+    }
 };
 
 BINOME_TEST(TstTaskStrip)
