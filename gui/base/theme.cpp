@@ -161,6 +161,8 @@ void Theme::applyTo(QApplication &application) const
     const QString sheet = styleSheet(colors());
     if (application.styleSheet() == sheet)
         return;
+    // Replacing a sheet restyles each widget once per ancestor; removing it first, twice in all.
+    application.setStyleSheet({});
     prepare(application);
     application.setStyleSheet(sheet);
 }
