@@ -195,12 +195,11 @@ void Manual::turnTo(const QString &chapter)
 {
     // Pictures lie beside the page, as on the disk.
     m_page->document()->setBaseUrl(QUrl(QStringLiteral("qrc:/manual/%1/").arg(windowLanguage())));
+    m_page->document()->setLayoutEnabled(false); // or each change would lay out the page again
     m_page->document()->setMarkdown(pageText(chapter, windowLanguage()));
-    QTextCursor edit(m_page->document());
-    edit.beginEditBlock(); // or each format change would lay out the page again
     airTables(*m_page->document());
     airParagraphs(*m_page->document());
-    edit.endEditBlock();
+    m_page->document()->setLayoutEnabled(true);
     const QList<QTextEdit::ExtraSelection> marks
         = wordsFoundIn(*m_page->document(), m_search->text(), palette());
     m_page->setExtraSelections(marks);
