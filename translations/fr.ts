@@ -7789,7 +7789,7 @@
     </message>
     <message>
         <source>%1 different files had version %2; specify one of %3</source>
-        <translation>%1 fichiers différents ont porté le numéro de version %2&#xa0;; précisez lequel parmi %3</translation>
+        <translation>La version %2 correspond à %1 fichiers différents&#xa0;; indiquez l’un des suivants&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 is damaged and cannot be renamed</source>
@@ -11942,7 +11942,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The login is missing.</source>
-        <translation>Le compte est requis.</translation>
+        <translation>Le nom d’utilisateur est obligatoire.</translation>
     </message>
     <message>
         <source>The name is missing.</source>
@@ -15742,7 +15742,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>HA manager</source>
-        <translation>Service HA</translation>
+        <translation>Gestionnaire HA</translation>
     </message>
     <message>
         <source>Fence domain</source>
