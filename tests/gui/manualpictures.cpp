@@ -126,7 +126,7 @@ void paintResync(Gui::Theme &theme, const QDir &folder)
     save(*window.page().pages().page(panel), folder, Gui::Manual::chapterOf(panel));
 }
 
-// After a failover: node2 was fenced, and its guests run on node1.
+// node2 was fenced, and its guest without HA is down.
 void paintIncident(Gui::Theme &theme, const QDir &folder)
 {
     SampleCluster::Source source(SampleCluster::healthy());
