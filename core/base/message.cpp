@@ -25,8 +25,12 @@ struct Renderer {
     {
         if (wording == Wording::Translated)
             return QCoreApplication::translate(context, text, nullptr, n);
-        const QString source = QString::fromUtf8(text);
-        return n < 0 ? source : QString(source).replace(QStringLiteral("%n"), QString::number(n));
+        QString source = QString::fromUtf8(text);
+        if (n >= 0) {
+            source.replace(QStringLiteral("%n"), QString::number(n));
+            source.replace(QStringLiteral("(s)"), n == 1 ? QString() : QStringLiteral("s"));
+        }
+        return source;
     }
 
     // One decimal below 100, none above: three significant figures are what an operator compares.

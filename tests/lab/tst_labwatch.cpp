@@ -104,9 +104,7 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
             continue;
         const Event &event = timed.event;
         lostNode1 = lostNode1 || (event.kind == EventKind::Membership && event.subject == u"node1");
-        // binomectl loads the English catalog, which has the plurals; this program does not.
-        const QByteArray text
-            = logText(event.text).toUtf8().replace("2 guest(s) down", "2 guests down");
+        const QByteArray text = logText(event.text).toUtf8();
         QVERIFY2(timeline.contains(text),
                  QByteArray(text + "\nnot in\n" + timeline.right(700)).constData());
     }

@@ -103,7 +103,7 @@ void TstMessage::theLogIsNeverTranslated()
     const Message reason = message("%1 left after %2", {Bytes{2048}, 300ms});
     const Message text = message("%n disk(s) failed: %1", {MessageList{reason}}, 2);
     QVERIFY(rendered(text).contains(u"LEFT"));
-    QCOMPARE(logText(text), QStringLiteral("2 disk(s) failed: 2.0 KiB left after 300 ms"));
+    QCOMPARE(logText(text), QStringLiteral("2 disks failed: 2.0 KiB left after 300 ms"));
 }
 
 void TstMessage::equalityLooksAtTheText()
