@@ -29,7 +29,7 @@ Choice choiceIn(const ActionPlan &plan, Choice choice)
     choice.node = nodeNumber(plan.verb->node);
     for (const Finding &finding : plan.findings) {
         if (finding.id == u"splitbrain.givenup")
-            choice.givenUp << logText(finding.text).section(u' ', -1);
+            choice.givenUp << rendered(finding.text.args.at(1)); // the volume
     }
     return choice;
 }

@@ -130,7 +130,7 @@ def predict(binomectl, version):
     """The outcomes that lint reports. Without any, the file must start."""
     report = json.loads(output_of(binomectl, "lint", CONF, "--json", "--lang", "en", "--corosync", version))
     reasons = " ".join(finding["reason"] or "" for finding in report["findings"] if finding["severity"] == "error")
-    if re.search(r"corosync \d does not start|next start fails", reasons):
+    if re.search(r"corosync \d does not start|quorum device and then fails", reasons):
         return {"corosync fails"}
     # These are errors whether or not corosync notices them.
     possible = {"corosync fails"} if re.search(r"must be unique|time out before reaching consensus", reasons) else set()
