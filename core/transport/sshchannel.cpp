@@ -3,6 +3,7 @@
 #include "core/transport/sshchannel.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace Core
 {
@@ -13,10 +14,15 @@ SshChannel::SshChannel(ssh_session session, std::vector<Request> requests, Recei
 
 SshChannel::~SshChannel()
 {
+    destroy();
+}
+
+void SshChannel::destroy()
+{
     if (!m_channel)
         return;
     ssh_remove_channel_callbacks(m_channel, &m_callbacks);
-    ssh_channel_free(m_channel);
+    ssh_channel_free(std::exchange(m_channel, nullptr));
 }
 
 bool SshChannel::create()
@@ -91,7 +97,13 @@ bool SshChannel::advanceOpening()
     const int result = m_requests[m_request](m_channel);
     if (result == SSH_AGAIN)
         return false;
-    if (result != SSH_OK) {
+    // sshd still counts a session that was closed in the same read as this one was opened. No
+    // command has been sent yet, so opening once more cannot run one twice.
+    if (result != SSH_OK && m_request == 0 && !m_ended && !std::exchange(m_reopened, true)) {
+        destroy();
+        if (!create())
+            refuse();
+    } else if (result != SSH_OK) {
         refuse();
     } else if (++m_request == m_requests.size()) {
         m_phase = Phase::Running;

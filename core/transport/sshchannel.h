@@ -63,6 +63,7 @@ private:
     enum class Phase : quint8 { Opening, Running, Failed };
 
     bool create();
+    void destroy();
     bool advanceOpening();
     bool advanceWriting();
     void refuse();
@@ -73,6 +74,7 @@ private:
     std::vector<Request> m_requests;
     Receiver m_receiver;
     size_t m_request = 0; // the one that is asked
+    bool m_reopened = false;
     Phase m_phase = Phase::Opening;
     QByteArray m_out;
     QByteArray m_err;

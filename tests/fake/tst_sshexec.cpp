@@ -175,8 +175,10 @@ void TstSshExec::twelveCommandsShareThePlaces()
         futures.append(m_session->run(shell(QStringLiteral("sleep 0.1; echo %1").arg(i))));
     for (int i = 0; i < 12; ++i) {
         QVERIFY(ended(futures[i]));
-        QVERIFY(futures[i].result());
-        QCOMPARE(futures[i].result()->out.trimmed(), QByteArray::number(i));
+        const Expected<CommandOutput> result = futures[i].result();
+        QVERIFY2(result,
+                 result ? "" : qPrintable(logText(result.error().what) + result.error().detail));
+        QCOMPARE(result->out.trimmed(), QByteArray::number(i));
     }
 }
 
