@@ -35,7 +35,7 @@ ConfFindings::ConfFindings(const Theme &theme, QWidget *parent)
       m_list(new QListWidget(this)), m_reason(textLabel()), m_rule(textLabel({}, "muted")),
       m_fix(new QPushButton(this))
 {
-    setMinimumWidth(240);
+    m_list->setMinimumWidth(240); // on the list, so that a long fix can still widen the column
     m_list->setWordWrap(true);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);

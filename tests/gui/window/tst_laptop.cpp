@@ -109,9 +109,8 @@ private slots:
                 // The resource table is as high as its rows, and leaves the rest to the graphs.
                 if (!table->isVisible() || page == u"replication"_s)
                     continue;
-                const int rows
-                    = table->viewport()->height() / table->verticalHeader()->defaultSectionSize();
-                QVERIFY2(rows >= 12, qPrintable(u"%1: %2 rows"_s.arg(page).arg(rows)));
+                const int rowHeight = table->verticalHeader()->defaultSectionSize();
+                QTRY_VERIFY2(table->viewport()->height() >= 12 * rowHeight, qPrintable(page));
             }
         }
 
