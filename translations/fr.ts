@@ -9417,7 +9417,7 @@
     </message>
     <message>
         <source>%1 fences %2 through the BMC of %2, which is reachable</source>
-        <translation>%1 effectue le fencing via la carte IPMI de %2, qui est joignable</translation>
+        <translation>%1 effectue le fencing de %2 via la carte IPMI de %2, qui est joignable</translation>
     </message>
     <message>
         <source>the second fence method of %2 is not verified</source>

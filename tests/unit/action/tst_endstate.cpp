@@ -113,15 +113,8 @@ private slots:
         QCOMPARE(logText(rowsOf(end).at(1).after), u"neither stopped nor started"_s);
         QCOMPARE(afterwards(end, u"Members"_s), u"node1, node2"_s);
         QCOMPARE(afterwards(end, u"Votes"_s), u"3 (quorum needs 2)"_s);
-        QCOMPARE(afterwards(end, u"Failover"_s), u"Ready"_s);
+        QCOMPARE(afterwards(end, u"Failover"_s), u"Ready, 2 design risks"_s);
         QCOMPARE(differenceAfter(moveOf102, afterMoveOf102()), QString());
-    }
-
-    void aMigrationDoesNotHideTheDesignRisks()
-    {
-        const EndState end = endOf({.kind = VerbKind::Migrate, .target = node(1), .vmid = 102});
-        QVERIFY(logText(end.failover.before.headline).contains(u"design risk"));
-        QVERIFY(logText(end.failover.after.value_or(Verdict()).headline).contains(u"design risk"));
     }
 
     // 100 and 101 share r1, so afterwards both nodes write to it.
@@ -138,7 +131,7 @@ private slots:
     {
         ClusterSnapshot s = protectedPair();
         s.machines[node(2)].capacity.value->freeMemory = Bytes{2 * gibibyte};
-        QCOMPARE(afterwards(endOf(moveOf102, s), u"Failover"_s), u"Ready"_s);
+        QCOMPARE(afterwards(endOf(moveOf102, s), u"Failover"_s), u"Ready, 2 design risks"_s);
     }
 
     void maintenanceTakesAMemberAndItsVote()

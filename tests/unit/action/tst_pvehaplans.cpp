@@ -347,7 +347,7 @@ void TstPveHaPlans::stopAndRemovalNameTheirSideEffects()
     PvePair pair;
     pair.haRules = "node-affinity: home\n\tnodes pve1\n\tresources vm:100\n";
     VERIFY_HAS(PvePair::told(guestPlan(VerbKind::DisableService, 100, pair)), "after 60 s");
-    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::ReleaseGuest, 100, pair)), "home is deleted");
+    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::ReleaseGuest, 100, pair)), "home will be deleted");
 }
 
 void TstPveHaPlans::replicatedDisksAreNotCalledSlow()

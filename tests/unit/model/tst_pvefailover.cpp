@@ -196,7 +196,8 @@ void TstPveFailover::survivorNeedsItsHaServices_data()
     using enum VerdictState;
     const QByteArray waiting = "wait_for_agent_lock";
     row(PvePair::lrmStatus(waiting), "", Ok, "are running on pve1");
-    row(PvePair::lrmStatus(waiting, "active", 5 * hour), "", Warning, "not reported for 5 h");
+    row(PvePair::lrmStatus(waiting, "active", 5 * hour), "", Warning,
+        "not reported its status for 5 h");
     row(PvePair::lrmStatus(waiting, "restart"), "", Warning, "restart");
     row(PvePair::lrmStatus("lost_agent_lock"), "", Warning, "lost its lock");
     row(PvePair::lrmStatus("active", "maintenance"), "", Warning, "in maintenance");
