@@ -161,7 +161,7 @@ void Theme::applyTo(QApplication &application) const
     const QString sheet = styleSheet(colors());
     if (application.styleSheet() == sheet)
         return;
-    // Replacing a sheet restyles each widget once per ancestor; removing it first, twice in all.
+    // Removing the old sheet first is faster: replacing it restyles each widget once per ancestor.
     application.setStyleSheet({});
     prepare(application);
     application.setStyleSheet(sheet);
