@@ -6,11 +6,14 @@ endif()
 binome_test_folder(labself WAITS LIBS binome_labscenario binome_labmech binome_labcommon Qt6::Network TIMEOUT 120)
 if(TARGET labself_tests)
     add_dependencies(labself_tests binome-lab)
-    # Virtual time: short enough for the sanitizers, too.
+    # Virtual time: short enough for the sanitizers, too. They compute rather than wait, so each
+    # takes a whole processor.
     foreach(name commands eventqueue fencing membership migration nodelog recovery player replication scenarios
             drbdhandshake drbdrules drbdtexts layouts volumes guestdisks)
-        set_tests_properties(labself.tst_${name} PROPERTIES LABELS "labself;lab-short")
+        set_tests_properties(labself.tst_${name} PROPERTIES LABELS "labself;lab-short" PROCESSORS 3)
     endforeach()
+    # It plays every scenario six times, which takes minutes with the sanitizers.
+    set_tests_properties(labself.tst_scenarios PROPERTIES TIMEOUT 600 COST 600)
     foreach(name bothdrivers live livefence liveqm responders startstop)
         set_tests_properties(labself.tst_${name} PROPERTIES LABELS "labself;live")
     endforeach()
