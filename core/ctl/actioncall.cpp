@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actioncall.h"
 
+#include "core/action/engine/planqueries.h"
 #include "core/action/verbs/endstatetext.h"
 #include "core/base/endsignals.h"
 #include "core/base/terminal.h"
@@ -10,6 +11,7 @@
 #include "core/ctl/commandtable.h"
 
 #include <QCoreApplication>
+#include <QPointer>
 #include <QTimer>
 
 namespace Ctl
@@ -77,16 +79,11 @@ private:
         if (const int *ended = std::get_if<int>(&made))
             return *ended;
         const Planner &planner = std::get<Planner>(made);
-        m_plan = planner(*first);
-        const std::optional<PlanQuery> query = m_plan.query;
-        if (!query)
-            return show(planner);
-        whenDone(actions().answer(*query), this,
-                 [this, planner, query](const Expected<CommandOutput> &output) {
-                     m_plan = query->complete(output);
-                     if (const std::optional<int> ended = show(planner))
-                         QCoreApplication::exit(*ended);
-                 });
+        completePlan(actions(), planner(*first), this, [this, planner](const ActionPlan &plan) {
+            m_plan = plan;
+            if (const std::optional<int> ended = show(planner))
+                QCoreApplication::exit(*ended);
+        });
         return std::nullopt;
     }
 
@@ -151,7 +148,13 @@ private:
             tell(planText(now, predictEndState(now, *snapshot())));
         });
         connect(run.get(), &ActionRun::finished, this, &ActionCall::end);
-        onEndSignal([this] { interrupt(); });
+        // A command that runs several plans may be between two of them.
+        onEndSignal([call = QPointer(this)] {
+            if (call)
+                call->interrupt();
+            else
+                QCoreApplication::exit(Interrupted);
+        });
     }
 
     void interrupt()
@@ -267,7 +270,7 @@ QString planText(const ActionPlan &plan, const EndState &end)
                     .arg(rendered(info.title),
                          QString(info.preview).replace(u'\n', QStringLiteral("\n       ")));
     }
-    return plan.blocked() ? text : text + endStateText(end);
+    return plan.blocked() || !plan.verb ? text : text + endStateText(end);
 }
 
 int runAction(const ClusterProfile &profile, const ActionOptions &options, MakePlanner make,

@@ -86,7 +86,7 @@ QByteArray documentOf(const char *format, const QString &cluster, const ActionPl
     json.members({{"format", format}, {"cluster", cluster}});
     writePlan(json, plan);
     json.key("endState");
-    if (plan.blocked())
+    if (plan.blocked() || !plan.verb)
         json.null();
     else
         writeEndState(json, plan, end);

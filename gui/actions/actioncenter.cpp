@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actioncenter.h"
 
-#include "core/base/whendone.h"
+#include "core/action/engine/planqueries.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/repairoffer.h"
 #include "gui/actions/sheethost.h"
@@ -144,14 +144,12 @@ void ActionCenter::offer(ActionSheet &sheet, const Core::ActionPlan &plan)
     if (m_queried && m_queried->sameAs(plan))
         return;
     m_queried = plan;
-    Core::whenDone(
-        actions->answer(*plan.query), &sheet,
-        [&sheet, query = *plan.query](const Core::Expected<Core::CommandOutput> &output) {
-            if (sheet.plan().query)
-                sheet.complete(query.complete(output));
-            else
-                sheet.offer(query.complete(output));
-        });
+    Core::completePlan(*actions, plan, &sheet, [&sheet](const Core::ActionPlan &complete) {
+        if (sheet.plan().query)
+            sheet.complete(complete);
+        else
+            sheet.offer(complete);
+    });
 }
 
 void ActionCenter::takeSnapshot(const QString &cluster)

@@ -176,7 +176,7 @@ QString ActionSheet::whyNot() const
     if (!m_whyNever.isEmpty())
         return m_whyNever;
     if (m_state == State::Simulating)
-        return tr("Simulating the change…");
+        return m_plan.verb ? tr("Simulating the change…") : tr("Checking the machines…");
     if (m_state == State::Outdated)
         return tr("Review the new plan before you confirm.");
     return ActionText::whyNot(m_plan, m_fields->approval());

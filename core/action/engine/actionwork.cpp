@@ -127,7 +127,7 @@ ActionPlan ActionWork::plannedAgain()
         const SnapshotPtr seen = m_shell.freshSnapshot();
         m_plannedOn = seen;
         ActionPlan now = m_run.planner()(*seen);
-        if (const std::optional<PlanQuery> query = now.query)
+        while (const std::optional<PlanQuery> query = now.query)
             now = query->complete(m_shell.run(query->on, query->command));
         const bool gone = std::ranges::any_of(m_run.plan().touches, [&](const NodeName &node) {
             const ContactState contact = seen->machines.value(node).contact.state;
