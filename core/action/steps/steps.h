@@ -5,6 +5,8 @@
 #include "core/model/freshfacts.h"
 #include "core/plan/plan.h"
 
+#include <concepts>
+
 // What the planners of every kind build with.
 namespace Core
 {
@@ -27,7 +29,8 @@ void note(ActionPlan &plan, const char *id, Message text, const char *rule = "",
 void askAdministrator(ActionPlan &plan);
 
 // "a, b, c": the word for each of them.
-template <typename List, typename Word> QString listOf(const List &list, Word word)
+template <typename List, std::invocable<const typename List::value_type &> Word>
+QString listOf(const List &list, Word word)
 {
     QStringList words;
     for (const auto &one : list)
