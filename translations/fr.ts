@@ -92,7 +92,7 @@
     </message>
     <message>
         <source>%1 remaining at %2, syncing from %3</source>
-        <translation>encore %1 à %2, source : %3</translation>
+        <translation>encore %1 à %2, source&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 done</source>
@@ -1537,7 +1537,7 @@
     </message>
     <message>
         <source>failover domain: the nodes that may run the service, in order of priority</source>
-        <translation>domaine de bascule : nœuds autorisés à exécuter le service, par ordre de priorité</translation>
+        <translation>domaine de bascule&#xa0;: nœuds autorisés à exécuter le service, par ordre de priorité</translation>
     </message>
     <message>
         <source>This character cannot be encoded in ISO 8859-1, the encoding of this file</source>
@@ -1609,7 +1609,7 @@
     </message>
     <message>
         <source>%1 is in state “%2”, not “failed”</source>
-        <translation>%1 est dans l’état « %2 », et non « failed »</translation>
+        <translation>%1 est dans l’état «&#xa0;%2&#xa0;», et non «&#xa0;failed&#xa0;»</translation>
     </message>
     <message>
         <source>%1 is not under HA</source>
@@ -2550,11 +2550,11 @@
     </message>
     <message>
         <source>These guests will move to %1 and return to their original node afterwards: %2</source>
-        <translation>Ces VM seront déplacées vers %1 et reviendront ensuite sur leur nœud d’origine : %2</translation>
+        <translation>Ces VM seront déplacées vers %1 et reviendront ensuite sur leur nœud d’origine&#xa0;: %2</translation>
     </message>
     <message>
         <source>These guests are not under HA and will stay on %1: %2</source>
-        <translation>Ces VM ne sont pas en HA et resteront sur %1 : %2</translation>
+        <translation>Ces VM ne sont pas en HA et resteront sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 is not in maintenance</source>
@@ -2770,7 +2770,7 @@
     </message>
     <message>
         <source>HA would not be able to start the guest on %1: %2</source>
-        <translation>La HA ne pourrait pas démarrer la VM sur %1 : %2</translation>
+        <translation>La HA ne pourrait pas démarrer la VM sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>Put %1 under HA</source>
@@ -3617,7 +3617,7 @@
     </message>
     <message>
         <source>The active option “%1” could make DRBD overwrite %2. Nothing was discarded. Finish the repair to use a full resync instead.</source>
-        <translation>L’option active « %1 » pourrait amener DRBD à écraser %2. Rien n’a été écrasé. Terminez la réparation pour effectuer à la place une resynchronisation complète.</translation>
+        <translation>L’option active «&#xa0;%1&#xa0;» pourrait amener DRBD à écraser %2. Rien n’a été écrasé. Terminez la réparation pour effectuer à la place une resynchronisation complète.</translation>
     </message>
     <message>
         <source>Resource %1 failed to connect. Check the replication link and the kernel log, then finish the repair.</source>
@@ -3677,7 +3677,7 @@
     </message>
     <message>
         <source>Writes to %1 are in progress on %2, so no checksum is computed</source>
-        <translation>Des écritures sont en cours dans %1 sur %2 : aucune somme de contrôle n’est calculée</translation>
+        <translation>Des écritures sont en cours dans %1 sur %2&#xa0;: aucune somme de contrôle n’est calculée</translation>
     </message>
     <message>
         <source>The resync of %1 ran in the wrong direction and overwrote %2.</source>
@@ -3737,7 +3737,7 @@
     </message>
     <message>
         <source>Guest %1 is managed on %3, so its process on %2 will be killed without a clean shutdown.</source>
-        <translation>La VM %1 est gérée sur %3 : son processus sur %2 sera arrêté de force, sans arrêt propre.</translation>
+        <translation>La VM %1 est gérée sur %3&#xa0;: son processus sur %2 sera arrêté de force, sans arrêt propre.</translation>
     </message>
     <message>
         <source>%1 is Primary on %2. Stop or move the services that use it until it is Secondary.</source>
@@ -3765,11 +3765,11 @@
     </message>
     <message>
         <source>Volume group %1 has changed since the split brain: its sequence number is %2 on %3 and %4 on %5.</source>
-        <translation>Le groupe de volumes %1 a été modifié depuis le split-brain : numéro de séquence %2 sur %3, %4 sur %5.</translation>
+        <translation>Le groupe de volumes %1 a été modifié depuis le split-brain&#xa0;: numéro de séquence %2 sur %3, %4 sur %5.</translation>
     </message>
     <message>
         <source>These volumes will not be saved, because their guests have only run on %2: %1</source>
-        <translation>Ces volumes ne seront pas sauvegardés, car leurs VM ne se sont exécutées que sur %2 : %1</translation>
+        <translation>Ces volumes ne seront pas sauvegardés, car leurs VM ne se sont exécutées que sur %2&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 may contain changes that exist only on %2. Choose a folder on %2 for the copies.</source>
@@ -3777,7 +3777,7 @@
     </message>
     <message>
         <source>The following will first be saved to %3 on %2: %1</source>
-        <translation>Sauvegarde préalable dans %3 sur %2 : %1</translation>
+        <translation>Sauvegarde préalable dans %3 sur %2&#xa0;: %1</translation>
     </message>
     <message>
         <source>Entire disks will be saved, because %1. Binôme cannot restore an individual guest from such a copy.</source>
@@ -3804,12 +3804,12 @@
         <translation>Les options after-sb de %1 diffèrent entre les nœuds&#xa0;: DRBD refuserait la connexion. Harmonisez-les d’abord.</translation>
     </message>
     <message>
-        <source>DRBD's after-sb policy is unknown and could overwrite %1. To prevent this, %2 will be invalidated and fully resynced.</source>
+        <source>DRBD&apos;s after-sb policy is unknown and could overwrite %1. To prevent this, %2 will be invalidated and fully resynced.</source>
         <translation>La politique after-sb de DRBD est inconnue et pourrait écraser %1. Pour l’éviter, %2 sera invalidé et entièrement resynchronisé.</translation>
     </message>
     <message>
         <source>The option “%3” could make DRBD overwrite %1. To prevent this, %2 will be invalidated and fully resynced.</source>
-        <translation>L’option « %3 » pourrait amener DRBD à écraser %1. Pour l’éviter, %2 sera invalidé et entièrement resynchronisé.</translation>
+        <translation>L’option «&#xa0;%3&#xa0;» pourrait amener DRBD à écraser %1. Pour l’éviter, %2 sera invalidé et entièrement resynchronisé.</translation>
     </message>
     <message>
         <source>%1 has no disk to resync to (%2)</source>
@@ -3825,15 +3825,15 @@
     </message>
     <message>
         <source>This cannot be undone: the data on %1 will be overwritten with the data from %2</source>
-        <translation>Opération irréversible : les données de %1 seront écrasées par celles de %2</translation>
+        <translation>Opération irréversible&#xa0;: les données de %1 seront écrasées par celles de %2</translation>
     </message>
     <message>
         <source>These guests will remain stopped until you restore or drop their saved copies: %1</source>
-        <translation>Ces VM resteront arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours : %1</translation>
+        <translation>Ces VM resteront arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours&#xa0;: %1</translation>
     </message>
     <message>
         <source>After the repair, these guests will be restarted with the data from %2: %1</source>
-        <translation>Après la réparation, ces VM seront redémarrées avec les données de %2 : %1</translation>
+        <translation>Après la réparation, ces VM seront redémarrées avec les données de %2&#xa0;: %1</translation>
     </message>
     <message>
         <source>Guests stopped on %2: %1</source>
@@ -3918,7 +3918,7 @@
     </message>
     <message>
         <source>Data to restore: %1, saved from %2 on %3</source>
-        <translation>Données à restaurer : %1 (sauvegarde effectuée depuis %2 le %3)</translation>
+        <translation>Données à restaurer&#xa0;: %1 (sauvegarde effectuée depuis %2 le %3)</translation>
     </message>
     <message>
         <source>The current version (%1) will be saved in the same folder as the copy, then replaced</source>
@@ -4122,7 +4122,7 @@
     </message>
     <message>
         <source>data lost if this side is discarded: %1</source>
-        <translation>données perdues si la copie de ce nœud est sacrifiée : %1</translation>
+        <translation>données perdues si la copie de ce nœud est sacrifiée&#xa0;: %1</translation>
     </message>
     <message>
         <source>running guests: %1</source>
@@ -4142,7 +4142,7 @@
     </message>
     <message>
         <source>Recommended side to discard: %1</source>
-        <translation>Copie à sacrifier de préférence : celle de %1</translation>
+        <translation>Copie à sacrifier de préférence&#xa0;: celle de %1</translation>
     </message>
     <message>
         <source>Restore the replication link, then choose the side to keep</source>
@@ -4230,8 +4230,8 @@
         <translation>Les disques ont été utilisés depuis la réparation. La restauration écrasera les données écrites depuis.</translation>
     </message>
     <message>
-        <source>The guest's HA state has changed since the repair, so the guest may have run in the meantime.</source>
-        <translation>L’état HA de la VM a changé depuis la réparation : elle a peut-être été démarrée entre-temps.</translation>
+        <source>The guest&apos;s HA state has changed since the repair, so the guest may have run in the meantime.</source>
+        <translation>L’état HA de la VM a changé depuis la réparation&#xa0;: elle a peut-être été démarrée entre-temps.</translation>
     </message>
     <message>
         <source>There is no evidence that writes occurred only on %1. The version from %2 may be newer.</source>
@@ -4412,7 +4412,7 @@
     </message>
     <message>
         <source>both nodes keep quorum; %1 survives because it is protected by a fence delay</source>
-        <translation>les deux nœuds gardent le quorum ; %1 survit grâce à son délai avant fencing</translation>
+        <translation>les deux nœuds gardent le quorum&#xa0;; %1 survit grâce à son délai avant fencing</translation>
     </message>
     <message>
         <source>the cluster&apos;s rules allow the guest on %1</source>
@@ -4451,7 +4451,7 @@
     </message>
     <message>
         <source>This action will also stop resources that you did not ask to stop, and they will stay down: %1</source>
-        <translation>Cette action arrêtera aussi, de façon durable, des ressources dont vous n’avez pas demandé l’arrêt : %1</translation>
+        <translation>Cette action arrêtera aussi, de façon durable, des ressources dont vous n’avez pas demandé l’arrêt&#xa0;: %1</translation>
     </message>
     <message>
         <source>Remove the location constraint if the move failed</source>
@@ -4510,7 +4510,7 @@
     </message>
     <message>
         <source>%1 would power itself off: the fence device for %2 (%3) points to the BMC of %1</source>
-        <translation>%1 s’éteindrait lui-même : l’équipement de fencing de %2 (%3) pointe vers la carte IPMI de %1</translation>
+        <translation>%1 s’éteindrait lui-même&#xa0;: l’équipement de fencing de %2 (%3) pointe vers la carte IPMI de %1</translation>
     </message>
     <message>
         <source>%1 fences %2 with %3</source>
@@ -4565,8 +4565,8 @@
         <translation>%1 est déjà en marche</translation>
     </message>
     <message>
-        <source>Pacemaker will not move %1 to %2; check the resource's constraints and dependencies</source>
-        <translation>Pacemaker ne déplacera pas %1 vers %2 ; vérifiez les contraintes et les dépendances de la ressource</translation>
+        <source>Pacemaker will not move %1 to %2; check the resource&apos;s constraints and dependencies</source>
+        <translation>Pacemaker ne déplacera pas %1 vers %2&#xa0;; vérifiez les contraintes et les dépendances de la ressource</translation>
     </message>
     <message>
         <source>Pacemaker will not move %1 to %2 (%3)</source>
@@ -4669,7 +4669,7 @@
     </message>
     <message>
         <source>These guests will remain stopped until you extract their data manually and drop the saved copies: %1</source>
-        <translation>Ces VM resteront arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours : %1</translation>
+        <translation>Ces VM resteront arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours&#xa0;: %1</translation>
     </message>
     <message>
         <source>Nothing will be replaced, because the data existed only on %1</source>
@@ -4689,7 +4689,7 @@
     </message>
     <message>
         <source>Unless the guest has run since then, its latest data is in an earlier copy: %1</source>
-        <translation>Si la VM n’a pas été démarrée entre-temps, ses données les plus récentes se trouvent dans une copie antérieure : %1</translation>
+        <translation>Si la VM n’a pas été démarrée entre-temps, ses données les plus récentes se trouvent dans une copie antérieure&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 has %2 of %3 votes</source>
@@ -4705,7 +4705,7 @@
     </message>
     <message>
         <source>if the cluster uses diskless SBD, first raise SBD_WATCHDOG_TIMEOUT above the sync_timeout of 30 s, raise stonith-watchdog-timeout accordingly, and restart the cluster; otherwise SBD can reset both nodes</source>
-        <translation>si le cluster utilise SBD sans disque, portez d’abord SBD_WATCHDOG_TIMEOUT au-delà du sync_timeout de 30 s, augmentez stonith-watchdog-timeout en conséquence et redémarrez le cluster : sinon SBD peut réinitialiser les deux nœuds</translation>
+        <translation>si le cluster utilise SBD sans disque, portez d’abord SBD_WATCHDOG_TIMEOUT au-delà du sync_timeout de 30 s, augmentez stonith-watchdog-timeout en conséquence et redémarrez le cluster&#xa0;: sinon SBD peut réinitialiser les deux nœuds</translation>
     </message>
     <message>
         <source>corosync %1 does not start with this file</source>
@@ -4885,7 +4885,7 @@
     </message>
     <message>
         <source>Proxmox VE only: nodes self-fence when they lose quorum, which never happens with two_node</source>
-        <translation>Proxmox VE uniquement : les nœuds se réinitialisent (self-fencing) à la perte du quorum, ce qui n’arrive jamais avec two_node</translation>
+        <translation>Proxmox VE uniquement&#xa0;: les nœuds se réinitialisent (self-fencing) à la perte du quorum, ce qui n’arrive jamais avec two_node</translation>
     </message>
     <message>
         <source>corosync ignores two_node when auto_tie_breaker is set</source>
@@ -5033,7 +5033,7 @@
     </message>
     <message>
         <source>This file would split the cluster: it removes every link that is currently connected on %1. Keep at least one connected link</source>
-        <translation>Ce fichier partitionnerait le cluster : il supprime tous les liens actuellement connectés sur %1. Conservez au moins un lien connecté</translation>
+        <translation>Ce fichier partitionnerait le cluster&#xa0;: il supprime tous les liens actuellement connectés sur %1. Conservez au moins un lien connecté</translation>
     </message>
     <message>
         <source>corosync-qdevice is still running and will fail if its section is removed from the file. Stop the service on all nodes first</source>
@@ -5057,7 +5057,7 @@
     </message>
     <message>
         <source>corosync on %1 has not loaded the change to %2. Check “journalctl -u corosync” on that node</source>
-        <translation>Sur %1, corosync n’a pas chargé la modification de %2. Consultez « journalctl -u corosync » sur ce nœud</translation>
+        <translation>Sur %1, corosync n’a pas chargé la modification de %2. Consultez «&#xa0;journalctl -u corosync&#xa0;» sur ce nœud</translation>
     </message>
     <message>
         <source>Check that corosync on %1 has loaded the changes</source>
@@ -5101,7 +5101,7 @@
     </message>
     <message>
         <source>the replica is %1 old (schedule: %2)</source>
-        <translation>le réplica date de %1 (planification : %2)</translation>
+        <translation>le réplica date de %1 (planification&#xa0;: %2)</translation>
     </message>
     <message>
         <source>replication failed</source>
@@ -5167,8 +5167,8 @@
         <translation>sa tâche de réplication est désactivée</translation>
     </message>
     <message>
-        <source>%1 has no replica of the guest's disks: %2</source>
-        <translation>%1 n’a pas de réplica des disques de la VM : %2</translation>
+        <source>%1 has no replica of the guest&apos;s disks: %2</source>
+        <translation>%1 n’a pas de réplica des disques de la VM&#xa0;: %2</translation>
     </message>
     <message>
         <source>restart on %1 with old data: %2</source>
@@ -5232,7 +5232,7 @@
     </message>
     <message>
         <source>HA cannot continue until the following problem is fixed: %1</source>
-        <translation>La HA ne peut pas continuer tant que ce problème subsiste : %1</translation>
+        <translation>La HA ne peut pas continuer tant que ce problème subsiste&#xa0;: %1</translation>
     </message>
     <message>
         <source>If %1 has not shut down after 60 s, the command fails</source>
@@ -5277,7 +5277,7 @@
     </message>
     <message>
         <source>These guests will return to %1: %2</source>
-        <translation>Ces VM reviendront sur %1 : %2</translation>
+        <translation>Ces VM reviendront sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 will start from its replica, and changes made since the last replication will be lost. To keep them, migrate the guest first</source>
@@ -5285,15 +5285,15 @@
     </message>
     <message>
         <source>These guests will be shut down, and HA cannot start them on %1: %2</source>
-        <translation>Ces VM seront arrêtées et la HA ne pourra pas les démarrer sur %1 : %2</translation>
+        <translation>Ces VM seront arrêtées et la HA ne pourra pas les démarrer sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>These guests will be shut down, then started on %1 about 2 minutes later: %2</source>
-        <translation>Ces VM seront arrêtées, puis démarrées sur %1 environ 2 minutes plus tard : %2</translation>
+        <translation>Ces VM seront arrêtées, puis démarrées sur %1 environ 2 minutes plus tard&#xa0;: %2</translation>
     </message>
     <message>
         <source>With shutdown policy “migrate”, %1 would wait indefinitely for guests that HA rules restrict to this node. Stop these guests first: %2</source>
-        <translation>Avec la politique d’arrêt « migrate », %1 attendrait indéfiniment les VM que des règles HA limitent à ce nœud. Arrêtez d’abord ces VM : %2</translation>
+        <translation>Avec la politique d’arrêt «&#xa0;migrate&#xa0;», %1 attendrait indéfiniment les VM que des règles HA limitent à ce nœud. Arrêtez d’abord ces VM&#xa0;: %2</translation>
     </message>
     <message>
         <source>The HA shutdown policy is “%1”. To avoid an outage of VMs, put %2 into maintenance first</source>
@@ -5491,7 +5491,7 @@
     </message>
     <message>
         <source>Standby will demote %1, so resources that depend on it cannot migrate live. Move them first to avoid an outage.</source>
-        <translation>Le standby rétrogradera %1 : les ressources qui en dépendent ne pourront pas migrer à chaud. Déplacez-les d’abord pour éviter une coupure.</translation>
+        <translation>Le standby rétrogradera %1&#xa0;: les ressources qui en dépendent ne pourront pas migrer à chaud. Déplacez-les d’abord pour éviter une coupure.</translation>
     </message>
     <message>
         <source>%1 is already in standby</source>
@@ -5610,7 +5610,7 @@
     </message>
     <message>
         <source>no valid copy: both sides are Inconsistent</source>
-        <translation>aucune copie valide : les deux disques sont à l’état Inconsistent</translation>
+        <translation>aucune copie valide&#xa0;: les deux disques sont à l’état Inconsistent</translation>
     </message>
     <message>
         <source>the copy on %1 is %2</source>
@@ -5962,6 +5962,7 @@
     </message>
     <message>
         <source>%1: unknown host key %2; connect once in the graphical interface to verify it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1&#xa0;: clé d’hôte %2 inconnue&#xa0;; connectez-vous une fois dans l’interface graphique pour la vérifier</translation>
     </message>
     <message>
@@ -6062,7 +6063,7 @@
     </message>
     <message>
         <source>%1 detected unrelated data: discarding changes is not enough, and one node needs a full resync</source>
-        <translation>%1 a détecté des données sans origine commune : abandonner des écritures ne suffit pas, l’un des nœuds doit être entièrement resynchronisé</translation>
+        <translation>%1 a détecté des données sans origine commune&#xa0;: abandonner des écritures ne suffit pas, l’un des nœuds doit être entièrement resynchronisé</translation>
     </message>
     <message>
         <source>split brain: both copies have changed since their last common data generation</source>
@@ -6114,11 +6115,11 @@
     </message>
     <message>
         <source>split brain, no Primary: a node without changes syncs from the other; if both have changes, they stay disconnected</source>
-        <translation>split-brain, aucun Primary : le nœud dont les données n’ont pas changé se synchronise depuis l’autre ; si elles ont changé des deux côtés, les nœuds restent déconnectés</translation>
+        <translation>split-brain, aucun Primary&#xa0;: le nœud dont les données n’ont pas changé se synchronise depuis l’autre&#xa0;; si elles ont changé des deux côtés, les nœuds restent déconnectés</translation>
     </message>
     <message>
         <source>split brain, no Primary: the node with fewer changes discards them automatically</source>
-        <translation>split-brain, aucun Primary : le nœud qui a le moins de modifications les abandonne automatiquement</translation>
+        <translation>split-brain, aucun Primary&#xa0;: le nœud qui a le moins de modifications les abandonne automatiquement</translation>
     </message>
     <message>
         <source>split brain, no Primary: the node that became Primary last discards its changes automatically</source>
@@ -6396,7 +6397,7 @@
     </message>
     <message>
         <source>%1 is still using configuration version %2. Check its syslog for the cause, then run “cman_tool version -r” on that node</source>
-        <translation>%1 utilise encore la version %2 de la configuration. Cherchez la cause dans son syslog, puis lancez « cman_tool version -r » sur ce nœud</translation>
+        <translation>%1 utilise encore la version %2 de la configuration. Cherchez la cause dans son syslog, puis lancez «&#xa0;cman_tool version -r&#xa0;» sur ce nœud</translation>
     </message>
     <message>
         <source>Check that %1 has received and loaded version %2</source>
@@ -6524,7 +6525,7 @@
     </message>
     <message>
         <source>guests can start on the other node while the fenced node is still writing; “onoff” verifies that the node is off</source>
-        <translation>les VM peuvent démarrer sur l’autre nœud alors que le nœud visé écrit encore ; « onoff » vérifie qu’il est éteint</translation>
+        <translation>les VM peuvent démarrer sur l’autre nœud alors que le nœud visé écrit encore&#xa0;; «&#xa0;onoff&#xa0;» vérifie qu’il est éteint</translation>
     </message>
     <message>
         <source>protect %1 with a 15 s fence delay</source>
@@ -6568,7 +6569,7 @@
     </message>
     <message>
         <source>this method has an “on” action without a preceding “off” action</source>
-        <translation>cette méthode contient une action « on » sans action « off » préalable</translation>
+        <translation>cette méthode contient une action «&#xa0;on&#xa0;» sans action «&#xa0;off&#xa0;» préalable</translation>
     </message>
     <message>
         <source>the method reports success while the node keeps running</source>
@@ -6580,7 +6581,7 @@
     </message>
     <message>
         <source>the server never loses power: turn all outlets off, then all on, in a single method</source>
-        <translation>le serveur n’est jamais mis hors tension : coupez toutes les prises, puis rallumez-les toutes, dans une même méthode</translation>
+        <translation>le serveur n’est jamais mis hors tension&#xa0;: coupez toutes les prises, puis rallumez-les toutes, dans une même méthode</translation>
     </message>
     <message>
         <source>this method only powers on</source>
@@ -6616,7 +6617,7 @@
     </message>
     <message>
         <source>boot times often differ by more than this delay, so the node that boots first fences the other</source>
-        <translation>l’écart entre les temps de démarrage dépasse souvent ce délai : le premier nœud démarré lance alors le fencing de l’autre</translation>
+        <translation>l’écart entre les temps de démarrage dépasse souvent ce délai&#xa0;: le premier nœud démarré lance alors le fencing de l’autre</translation>
     </message>
     <message>
         <source>the file size is %1, above the safe pmxcfs limit of %2</source>
@@ -6851,7 +6852,7 @@
     </message>
     <message>
         <source>qdiskd accepts this value, but it leaves little margin for a slow disk; Red Hat recommends a longer timeout</source>
-        <translation>qdiskd accepte cette valeur, mais la marge est faible pour un disque lent ; Red Hat recommande un délai plus long</translation>
+        <translation>qdiskd accepte cette valeur, mais la marge est faible pour un disque lent&#xa0;; Red Hat recommande un délai plus long</translation>
     </message>
     <message>
         <source>if it is not set, cman uses the token timeout</source>
@@ -7026,11 +7027,11 @@
     </message>
     <message>
         <source>qdiskd supports this attribute, but the schema on the nodes does not, so the activation will fail</source>
-        <translation>qdiskd prend en charge cet attribut, mais le schéma des nœuds le refuse : l’activation échouera</translation>
+        <translation>qdiskd prend en charge cet attribut, mais le schéma des nœuds le refuse&#xa0;: l’activation échouera</translation>
     </message>
     <message>
         <source>no Proxmox VE 3 fence agent accepts this attribute; a custom agent adds its own attributes to the schema of the node where it is installed</source>
-        <translation>aucun agent de fencing de Proxmox VE 3 n’accepte cet attribut ; un agent personnalisé ajoute ses propres attributs au schéma du nœud où il est installé</translation>
+        <translation>aucun agent de fencing de Proxmox VE 3 n’accepte cet attribut&#xa0;; un agent personnalisé ajoute ses propres attributs au schéma du nœud où il est installé</translation>
     </message>
     <message>
         <source>“%1” is not a valid fence device name</source>
@@ -7174,7 +7175,7 @@
     </message>
     <message>
         <source>update the delay when the guests move: the delay protects %1 even if they run on the other node</source>
-        <translation>adapter le délai si les VM changent de nœud : le délai protège %1, même si elles s’exécutent sur l’autre nœud</translation>
+        <translation>adapter le délai si les VM changent de nœud&#xa0;: le délai protège %1, même si elles s’exécutent sur l’autre nœud</translation>
     </message>
     <message>
         <source>from both nodes, query each outlet of each PDU, and check that the outlets feed the right server</source>
@@ -7613,7 +7614,7 @@
     </message>
     <message>
         <source>%1 is a cluster member. The other node would treat it as failed and fence it, which powers it back on if the fence action is “reboot”. Make %1 leave the cluster first, or fence it instead</source>
-        <translation>%1 est membre du cluster. L’autre nœud le considérerait en panne et lancerait son fencing, ce qui le rallumerait si l’action de fencing est « reboot ». Faites d’abord sortir %1 du cluster, ou lancez plutôt son fencing</translation>
+        <translation>%1 est membre du cluster. L’autre nœud le considérerait en panne et lancerait son fencing, ce qui le rallumerait si l’action de fencing est «&#xa0;reboot&#xa0;». Faites d’abord sortir %1 du cluster, ou lancez plutôt son fencing</translation>
     </message>
     <message>
         <source>The cluster membership of %1 is unknown</source>
@@ -7661,7 +7662,7 @@
     </message>
     <message>
         <source>%1 is disconnected. Recent changes exist only on %2, so guests started on another node would use outdated data</source>
-        <translation>%1 est déconnectée. Les dernières modifications n’existent que sur %2 : des VM démarrées sur un autre nœud utiliseraient des données périmées</translation>
+        <translation>%1 est déconnectée. Les dernières modifications n’existent que sur %2&#xa0;: des VM démarrées sur un autre nœud utiliseraient des données périmées</translation>
     </message>
     <message>
         <source>Cannot determine which node has a valid copy of %1</source>
@@ -8161,7 +8162,7 @@
     </message>
     <message>
         <source>%1 is %2 and must be disabled before rgmanager can start it</source>
-        <translation>%1 est dans l’état %2 : son service doit d’abord être désactivé pour que rgmanager puisse le redémarrer</translation>
+        <translation>%1 est dans l’état %2&#xa0;: son service doit d’abord être désactivé pour que rgmanager puisse le redémarrer</translation>
     </message>
     <message>
         <source>%1 is already %2</source>
@@ -8221,7 +8222,7 @@
     </message>
     <message>
         <source>The state of %1 is unknown: rgmanager returned no status</source>
-        <translation>L’état de %1 est inconnu : rgmanager n’a renvoyé aucune information</translation>
+        <translation>L’état de %1 est inconnu&#xa0;: rgmanager n’a renvoyé aucune information</translation>
     </message>
     <message>
         <source>rgmanager is not running on any reachable node with quorum</source>
@@ -8277,7 +8278,7 @@
     </message>
     <message>
         <source>%1 uses local devices on %2: %3</source>
-        <translation>%1 utilise des périphériques locaux de %2 : %3</translation>
+        <translation>%1 utilise des périphériques locaux de %2&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: host), and the nodes have different CPUs: %2, %3</source>
@@ -8293,7 +8294,7 @@
     </message>
     <message>
         <source>Not converging: the guest writes at %1, the link transfers at %2, %3 remaining</source>
-        <translation>La migration ne converge pas : écritures de la VM à %1, transfert à %2, reste %3</translation>
+        <translation>La migration ne converge pas&#xa0;: écritures de la VM à %1, transfert à %2, reste %3</translation>
     </message>
     <message>
         <source>Power cycle %1</source>
@@ -8421,7 +8422,7 @@
     </message>
     <message>
         <source>This computer cannot reach the BMC of %1, so the power-off will not be confirmed</source>
-        <translation>Ce poste ne parvient pas à joindre la carte IPMI de %1 : l’extinction du nœud ne sera pas confirmée</translation>
+        <translation>Ce poste ne parvient pas à joindre la carte IPMI de %1&#xa0;: l’extinction du nœud ne sera pas confirmée</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) will be shut down without failover: %1. Note for the next start: %2 stops last</source>
@@ -8472,7 +8473,7 @@
     </message>
     <message>
         <source>No other node with quorum reports the state of %1. To stop or start both nodes, use the “Whole cluster” actions</source>
-        <translation>Aucun autre nœud ayant le quorum n’indique l’état de %1. Pour arrêter ou démarrer les deux nœuds, utilisez les actions « Tout le cluster »</translation>
+        <translation>Aucun autre nœud ayant le quorum n’indique l’état de %1. Pour arrêter ou démarrer les deux nœuds, utilisez les actions «&#xa0;Tout le cluster&#xa0;»</translation>
     </message>
     <message>
         <source>%1 has left the cluster and is no longer a member</source>
@@ -8646,7 +8647,7 @@
         <translation>%1 attend le quorum pour lancer le fencing et ne peut pas encore accepter d’acquittement</translation>
     </message>
     <message>
-        <source>%1 will treat %2 as fenced and recover that node's HA guests. If fencing succeeds in the meantime, no acknowledgement is sent</source>
+        <source>%1 will treat %2 as fenced and recover that node&apos;s HA guests. If fencing succeeds in the meantime, no acknowledgement is sent</source>
         <translation>%1 considérera le fencing de %2 comme effectué et relancera les VM en HA de ce nœud. Si le fencing réussit entre-temps, aucun acquittement n’est envoyé</translation>
     </message>
     <message>
@@ -8738,8 +8739,8 @@
         <translation>%1 est verrouillée (%2). Le verrou est levé à la fin de la tâche correspondante. Si, et seulement si, cette tâche n’est en cours sur aucun nœud, exécutez&#xa0;: qm unlock %3</translation>
     </message>
     <message>
-        <source>%1 uses local devices on %2: %3. Remove them from the guest's hardware. A guest that requires them cannot be migrated</source>
-        <translation>%1 utilise des périphériques locaux de %2 : %3. Retirez-les de sa configuration matérielle. S’ils sont indispensables, la migration est impossible</translation>
+        <source>%1 uses local devices on %2: %3. Remove them from the guest&apos;s hardware. A guest that requires them cannot be migrated</source>
+        <translation>%1 utilise des périphériques locaux de %2&#xa0;: %3. Retirez-les de sa configuration matérielle. S’ils sont indispensables, la migration est impossible</translation>
     </message>
     <message>
         <source>%1 uses the host CPU (cpu: %2), and the nodes have different CPUs: %3, %4. Set its CPU type to kvm64 (effective at its next start), or shut it down and start it on the target node</source>
@@ -8775,7 +8776,7 @@
     </message>
     <message>
         <source>%1 is trying to fence %2. Continue only if that attempt fails. A fence device set to “reboot” may power the node back on. %1 will keep waiting for fencing to succeed, so acknowledge the fencing manually once %2 is confirmed off</source>
-        <translation>%1 tente le fencing de %2. Ne continuez que si cette tentative échoue. Un équipement de fencing réglé sur « reboot » peut rallumer le nœud. %1 continuera d’attendre la réussite du fencing : acquittez-le manuellement une fois l’extinction de %2 confirmée</translation>
+        <translation>%1 tente le fencing de %2. Ne continuez que si cette tentative échoue. Un équipement de fencing réglé sur «&#xa0;reboot&#xa0;» peut rallumer le nœud. %1 continuera d’attendre la réussite du fencing&#xa0;: acquittez-le manuellement une fois l’extinction de %2 confirmée</translation>
     </message>
     <message>
         <source>No console: guest %1 is not running on %2</source>
@@ -8859,7 +8860,7 @@
     </message>
     <message>
         <source>%1 is powered off. Its fence action is “reboot”, so fencing will power the node on, possibly while someone is working on it</source>
-        <translation>%1 est éteint. Son action de fencing est « reboot » : il sera rallumé, alors qu’une intervention est peut-être en cours</translation>
+        <translation>%1 est éteint. Son action de fencing est «&#xa0;reboot&#xa0;»&#xa0;: il sera rallumé, alors qu’une intervention est peut-être en cours</translation>
     </message>
     <message>
         <source>%1 has already left the cluster, possibly for maintenance. No fencing is pending, and anything running on the node will be stopped abruptly</source>
@@ -8879,7 +8880,7 @@
     </message>
     <message>
         <source>%1 is the last running node, so all services will stop. When you restart the cluster, power on this node first</source>
-        <translation>%1 est le dernier nœud en marche : tous les services s’arrêteront. Au redémarrage du cluster, allumez ce nœud en premier</translation>
+        <translation>%1 est le dernier nœud en marche&#xa0;: tous les services s’arrêteront. Au redémarrage du cluster, allumez ce nœud en premier</translation>
     </message>
     <message>
         <source>%1 is already running all the cluster services that it can run alone</source>
@@ -8895,11 +8896,11 @@
     </message>
     <message>
         <source>No other node has quorum, so the cluster cannot fence %1; this action fences it manually. Everything still running on %1 will stop. A node that gains quorum later will fence %1 again, which powers it back on if the fence action is “reboot”</source>
-        <translation>Aucun autre nœud n’a le quorum et le cluster ne peut donc pas fencer %1 : cette action constitue un fencing manuel. Tout ce qui s’exécute encore sur %1 sera arrêté. Un nœud qui obtiendra ensuite le quorum relancera le fencing de %1, ce qui le rallumera si l’action de fencing est « reboot »</translation>
+        <translation>Aucun autre nœud n’a le quorum et le cluster ne peut donc pas fencer %1&#xa0;: cette action constitue un fencing manuel. Tout ce qui s’exécute encore sur %1 sera arrêté. Un nœud qui obtiendra ensuite le quorum relancera le fencing de %1, ce qui le rallumera si l’action de fencing est «&#xa0;reboot&#xa0;»</translation>
     </message>
     <message>
         <source>No other node is running. With the quorum disk, %1 will gain quorum on its own, fence the other node and start the guests from its own copy of the data, which may be outdated. “Start the whole cluster” powers on both nodes, beginning with the one that stopped last</source>
-        <translation>Aucun autre nœud n’est en marche. Avec le disque de quorum, %1 obtiendra seul le quorum, lancera le fencing de l’autre nœud et démarrera les VM sur sa propre copie des données, peut-être périmée. « Démarrer tout le cluster » allume les deux nœuds, en commençant par celui arrêté en dernier</translation>
+        <translation>Aucun autre nœud n’est en marche. Avec le disque de quorum, %1 obtiendra seul le quorum, lancera le fencing de l’autre nœud et démarrera les VM sur sa propre copie des données, peut-être périmée. «&#xa0;Démarrer tout le cluster&#xa0;» allume les deux nœuds, en commençant par celui arrêté en dernier</translation>
     </message>
     <message>
         <source>data from %1</source>
@@ -8963,7 +8964,7 @@
     </message>
     <message>
         <source>Not finished: the action is still in progress, or the program that started it has exited.</source>
-        <translation>Non terminée : l’action est en cours, ou le programme qui l’exécutait s’est arrêté.</translation>
+        <translation>Non terminée&#xa0;: l’action est en cours, ou le programme qui l’exécutait s’est arrêté.</translation>
     </message>
     <message>
         <source>No actions have been run on this cluster from this computer.</source>
@@ -9075,7 +9076,7 @@
     </message>
     <message>
         <source>data has changed on both nodes. Discarding the copy on %1 loses %2; discarding the copy on %3 loses %4</source>
-        <translation>les données ont changé sur les deux nœuds. Écraser la copie de %1 fait perdre %2 ; écraser celle de %3 fait perdre %4</translation>
+        <translation>les données ont changé sur les deux nœuds. Écraser la copie de %1 fait perdre %2&#xa0;; écraser celle de %3 fait perdre %4</translation>
     </message>
     <message>
         <source>two instances are running and no migration is in progress</source>
@@ -9168,7 +9169,7 @@
     </message>
     <message>
         <source>No redundancy: %1 down, only %2 up</source>
-        <translation>Mode dégradé : %1 en panne, seul %2 en service</translation>
+        <translation>Mode dégradé&#xa0;: %1 en panne, seul %2 en service</translation>
     </message>
     <message>
         <source>if %2 also fails, all guests stop</source>
@@ -9270,7 +9271,7 @@
     </message>
     <message>
         <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Check the user name, and that sshd allows this login method (PermitRootLogin)</source>
-        <translation>Échec de l’authentification de %2 sur %1. Tentatives : %3. Méthodes acceptées : %4. Vérifiez le nom d’utilisateur et assurez-vous que sshd autorise cette méthode (PermitRootLogin)</translation>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Vérifiez le nom d’utilisateur et assurez-vous que sshd autorise cette méthode (PermitRootLogin)</translation>
     </message>
     <message>
         <source>Login to %1 as %2 failed after too many attempts. Tried: %3. Accepted methods: %4. Choose a key file for this machine so that it is offered first</source>
@@ -9752,7 +9753,7 @@
     </message>
     <message>
         <source>the guest is frozen, so %1 will not recover it</source>
-        <translation>VM gelée : %1 ne la relancera pas</translation>
+        <translation>VM gelée&#xa0;: %1 ne la relancera pas</translation>
     </message>
     <message>
         <source>recovery by %1 cannot be predicted in state %2</source>
@@ -9865,7 +9866,7 @@
     </message>
     <message>
         <source>the resource is unmanaged, so %1 will not recover it</source>
-        <translation>ressource non gérée : %1 ne la relancera pas</translation>
+        <translation>ressource non gérée&#xa0;: %1 ne la relancera pas</translation>
     </message>
     <message>
         <source>%1: %2 reports %3</source>
@@ -9945,7 +9946,7 @@
     </message>
     <message>
         <source>No other node has quorum, so the cluster will not act and you will be fencing %1 manually. Everything still running on that node will stop</source>
-        <translation>Aucun autre nœud n’a le quorum : le cluster n’interviendra pas et vous effectuerez manuellement le fencing de %1. Tout ce qui s’y exécute encore sera arrêté</translation>
+        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster n’interviendra pas et vous effectuerez manuellement le fencing de %1. Tout ce qui s’y exécute encore sera arrêté</translation>
     </message>
     <message>
         <source>Wait for %1 to leave the cluster</source>
@@ -9973,11 +9974,11 @@
     </message>
     <message>
         <source>These guests will move to %2, some with an outage: %3. To migrate them live, put %1 into maintenance first</source>
-        <translation>Ces VM seront déplacées vers %2, certaines avec une coupure : %3. Pour les migrer à chaud, mettez d’abord %1 en maintenance</translation>
+        <translation>Ces VM seront déplacées vers %2, certaines avec une coupure&#xa0;: %3. Pour les migrer à chaud, mettez d’abord %1 en maintenance</translation>
     </message>
     <message>
         <source>Pacemaker has no pending fencing of %1 to acknowledge</source>
-        <translation>Pacemaker n’a aucun fencing en attente pour %1 : il n’y a rien à acquitter</translation>
+        <translation>Pacemaker n’a aucun fencing en attente pour %1&#xa0;: il n’y a rien à acquitter</translation>
     </message>
     <message>
         <source>Pacemaker is still waiting for %1 to be fenced</source>
@@ -10344,7 +10345,7 @@
     </message>
     <message>
         <source>check with corosync-qnetd-tool -l that %1 serves no other cluster named %2; otherwise one of the two clusters will lose its vote</source>
-        <translation>vérifier avec corosync-qnetd-tool -l qu’aucun autre cluster nommé %2 n’utilise %1 ; sinon l’un des deux clusters perdra son vote</translation>
+        <translation>vérifier avec corosync-qnetd-tool -l qu’aucun autre cluster nommé %2 n’utilise %1&#xa0;; sinon l’un des deux clusters perdra son vote</translation>
     </message>
     <message>
         <source>create the certificates, as root on one node: corosync-qdevice-net-certutil -Q -n %1 %2 %3</source>
@@ -10404,7 +10405,7 @@
     </message>
     <message>
         <source>with a token timeout above 20 s, Proxmox VE nodes may self-fence before a failed node is detected: they wait only one minute</source>
-        <translation>avec un délai de token supérieur à 20 s, les nœuds Proxmox VE peuvent se réinitialiser (self-fencing) avant la détection d’une panne : ils n’attendent qu’une minute</translation>
+        <translation>avec un délai de token supérieur à 20 s, les nœuds Proxmox VE peuvent se réinitialiser (self-fencing) avant la détection d’une panne&#xa0;: ils n’attendent qu’une minute</translation>
     </message>
     <message>
         <source>check that corosync-cmapctl runtime.config.totem.token shows %1 on each node: a node failure is detected only after this time</source>
@@ -10440,7 +10441,7 @@
     </message>
     <message>
         <source>The BMC of %1 is not responding, so you will not be able to power the node back on remotely</source>
-        <translation>La carte IPMI de %1 ne répond pas : vous ne pourrez pas rallumer le nœud à distance</translation>
+        <translation>La carte IPMI de %1 ne répond pas&#xa0;: vous ne pourrez pas rallumer le nœud à distance</translation>
     </message>
     <message>
         <source>Test failover: power off %1</source>
@@ -10544,6 +10545,7 @@
     </message>
     <message>
         <source>This machine is not a cluster node: it has neither cluster.conf nor corosync.conf.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Cette machine n’est pas un nœud de cluster&#xa0;: elle n’a ni cluster.conf ni corosync.conf.</translation>
     </message>
     <message>
@@ -10552,7 +10554,7 @@
     </message>
     <message>
         <source>the cluster uses another link; guests stay on %1, but users cannot reach them</source>
-        <translation>le cluster utilise un autre lien ; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
+        <translation>le cluster utilise un autre lien&#xa0;; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
     </message>
     <message>
         <source>Cluster link %1 is down on %2. The cluster is using the remaining links</source>
@@ -10632,7 +10634,7 @@
     </message>
     <message>
         <source>%1 may still reach the quorum disk while its network is down, so the nodes could fence each other</source>
-        <translation>%1 pourrait garder l’accès au disque de quorum pendant la coupure réseau : les nœuds risqueraient de se fencer mutuellement</translation>
+        <translation>%1 pourrait garder l’accès au disque de quorum pendant la coupure réseau&#xa0;: les nœuds risqueraient de se fencer mutuellement</translation>
     </message>
     <message>
         <source>Schedule the network of %1 to be restored after %2</source>
@@ -10652,15 +10654,15 @@
     </message>
     <message>
         <source>%1 did not fence %2 within the predicted time, so the guests of %2 have not been recovered</source>
-        <translation>%1 n’a pas effectué le fencing de %2 dans le délai prévu : les VM de %2 n’ont pas été relancées</translation>
+        <translation>%1 n’a pas effectué le fencing de %2 dans le délai prévu&#xa0;: les VM de %2 n’ont pas été relancées</translation>
     </message>
     <message>
         <source>%1 could not be powered on again (%2). Power it on manually</source>
         <translation>%1 n’a pas pu être rallumé (%2). Allumez-le manuellement</translation>
     </message>
     <message>
-        <source>the network of %1 will be restored automatically, but the node's power state is unknown: %2</source>
-        <translation>le réseau de %1 sera rétabli automatiquement, mais l’état d’alimentation du nœud est inconnu : %2</translation>
+        <source>the network of %1 will be restored automatically, but the node&apos;s power state is unknown: %2</source>
+        <translation>le réseau de %1 sera rétabli automatiquement, mais l’état d’alimentation du nœud est inconnu&#xa0;: %2</translation>
     </message>
     <message>
         <source>command output, but the command printed nothing or only the command line was copied</source>
@@ -10780,11 +10782,11 @@
     </message>
     <message>
         <source>if %1 fails now, %2</source>
-        <translation>si %1 tombe en panne maintenant : %2</translation>
+        <translation>si %1 tombe en panne maintenant&#xa0;: %2</translation>
     </message>
     <message>
         <source>if %1 fails now, %2, because %3</source>
-        <translation>si %1 tombe en panne maintenant : %2, car %3</translation>
+        <translation>si %1 tombe en panne maintenant&#xa0;: %2, car %3</translation>
     </message>
     <message>
         <source>To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). The guest will stay stopped until you start it manually</source>
@@ -10824,7 +10826,7 @@
     </message>
     <message>
         <source>%1 on %2 is %3, and adjusting the resource would reconnect it. Use Connect first, which checks the cause of the disconnection</source>
-        <translation>%1 est %3 sur %2 : l’application de la configuration (adjust) connecterait la ressource. Utilisez d’abord l’action Connecter, qui vérifie la cause de la déconnexion</translation>
+        <translation>%1 est %3 sur %2&#xa0;: l’application de la configuration (adjust) connecterait la ressource. Utilisez d’abord l’action Connecter, qui vérifie la cause de la déconnexion</translation>
     </message>
     <message>
         <source>This action affects all volumes of %1. Run it on %1</source>
@@ -10844,7 +10846,7 @@
     </message>
     <message>
         <source>%1 has local disks on %2 that will be copied to %3 first: %4. This can take a long time, and the migration cannot be cancelled during the copy</source>
-        <translation>%1 a des disques locaux sur %2, qui seront d’abord copiés vers %3 : %4. La copie peut être longue, et la migration ne peut pas être annulée pendant ce temps</translation>
+        <translation>%1 a des disques locaux sur %2, qui seront d’abord copiés vers %3&#xa0;: %4. La copie peut être longue, et la migration ne peut pas être annulée pendant ce temps</translation>
     </message>
     <message>
         <source>%1 does not report the change yet</source>
@@ -10872,7 +10874,7 @@
     </message>
     <message>
         <source>%1: the data saved from %2 on %3 will be discarded, and the current version (%4) will be kept</source>
-        <translation>%1 : les données sauvegardées depuis %2 le %3 seront abandonnées, et la version actuelle (%4) sera conservée</translation>
+        <translation>%1&#xa0;: les données sauvegardées depuis %2 le %3 seront abandonnées, et la version actuelle (%4) sera conservée</translation>
     </message>
     <message>
         <source>Changes made to %2 on %1 will be discarded without a saved copy</source>
@@ -10932,7 +10934,7 @@
     </message>
     <message>
         <source>These unmanaged resources will keep running on %1: %2. %1 must rejoin the cluster before Pacemaker manages them again, or the node will be fenced.</source>
-        <translation>Ces ressources non gérées continueront de tourner sur %1 : %2. Réintégrez %1 avant que Pacemaker ne les gère de nouveau, sinon il sera fencé.</translation>
+        <translation>Ces ressources non gérées continueront de tourner sur %1&#xa0;: %2. Réintégrez %1 avant que Pacemaker ne les gère de nouveau, sinon il sera fencé.</translation>
     </message>
     <message>
         <source>%2 has not reported the status of %1</source>
@@ -10968,7 +10970,7 @@
     </message>
     <message>
         <source>HA will not move these guests, so they will remain stopped until %1 rejoins: %3</source>
-        <translation>La HA ne déplacera pas ces VM, qui resteront arrêtées jusqu’au retour de %1 : %3</translation>
+        <translation>La HA ne déplacera pas ces VM, qui resteront arrêtées jusqu’au retour de %1&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 is not listed as a member</source>
@@ -10976,7 +10978,7 @@
     </message>
     <message>
         <source>%1 may not have enough memory for the VMs: %2 is free, and %4 is in use on %3</source>
-        <translation>%1 risque de manquer de mémoire pour les VM : %2 libres, contre %4 utilisés sur %3</translation>
+        <translation>%1 risque de manquer de mémoire pour les VM&#xa0;: %2 libres, contre %4 utilisés sur %3</translation>
     </message>
     <message>
         <source>%1 is in standby, which persists across reboots. No resource starts there until standby is ended</source>
@@ -11011,7 +11013,7 @@
         <translation>en cas d’erreur d’E/S&#xa0;: le disque est détaché et le nœud utilise la copie du pair</translation>
     </message>
     <message>
-        <source>%1 on %2 contains someone else's pending change. Nothing was written</source>
+        <source>%1 on %2 contains someone else&apos;s pending change. Nothing was written</source>
         <translation>%1 sur %2 contient une modification d’un autre utilisateur, pas encore activée. Rien n’a été écrit</translation>
     </message>
     <message>
@@ -11063,8 +11065,8 @@
         <translation>si le PDU ou son réseau tombe en panne, le fencing échoue et les VM restent arrêtées&#xa0;; ajoutez la carte IPMI du serveur comme seconde méthode</translation>
     </message>
     <message>
-        <source>To keep an HA guest off, disable its service first (clusvcadm -d). The service stays disabled until the cluster loses quorum or rgmanager has stopped on all nodes. To make this permanent, also set autostart="0" for the service in cluster.conf</source>
-        <translation>Pour garder une VM en HA à l’arrêt, désactivez d’abord son service (clusvcadm -d). Le service reste désactivé jusqu’à la perte du quorum ou l’arrêt de rgmanager sur tous les nœuds. Pour un effet permanent, définissez aussi autostart="0" pour ce service dans cluster.conf</translation>
+        <source>To keep an HA guest off, disable its service first (clusvcadm -d). The service stays disabled until the cluster loses quorum or rgmanager has stopped on all nodes. To make this permanent, also set autostart=&quot;0&quot; for the service in cluster.conf</source>
+        <translation>Pour garder une VM en HA à l’arrêt, désactivez d’abord son service (clusvcadm -d). Le service reste désactivé jusqu’à la perte du quorum ou l’arrêt de rgmanager sur tous les nœuds. Pour un effet permanent, définissez aussi autostart=&quot;0&quot; pour ce service dans cluster.conf</translation>
     </message>
     <message>
         <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. This computer&apos;s crypto policy may forbid old RSA signatures. Use an ECDSA key, or run update-crypto-policies --set DEFAULT:SHA1</source>
@@ -11075,15 +11077,15 @@
         <translation>risque de split-brain&#xa0;: des VM des deux nœuds écrivent sur %1, et seules les écritures d’un nœud pourront être conservées</translation>
     </message>
     <message>
-        <source>“%1” has lanplus="%2", which is treated as disabled since Proxmox VE 3.3 and as enabled in earlier versions</source>
-        <translation>« %1 » utilise lanplus="%2", interprété comme désactivé depuis Proxmox VE 3.3 et comme activé dans les versions antérieures</translation>
+        <source>“%1” has lanplus=&quot;%2&quot;, which is treated as disabled since Proxmox VE 3.3 and as enabled in earlier versions</source>
+        <translation>«&#xa0;%1&#xa0;» utilise lanplus=&quot;%2&quot;, interprété comme désactivé depuis Proxmox VE 3.3 et comme activé dans les versions antérieures</translation>
     </message>
     <message>
         <source>No BMC is configured for %1. Enter its login and address in the cluster&apos;s machine list</source>
         <translation>Aucune carte IPMI n’est configurée pour %1. Indiquez son identifiant et son adresse dans la liste des machines du cluster</translation>
     </message>
     <message>
-        <source>No other node is known to have quorum. With the quorum server's vote, %1 will gain quorum alone and start the guests from its own copy of the data, which may be outdated</source>
+        <source>No other node is known to have quorum. With the quorum server&apos;s vote, %1 will gain quorum alone and start the guests from its own copy of the data, which may be outdated</source>
         <translation>Aucun autre nœud ayant le quorum n’est détecté. Avec le vote du serveur de quorum, %1 obtiendra seul le quorum et démarrera les VM sur sa propre copie des données, peut-être périmée</translation>
     </message>
     <message>
@@ -11180,6 +11182,710 @@
     <message>
         <source>At risk if the BMC of %1 fails</source>
         <translation>Risque si le BMC de %1 tombe</translation>
+    </message>
+    <message>
+        <source>%1 is not a SHA256 fingerprint as printed by ssh-keygen -l</source>
+        <translation>%1 n’est pas une empreinte SHA256 au format de ssh-keygen -l</translation>
+    </message>
+    <message>
+        <source>%1 is not in a cluster; give the addresses of both servers to set one up</source>
+        <translation>%1 ne fait partie d’aucun cluster ; indiquez les adresses des deux serveurs pour en créer un</translation>
+    </message>
+    <message>
+        <source>%1 is already in a cluster; give only that address</source>
+        <translation>%1 fait déjà partie d’un cluster ; indiquez uniquement cette adresse</translation>
+    </message>
+    <message>
+        <source>expected a NAME, one or two addresses, and a valid role</source>
+        <translation>arguments attendus : NAME, une ou deux adresses et un rôle valide</translation>
+    </message>
+    <message>
+        <source>A cluster named %1 already exists.</source>
+        <translation>Un cluster nommé %1 existe déjà.</translation>
+    </message>
+    <message>
+        <source>Cluster %1 was saved to %2</source>
+        <translation>Le cluster %1 a été enregistré dans %2</translation>
+    </message>
+    <message>
+        <source>expected a CLUSTER and at least one FINGERPRINT</source>
+        <translation>arguments attendus : CLUSTER et au moins une empreinte (FINGERPRINT)</translation>
+    </message>
+    <message>
+        <source>%1: connected</source>
+        <translation>%1 : connecté</translation>
+    </message>
+    <message>
+        <source>add a cluster, or two new servers</source>
+        <translation>ajouter un cluster ou deux nouveaux serveurs</translation>
+    </message>
+    <message>
+        <source>ADDRESS is [user@]host[:port]. With one address, discovers the cluster of that node. With two, saves two servers for the setup command. --host-key accepts an unknown host key that has this SHA256 fingerprint. ROLE is observer (the default), operator or administrator.</source>
+        <translation>ADDRESS s’écrit [utilisateur@]hôte[:port]. Avec une seule adresse, la commande détecte le cluster de ce nœud. Avec deux adresses, elle enregistre deux serveurs pour la commande setup. --host-key accepte une clé d’hôte inconnue qui a cette empreinte SHA256. ROLE vaut observer (par défaut), operator ou administrator.</translation>
+    </message>
+    <message>
+        <source>accept host keys by fingerprint</source>
+        <translation>accepter des clés d’hôte par leur empreinte</translation>
+    </message>
+    <message>
+        <source>Connects to each machine and saves its unknown host key if it has one of these SHA256 fingerprints. A changed host key is never accepted.</source>
+        <translation>Se connecte à chaque machine et enregistre sa clé d’hôte inconnue si elle a l’une de ces empreintes SHA256. Une clé d’hôte modifiée n’est jamais acceptée.</translation>
+    </message>
+    <message>
+        <source>set up a Pacemaker cluster on Debian</source>
+        <translation>installer un cluster Pacemaker sous Debian</translation>
+    </message>
+    <message>
+        <source>STAGE is servers, network, cluster, fencing or quorum-server. check changes nothing; exit status 1 means that a stage is not done. plan shows the next plan. apply runs every remaining plan, including a reboot of each node to test fencing; with --json it runs only the next one. FILE contains the BMC password, or one line for each node. --quorum-server adds [user@]host[:port] to the profile. runbook prints all commands as Markdown. export prints a profile from which another cluster can be built.</source>
+        <translation>STAGE vaut servers, network, cluster, fencing ou quorum-server. check ne modifie rien ; le code de retour 1 signale une phase non terminée. plan affiche le prochain plan. apply exécute tous les plans restants, y compris un redémarrage de chaque nœud pour tester le fencing ; avec --json, seul le prochain plan est exécuté. FILE contient le mot de passe BMC, ou une ligne par nœud. --quorum-server ajoute [utilisateur@]hôte[:port] au profil. runbook affiche toutes les commandes au format Markdown. export affiche un profil qui permet d’installer un autre cluster.</translation>
+    </message>
+    <message>
+        <source>%1: unknown host key %2; compare it with the machine&apos;s own, then pass it to binomectl trust or to --host-key</source>
+        <translation>%1 : clé d’hôte inconnue %2 ; comparez-la à celle de la machine, puis passez-la à binomectl trust ou à --host-key</translation>
+    </message>
+    <message>
+        <source>%1 must contain one or two passwords, one per line</source>
+        <translation>%1 doit contenir un ou deux mots de passe, un par ligne</translation>
+    </message>
+    <message>
+        <source>expected a CLUSTER and one of: %1</source>
+        <translation>arguments attendus : CLUSTER et l’une de ces actions : %1</translation>
+    </message>
+    <message>
+        <source>STAGE is one of: %1</source>
+        <translation>Valeurs possibles de STAGE : %1</translation>
+    </message>
+    <message>
+        <source>Failing since %1</source>
+        <translation>En échec depuis : %1</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another cluster, “%2”. Remove it from that cluster first.</source>
+        <translation>%1 appartient à un autre cluster, « %2 ». Retirez-le d’abord de ce cluster.</translation>
+    </message>
+    <message>
+        <source>%1 has Pacemaker resources from an earlier cluster. Back them up and remove them first.</source>
+        <translation>%1 contient des ressources Pacemaker d’un ancien cluster. Sauvegardez-les, puis supprimez-les.</translation>
+    </message>
+    <message>
+        <source>corosync.conf differs between the nodes. Activate one version on the Configuration page.</source>
+        <translation>corosync.conf n’est pas identique sur les deux nœuds. Activez une même version depuis la page Configuration.</translation>
+    </message>
+    <message>
+        <source>The nodes have different corosync keys.</source>
+        <translation>Les nœuds ont des clés corosync différentes.</translation>
+    </message>
+    <message>
+        <source>The nodes do not see each other in corosync. Check that UDP ports 5405 to 5412 are open between them.</source>
+        <translation>Les nœuds ne se voient pas dans corosync. Vérifiez que les ports UDP 5405 à 5412 sont ouverts entre eux.</translation>
+    </message>
+    <message>
+        <source>corosync link %1 is disconnected. Check its cable.</source>
+        <translation>Le lien corosync %1 est déconnecté. Vérifiez son câble.</translation>
+    </message>
+    <message>
+        <source>Two members</source>
+        <translation>Deux membres</translation>
+    </message>
+    <message>
+        <source>Requires Servers and Network</source>
+        <translation>Prérequis : Serveurs et Réseau</translation>
+    </message>
+    <message>
+        <source>Second link to add</source>
+        <translation>Second lien à ajouter</translation>
+    </message>
+    <message>
+        <source>Services to start</source>
+        <translation>Services à démarrer</translation>
+    </message>
+    <message>
+        <source>Cluster to create</source>
+        <translation>Cluster à créer</translation>
+    </message>
+    <message>
+        <source>Add the second corosync link</source>
+        <translation>Ajouter le second lien corosync</translation>
+    </message>
+    <message>
+        <source>Start the cluster on both nodes</source>
+        <translation>Démarrer le cluster sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>The cluster has resources. Pacemaker may start or move them.</source>
+        <translation>Le cluster contient des ressources. Pacemaker peut les démarrer ou les déplacer.</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>Supprimer le cluster</translation>
+    </message>
+    <message>
+        <source>The cluster has resources or fence devices. Remove them first.</source>
+        <translation>Le cluster contient des ressources ou des équipements de fencing. Supprimez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Creates the corosync key and configuration, then starts corosync and Pacemaker on both nodes.</source>
+        <translation>Crée la clé et la configuration de corosync, puis démarre corosync et Pacemaker sur les deux nœuds.</translation>
+    </message>
+    <message>
+        <source>The cluster services on %1 did not stop.</source>
+        <translation>Les services du cluster ne se sont pas arrêtés sur %1.</translation>
+    </message>
+    <message>
+        <source>Create the corosync key on %1</source>
+        <translation>Créer la clé corosync sur %1</translation>
+    </message>
+    <message>
+        <source>%1 has no corosync key.</source>
+        <translation>%1 n’a pas de clé corosync.</translation>
+    </message>
+    <message>
+        <source>Copy the corosync key to %1</source>
+        <translation>Copier la clé corosync sur %1</translation>
+    </message>
+    <message>
+        <source>Start %1 on both nodes</source>
+        <translation>Démarrer %1 sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Stop Debian&apos;s default cluster on %1</source>
+        <translation>Arrêter le cluster par défaut de Debian sur %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker does not show both nodes online. Check “journalctl -u pacemaker” on each node.</source>
+        <translation>Pacemaker ne voit pas les deux nœuds en ligne. Consultez « journalctl -u pacemaker » sur chaque nœud.</translation>
+    </message>
+    <message>
+        <source>Stop the cluster on %1 and back up its files</source>
+        <translation>Arrêter le cluster sur %1 et sauvegarder ses fichiers</translation>
+    </message>
+    <message>
+        <source>No device can fence %1. Setup does not change fence devices that it did not create, so add one by hand.</source>
+        <translation>Aucun équipement ne peut fencer %1. L’assistant ne modifie pas les équipements de fencing qu’il n’a pas créés : ajoutez-en un manuellement.</translation>
+    </message>
+    <message>
+        <source>Fencing is disabled. Set stonith-enabled to true.</source>
+        <translation>Le fencing est désactivé. Réglez stonith-enabled sur true.</translation>
+    </message>
+    <message>
+        <source>These fence devices were not created by setup, which has not tested them. Test each one with the Fence action.</source>
+        <translation>L’assistant n’a ni créé ni testé ces équipements de fencing. Testez chacun d’eux avec l’action Fencer.</translation>
+    </message>
+    <message>
+        <source>Existing devices, not tested</source>
+        <translation>Équipements existants, non testés</translation>
+    </message>
+    <message>
+        <source>Enter the BMC of %1 as user@address.</source>
+        <translation>Saisissez la carte IPMI de %1 sous la forme utilisateur@adresse.</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 is unreachable or refuses the stored password, so %1 cannot be fenced.</source>
+        <translation>La carte IPMI de %1 est injoignable ou refuse le mot de passe enregistré : %1 ne peut pas être fencé.</translation>
+    </message>
+    <message>
+        <source>Fence devices to configure</source>
+        <translation>Équipements à configurer</translation>
+    </message>
+    <message>
+        <source>Fence test of %1 to run</source>
+        <translation>Fencing de %1 à tester</translation>
+    </message>
+    <message>
+        <source>IPMI, tested both ways</source>
+        <translation>IPMI, testé dans les deux sens</translation>
+    </message>
+    <message>
+        <source>Configure the fence devices</source>
+        <translation>Configurer les équipements de fencing</translation>
+    </message>
+    <message>
+        <source>The BMC password of %1 is required.</source>
+        <translation>Le mot de passe BMC de %1 est requis.</translation>
+    </message>
+    <message>
+        <source>Test fencing of %1</source>
+        <translation>Tester le fencing de %1</translation>
+    </message>
+    <message>
+        <source>%1 will be powered off and on again, without a shutdown.</source>
+        <translation>%1 sera éteint de force, puis rallumé.</translation>
+    </message>
+    <message>
+        <source>%1 is running resources: %2. Put it in standby first.</source>
+        <translation>%1 exécute des ressources : %2. Mettez-le d’abord en standby.</translation>
+    </message>
+    <message>
+        <source>%1 is running DRBD or a virtual machine. Stop them first.</source>
+        <translation>DRBD ou une machine virtuelle est en service sur %1. Arrêtez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>The other node would lose quorum. Restore the vote of the quorum server first.</source>
+        <translation>L’autre nœud perdrait le quorum. Rétablissez d’abord le vote du serveur de quorum.</translation>
+    </message>
+    <message>
+        <source>%1 reports no boot ID, so a reboot cannot be verified.</source>
+        <translation>%1 ne fournit pas d’identifiant de démarrage : son redémarrage ne peut pas être vérifié.</translation>
+    </message>
+    <message>
+        <source>Remove the fence devices</source>
+        <translation>Supprimer les équipements de fencing</translation>
+    </message>
+    <message>
+        <source>The cluster has resources, and they require fencing.</source>
+        <translation>Le cluster contient des ressources, qui ont besoin du fencing.</translation>
+    </message>
+    <message>
+        <source>Fencing</source>
+        <translation>Fencing</translation>
+    </message>
+    <message>
+        <source>Lets each node power off the other through its BMC. Each node is then fenced once as a test.</source>
+        <translation>Permet à chaque nœud d’éteindre l’autre par sa carte IPMI. Chaque nœud est ensuite fencé une fois à titre de test.</translation>
+    </message>
+    <message>
+        <source>%1 cannot log in to the BMC at %2. Check the address, the user, the password and the IPMI cipher suite (3 or 17).</source>
+        <translation>%1 ne peut pas se connecter à la carte IPMI %2. Vérifiez l’adresse, l’utilisateur, le mot de passe et la suite de chiffrement IPMI (3 ou 17).</translation>
+    </message>
+    <message>
+        <source>Both BMC addresses report the same GUID, so they may lead to the same server. Correct the addresses.</source>
+        <translation>Les deux cartes IPMI renvoient le même GUID : leurs adresses désignent peut-être le même serveur. Corrigez les adresses.</translation>
+    </message>
+    <message>
+        <source>The BMC at %1 belongs to %2, not to %3. Swap the BMC addresses.</source>
+        <translation>La carte IPMI %1 appartient à %2, et non à %3. Intervertissez les deux adresses.</translation>
+    </message>
+    <message>
+        <source>The GUID of the BMC at %1 does not match %2, so it may belong to another server. Correct the address. If %2 cannot read its own GUID, enter it in the settings.</source>
+        <translation>Le GUID de la carte IPMI %1 ne correspond pas à %2 : elle appartient peut-être à un autre serveur. Corrigez l’adresse. Si %2 ne peut pas lire son propre GUID, saisissez-le dans les paramètres.</translation>
+    </message>
+    <message>
+        <source>Check that each BMC belongs to its node</source>
+        <translation>Vérifier que chaque carte IPMI appartient à son nœud</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 refuses the stored password.</source>
+        <translation>La carte IPMI de %1 refuse le mot de passe enregistré.</translation>
+    </message>
+    <message>
+        <source>Store the BMC password of %1 on %2</source>
+        <translation>Enregistrer le mot de passe BMC de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Create the fence device for %1</source>
+        <translation>Créer l’équipement de fencing de %1</translation>
+    </message>
+    <message>
+        <source>The fence device for %1 did not start. Check “crm_mon -1r” on %2.</source>
+        <translation>L’équipement de fencing de %1 n’a pas démarré. Consultez « crm_mon -1r » sur %2.</translation>
+    </message>
+    <message>
+        <source>Remove the fence device for %1</source>
+        <translation>Supprimer l’équipement de fencing de %1</translation>
+    </message>
+    <message>
+        <source>The fence device for %1 still exists.</source>
+        <translation>L’équipement de fencing de %1 existe toujours.</translation>
+    </message>
+    <message>
+        <source>Enable fencing</source>
+        <translation>Activer le fencing</translation>
+    </message>
+    <message>
+        <source>Fencing is still disabled.</source>
+        <translation>Le fencing est toujours désactivé.</translation>
+    </message>
+    <message>
+        <source>Fence %1 and wait for it to rejoin</source>
+        <translation>Fencer %1 et attendre sa réintégration</translation>
+    </message>
+    <message>
+        <source>%1 has not come back from a reboot. Check its console.</source>
+        <translation>%1 n’a pas fini de redémarrer. Consultez sa console.</translation>
+    </message>
+    <message>
+        <source>%1 has rebooted but has not rejoined. Run the Cluster stage.</source>
+        <translation>%1 a redémarré, mais n’a pas réintégré le cluster. Exécutez la phase Cluster.</translation>
+    </message>
+    <message>
+        <source>Record the test in the CIB</source>
+        <translation>Enregistrer le test dans la CIB</translation>
+    </message>
+    <message>
+        <source>The test was not recorded in the CIB.</source>
+        <translation>Le test n’a pas été enregistré dans la CIB.</translation>
+    </message>
+    <message>
+        <source>Enter an IP address as the cluster address of %1. Debian resolves a server&apos;s own name to a loopback address, which would isolate the node.</source>
+        <translation>Saisissez une adresse IP comme adresse de cluster de %1. Debian résout le nom du serveur en adresse de bouclage, ce qui empêcherait le nœud de rejoindre le cluster.</translation>
+    </message>
+    <message>
+        <source>No interface of %1 has the address %2. Correct the address.</source>
+        <translation>Aucune interface de %1 n’a l’adresse %2. Corrigez l’adresse.</translation>
+    </message>
+    <message>
+        <source>%1 cannot ping %2. Check the cable, the switch and the firewall.</source>
+        <translation>%2 ne répond pas au ping de %1. Vérifiez le câble, le switch et le pare-feu.</translation>
+    </message>
+    <message>
+        <source>%1 has no interface %2. Its interfaces are: %3</source>
+        <translation>%1 n’a pas d’interface %2. Interfaces disponibles : %3</translation>
+    </message>
+    <message>
+        <source>%2 on %1 is in use, or its address is. Choose an interface that has no address and is not part of a bridge or bond.</source>
+        <translation>L’interface %2 de %1, ou son adresse, est déjà utilisée. Choisissez une interface sans adresse, hors de tout bridge ou bond.</translation>
+    </message>
+    <message>
+        <source>%1 does not use /etc/network/interfaces.d. Configure %2 on %3 with its own network manager.</source>
+        <translation>%1 n’utilise pas /etc/network/interfaces.d. Configurez %2 sur %3 avec son gestionnaire de réseau.</translation>
+    </message>
+    <message>
+        <source>No interface of %1 has the address %2. Enter the interface to configure, or correct the address.</source>
+        <translation>Aucune interface de %1 n’a l’adresse %2. Indiquez l’interface à configurer, ou corrigez l’adresse.</translation>
+    </message>
+    <message>
+        <source>Both links of %1 use %2, so they would fail together.</source>
+        <translation>Les deux liens de %1 passent par %2 : ils tomberaient en même temps.</translation>
+    </message>
+    <message>
+        <source>Both nodes have the same replication address.</source>
+        <translation>Les deux nœuds ont la même adresse de réplication.</translation>
+    </message>
+    <message>
+        <source>Replication link to configure</source>
+        <translation>Lien de réplication à configurer</translation>
+    </message>
+    <message>
+        <source>Two links</source>
+        <translation>Deux liens</translation>
+    </message>
+    <message>
+        <source>The nodes have only one link. If it fails, one node is fenced. Enter replication addresses to add a second link.</source>
+        <translation>Les nœuds n’ont qu’un seul lien. S’il tombe, un nœud est fencé. Saisissez des adresses de réplication pour ajouter un second lien.</translation>
+    </message>
+    <message>
+        <source>One link</source>
+        <translation>Un seul lien</translation>
+    </message>
+    <message>
+        <source>The nodes cannot reach each other on the replication link, so the addresses were removed. Check the cable and the interface names.</source>
+        <translation>Les nœuds ne communiquent pas par le lien de réplication : les adresses ont été retirées. Vérifiez le câble et le nom des interfaces.</translation>
+    </message>
+    <message>
+        <source>Configure the replication link</source>
+        <translation>Configurer le lien de réplication</translation>
+    </message>
+    <message>
+        <source>Remove the replication link</source>
+        <translation>Supprimer le lien de réplication</translation>
+    </message>
+    <message>
+        <source>corosync, DRBD or a guest on %1 may be using this link.</source>
+        <translation>corosync, DRBD ou une VM de %1 utilise peut-être ce lien.</translation>
+    </message>
+    <message>
+        <source>Remove the address from %1</source>
+        <translation>Retirer l’adresse de %1</translation>
+    </message>
+    <message>
+        <source>%1 still has the address.</source>
+        <translation>L’adresse est toujours configurée sur %1.</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Réseau</translation>
+    </message>
+    <message>
+        <source>Checks the cluster link and configures the replication link, usually a direct cable. corosync uses both.</source>
+        <translation>Vérifie le réseau du cluster et configure le lien de réplication, en général un câble direct. corosync utilise les deux.</translation>
+    </message>
+    <message>
+        <source>The quorum server is the same machine as %1. Use a third machine.</source>
+        <translation>Le serveur de quorum est la même machine que %1. Utilisez une troisième machine.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is ahead of %2, which would reject its certificates. Enable time synchronization on both.</source>
+        <translation>L’horloge de %1 avance par rapport à celle de %2, qui refuserait ses certificats. Activez la synchronisation de l’heure sur les deux machines.</translation>
+    </message>
+    <message>
+        <source>%1 has no apt-get. Install these packages by hand: %2</source>
+        <translation>apt-get est absent de %1. Installez ces paquets manuellement : %2</translation>
+    </message>
+    <message>
+        <source>%1 does not run systemd. Start corosync-qnetd there by hand, and make it start at boot.</source>
+        <translation>%1 n’utilise pas systemd. Démarrez-y corosync-qnetd manuellement et configurez son démarrage automatique.</translation>
+    </message>
+    <message>
+        <source>The quorum server already serves another cluster named %1. Use another quorum server.</source>
+        <translation>Le serveur de quorum est déjà utilisé par un autre cluster nommé %1. Choisissez un autre serveur de quorum.</translation>
+    </message>
+    <message>
+        <source>The cluster uses the quorum server %1. Undo this stage before you add another one.</source>
+        <translation>Le cluster utilise le serveur de quorum %1. Retirez-le avant d’en ajouter un autre.</translation>
+    </message>
+    <message>
+        <source>A fence action is pending. Wait until it has ended.</source>
+        <translation>Un fencing est en cours. Attendez qu’il se termine.</translation>
+    </message>
+    <message>
+        <source>The cluster uses the quorum server %1, not %2.</source>
+        <translation>Le cluster utilise le serveur de quorum %1, et non %2.</translation>
+    </message>
+    <message>
+        <source>3 of 3 votes</source>
+        <translation>3 votes sur 3</translation>
+    </message>
+    <message>
+        <source>The quorum server %1 does not vote. Enter its address to repair it, or undo this stage.</source>
+        <translation>Le serveur de quorum %1 ne vote pas. Saisissez son adresse pour le réparer, ou retirez-le.</translation>
+    </message>
+    <message>
+        <source>No address entered</source>
+        <translation>Aucune adresse saisie</translation>
+    </message>
+    <message>
+        <source>%1 could not be checked: %2</source>
+        <translation>Impossible de vérifier %1 : %2</translation>
+    </message>
+    <message>
+        <source>Quorum server to add</source>
+        <translation>Serveur de quorum à ajouter</translation>
+    </message>
+    <message>
+        <source>The quorum server does not vote</source>
+        <translation>Le serveur de quorum ne vote pas</translation>
+    </message>
+    <message>
+        <source>Restore the vote of the quorum server</source>
+        <translation>Rétablir le vote du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Add the quorum server %1</source>
+        <translation>Ajouter le serveur de quorum %1</translation>
+    </message>
+    <message>
+        <source>The quorum server must not be a guest of this cluster.</source>
+        <translation>Le serveur de quorum ne doit pas être une VM de ce cluster.</translation>
+    </message>
+    <message>
+        <source>Remove the quorum server</source>
+        <translation>Retirer le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Without a quorum server, one fence device needs pcmk_delay_base, or the nodes can fence each other. Devices created by setup have it.</source>
+        <translation>Sans serveur de quorum, l’un des équipements de fencing doit avoir un pcmk_delay_base, sinon les nœuds peuvent se fencer mutuellement. C’est le cas des équipements créés par l’assistant.</translation>
+    </message>
+    <message>
+        <source>Quorum server</source>
+        <translation>Serveur de quorum</translation>
+    </message>
+    <message>
+        <source>A third machine decides which node continues when the nodes lose contact. Resources keep running while it is added.</source>
+        <translation>Une troisième machine départage les nœuds lorsqu’ils perdent le contact. Son ajout n’interrompt pas les ressources.</translation>
+    </message>
+    <message>
+        <source>The quorum server did not vote, and the previous configuration could not be restored. Both nodes must stay up. Undo this stage now.</source>
+        <translation>Le serveur de quorum n’a pas voté et la configuration précédente n’a pas pu être restaurée. Les deux nœuds doivent rester en service. Retirez le serveur de quorum sans attendre.</translation>
+    </message>
+    <message>
+        <source>Start corosync-qnetd on %1</source>
+        <translation>Démarrer corosync-qnetd sur %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot connect to TCP port 5403 of %2. Check the address and the firewall.</source>
+        <translation>%1 ne peut pas se connecter au port TCP 5403 de %2. Vérifiez l’adresse et le pare-feu.</translation>
+    </message>
+    <message>
+        <source>Check that both nodes reach the quorum server</source>
+        <translation>Vérifier que les deux nœuds joignent le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Create the certificates</source>
+        <translation>Créer les certificats</translation>
+    </message>
+    <message>
+        <source>The new certificate is not valid on both nodes. Check the clocks of all three machines.</source>
+        <translation>Le nouveau certificat n’est pas valide sur les deux nœuds. Vérifiez l’horloge des trois machines.</translation>
+    </message>
+    <message>
+        <source>The quorum server does not vote for both nodes. Check “journalctl -u corosync-qdevice” on each node.</source>
+        <translation>Le serveur de quorum ne vote pas pour les deux nœuds. Consultez « journalctl -u corosync-qdevice » sur chaque nœud.</translation>
+    </message>
+    <message>
+        <source>Start corosync-qdevice and wait for its vote</source>
+        <translation>Démarrer corosync-qdevice et attendre son vote</translation>
+    </message>
+    <message>
+        <source>Start corosync-qdevice, and undo if it does not vote</source>
+        <translation>Démarrer corosync-qdevice, avec retour arrière s’il ne vote pas</translation>
+    </message>
+    <message>
+        <source>The previous configuration was restored. %1</source>
+        <translation>La configuration précédente a été restaurée. %1</translation>
+    </message>
+    <message>
+        <source>Stop corosync-qdevice on both nodes</source>
+        <translation>Arrêter corosync-qdevice sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>corosync-qdevice is still running.</source>
+        <translation>corosync-qdevice est toujours actif.</translation>
+    </message>
+    <message>
+        <source>Setup of cluster %1</source>
+        <translation>Installation du cluster %1</translation>
+    </message>
+    <message>
+        <source>Run each command as root on the machine named in its prompt. The lines that start with + or - show the changes to a file.</source>
+        <translation>Exécutez chaque commande en tant que root sur la machine indiquée dans l’invite. Les lignes qui commencent par + ou - montrent les modifications d’un fichier.</translation>
+    </message>
+    <message>
+        <source>The host name of %1 is “%2”. DRBD and Pacemaker require the same name. Rename the server, or the node in the profile.</source>
+        <translation>Le nom d’hôte de %1 est « %2 ». DRBD et Pacemaker exigent des noms identiques. Renommez le serveur, ou le nœud dans le profil.</translation>
+    </message>
+    <message>
+        <source>%1 does not run systemd, which setup requires.</source>
+        <translation>%1 n’utilise pas systemd, dont l’assistant a besoin.</translation>
+    </message>
+    <message>
+        <source>Both node addresses lead to the same server.</source>
+        <translation>Les adresses des deux nœuds désignent le même serveur.</translation>
+    </message>
+    <message>
+        <source>The clocks of the nodes are more than 5 s apart. Enable time synchronization on both.</source>
+        <translation>Les horloges des nœuds ont plus de 5 s d’écart. Activez la synchronisation de l’heure sur les deux nœuds.</translation>
+    </message>
+    <message>
+        <source>The nodes run different systems: %1 and %2.</source>
+        <translation>Les nœuds utilisent des systèmes différents : %1 et %2.</translation>
+    </message>
+    <message>
+        <source>Names, clocks and packages</source>
+        <translation>Noms, horloges et paquets</translation>
+    </message>
+    <message>
+        <source>Packages to install</source>
+        <translation>Paquets à installer</translation>
+    </message>
+    <message>
+        <source>Install the cluster packages</source>
+        <translation>Installer les paquets du cluster</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Serveurs</translation>
+    </message>
+    <message>
+        <source>Checks the host names and clocks of both nodes, and installs corosync and Pacemaker.</source>
+        <translation>Vérifie les noms d’hôte et les horloges des deux nœuds, puis installe corosync et Pacemaker.</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Non vérifié</translation>
+    </message>
+    <message>
+        <source>“%1” must be an object.</source>
+        <translation>« %1 » doit être un objet.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a known setting.</source>
+        <translation>« %1 » n’est pas un paramètre connu.</translation>
+    </message>
+    <message>
+        <source>“%1” must be an IPv4 address, such as 10.0.0.1/24.</source>
+        <translation>« %1 » doit être une adresse IPv4, par exemple 10.0.0.1/24.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an interface name.</source>
+        <translation>« %1 » n’est pas un nom d’interface.</translation>
+    </message>
+    <message>
+        <source>“%1” must have 32 hexadecimal digits.</source>
+        <translation>« %1 » doit comporter 32 chiffres hexadécimaux.</translation>
+    </message>
+    <message>
+        <source>Setup is not available on the training cluster.</source>
+        <translation>L’assistant d’installation n’est pas disponible sur le cluster d’entraînement.</translation>
+    </message>
+    <message>
+        <source>“%1” may contain only letters, digits and hyphens.</source>
+        <translation>« %1 » ne peut contenir que des lettres, des chiffres et des tirets.</translation>
+    </message>
+    <message>
+        <source>Setup requires two nodes and at most one quorum server.</source>
+        <translation>L’installation nécessite deux nœuds et au plus un serveur de quorum.</translation>
+    </message>
+    <message>
+        <source>The replication link requires an address on both nodes.</source>
+        <translation>Le lien de réplication nécessite une adresse sur chacun des deux nœuds.</translation>
+    </message>
+    <message>
+        <source>The installation on %1 is incomplete. Run this stage again to finish it.</source>
+        <translation>L’installation est incomplète sur %1. Relancez cette phase pour la terminer.</translation>
+    </message>
+    <message>
+        <source>Install packages on %1</source>
+        <translation>Installer les paquets sur %1</translation>
+    </message>
+    <message>
+        <source>Write %1 on %2</source>
+        <translation>Écrire %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>Intervention requise</translation>
+    </message>
+    <message>
+        <source>Requires both nodes online</source>
+        <translation>Prérequis : deux nœuds en ligne</translation>
+    </message>
+    <message>
+        <source>%1 runs Proxmox VE. Setup supports only Debian with Pacemaker.</source>
+        <translation>%1 utilise Proxmox VE. L’assistant ne prend en charge que Debian avec Pacemaker.</translation>
+    </message>
+    <message>
+        <source>Setup: %1</source>
+        <translation>Installation : %1</translation>
+    </message>
+    <message>
+        <source>This stage is already done.</source>
+        <translation>Cette phase est déjà terminée.</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation>Il n’y a rien à défaire.</translation>
+    </message>
+    <message>
+        <source>The check returned incomplete output.</source>
+        <translation>La sortie de la vérification est incomplète.</translation>
+    </message>
+    <message>
+        <source>Setup requires root. Log in as root, or enable sudo.</source>
+        <translation>L’installation nécessite les droits root. Connectez-vous en tant que root ou activez sudo.</translation>
+    </message>
+    <message>
+        <source>This server is also named %1. The second node requires a different host name.</source>
+        <translation>Ce serveur s’appelle lui aussi %1. Le second nœud doit avoir un autre nom d’hôte.</translation>
+    </message>
+    <message>
+        <source>These servers are not in a cluster yet. The Setup page builds one, and requires the administrator role.</source>
+        <translation>Ces serveurs ne forment pas encore de cluster. La page Installation permet de le créer, avec le rôle administrateur.</translation>
+    </message>
+    <message>
+        <source>Last check: %1</source>
+        <translation>Dernière vérification : %1</translation>
+    </message>
+    <message>
+        <source>Setup: %1 of %2 stages done</source>
+        <translation>Installation : %1 phases sur %2</translation>
+    </message>
+    <message>
+        <source>No cluster yet</source>
+        <translation>Pas encore de cluster</translation>
     </message>
 </context>
 <context>
@@ -11425,7 +12131,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Guests still stopped after this action: %1.</source>
-        <translation>VM toujours à l’arrêt après cette action : %1.</translation>
+        <translation>VM toujours à l’arrêt après cette action&#xa0;: %1.</translation>
     </message>
     <message>
         <source>Plan again</source>
@@ -11434,6 +12140,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>This action is blocked.</source>
         <translation>Cette action est bloquée.</translation>
+    </message>
+    <message>
+        <source>Checking the machines…</source>
+        <translation>Vérification des machines…</translation>
     </message>
 </context>
 <context>
@@ -11712,7 +12422,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Read so far: sensors %1, events %2</source>
-        <translation>Capteurs lus : %1, événements lus : %2</translation>
+        <translation>Capteurs lus&#xa0;: %1, événements lus&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 of %2 events read. Times come from the BMC&apos;s clock.</source>
@@ -11937,18 +12647,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Opérateur&#xa0;: peut exécuter des actions</translation>
     </message>
     <message>
-        <source>The address is missing.</source>
-        <translation>L’adresse est requise.</translation>
-    </message>
-    <message>
-        <source>The login is missing.</source>
-        <translation>Le nom d’utilisateur est obligatoire.</translation>
-    </message>
-    <message>
-        <source>The name is missing.</source>
-        <translation>Le nom est requis.</translation>
-    </message>
-    <message>
         <source>A cluster named %1 already exists.</source>
         <translation>Un cluster nommé %1 existe déjà.</translation>
     </message>
@@ -12011,6 +12709,26 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Review these settings before Binôme connects to each machine. Nothing was changed on the cluster.</source>
         <translation>Vérifiez ces paramètres avant la connexion à chaque machine. Rien n’a été modifié sur le cluster.</translation>
+    </message>
+    <message>
+        <source>Enter an address.</source>
+        <translation>Saisissez une adresse.</translation>
+    </message>
+    <message>
+        <source>Enter a user name.</source>
+        <translation>Saisissez un nom d’utilisateur.</translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>Saisissez un nom.</translation>
+    </message>
+    <message>
+        <source>Connect to the second server</source>
+        <translation>Connexion au second serveur</translation>
+    </message>
+    <message>
+        <source>%1 is not in a cluster. To set one up, enter the address of the second server. Nothing is modified yet.</source>
+        <translation>%1 ne fait partie d’aucun cluster. Pour en créer un, saisissez l’adresse du second serveur. Rien n’est modifié pour l’instant.</translation>
     </message>
 </context>
 <context>
@@ -12463,7 +13181,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>This version is not well-formed: no node would start with it.</source>
-        <translation>Cette version est mal formée : aucun nœud ne pourrait démarrer avec cette configuration.</translation>
+        <translation>Cette version est mal formée&#xa0;: aucun nœud ne pourrait démarrer avec cette configuration.</translation>
     </message>
 </context>
 <context>
@@ -13319,7 +14037,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Both nodes were Primary while disconnected, so both are now StandAlone. For each resource, discard the copy on the node where no guest was running.</source>
-        <translation>Les deux nœuds étaient Primary pendant la déconnexion : ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez la copie du nœud où aucune VM n’était en marche.</translation>
+        <translation>Les deux nœuds étaient Primary pendant la déconnexion&#xa0;: ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez la copie du nœud où aucune VM n’était en marche.</translation>
     </message>
     <message>
         <source>r1: the guests were on node1, so discard node2&apos;s copy.</source>
@@ -13418,12 +14136,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Binôme affiche la VM 100 sur node2</translation>
     </message>
     <message>
-        <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each copy contains changes that are missing from the other. You must choose which changes to discard. In this exercise, keep node1's copy.</source>
-        <translation>La VM 101 s’exécutait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1 : chaque copie contient des modifications absentes de l’autre. Vous devez choisir lesquelles sacrifier. Dans cet exercice, conservez la copie de node1.</translation>
+        <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each copy contains changes that are missing from the other. You must choose which changes to discard. In this exercise, keep node1&apos;s copy.</source>
+        <translation>La VM 101 s’exécutait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1&#xa0;: chaque copie contient des modifications absentes de l’autre. Vous devez choisir lesquelles sacrifier. Dans cet exercice, conservez la copie de node1.</translation>
     </message>
     <message>
         <source>The copy to be discarded must not receive any writes, so disable guest 101 first (after a qm stop, rgmanager would restart it).</source>
-        <translation>Aucune écriture ne doit avoir lieu sur la copie à sacrifier : désactivez d’abord la VM 101 (après un qm stop, rgmanager la redémarrerait).</translation>
+        <translation>Aucune écriture ne doit avoir lieu sur la copie à sacrifier&#xa0;: désactivez d’abord la VM 101 (après un qm stop, rgmanager la redémarrerait).</translation>
     </message>
     <message>
         <source>Start guest 101 again.</source>
@@ -13507,7 +14225,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>With the quorum disk, node2 has two of three votes. It keeps quorum and fences node1 through its BMC after the token timeout of 54 seconds.</source>
-        <translation>Avec le disque de quorum, node2 a deux votes sur trois : il garde le quorum et lance le fencing de node1 via la carte IPMI après le délai du token (54 secondes).</translation>
+        <translation>Avec le disque de quorum, node2 a deux votes sur trois&#xa0;: il garde le quorum et lance le fencing de node1 via la carte IPMI après le délai du token (54 secondes).</translation>
     </message>
     <message>
         <source>What is the fence daemon doing?</source>
@@ -13535,7 +14253,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Back up the recent changes of guest 101 now, or they will be lost. Then deactivate its volumes: DRBD stays Primary while they are open.</source>
-        <translation>Sauvegardez maintenant les dernières modifications de la VM 101, sinon elles seront perdues. Désactivez ensuite ses volumes : DRBD reste Primary tant qu’ils sont ouverts.</translation>
+        <translation>Sauvegardez maintenant les dernières modifications de la VM 101, sinon elles seront perdues. Désactivez ensuite ses volumes&#xa0;: DRBD reste Primary tant qu’ils sont ouverts.</translation>
     </message>
 </context>
 <context>
@@ -13836,7 +14554,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>If the quorum server fails, repair it promptly: without it, a single node has no quorum</source>
-        <translation>Réparer sans attendre le serveur de quorum en cas de panne : sans lui, un nœud seul n’a pas le quorum</translation>
+        <translation>Réparer sans attendre le serveur de quorum en cas de panne&#xa0;: sans lui, un nœud seul n’a pas le quorum</translation>
     </message>
     <message>
         <source>Restore the missing quorum vote</source>
@@ -14076,7 +14794,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>%1 is not confirmed to be running again.</source>
-        <translation>%1 : aucun redémarrage constaté.</translation>
+        <translation>%1&#xa0;: aucun redémarrage constaté.</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) restarted. Longest outage: about %1.</source>
@@ -14191,7 +14909,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>The host %1 (port %2) is unknown. It presents this %3 key:</source>
-        <translation>L’hôte %1 (port %2) est inconnu. Il présente cette clé %3 :</translation>
+        <translation>L’hôte %1 (port %2) est inconnu. Il présente cette clé %3&#xa0;:</translation>
     </message>
     <message>
         <source>Fingerprint of the host key</source>
@@ -14206,8 +14924,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Ne pas se connecter</translation>
     </message>
     <message>
-        <source>Compare the fingerprint with the output of ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub on the machine's console. Current systems print the first line; Proxmox VE 3 prints the second. If the fingerprints differ, do not connect: the connection may be intercepted.</source>
-        <translation>Comparez l’empreinte à la sortie de ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub sur la console de la machine. Les systèmes récents affichent la première ligne, Proxmox VE 3 la seconde. Si les empreintes diffèrent, ne vous connectez pas : la connexion est peut-être interceptée.</translation>
+        <source>Compare the fingerprint with the output of ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub on the machine&apos;s console. Current systems print the first line; Proxmox VE 3 prints the second. If the fingerprints differ, do not connect: the connection may be intercepted.</source>
+        <translation>Comparez l’empreinte à la sortie de ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub sur la console de la machine. Les systèmes récents affichent la première ligne, Proxmox VE 3 la seconde. Si les empreintes diffèrent, ne vous connectez pas&#xa0;: la connexion est peut-être interceptée.</translation>
     </message>
 </context>
 <context>
@@ -14719,7 +15437,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Retirer %1&#xa0;?</translation>
     </message>
     <message>
-        <source>The cluster's connection settings and saved passwords will be removed from this computer. The audit log, graphs, recordings and configuration versions are kept, and will reappear if you add the cluster again under the same name. The cluster itself is not changed.</source>
+        <source>The cluster&apos;s connection settings and saved passwords will be removed from this computer. The audit log, graphs, recordings and configuration versions are kept, and will reappear if you add the cluster again under the same name. The cluster itself is not changed.</source>
         <translation>Les paramètres de connexion et les mots de passe du cluster seront supprimés de ce poste. Le journal d’audit, les graphiques, les enregistrements et les versions de la configuration sont conservés, et réapparaîtront si vous ajoutez de nouveau le cluster sous le même nom. Le cluster lui-même n’est pas modifié.</translation>
     </message>
     <message>
@@ -15070,7 +15788,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>The console ended with the error above. If another session is using the console (SOL payload already active), release it with:</source>
-        <translation>La console s’est fermée avec l’erreur ci-dessus. Si une autre session l’utilise (SOL payload already active), libérez-la avec :</translation>
+        <translation>La console s’est fermée avec l’erreur ci-dessus. Si une autre session l’utilise (SOL payload already active), libérez-la avec&#xa0;:</translation>
     </message>
     <message>
         <source>Press Enter to close this terminal.</source>
@@ -15259,8 +15977,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Commutateurs auxquels la machine et sa carte IPMI sont reliées, au même format.</translation>
     </message>
     <message>
-        <source>The machine's power feed, such as “UPS A”, or “A, B” for two feeds. Machines that depend on the same single feed fail together, and the Failover status takes this into account.</source>
-        <translation>Source d’alimentation de la machine : « Onduleur A », ou « A, B » s’il y en a deux. Les machines qui dépendent d’une même source unique tombent en panne ensemble ; l’état Bascule en tient compte.</translation>
+        <source>The machine&apos;s power feed, such as “UPS A”, or “A, B” for two feeds. Machines that depend on the same single feed fail together, and the Failover status takes this into account.</source>
+        <translation>Source d’alimentation de la machine&#xa0;: «&#xa0;Onduleur A&#xa0;», ou «&#xa0;A, B&#xa0;» s’il y en a deux. Les machines qui dépendent d’une même source unique tombent en panne ensemble&#xa0;; l’état Bascule en tient compte.</translation>
     </message>
 </context>
 <context>
@@ -15972,6 +16690,14 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <source>Resources</source>
         <translation>Ressources</translation>
     </message>
+    <message>
+        <source>Setup</source>
+        <translation>Installation</translation>
+    </message>
+    <message>
+        <source>Set&amp;up</source>
+        <translation>I&amp;nstallation</translation>
+    </message>
 </context>
 <context>
     <name>Gui::PartsEditor</name>
@@ -16611,7 +17337,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>The action is past the point of no return and cannot be cancelled.</source>
-        <translation>Le point de non-retour est franchi : l’action ne peut plus être annulée.</translation>
+        <translation>Le point de non-retour est franchi&#xa0;: l’action ne peut plus être annulée.</translation>
     </message>
     <message>
         <source>Repeating the pre-checks. Nothing has been changed yet.</source>
@@ -16619,7 +17345,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>All commands were sent. To run other actions on the cluster, click “Stop waiting”.</source>
-        <translation>Toutes les commandes ont été envoyées. Pour lancer d’autres actions sur le cluster, cliquez sur « Ne plus attendre ».</translation>
+        <translation>Toutes les commandes ont été envoyées. Pour lancer d’autres actions sur le cluster, cliquez sur «&#xa0;Ne plus attendre&#xa0;».</translation>
     </message>
     <message numerus="yes">
         <source>If you stop waiting, %n step(s) will not run: %1</source>
@@ -16827,7 +17553,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Binôme needs this password to read the power state of %1 and to power the node on. Login: %2</source>
-        <translation>Binôme a besoin de ce mot de passe pour lire l’état d’alimentation de %1 et allumer ce nœud. Compte : %2</translation>
+        <translation>Binôme a besoin de ce mot de passe pour lire l’état d’alimentation de %1 et allumer ce nœud. Compte&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -16922,6 +17648,108 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>Check for updates at startup</source>
         <translation>Rechercher des mises à jour au démarrage</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::SetupForm</name>
+    <message>
+        <source>Name in corosync</source>
+        <translation>Nom dans corosync</translation>
+    </message>
+    <message>
+        <source>Cluster address</source>
+        <translation>Adresse de cluster</translation>
+    </message>
+    <message>
+        <source>Replication address</source>
+        <translation>Adresse de réplication</translation>
+    </message>
+    <message>
+        <source>Replication interface</source>
+        <translation>Interface de réplication</translation>
+    </message>
+    <message>
+        <source>Example: %1</source>
+        <translation>Exemple : %1</translation>
+    </message>
+    <message>
+        <source>BMC (user@address)</source>
+        <translation>BMC (utilisateur@adresse)</translation>
+    </message>
+    <message>
+        <source>BMC GUID (optional)</source>
+        <translation>GUID du BMC (facultatif)</translation>
+    </message>
+    <message>
+        <source>IPMI cipher suite</source>
+        <translation>Suite de chiffrement IPMI</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>BMC password</source>
+        <translation>Mot de passe BMC</translation>
+    </message>
+    <message>
+        <source>Quorum server</source>
+        <translation>Serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Address, or user@address:port</source>
+        <translation>Adresse, ou utilisateur@adresse:port</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::SetupPage</name>
+    <message>
+        <source>Save as a runbook…</source>
+        <translation>Enregistrer la procédure…</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>Enregistrer la procédure</translation>
+    </message>
+    <message>
+        <source>Export the setup file…</source>
+        <translation>Exporter le fichier d’installation…</translation>
+    </message>
+    <message>
+        <source>Export the setup file</source>
+        <translation>Exporter le fichier d’installation</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Défaire…</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Vérifier à nouveau</translation>
+    </message>
+    <message>
+        <source>Setup stages</source>
+        <translation>Phases de l’installation</translation>
+    </message>
+    <message>
+        <source>Steps of the next plan</source>
+        <translation>Étapes du prochain plan</translation>
+    </message>
+    <message>
+        <source>Setup is available for two Debian servers, with or without Pacemaker, once a node is connected.</source>
+        <translation>L’assistant d’installation est disponible pour deux serveurs Debian, avec ou sans Pacemaker, dès qu’un nœud est connecté.</translation>
+    </message>
+    <message>
+        <source>Checking the machines…</source>
+        <translation>Vérification des machines…</translation>
+    </message>
+    <message>
+        <source>Save and check</source>
+        <translation>Enregistrer et vérifier</translation>
+    </message>
+    <message>
+        <source>Review and apply…</source>
+        <translation>Relire et appliquer…</translation>
     </message>
 </context>
 <context>
@@ -17085,7 +17913,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Data written on %1 since the split brain: %2</source>
-        <translation>Données écrites sur %1 depuis le split-brain : %2</translation>
+        <translation>Données écrites sur %1 depuis le split-brain&#xa0;: %2</translation>
     </message>
     <message>
         <source>The resource is connected again.</source>
@@ -17112,7 +17940,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>2. Choisir le nœud à conserver</translation>
     </message>
     <message>
-        <source>The other node's data will first be saved to files, then overwritten.</source>
+        <source>The other node&apos;s data will first be saved to files, then overwritten.</source>
         <translation>Les données de l’autre nœud seront d’abord sauvegardées dans des fichiers, puis écrasées.</translation>
     </message>
     <message>
@@ -17152,7 +17980,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>No backup is required. Select any volumes you want to back up anyway:</source>
-        <translation>Aucune sauvegarde n’est nécessaire. Cochez les volumes à sauvegarder malgré tout :</translation>
+        <translation>Aucune sauvegarde n’est nécessaire. Cochez les volumes à sauvegarder malgré tout&#xa0;:</translation>
     </message>
     <message>
         <source>Changes made on %1 to these volumes are not saved and will be lost: %2</source>
@@ -17476,11 +18304,11 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>The live training cluster requires Linux, so a recording plays instead: node1 loses power, and node2 fences it and restarts its guests.</source>
-        <translation>Le cluster d’entraînement interactif nécessite Linux. Un enregistrement est lu à la place : node1 perd son alimentation, puis node2 effectue son fencing et relance ses VM.</translation>
+        <translation>Le cluster d’entraînement interactif nécessite Linux. Un enregistrement est lu à la place&#xa0;: node1 perd son alimentation, puis node2 effectue son fencing et relance ses VM.</translation>
     </message>
     <message>
         <source>The live training cluster is not installed (binome-lab was not found), so a recording plays instead: node1 loses power, and node2 fences it and restarts its guests.</source>
-        <translation>Le cluster d’entraînement interactif n’est pas installé (binome-lab est introuvable). Un enregistrement est lu à la place : node1 perd son alimentation, puis node2 effectue son fencing et relance ses VM.</translation>
+        <translation>Le cluster d’entraînement interactif n’est pas installé (binome-lab est introuvable). Un enregistrement est lu à la place&#xa0;: node1 perd son alimentation, puis node2 effectue son fencing et relance ses VM.</translation>
     </message>
 </context>
 <context>

@@ -63,16 +63,18 @@ inline const QList<Arrow> arrows{
     {u"core/diagnostics"_s, {u"core/access"_s, u"core/bmc"_s, u"core/store"_s}},
     // The current view of a cluster and its events, incidents and states over time.
     {u"core/monitor"_s, {u"core/store"_s, u"core/collect/snapshotstore.h"_s}},
+    // Builds a cluster, so it names the tools of the stack that it builds.
+    {u"core/setup"_s, {u"core/action"_s, u"core/config"_s, u"core/stack"_s}},
     {u"core/session"_s,
      {u"core/monitor"_s, u"core/collect"_s, u"core/plan"_s, u"core/action"_s, u"core/config"_s,
-      u"core/diagnostics"_s}},
+      u"core/diagnostics"_s, u"core/setup"_s}},
     {u"core/ctl"_s, {u"core/session"_s}},
     // What every room of the window may see of core.
     {u"gui/base"_s,
      {u"core/base"_s, u"core/model"_s, u"core/plan"_s, u"core/action"_s, u"core/stack/stacks.h"_s,
       u"core/stack/resourcetree.h"_s, u"core/clusterconf"_s, u"core/store"_s, u"core/config"_s,
       u"core/access"_s, u"core/diagnostics"_s, u"core/monitor"_s, u"core/collect/snapshotstore.h"_s,
-      u"core/collect/forecasts.h"_s, u"core/transport/questions.h"_s},
+      u"core/collect/forecasts.h"_s, u"core/setup"_s, u"core/transport/questions.h"_s},
      false},
     {u"gui/inspector"_s, {u"gui/base"_s}},
     {u"gui/machines"_s, {u"gui/base"_s}},
@@ -84,12 +86,13 @@ inline const QList<Arrow> arrows{
     {u"gui/topology"_s, {u"gui/inspector"_s}},
     {u"gui/configuration"_s, {u"gui/actions"_s}},
     {u"gui/replication"_s, {u"gui/actions"_s}},
+    {u"gui/setup"_s, {u"gui/actions"_s}},
     {u"gui/tables"_s, {u"gui/actions"_s}},
     // Its fixes open recipes and plans; its failures open the simulation and drills.
     {u"gui/failover"_s, {u"gui/configuration"_s, u"gui/topology"_s, u"gui/training"_s}},
     {u"gui/window"_s,
      {u"gui/configuration"_s, u"gui/failover"_s, u"gui/help"_s, u"gui/replication"_s,
-      u"gui/tables"_s, u"gui/timeline"_s, u"gui/topology"_s, u"gui/training"_s}},
+      u"gui/setup"_s, u"gui/tables"_s, u"gui/timeline"_s, u"gui/topology"_s, u"gui/training"_s}},
     {u"gui/tour"_s, {u"gui/settings"_s, u"gui/window"_s}},
     // Only what starts the program sees the session.
     {u"gui/app"_s, {u"gui/tour"_s, u"core/session"_s}},

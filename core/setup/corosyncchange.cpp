@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/corosyncchange.h"
+
+#include "core/action/configuration/nodeconffile.h"
+#include "core/clusterconf/lintfacts.h"
+#include "core/setup/setupsteps.h"
+#include "core/setup/surveyscript.h"
+#include "core/stack/corosync/corosyncactivation.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+const QByteArray &runningConf(const SetupState &state)
+{
+    return state.of(state.spec.nodes[0].name).corosyncConf;
+}
+
+constexpr QStringView confTemplate = uR"(totem {
+    version: 2
+    cluster_name: %1
+    config_version: 1
+    crypto_cipher: aes256
+    crypto_hash: sha256
+}
+
+nodelist {
+%2}
+
+quorum {
+    provider: corosync_votequorum
+    two_node: 1
+}
+
+logging {
+    to_syslog: yes
+}
+)";
+} // namespace
+
+LintContext runningContext(const StageRequest &request)
+{
+    LintContext context = lintFacts(request.snapshot);
+    context.byPacemaker = true;
+    context.runningCorosync = runningConf(request.state);
+    return context;
+}
+
+void addCorosyncChange(const StageRequest &request, const Expected<Recipe> &recipe,
+                       ActionPlan &plan, std::vector<Step> afterReload)
+{
+    if (!recipe)
+        return block(plan, "setup.corosync", recipe.error().what);
+    const QByteArray &running = runningConf(request.state);
+    ActionPlan activation = planCorosyncActivation(
+        {.text = recipe->text, .openedSha256 = sha256Of(running), .running = running},
+        request.snapshot);
+    // Its warnings describe the moment between two steps of this plan.
+    for (const Finding &finding : std::as_const(activation.findings)) {
+        if (finding.severity >= Severity::Error)
+            addFinding(plan, finding);
+    }
+    if (activation.blocked())
+        return;
+    std::vector<Step> &steps = activation.steps;
+    const auto commits = [](const Step &step) { return step.info.pointOfNoReturn; };
+    std::ranges::find_if(steps, commits)->info.preview
+        += u'\n' + fileDiff(corosyncConfPath.toString(), running, recipe->text);
+    const auto behindReload = std::find_if(steps.rbegin(), steps.rend(), commits).base();
+    steps.insert(behindReload, afterReload.begin(), afterReload.end());
+    append(plan.steps, std::move(steps));
+}
+
+QByteArray initialCorosyncConf(const SetupSpec &spec)
+{
+    QString nodelist;
+    int id = 0;
+    for (const SetupNode &node : spec.nodes) {
+        nodelist
+            += u"    node {\n        name: %1\n        nodeid: %2\n        ring0_addr: %3\n"_s.arg(
+                node.name.text(), QString::number(++id), node.clusterAddress);
+        if (spec.hasReplicationLink())
+            nodelist += u"        ring1_addr: %1\n"_s.arg(node.replicationAddress);
+        nodelist += u"    }\n"_s;
+    }
+    return confTemplate.arg(spec.clusterName, nodelist).toUtf8();
+}
+} // namespace Core

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/clusterconf/recipes.h"
+#include "core/setup/stage.h"
+
+// Changes to corosync.conf on a running pair, through the same activation as the editor.
+namespace Core
+{
+LintContext runningContext(const StageRequest &request);
+// Adds the checks and steps of the activation. `afterReload` runs before they verify the result.
+void addCorosyncChange(const StageRequest &request, const Expected<Recipe> &recipe,
+                       ActionPlan &plan, std::vector<Step> afterReload = {});
+// The file of a new cluster.
+QByteArray initialCorosyncConf(const SetupSpec &spec);
+} // namespace Core

@@ -1,0 +1,265 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/fencingstage.h"
+
+#include "core/setup/fencingsteps.h"
+#include "core/setup/setupsteps.h"
+#include "core/setup/surveyscript.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+QList<Package> fencePackages(const MachineSurvey &survey)
+{
+    const bool isSplit = survey.value("system") != u"debian 12";
+    return {{isSplit ? "fence-agents-ipmilan" : "fence-agents", "fence_ipmilan"},
+            {"ipmitool", "ipmitool"}};
+}
+
+// A device is read on the node that uses it.
+const MachineSurvey &fencerOf(const SetupState &state, const NodeName &victim)
+{
+    return state.of(state.spec.peerOf(victim).name);
+}
+
+PacemakerStatus pacemakerOf(const SetupState &state)
+{
+    return state.of(state.spec.nodes[0].name).crmMon.value_or(PacemakerStatus());
+}
+
+bool isOurDevice(const SetupState &state, const NodeName &victim)
+{
+    return fencerOf(state, victim).value("device-password_script") == fencePasswordPath(victim);
+}
+
+bool hasOtherDevice(const SetupState &state, const NodeName &victim)
+{
+    return !isOurDevice(state, victim)
+        && (fencerOf(state, victim).has("fences-peer")
+            || !resourcesNamed(fenceDeviceOf(victim), pacemakerOf(state)).isEmpty());
+}
+
+bool isDeviceCurrent(const SetupState &state, const NodeName &victim)
+{
+    const MachineSurvey &fencer = fencerOf(state, victim);
+    const QMap<QString, QString> wanted = fenceParameters(state.spec, victim);
+    const auto isEqual = [&](const QString &name) {
+        return fencer.facts.value(u"device-"_s + name).value(0) == wanted.value(name);
+    };
+    return std::ranges::all_of(QStringList{u"ip"_s, u"ipport"_s, u"username"_s, u"cipher"_s},
+                               isEqual)
+        && fencer.values("fences-peer").contains(fenceDeviceOf(victim));
+}
+
+bool canLogIn(const SetupState &state, const NodeName &victim)
+{
+    return fencerOf(state, victim).has("peer-bmc-guid");
+}
+
+bool isFencingEnabled(const SetupState &state)
+{
+    return pacemakerOf(state).options.fencing.value_or(true);
+}
+
+bool areDevicesReady(const SetupState &state)
+{
+    return isFencingEnabled(state)
+        && std::ranges::all_of(state.spec.nodeNames(), [&state](const NodeName &node) {
+               return isDeviceCurrent(state, node) && canLogIn(state, node);
+           });
+}
+
+// Empty: both are tested.
+NodeName nextVictim(const SetupState &state)
+{
+    for (const SetupNode &node : {state.spec.nodes[1], state.spec.nodes[0]}) {
+        if (state.of(node.name).value("fence-test") != fenceTestRecord(node))
+            return node.name;
+    }
+    return {};
+}
+
+// Devices that someone else created are never changed, and never used for a test.
+StageReport checkExistingDevices(const SetupState &state)
+{
+    StageReport report;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        if (!fencerOf(state, node).has("fences-peer"))
+            report.block("setup.fence.none",
+                         Message::tr("No device can fence %1. Setup does not change fence devices "
+                                     "that it did not create, so add one by hand.",
+                                     {node.text()}));
+    }
+    if (!isFencingEnabled(state))
+        report.block("setup.fence.disabled",
+                     Message::tr("Fencing is disabled. Set stonith-enabled to true."));
+    report.warn("setup.fence.existing",
+                Message::tr("These fence devices were not created by setup, which has not tested "
+                            "them. Test each one with the Fence action."));
+    return report.concluded(StageState::Done, Message::tr("Existing devices, not tested"));
+}
+
+// Reports only swapped or duplicate addresses. A local GUID that cannot be read just now says
+// nothing, and each fence test starts with the full proof.
+void checkKnownBmcs(const SetupState &state, StageReport &report)
+{
+    QMap<NodeName, BmcIdentity> identities;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        const QString remote = fencerOf(state, node).value("peer-bmc-guid");
+        identities.insert(node, {state.of(node).values("own-guid") << remote, remote});
+    }
+    if (const Expected<void> owners = checkBmcOwners(state.spec, identities); !owners)
+        report.block("setup.bmc.owner", owners.error().what);
+}
+
+StageReport checkFencing(const SetupState &state)
+{
+    if (!state.isPairUp())
+        return waitingForCluster();
+    const QList<NodeName> nodes = state.spec.nodeNames();
+    if (hasOtherDevice(state, nodes[0]) || hasOtherDevice(state, nodes[1]))
+        return checkExistingDevices(state);
+    StageReport report;
+    for (const SetupNode &node : state.spec.nodes) {
+        if (node.bmcHost.isEmpty())
+            report.block("setup.bmc.missing",
+                         Message::tr("Enter the BMC of %1 as user@address.", {node.name.text()}));
+        else if (isDeviceCurrent(state, node.name) && !canLogIn(state, node.name))
+            report.warn("setup.bmc.login",
+                        Message::tr("The BMC of %1 is unreachable or refuses the stored password, "
+                                    "so %1 cannot be fenced.",
+                                    {node.name.text()}));
+        report.needsBmcPasswords = report.needsBmcPasswords || !canLogIn(state, node.name);
+    }
+    if (!areDevicesReady(state))
+        return report.concluded(StageState::Ready, Message::tr("Fence devices to configure"));
+    checkKnownBmcs(state, report);
+    if (const NodeName victim = nextVictim(state); !victim.isEmpty())
+        return report.concluded(StageState::Ready,
+                                Message::tr("Fence test of %1 to run", {victim.text()}));
+    return report.concluded(StageState::Done, Message::tr("IPMI, tested both ways"));
+}
+
+std::vector<Step> deviceSteps(const SetupState &state, const BmcPasswords &passwords)
+{
+    std::vector<Step> steps;
+    const QList<NodeName> nodes = state.spec.nodeNames();
+    for (const NodeName &node : nodes) {
+        const MachineSurvey &survey = state.of(node);
+        if (const QList<Package> missing = missingPackages(survey, fencePackages(survey));
+            !missing.isEmpty())
+            steps.push_back(installStep(node, missing, survey));
+    }
+    steps.push_back(proveBmcsStep(state.spec, passwords));
+    for (const NodeName &node : nodes) {
+        if (!canLogIn(state, node))
+            steps.push_back(storePasswordStep(state.spec, node, passwords.value(node)));
+    }
+    for (const NodeName &node : nodes) {
+        if (!isDeviceCurrent(state, node))
+            steps.push_back(createDeviceStep(state.spec, node));
+    }
+    if (!isFencingEnabled(state))
+        steps.push_back(enableFencingStep(nodes[0]));
+    return steps;
+}
+
+void planDevices(const StageRequest &request, ActionPlan &plan)
+{
+    plan.title = Message::tr("Configure the fence devices");
+    BmcPasswords needed;
+    for (const NodeName &node : request.state.spec.nodeNames()) {
+        if (canLogIn(request.state, node))
+            continue;
+        needed.insert(node, request.passwords.value(node));
+        if (needed[node].view().isEmpty())
+            block(plan, "setup.bmc.password",
+                  Message::tr("The BMC password of %1 is required.", {node.text()}));
+    }
+    plan.steps = deviceSteps(request.state, needed);
+}
+
+QStringList resourcesOn(const PacemakerStatus &status, const NodeName &node)
+{
+    QStringList ids;
+    for (const PacemakerResource &resource : status.resources) {
+        if (!isFenceDevice(resource) && (node.isEmpty() || resource.nodes.contains(node)))
+            ids << resource.id;
+    }
+    return ids;
+}
+
+void planFenceTest(const SetupState &state, const NodeName &victim, ActionPlan &plan)
+{
+    const QString name = victim.text();
+    plan.title = Message::tr("Test fencing of %1", {name});
+    plan.confirmation = {ConfirmationKind::TypeName, name, false};
+    plan.needs = UserRole::Operator; // like any other fence
+    plan.changes.nodes.insert(victim, NodeChange::Joins);
+    warn(plan, "setup.fence.test",
+         Message::tr("%1 will be powered off and on again, without a shutdown.", {name}));
+    if (const QStringList running = resourcesOn(pacemakerOf(state), victim); !running.isEmpty())
+        block(plan, "setup.fence.busy",
+              Message::tr("%1 is running resources: %2. Put it in standby first.",
+                          {name, running.join(u", ")}));
+    else if (state.of(victim).has("unmanaged-data"))
+        block(plan, "setup.fence.busy",
+              Message::tr("%1 is running DRBD or a virtual machine. Stop them first.", {name}));
+    const CorosyncVotes votes
+        = fencerOf(state, victim).quorum.value_or(CorosyncQuorum()).votes.value_or(CorosyncVotes());
+    if (votes.total <= votes.quorum)
+        block(plan, "setup.fence.quorum",
+              Message::tr("The other node would lose quorum. Restore the vote of the quorum "
+                          "server first."));
+    if (!state.of(victim).has("boot-id"))
+        block(plan, "setup.fence.boot",
+              Message::tr("%1 reports no boot ID, so a reboot cannot be verified.", {name}));
+    plan.steps = fenceTestSteps(state.spec, victim, state.of(victim).value("boot-id"));
+}
+
+void planFencing(const StageRequest &request, ActionPlan &plan)
+{
+    if (areDevicesReady(request.state))
+        planFenceTest(request.state, nextVictim(request.state), plan);
+    else
+        planDevices(request, plan);
+}
+
+void undoFencing(const StageRequest &request, ActionPlan &plan)
+{
+    plan.title = Message::tr("Remove the fence devices");
+    if (!resourcesOn(pacemakerOf(request.state), {}).isEmpty())
+        block(plan, "setup.fence.needed",
+              Message::tr("The cluster has resources, and they require fencing."));
+    for (const NodeName &node : request.state.spec.nodeNames()) {
+        if (isOurDevice(request.state, node))
+            plan.steps.push_back(removeDeviceStep(request.state.spec, node));
+    }
+}
+
+std::vector<Step> allFencingSteps(const SetupSpec &spec)
+{
+    std::vector<Step> steps = deviceSteps({spec}, {});
+    append(steps, fenceTestSteps(spec, spec.nodes[1].name, {}));
+    append(steps, fenceTestSteps(spec, spec.nodes[0].name, {}));
+    return steps;
+}
+} // namespace
+
+Stage fencingStage()
+{
+    return {.id = "fencing",
+            .title = Message::tr("Fencing"),
+            .purpose = Message::tr("Lets each node power off the other through its BMC. Each node "
+                                   "is then fenced once as a test."),
+            .check = checkFencing,
+            .plan = planFencing,
+            .undo = undoFencing,
+            .allSteps = allFencingSteps};
+}
+} // namespace Core

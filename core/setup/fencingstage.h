@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+namespace Core
+{
+// Creates an IPMI fence device for each node, then fences each node once. Each test is a plan
+// of its own, with its own confirmation.
+Stage fencingStage();
+} // namespace Core

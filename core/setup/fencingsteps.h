@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+namespace Core
+{
+// The parameters of the victim's fence device, by name.
+QMap<QString, QString> fenceParameters(const SetupSpec &spec, const NodeName &victim);
+// Stored in the CIB after a successful test. A different BMC address requires a new test.
+QString fenceTestRecord(const SetupNode &victim);
+
+// What a node reports about itself, and what its BMC address returns over the network.
+struct BmcIdentity {
+    QStringList own;
+    QString remote;
+};
+// Refused unless each address leads to the BMC of its own node, and of no other.
+Expected<void> checkBmcOwners(const SetupSpec &spec, const QMap<NodeName, BmcIdentity> &identities);
+
+// Logs in to each BMC from the other node, with the given password or else the stored one.
+Step proveBmcsStep(const SetupSpec &spec, const BmcPasswords &passwords);
+Step storePasswordStep(const SetupSpec &spec, const NodeName &victim, const Password &password);
+Step createDeviceStep(const SetupSpec &spec, const NodeName &victim);
+Step removeDeviceStep(const SetupSpec &spec, const NodeName &victim);
+Step enableFencingStep(const NodeName &node);
+// Reboots the victim through the fencer, once, and waits until it has rejoined.
+std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
+                                 const QString &bootId);
+} // namespace Core

@@ -1,0 +1,253 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/quorumstage.h"
+
+#include "core/clusterconf/corosyncrecipes.h"
+#include "core/clusterconf/corosynctext.h"
+#include "core/clusterconf/edit.h"
+#include "core/setup/corosyncchange.h"
+#include "core/setup/quorumsteps.h"
+#include "core/setup/setupsteps.h"
+#include "core/setup/surveyscript.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+const QList<Package> qnetdPackages{{"corosync-qnetd", "corosync-qnetd-tool"}};
+const QList<Package> qdevicePackages{{"corosync-qdevice", "corosync-qdevice-net-certutil"}};
+
+const QByteArray &confBytesOf(const SetupState &state)
+{
+    return state.of(state.spec.nodes[0].name).corosyncConf;
+}
+
+QString confValue(const SetupState &state, QStringView path)
+{
+    return CorosyncText(QString::fromUtf8(confBytesOf(state))).value(path);
+}
+
+QString configuredServer(const SetupState &state)
+{
+    return confValue(state, u"quorum.device.net.host");
+}
+
+QList<NodeName> nodesWithoutVote(const SetupState &state)
+{
+    QList<NodeName> nodes = state.spec.nodeNames();
+    nodes.removeIf([&state](const NodeName &name) {
+        return std::ranges::any_of(
+            state.of(name).quorum.value_or(CorosyncQuorum()).nodes, [](const CorosyncNode &node) {
+                return node.local && node.qdevice && node.qdevice->alive && node.qdevice->votes;
+            });
+    });
+    return nodes;
+}
+
+// A quorum server that was reinstalled has a new certificate authority.
+bool needsCertificates(const SetupState &state)
+{
+    const QString authority = state.of(state.spec.quorumServer).value("qnetd-ca");
+    return configuredServer(state).isEmpty()
+        || std::ranges::any_of(state.spec.nodeNames(), [&](const NodeName &node) {
+               return !state.of(node).has("qdevice-certificate")
+                   || state.of(node).value("qdevice-ca") != authority;
+           });
+}
+
+void checkQuorumMachine(const SetupState &state, StageReport &report)
+{
+    const MachineSurvey &server = state.of(state.spec.quorumServer);
+    const QString name = state.spec.quorumServer.text();
+    for (const NodeName &node : state.spec.nodeNames()) {
+        const MachineSurvey &survey = state.of(node);
+        if (!survey.interfaceWith(state.spec.quorumAddress).isEmpty()
+            || survey.value("boot-id") == server.value("boot-id"))
+            report.block("setup.quorum.node",
+                         Message::tr("The quorum server is the same machine as %1. Use a third "
+                                     "machine.",
+                                     {node.text()}));
+        else if (server.clockOffset - survey.clockOffset > 5s)
+            report.block("setup.quorum.clock",
+                         Message::tr("The clock of %1 is ahead of %2, which would reject its "
+                                     "certificates. Enable time synchronization on both.",
+                                     {name, node.text()}));
+    }
+    if (!server.hasProgram("corosync-qnetd-tool") && !server.hasProgram("apt-get"))
+        report.block("setup.apt",
+                     Message::tr("%1 has no apt-get. Install these packages by hand: %2",
+                                 {name, QStringLiteral("corosync-qnetd")}));
+    else if (!server.has("qnetd") && !server.has("systemd"))
+        report.block("setup.quorum.daemon",
+                     Message::tr("%1 does not run systemd. Start corosync-qnetd there by hand, "
+                                 "and make it start at boot.",
+                                 {name}));
+}
+
+void checkChangeIsSafe(const SetupState &state, StageReport &report)
+{
+    const QString cluster = confValue(state, u"totem.cluster_name");
+    if (confBytesOf(state) != state.of(state.spec.nodes[1].name).corosyncConf)
+        report.block("setup.cluster.files",
+                     Message::tr("corosync.conf differs between the nodes. Activate one version on "
+                                 "the Configuration page."));
+    const QString configured = configuredServer(state);
+    if (configured.isEmpty() && state.of(state.spec.quorumServer).qnetdClusters.contains(cluster))
+        report.block("setup.quorum.name",
+                     Message::tr("The quorum server already serves another cluster named %1. Use "
+                                 "another quorum server.",
+                                 {cluster}));
+    if (!configured.isEmpty() && configured != state.spec.quorumAddress)
+        report.block("setup.quorum.other",
+                     Message::tr("The cluster uses the quorum server %1. Undo this stage before "
+                                 "you add another one.",
+                                 {configured}));
+    const PacemakerStatus status
+        = state.of(state.spec.nodes[0].name).crmMon.value_or(PacemakerStatus());
+    if (std::ranges::count(status.fencing, FenceOutcome::Pending, &FenceEvent::outcome) > 0)
+        report.block("setup.quorum.fencing",
+                     Message::tr("A fence action is pending. Wait until it has ended."));
+}
+
+StageReport checkQuorum(const SetupState &state)
+{
+    if (!state.isPairUp())
+        return waitingForCluster();
+    StageReport report;
+    const QString configured = configuredServer(state);
+    const NodeName &server = state.spec.quorumServer;
+    if (!configured.isEmpty() && nodesWithoutVote(state).isEmpty()) {
+        if (!server.isEmpty() && configured != state.spec.quorumAddress)
+            report.warn("setup.quorum.other",
+                        Message::tr("The cluster uses the quorum server %1, not %2.",
+                                    {configured, state.spec.quorumAddress}));
+        return report.concluded(StageState::Done, Message::tr("3 of 3 votes"));
+    }
+    if (server.isEmpty() && !configured.isEmpty())
+        report.block("setup.quorum.unknown",
+                     Message::tr("The quorum server %1 does not vote. Enter its address to repair "
+                                 "it, or undo this stage.",
+                                 {configured}));
+    if (server.isEmpty())
+        return report.concluded(StageState::Skipped, Message::tr("No address entered"));
+    if (state.failures.contains(server)) {
+        report.block("setup.unreachable",
+                     Message::tr("%1 could not be checked: %2",
+                                 {server.text(), MessageList{state.failures[server].what}}));
+        return report.concluded(StageState::Blocked, {});
+    }
+    checkQuorumMachine(state, report);
+    checkChangeIsSafe(state, report);
+    return report.concluded(StageState::Ready,
+                            configured.isEmpty() ? Message::tr("Quorum server to add")
+                                                 : Message::tr("The quorum server does not vote"));
+}
+
+// The cluster is untouched until these steps have passed.
+std::vector<Step> preparationSteps(const SetupState &state, const QString &clusterName)
+{
+    const SetupSpec &spec = state.spec;
+    std::vector<Step> steps;
+    for (const NodeName &machine : spec.machines()) {
+        const QList<Package> missing = missingPackages(
+            state.of(machine), machine == spec.quorumServer ? qnetdPackages : qdevicePackages);
+        if (!missing.isEmpty())
+            steps.push_back(installStep(machine, missing, state.of(machine)));
+    }
+    const MachineSurvey &server = state.of(spec.quorumServer);
+    if (!server.has("qnetd") || !server.has("qnetd-ca"))
+        steps.push_back(startQnetdStep(spec));
+    steps.push_back(reachQnetdStep(spec));
+    if (needsCertificates(state))
+        steps.push_back(certificatesStep(spec, clusterName));
+    return steps;
+}
+
+// The running file with a version above the new one, which corosync requires to go back.
+Expected<QByteArray> fallbackConf(const QByteArray &running, const QByteArray &next)
+{
+    const CorosyncText conf(QString::fromUtf8(running));
+    const quint32 version = corosyncVersion(CorosyncText(QString::fromUtf8(next))).value_or(0);
+    return raisedCorosyncVersion(conf, version).map([&conf](const TextEdit &edit) {
+        return applied(conf.text(), {edit}).toUtf8();
+    });
+}
+
+void planQuorum(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    const SetupSpec &spec = state.spec;
+    plan.touches << spec.quorumServer;
+    plan.steps = preparationSteps(state, confValue(state, u"totem.cluster_name"));
+    if (!configuredServer(state).isEmpty()) {
+        plan.title = Message::tr("Restore the vote of the quorum server");
+        plan.steps.push_back(startVoteStep(
+            spec, needsCertificates(state) ? spec.nodeNames() : nodesWithoutVote(state), {}));
+        return;
+    }
+    plan.title = Message::tr("Add the quorum server %1", {spec.quorumAddress});
+    warn(plan, "setup.quorum.guest",
+         Message::tr("The quorum server must not be a guest of this cluster."));
+    const Expected<Recipe> recipe
+        = withQuorumServer(confBytesOf(state), spec.quorumAddress, runningContext(request));
+    const Expected<QByteArray> fallback = recipe.and_then(
+        [&state](const Recipe &next) { return fallbackConf(confBytesOf(state), next.text); });
+    if (!fallback)
+        return block(plan, "setup.corosync", fallback.error().what);
+    addCorosyncChange(request, recipe, plan, {startVoteStep(spec, spec.nodeNames(), *fallback)});
+}
+
+void undoQuorum(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    plan.title = Message::tr("Remove the quorum server");
+    if (configuredServer(state).isEmpty())
+        return;
+    if (!state.isPairUp())
+        return block(plan, "setup.waiting", waitingForCluster().summary);
+    warn(plan, "setup.quorum.race",
+         Message::tr("Without a quorum server, one fence device needs pcmk_delay_base, or the "
+                     "nodes can fence each other. Devices created by setup have it."));
+    addCorosyncChange(request, withoutQuorumServer(confBytesOf(state), runningContext(request)),
+                      plan);
+    // After the read-only checks of the activation, and before its first change.
+    const auto firstChange = std::ranges::find_if(
+        plan.steps, [](const Step &step) { return step.info.pointOfNoReturn; });
+    plan.steps.insert(firstChange, stopVoteStep(state.spec));
+}
+
+std::vector<Step> allQuorumSteps(const SetupSpec &spec)
+{
+    const QByteArray before = initialCorosyncConf(spec);
+    LintContext context;
+    context.byPacemaker = true;
+    const Expected<Recipe> recipe = withQuorumServer(before, spec.quorumAddress, context);
+    if (!recipe)
+        return {};
+    std::vector<Step> steps = preparationSteps({spec}, spec.clusterName);
+    for (const NodeName &node : spec.nodeNames())
+        steps.push_back(writeStep({node, corosyncConfPath.toString(), recipe->text}, before));
+    steps.push_back(
+        testedStep({.title = Message::tr("Reload the corosync configuration on all nodes")},
+                   {{spec.nodes[0].name, visibleScript("corosync-cfgtool -R")}}, {}));
+    steps.push_back(startVoteStep(spec, spec.nodeNames(), {}));
+    return steps;
+}
+} // namespace
+
+Stage quorumStage()
+{
+    return {.id = "quorum-server",
+            .title = Message::tr("Quorum server"),
+            .purpose = Message::tr("A third machine decides which node continues when the nodes "
+                                   "lose contact. Resources keep running while it is added."),
+            .check = checkQuorum,
+            .plan = planQuorum,
+            .undo = undoQuorum,
+            .allSteps = allQuorumSteps};
+}
+} // namespace Core

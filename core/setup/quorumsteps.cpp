@@ -1,0 +1,198 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/quorumsteps.h"
+
+#include "core/setup/setupsteps.h"
+#include "core/setup/surveyscript.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto voteTakes = 30s;
+const QString nodeDatabase = u"/etc/corosync/qdevice/net/nssdb/"_s;
+const QString serverDatabase = u"/etc/corosync/qnetd/nssdb/"_s;
+
+constexpr auto startQnetdScript
+    = R"(test -s /etc/corosync/qnetd/nssdb/qnetd-cacert.crt || corosync-qnetd-certutil -i || exit
+corosync-qnetd-tool -s || systemctl enable --now corosync-qnetd)";
+
+constexpr auto moveDatabaseScript = R"sh(db=/etc/corosync/qdevice/net/nssdb
+[ ! -e $db ] || mv $db "$db-$(date +%Y%m%d-%H%M%S)")sh";
+
+// Runs a command with standard input as a private file, whose name is its last argument.
+constexpr auto withFileScript = R"sh(file=$(mktemp) || exit
+trap 'rm -f "$file"' EXIT
+trap 'exit 1' HUP INT PIPE TERM
+cat >"$file" && "$@" "$file")sh";
+
+// A command, and the file from another machine that it takes.
+struct CertificateTask {
+    NodeName on;
+    QStringList words;
+    NodeName from = {};
+    QString file = {};
+
+    QString preview() const
+    {
+        const QString line = previewOn(on, commandLine(words));
+        return file.isEmpty() ? line : u"%1 <%2:%3>"_s.arg(line, from.text(), file);
+    }
+
+    Expected<void> run(Shell &shell) const
+    {
+        if (file.isEmpty())
+            return executed(shell, on, commandLine(words));
+        return readSecretFile(shell, from, file).and_then([&](const QByteArray &content) {
+            Command command = shellCommand(withFileScript, words, content);
+            command.shownAs = previewOf(commandLine(words));
+            return executed(shell, on, command);
+        });
+    }
+};
+
+QList<CertificateTask> certificateTasks(const SetupSpec &spec, const QString &name)
+{
+    const QString tool = u"corosync-qdevice-net-certutil"_s;
+    const NodeName &server = spec.quorumServer;
+    const NodeName &first = spec.nodes[0].name;
+    const NodeName &second = spec.nodes[1].name;
+    const QString authority = serverDatabase + u"qnetd-cacert.crt"_s;
+    return {
+        {first, {tool, u"-i"_s, u"-c"_s}, server, authority},
+        {second, {tool, u"-i"_s, u"-c"_s}, server, authority},
+        {first, {tool, u"-r"_s, u"-n"_s, name}},
+        {server,
+         {u"corosync-qnetd-certutil"_s, u"-s"_s, u"-n"_s, name, u"-c"_s},
+         first,
+         nodeDatabase + u"qdevice-net-node.crq"_s},
+        {first, {tool, u"-M"_s, u"-c"_s}, server, serverDatabase + u"cluster-%1.crt"_s.arg(name)},
+        {second, {tool, u"-m"_s, u"-c"_s}, first, nodeDatabase + u"qdevice-net-node.p12"_s}};
+}
+
+QList<StateTest> testsOnBothNodes(const SetupSpec &spec, const Command &command,
+                                  const Message &otherwise)
+{
+    return {{spec.nodes[0].name, command, otherwise}, {spec.nodes[1].name, command, otherwise}};
+}
+
+// The daemons stop first. They fail if their section disappears, and leave a stale device behind.
+Step fallbackStep(const SetupSpec &spec, const QByteArray &conf)
+{
+    QList<MachineCommand> commands;
+    for (const NodeName &node : spec.nodeNames())
+        commands.append({node, visibleScript("systemctl disable --now corosync-qdevice")});
+    for (const NodeName &node : spec.nodeNames())
+        commands.append({node, writeCommand({node, corosyncConfPath.toString(), conf})});
+    commands.append({spec.nodes[0].name, visibleScript("corosync-cfgtool -R")});
+    return testedStep(
+        {.timeout = 60s}, commands,
+        testsOnBothNodes(spec,
+                         visibleScript("corosync-quorumtool -s | grep '^Expected votes: *2$'"),
+                         Message::tr("The quorum server did not vote, and the previous "
+                                     "configuration could not be restored. Both nodes must stay "
+                                     "up. Undo this stage now.")));
+}
+} // namespace
+
+Step startQnetdStep(const SetupSpec &spec)
+{
+    const NodeName &server = spec.quorumServer;
+    return testedStep({.title = Message::tr("Start corosync-qnetd on %1", {server.text()})},
+                      {{server, visibleScript(startQnetdScript)}},
+                      {{server, visibleScript("corosync-qnetd-tool -s"),
+                        Message::tr("corosync-qnetd is not responding on %1", {server.text()})}});
+}
+
+Step reachQnetdStep(const SetupSpec &spec)
+{
+    const Command connect
+        = visibleScript(R"(timeout 3 bash -c ': </dev/tcp/$0/5403' "$1")", {spec.quorumAddress});
+    QList<StateTest> tests;
+    QStringList preview;
+    for (const NodeName &node : spec.nodeNames()) {
+        tests.append({node, connect,
+                      Message::tr("%1 cannot connect to TCP port 5403 of %2. Check the address "
+                                  "and the firewall.",
+                                  {node.text(), spec.quorumAddress})});
+        preview << previewOn(node, connect);
+    }
+    return lookStep({.title = Message::tr("Check that both nodes reach the quorum server"),
+                     .preview = preview.join(u'\n')},
+                    [tests](Shell &shell) { return awaitTests(shell, tests, 3s); });
+}
+
+Step certificatesStep(const SetupSpec &spec, const QString &clusterName)
+{
+    const Command move = visibleScript(moveDatabaseScript);
+    const QList<CertificateTask> tasks = certificateTasks(spec, clusterName);
+    Step step = testedStep({.title = Message::tr("Create the certificates"), .timeout = 3min},
+                           {{spec.nodes[0].name, move}, {spec.nodes[1].name, move}}, {});
+    for (const CertificateTask &task : tasks)
+        step.info.preview += u'\n' + task.preview();
+    step.execute = [moveAside = step.execute, tasks](Shell &shell) {
+        Expected<void> done = moveAside(shell);
+        for (auto task = tasks.begin(); done && task != tasks.end(); ++task)
+            done = task->run(shell);
+        return done;
+    };
+    const QList<StateTest> valid = testsOnBothNodes(
+        spec, visibleScript(R"(certutil -V -u C -n 'Cluster Cert' -d "$1")", {nodeDatabase}),
+        Message::tr("The new certificate is not valid on both nodes. Check the clocks of all "
+                    "three machines."));
+    step.verify = [valid](Shell &shell) { return awaitTests(shell, valid, 10s); };
+    return step;
+}
+
+Step startVoteStep(const SetupSpec &spec, const QList<NodeName> &nodes,
+                   const QByteArray &fallbackConf)
+{
+    QList<MachineCommand> commands;
+    for (const NodeName &node : nodes)
+        commands.append({node,
+                         visibleScript("systemctl enable corosync-qdevice && "
+                                       "systemctl restart corosync-qdevice")});
+    // With only one daemon running, that node already shows 3 of 3 votes.
+    const QList<StateTest> votes = testsOnBothNodes(
+        spec, visibleScript("corosync-quorumtool -s | grep -c ' A,V,' | grep -x 2"),
+        Message::tr("The quorum server does not vote for both nodes. Check “journalctl -u "
+                    "corosync-qdevice” on each node."));
+    Step step = testedStep({.title = Message::tr("Start corosync-qdevice and wait for its vote"),
+                            .timeout = 3min,
+                            .pointOfNoReturn = true},
+                           commands, {});
+    step.verify = [votes](Shell &shell) { return awaitTests(shell, votes, voteTakes); };
+    if (fallbackConf.isEmpty())
+        return step;
+    const Step fallback = fallbackStep(spec, fallbackConf);
+    step.info.title = Message::tr("Start corosync-qdevice, and undo if it does not vote");
+    step.info.preview += u"\n# undo:\n"_s + fallback.info.preview;
+    step.execute = [start = step.execute, voted = step.verify, fallback](Shell &shell) {
+        const Expected<void> started = start(shell).and_then([&] { return voted(shell); });
+        if (started)
+            return started;
+        return fallback.execute(shell)
+            .and_then([&] { return fallback.verify(shell); })
+            .and_then([&]() -> Expected<void> {
+                return failure(ErrorKind::CommandFailed,
+                               Message::tr("The previous configuration was restored. %1",
+                                           {MessageList{started.error().what}}),
+                               started.error().detail);
+            });
+    };
+    return step;
+}
+
+Step stopVoteStep(const SetupSpec &spec)
+{
+    const Command stop = visibleScript("systemctl disable --now corosync-qdevice");
+    return testedStep(
+        {.title = Message::tr("Stop corosync-qdevice on both nodes"), .pointOfNoReturn = true},
+        {{spec.nodes[0].name, stop}, {spec.nodes[1].name, stop}},
+        testsOnBothNodes(spec, visibleScript("! pidof corosync-qdevice"),
+                         Message::tr("corosync-qdevice is still running.")));
+}
+} // namespace Core

@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+#include "core/setup/setupspec.h"
+
+namespace Core
+{
+Step startQnetdStep(const SetupSpec &spec);
+Step reachQnetdStep(const SetupSpec &spec);
+// The console carries every file, so no machine needs a login on another.
+Step certificatesStep(const SetupSpec &spec, const QString &clusterName);
+// Starts corosync-qdevice on these nodes and waits for its vote on both. If the vote does not
+// arrive and `fallbackConf` is not empty, the daemons are stopped and that file is activated.
+Step startVoteStep(const SetupSpec &spec, const QList<NodeName> &nodes,
+                   const QByteArray &fallbackConf);
+Step stopVoteStep(const SetupSpec &spec);
+} // namespace Core

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/runbook.h"
+
+#include "core/setup/stages.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+QString setupRunbook(const SetupSpec &spec)
+{
+    QString text = u"# %1\n\n%2\n"_s.arg(
+        rendered(Message::tr("Setup of cluster %1", {spec.clusterName})),
+        rendered(Message::tr("Run each command as root on the machine named in its prompt. The "
+                             "lines that start with + or - show the changes to a file.")));
+    for (const Stage &stage : allStages()) {
+        const std::vector<Step> steps = stage.allSteps(spec);
+        if (steps.empty())
+            continue;
+        text += u"\n## %1\n\n%2\n"_s.arg(rendered(stage.title), rendered(stage.purpose));
+        for (const Step &step : steps) {
+            // An indented block cannot be closed by its content, unlike a fenced one.
+            text += u"\n### %1\n\n    %2\n"_s.arg(
+                rendered(step.info.title), QString(step.info.preview).replace(u'\n', u"\n    "_s));
+        }
+    }
+    return text;
+}
+} // namespace Core

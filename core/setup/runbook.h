@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/setupspec.h"
+
+namespace Core
+{
+// Every stage with its commands and files, as Markdown in the current language. It has no secret.
+// Main thread.
+QString setupRunbook(const SetupSpec &spec);
+} // namespace Core

@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/setupchecks.h"
+
+#include "core/action/engine/actionrunner.h"
+#include "core/base/log.h"
+#include "core/base/whendone.h"
+#include "core/setup/setuphistory.h"
+#include "core/setup/surveyscript.h"
+
+#include <algorithm>
+
+namespace Core
+{
+SetupChecks::SetupChecks(const ClusterProfile &profile, ActionSource &source, QObject *parent)
+    : QObject(parent), m_profile(profile), m_spec(setupSpecOf(profile)), m_source(source)
+{
+    for (const Stage &stage : allStages())
+        m_stages << StageStatus{.stage = &stage, .report = {.summary = Message::tr("Not checked")}};
+    m_daily.setInterval(std::chrono::hours(24));
+    m_daily.setTimerType(Qt::VeryCoarseTimer);
+    connect(&m_daily, &QTimer::timeout, this, &SetupChecks::check);
+}
+
+void SetupChecks::check()
+{
+    if (!m_spec)
+        return;
+    m_daily.start();
+    const quint64 run = ++m_run;
+    const auto state = std::make_shared<SetupState>(SetupState{*m_spec});
+    m_pending = m_spec->machines().size();
+    for (const NodeName &machine : m_spec->machines()) {
+        whenDone(m_source.answer({machine, surveyCommand(*m_spec, machine), {}}), this,
+                 [this, run, state, machine](const Expected<CommandOutput> &output) {
+                     if (run != m_run)
+                         return;
+                     state->add(machine, output, QDateTime::currentDateTimeUtc());
+                     if (--m_pending == 0)
+                         finish(*state);
+                 });
+    }
+    emit started();
+}
+
+Message SetupChecks::progress() const
+{
+    if (!m_state)
+        return {};
+    for (const NodeName &node : m_state->spec.nodeNames()) {
+        if (!m_state->surveys.contains(node) || m_state->isConfigured(node))
+            return {};
+    }
+    const qint64 done = std::ranges::count_if(m_stages, [](const StageStatus &status) {
+        return status.report.state == StageState::Done;
+    });
+    return Message::tr("Setup: %1 of %2 stages done", {done, qint64(m_stages.size())});
+}
+
+void SetupChecks::finish(const SetupState &state)
+{
+    m_state = state;
+    m_checkedAt = QDateTime::currentDateTimeUtc();
+    SetupHistory history(setupHistoryPath(m_profile.name));
+    for (StageStatus &status : m_stages) {
+        const QString id = QString::fromLatin1(status.stage->id);
+        status.report = checkStage(*status.stage, state);
+        if (const Expected<void> saved = history.record(id, status.report.state, m_checkedAt);
+            !saved)
+            qCWarning(lcStore) << logText(saved.error().what) << saved.error().detail;
+        status.failingSince = history.failingSince(id);
+    }
+    emit finished();
+}
+} // namespace Core

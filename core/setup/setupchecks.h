@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stages.h"
+
+#include <QObject>
+#include <QTimer>
+
+namespace Core
+{
+class ActionSource;
+
+struct StageStatus {
+    const Stage *stage = nullptr;
+    StageReport report;
+    std::optional<QDateTime> failingSince; // set if the stage passed earlier and no longer does
+};
+
+// Runs the checks of every stage on request, then once a day. Main thread; nothing blocks.
+class SetupChecks : public QObject
+{
+    Q_OBJECT
+public:
+    // `source` outlives this object.
+    SetupChecks(const ClusterProfile &profile, ActionSource &source, QObject *parent = nullptr);
+
+    const ClusterProfile &profile() const { return m_profile; }
+    const Expected<SetupSpec> &spec() const { return m_spec; } // an error: nothing can be checked
+    // Surveys all machines in parallel. The result of a check that is still running is dropped.
+    void check();
+    bool isChecking() const { return m_pending > 0; }
+    const QList<StageStatus> &stages() const { return m_stages; } // Unknown before the first result
+    const std::optional<SetupState> &state() const { return m_state; }
+    const QDateTime &checkedAt() const { return m_checkedAt; }
+    // "Setup: 2 of 5 stages done" while the cluster does not exist yet; otherwise empty.
+    Message progress() const;
+
+signals:
+    void started();
+    void finished();
+
+private:
+    void finish(const SetupState &state);
+
+    const ClusterProfile m_profile;
+    const Expected<SetupSpec> m_spec;
+    ActionSource &m_source;
+    QList<StageStatus> m_stages;
+    std::optional<SetupState> m_state;
+    QDateTime m_checkedAt;
+    QTimer m_daily;
+    quint64 m_run = 0;
+    qsizetype m_pending = 0;
+};
+} // namespace Core

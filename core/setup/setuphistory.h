@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+namespace Core
+{
+// Which stages have passed their check on this workstation, and since when each no longer does.
+class SetupHistory
+{
+public:
+    // A file that is missing, damaged or from a newer release counts as empty. The last is never
+    // overwritten.
+    explicit SetupHistory(QString path);
+
+    // An unknown or waiting stage keeps its record, because nothing was learned about it.
+    Expected<void> record(const QString &stage, StageState state, const QDateTime &now);
+    std::optional<QDateTime> failingSince(const QString &stage) const;
+
+private:
+    const QString m_path;
+    QJsonObject m_stages; // by ID: null if it passes, else the time of the first failure
+    bool m_isNewer = false;
+};
+QString setupHistoryPath(const QString &cluster);
+} // namespace Core

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/error.h"
+#include "core/base/names.h"
+#include "core/config/clusterprofile.h"
+
+// The cluster that setup builds. It is part of the profile, under the "setup" keys of the profile
+// and of each machine, so a profile is also the setup file. It holds no secret.
+namespace Core
+{
+struct SetupNode {
+    NodeName name;
+    QString clusterAddress; // of corosync's link 0; by default the SSH address
+    QString replicationAddress; // of link 1; empty: no second link
+    int replicationPrefix = 24;
+    QString replicationInterface; // empty: the address is configured by hand
+    QString bmcHost; // empty: not given
+    int bmcPort = 623;
+    QString bmcUser;
+    QString bmcGuid; // for a server that cannot report it; hexadecimal
+};
+
+struct SetupSpec {
+    QString clusterName; // for corosync
+    QList<SetupNode> nodes; // exactly two
+    NodeName quorumServer; // empty: none
+    QString quorumAddress; // at which the nodes reach it
+    int ipmiCipher = 3;
+
+    QList<NodeName> nodeNames() const { return {nodes[0].name, nodes[1].name}; }
+    QList<NodeName> machines() const;
+    const SetupNode &node(const NodeName &name) const { return nodes[nodes[0].name != name]; }
+    const SetupNode &peerOf(const NodeName &name) const { return nodes[nodes[0].name == name]; }
+    bool hasReplicationLink() const { return !nodes[0].replicationAddress.isEmpty(); }
+};
+
+// ParseFailed names the wrong key. Refused: the profile is not a pair of real machines.
+Expected<SetupSpec> setupSpecOf(const ClusterProfile &profile);
+
+// A value under "setup" in the `unknown` keys of a profile or a machine. An empty one is removed.
+QString setupValue(const QJsonObject &owner, const QString &key);
+void setSetupValue(QJsonObject &owner, const QString &key, const QJsonValue &value);
+
+// Adds or changes the quorum server, written as [user@]host[:port]. An empty text removes it.
+void setQuorumServer(ClusterProfile &profile, const QString &written);
+// A copy to build another cluster from, without the paths and choices of this workstation.
+ClusterProfile exportedSetup(ClusterProfile profile);
+} // namespace Core

@@ -1,0 +1,190 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/setupsteps.h"
+
+#include "core/action/configuration/nodeconffile.h"
+#include "core/base/linediff.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// Installed packages are never upgraded or removed, because that could restart a running cluster.
+constexpr auto installScript = R"(export DEBIAN_FRONTEND=noninteractive
+apt-get -qq update
+apt-get -q -y -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=120 --no-install-recommends \
+  --no-upgrade --no-remove install "$@")";
+
+constexpr auto finishInstallScript = R"(export DEBIAN_FRONTEND=noninteractive
+dpkg --force-confold --configure -a || apt-get -q -y --no-remove --fix-broken install)";
+
+constexpr auto installedScript = R"sh([ -z "$(dpkg --audit)" ] || exit
+for program; do command -v "$program" || exit; done)sh";
+
+// The checksum catches input that was cut short by a lost connection. The temporary name starts
+// with a dot, so that tools that read the whole folder ignore it.
+constexpr auto writeScript = R"sh(mkdir -p "${1%/*}" || exit
+new=$(mktemp "${1%/*}/.binome.XXXXXX") || exit
+trap 'rm -f "$new"' EXIT
+trap 'exit 1' HUP INT PIPE TERM
+read -r sum && cat >"$new" && echo "$sum  $new" | sha256sum -c --status &&
+  chmod "$2" "$new" && sync "$new" && mv -f "$new" "$1")sh";
+
+// redacted() masks the value after "secret=".
+constexpr auto readSecretScript
+    = R"sh(test -s "$1" && printf 'secret=%s\n' "$(base64 <"$1" | tr -d '\n')")sh";
+
+Expected<void> awaitTest(Shell &shell, const StateTest &test,
+                         std::chrono::steady_clock::time_point end)
+{
+    for (std::chrono::milliseconds pause = 250ms;; pause = std::min(pause + 250ms, 2000ms)) {
+        const Expected<CommandOutput> output = shell.run(test.on, test.command);
+        if (output && output->exitCode == 0)
+            return {};
+        if (std::chrono::steady_clock::now() >= end || !shell.sleepFor(pause))
+            return unseen(test.otherwise);
+    }
+}
+} // namespace
+
+Expected<void> awaitTests(Shell &shell, const QList<StateTest> &tests,
+                          std::optional<std::chrono::seconds> limit)
+{
+    const auto end = limit ? std::chrono::steady_clock::now() + *limit
+                           : std::chrono::steady_clock::time_point::max();
+    for (const StateTest &test : tests) {
+        if (Expected<void> passed = awaitTest(shell, test, end); !passed)
+            return passed;
+    }
+    return {};
+}
+
+Command visibleScript(const char *script, const QStringList &arguments)
+{
+    Command command = shellCommand(script, arguments);
+    command.shownAs = QString::fromUtf8(script);
+    if (!arguments.isEmpty())
+        command.shownAs.prepend(previewOf(commandLine(QStringList{u"set"_s, u"--"_s} + arguments))
+                                + u'\n');
+    return command;
+}
+
+Command commandLine(const QStringList &words)
+{
+    return {.program = words.first(), .arguments = words.mid(1)};
+}
+
+QString previewOn(const NodeName &machine, const Command &command)
+{
+    return machine.text() + u"# "_s + previewOf(command);
+}
+
+Step testedStep(StepInfo info, const QList<MachineCommand> &commands, const QList<StateTest> &tests)
+{
+    QStringList lines;
+    for (const MachineCommand &one : commands)
+        lines << previewOn(one.on, one.command);
+    info.preview = lines.join(u'\n');
+    const auto execute = [commands, timeout = info.timeout](Shell &shell) -> Expected<void> {
+        for (MachineCommand one : commands) {
+            one.command.timeout = timeout;
+            if (Expected<void> done = executed(shell, one.on, one.command); !done)
+                return done;
+        }
+        return {};
+    };
+    return {std::move(info), execute, [tests](Shell &shell) { return awaitTests(shell, tests); }};
+}
+
+QList<Package> missingPackages(const MachineSurvey &survey, const QList<Package> &wanted)
+{
+    QList<Package> missing = wanted;
+    if (!survey.has("unfinished-packages"))
+        missing.removeIf(
+            [&](const Package &package) { return survey.hasProgram(package.program); });
+    return missing;
+}
+
+Step installStep(const NodeName &machine, const QList<Package> &packages,
+                 const MachineSurvey &survey)
+{
+    QStringList names;
+    QStringList programs;
+    for (const Package &package : packages) {
+        names << QString::fromLatin1(package.name);
+        programs << QString::fromLatin1(package.program);
+    }
+    QList<MachineCommand> commands;
+    if (survey.has("unfinished-packages"))
+        commands.append({machine, visibleScript(finishInstallScript)});
+    commands.append({machine, visibleScript(installScript, names)});
+    commands.last().command.outputCap = 4 * 1024 * 1024;
+    const StateTest installed{
+        machine, visibleScript(installedScript, programs),
+        Message::tr("The installation on %1 is incomplete. Run this stage again to finish it.",
+                    {machine.text()})};
+    Step step = testedStep({.title = Message::tr("Install packages on %1", {machine.text()}),
+                            .timeout = 30min,
+                            .mayBeginEarly = true},
+                           commands, {});
+    step.execute = [install = step.execute](Shell &shell) {
+        shell.letNextBegin();
+        return install(shell);
+    };
+    step.verify = [installed](Shell &shell) { return awaitTests(shell, {installed}, 10s); };
+    return step;
+}
+
+Command writeCommand(const NewFile &file)
+{
+    Command command = shellCommand(writeScript, {file.path, file.mode},
+                                   sha256Of(file.content) + '\n' + file.content);
+    command.shownAs = previewOf(
+        commandLine({u"install"_s, u"-D"_s, u"-m"_s, file.mode, u"/dev/stdin"_s, file.path}));
+    return command;
+}
+
+Step writeStep(const NewFile &file, const QByteArray &before)
+{
+    const Command command = writeCommand(file);
+    Step step = fileStep({.title = Message::tr("Write %1 on %2", {file.path, file.on.text()})},
+                         command, {file.on, file.path, sha256Of(file.content)}, LookAt::Once);
+    step.info.preview
+        = previewOn(file.on, command) + u'\n' + fileDiff(file.path, before, file.content);
+    return step;
+}
+
+QString fileDiff(const QString &path, const QByteArray &before, const QByteArray &after)
+{
+    const QString oldText = QString::fromUtf8(before);
+    const QString newText = QString::fromUtf8(after);
+    const QList<QStringView> oldLines = linesOf(oldText);
+    const QList<QStringView> newLines = linesOf(newText);
+    QStringList lines{u"+++ "_s + path};
+    // corosync.conf can hold the cluster's key itself.
+    const auto add = [&lines](const QString &sign, QStringView line) {
+        lines << sign + (line.trimmed().startsWith(u"key:") ? u"key: ***"_s : line.toString());
+    };
+    for (const LineHunk &hunk : lineDiff(oldText, newText)) {
+        for (const QStringView line : oldLines.mid(hunk.before, hunk.beforeCount))
+            add(u"- "_s, line);
+        for (const QStringView line : newLines.mid(hunk.after, hunk.afterCount))
+            add(u"+ "_s, line);
+    }
+    return lines.join(u'\n');
+}
+
+Expected<QByteArray> readSecretFile(Shell &shell, const NodeName &machine, const QString &path)
+{
+    Command command = shellCommand(readSecretScript, {path});
+    command.shownAs = previewOf(commandLine({u"cat"_s, path}));
+    return ran(shell, machine, command).map([](const CommandOutput &output) {
+        return QByteArray::fromBase64(output.out.mid(output.out.indexOf('=') + 1));
+    });
+}
+} // namespace Core

@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/steps/steps.h"
+#include "core/setup/survey.h"
+
+// Building blocks of the setup plans. Each step is verified by the state of the machine, because
+// many cluster tools exit with status 0 after a failure.
+namespace Core
+{
+// A read-only command that succeeds once a machine is in the wanted state.
+struct StateTest {
+    NodeName on;
+    Command command;
+    Message otherwise;
+};
+// Repeats the tests until all have passed, or until the step or `limit` times out.
+Expected<void> awaitTests(Shell &shell, const QList<StateTest> &tests,
+                          std::optional<std::chrono::seconds> limit = {});
+
+// A script that plans and logs show as it is, followed by its arguments.
+Command visibleScript(const char *script, const QStringList &arguments = {});
+Command commandLine(const QStringList &words);
+QString previewOn(const NodeName &machine, const Command &command); // "n1# command"
+
+struct MachineCommand {
+    NodeName on;
+    Command command;
+};
+// Runs the commands in order, then waits for the tests.
+Step testedStep(StepInfo info, const QList<MachineCommand> &commands,
+                const QList<StateTest> &tests);
+
+struct Package {
+    const char *name;
+    const char *program; // that it provides
+};
+// Empty if the survey found every program and no unfinished installation.
+QList<Package> missingPackages(const MachineSurvey &survey, const QList<Package> &wanted);
+// The next installation may run at the same time.
+Step installStep(const NodeName &machine, const QList<Package> &packages,
+                 const MachineSurvey &survey);
+
+struct NewFile {
+    NodeName on;
+    QString path;
+    QByteArray content;
+    QString mode = QStringLiteral("644");
+};
+// Replaces the file atomically, so an interruption leaves the old file or the new one.
+Command writeCommand(const NewFile &file);
+Step writeStep(const NewFile &file, const QByteArray &before);
+QString fileDiff(const QString &path, const QByteArray &before, const QByteArray &after);
+
+// Reads a key or a certificate. The audit log and the output view show it as "***".
+Expected<QByteArray> readSecretFile(Shell &shell, const NodeName &machine, const QString &path);
+} // namespace Core

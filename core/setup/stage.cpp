@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/stage.h"
+
+#include <algorithm>
+
+namespace Core
+{
+void StageReport::block(const char *id, Message text)
+{
+    findings << Finding{
+        .id = QString::fromLatin1(id), .severity = Severity::Blocker, .text = std::move(text)};
+}
+
+void StageReport::warn(const char *id, Message text)
+{
+    findings << Finding{
+        .id = QString::fromLatin1(id), .severity = Severity::Warning, .text = std::move(text)};
+}
+
+bool StageReport::isBlocked() const
+{
+    return std::ranges::count(findings, Severity::Blocker, &Finding::severity) > 0;
+}
+
+StageReport StageReport::concluded(StageState reached, Message text) const
+{
+    StageReport report = *this;
+    report.state = isBlocked() ? StageState::Blocked : reached;
+    report.summary = isBlocked() ? Message::tr("Needs attention") : std::move(text);
+    return report;
+}
+
+StageReport waitingForCluster()
+{
+    return {.state = StageState::Waiting, .summary = Message::tr("Requires both nodes online")};
+}
+} // namespace Core

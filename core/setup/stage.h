@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/bmc/password.h"
+#include "core/plan/plan.h"
+#include "core/setup/survey.h"
+
+// One stage of the setup: a read-only check, a plan that makes the check pass, and an undo.
+// Pure; any thread.
+namespace Core
+{
+enum class StageState : quint8 {
+    Unknown, // a machine could not be read
+    Waiting, // for an earlier stage
+    Skipped, // optional, and not asked for
+    Blocked, // the user must fix something first
+    Ready, // its plan can run
+    Done,
+};
+
+struct StageReport {
+    StageState state = StageState::Unknown;
+    Message summary;
+    QList<Finding> findings = {};
+    bool needsBmcPasswords = false;
+
+    void block(const char *id, Message text);
+    void warn(const char *id, Message text);
+    bool isBlocked() const;
+    // Sets the state and the summary, unless a blocker was found.
+    StageReport concluded(StageState reached, Message text) const;
+};
+
+using BmcPasswords = QMap<NodeName, Password>;
+
+struct StageRequest {
+    const SetupState &state;
+    const ClusterSnapshot &snapshot;
+    BmcPasswords passwords = {};
+};
+
+struct Stage {
+    const char *id; // used in commands and stored; never changes
+    Message title;
+    Message purpose;
+    // Called only if both nodes were surveyed.
+    StageReport (*check)(const SetupState &state);
+    // Adds the next steps of a stage that is Ready. A stage may take several plans.
+    void (*plan)(const StageRequest &request, ActionPlan &plan);
+    void (*undo)(const StageRequest &request, ActionPlan &plan); // null: there is no undo
+    // Every step that the stage takes on new servers, for the runbook.
+    std::vector<Step> (*allSteps)(const SetupSpec &spec);
+};
+
+StageReport waitingForCluster();
+} // namespace Core

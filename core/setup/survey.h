@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/command.h"
+#include "core/model/corosync.h"
+#include "core/model/pacemaker.h"
+#include "core/setup/setupspec.h"
+
+#include <QMap>
+
+#include <chrono>
+
+// What setup reads from the machines. Progress is stored nowhere else, so any workstation can
+// resume. Pure; any thread.
+namespace Core
+{
+struct MachineSurvey {
+    QMap<QString, QStringList> facts; // by the names that the survey script prints
+    std::chrono::seconds clockOffset{0}; // from the workstation's clock
+    QByteArray corosyncConf; // empty: no file
+    std::optional<CorosyncQuorum> quorum; // none: corosync is not running
+    std::optional<CorosyncLinks> links;
+    std::optional<PacemakerStatus> crmMon; // none: Pacemaker is not running
+    QStringList qnetdClusters;
+
+    QStringList values(const char *name) const { return facts.value(QLatin1StringView(name)); }
+    QString value(const char *name) const { return values(name).value(0); }
+    bool has(const char *name) const { return !values(name).isEmpty(); }
+    bool hasProgram(const char *name) const;
+    QString interfaceWith(const QString &address) const; // empty: none has it
+};
+// Facts with an empty value are left out.
+QMap<QString, QStringList> parseSurveyFacts(QByteArrayView text);
+// ParseFailed if the output is incomplete; Refused if the survey did not run as root.
+Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime &received);
+
+struct SetupState {
+    SetupSpec spec;
+    QMap<NodeName, MachineSurvey> surveys = {};
+    QMap<NodeName, Error> failures = {}; // machines without a survey
+
+    void add(const NodeName &machine, const Expected<CommandOutput> &output,
+             const QDateTime &received);
+    const MachineSurvey &of(const NodeName &machine) const; // empty without a survey
+    // Whether the node's corosync.conf lists exactly the two nodes.
+    bool isConfigured(const NodeName &node) const;
+    // Whether each node sees both in corosync and online in Pacemaker.
+    bool isPairUp() const;
+};
+
+// Whether this is the one-node cluster that Debian's corosync package starts by itself.
+bool isDebianDefault(const QByteArray &corosyncConf);
+// Whether two GUIDs are the same, in any of the byte orders that BMCs and firmware use. A GUID
+// whose bytes are all alike is a placeholder and matches nothing.
+bool isSameGuid(const QString &first, const QString &second);
+} // namespace Core

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/command.h"
+#include "core/setup/setupspec.h"
+
+namespace Core
+{
+// Files that setup writes on a node.
+inline constexpr QStringView corosyncConfPath = u"/etc/corosync/corosync.conf";
+inline constexpr QStringView replicationLinkPath = u"/etc/network/interfaces.d/binome-replication";
+QString fenceDeviceOf(const NodeName &victim);
+QString fencePasswordPath(const NodeName &victim); // on the victim's peer
+
+// Reads everything that the checks need from one machine, and changes nothing. Its output may
+// contain corosync's key, so it must not be logged.
+Command surveyCommand(const SetupSpec &spec, const NodeName &machine);
+
+// Shell text that the survey shares with the steps of a plan.
+// Prints the "own-guid" facts: what the server's BMC and firmware report locally.
+extern const char *const ownGuidScript;
+// Prints the system GUID of the victim's BMC. The password is read from IPMI_PASSWORD.
+Command bmcGuidCommand(const SetupSpec &spec, const NodeName &victim);
+} // namespace Core

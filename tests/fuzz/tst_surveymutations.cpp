@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/stages.h"
+#include "tests/setupsample.h"
+#include "tests/testmain.h"
+
+#include <QRandomGenerator>
+#include <QTest>
+
+using namespace Core;
+
+namespace
+{
+QByteArray mutated(QByteArray text, QRandomGenerator &random)
+{
+    static const QByteArrayList pieces{"\n",   " ", "\ntime -1\n", "\naddress \n", "\xFF",
+                                       "AAAA", ""};
+    for (int edits = random.bounded(1, 5); edits > 0; --edits)
+        text.replace(random.bounded(int(text.size()) + 1), random.bounded(200),
+                     pieces.at(random.bounded(int(pieces.size()))));
+    return text;
+}
+} // namespace
+
+class TstSurveyMutations : public QObject
+{
+    Q_OBJECT
+private slots:
+    void everyPlanIsBlockedOrVerifiable()
+    {
+        QRandomGenerator random(20'261'226);
+        const ClusterSnapshot snapshot = SetupSample::snapshot();
+        int runnable = 0;
+        for (const char *moment : {"installed", "cluster", "complete"}) {
+            const SetupState original = SetupSample::state(moment);
+            for (int round = 0; round < 25; ++round) {
+                SetupState state = original;
+                const NodeName machine = state.spec.machines()[random.bounded(3)];
+                const QByteArray text = mutated(SetupSample::captured(moment, machine), random);
+                state.surveys.remove(machine);
+                state.add(machine, CommandOutput{.out = text}, QDateTime::fromSecsSinceEpoch(0));
+                const Stage &stage = allStages()[round % allStages().size()];
+                for (const auto direction : {StageDirection::Apply, StageDirection::Undo}) {
+                    const ActionPlan plan = planStage(stage, direction, {state, snapshot});
+                    QVERIFY(plan.blocked() || (!plan.steps.empty() && plan.steps.back().verify));
+                    runnable += int(!plan.blocked());
+                }
+            }
+        }
+        QVERIFY(runnable > 0);
+    }
+};
+
+BINOME_TEST(TstSurveyMutations)
+#include "tst_surveymutations.moc"

@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/engine/planqueries.h"
+#include "core/setup/setupchecks.h"
+#include "core/setup/setuphistory.h"
+#include "tests/setupsample.h"
+#include "tests/testmain.h"
+
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+class TstSetupChecks : public QObject
+{
+    Q_OBJECT
+private slots:
+    void onlyAStageThatOncePassedIsFailing()
+    {
+        QFile::remove(setupHistoryPath(SetupSample::profile().name));
+        SetupSample::Machines machines("fenced");
+        const auto quorumFailingSince = [&machines] {
+            SetupChecks checks(SetupSample::profile(), machines);
+            checks.check();
+            QSignalSpy(&checks, &SetupChecks::finished).wait();
+            return checks.stages().last().failingSince.value_or(QDateTime());
+        };
+        QVERIFY(!quorumFailingSince().isValid());
+        machines.moment = "complete";
+        QVERIFY(!quorumFailingSince().isValid());
+        machines.unreachable = SetupSample::n1;
+        QVERIFY(!quorumFailingSince().isValid());
+        machines.unreachable = {};
+        machines.moment = "fenced";
+        QVERIFY(quorumFailingSince().isValid());
+        machines.moment = "complete";
+        QVERIFY(!quorumFailingSince().isValid());
+    }
+
+    void theFirstFailureKeepsItsTime()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"history.json"_s);
+        const QDateTime first = QDateTime::fromSecsSinceEpoch(1'800'000'000);
+        QVERIFY(SetupHistory(path).record(u"fencing"_s, StageState::Done, first.addDays(-1)));
+        QVERIFY(SetupHistory(path).record(u"fencing"_s, StageState::Ready, first));
+        QVERIFY(SetupHistory(path).record(u"fencing"_s, StageState::Blocked, first.addDays(1)));
+        QCOMPARE(SetupHistory(path).failingSince(u"fencing"_s).value_or(QDateTime()), first);
+    }
+
+    void aNewerHistoryIsNotOverwritten()
+    {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"history.json"_s));
+        const QByteArray newer = "{\"formatVersion\": 2}";
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(newer) > 0);
+        file.close();
+        QVERIFY(SetupHistory(file.fileName()).record(u"fencing"_s, StageState::Done, {}));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll(), newer);
+    }
+
+    void eachPlanSurveysTheMachinesAgain()
+    {
+        SetupSample::Machines machines("bare");
+        const Planner planner = stagePlanner(*stageNamed(u"servers"_s), StageDirection::Apply,
+                                             setupSpecOf(SetupSample::profile()).value());
+        QList<ActionPlan> plans;
+        const auto keep = [&plans](const ActionPlan &plan) { plans << plan; };
+        completePlan(machines, planner(SetupSample::snapshot()), this, keep);
+        QTRY_COMPARE(plans.size(), 1);
+        machines.moment = "installed";
+        completePlan(machines, planner(SetupSample::snapshot()), this, keep);
+        QTRY_COMPARE(plans.size(), 2);
+        QCOMPARE(plans[0].steps.size(), 2U);
+        QVERIFY(!plans[0].query && !plans[0].blocked());
+        QVERIFY(plans[1].blocked());
+    }
+};
+
+BINOME_TEST(TstSetupChecks)
+#include "tst_setupchecks.moc"
