@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/session/discovery.h"
 
+#include "core/setup/survey.h"
+
 namespace Core
 {
 namespace
@@ -86,10 +88,12 @@ Expected<NodeKnowledge> readDiscovery(const CommandOutput &output)
         return failure(ErrorKind::CommandFailed,
                        Message::tr("The machine did not return its configuration."),
                        QString::fromUtf8(output.err));
-    if (!found)
-        return failure(ErrorKind::Refused,
-                       Message::tr("This machine is not a cluster node: it has neither "
-                                   "cluster.conf nor corosync.conf."));
+    if (!found || isDebianDefault(own.first())) {
+        NodeKnowledge bare;
+        bare.self = NodeName(QString::fromUtf8(answers.at(0)).trimmed());
+        bare.isBare = true;
+        return bare;
+    }
     return found->peersIn(own).map([&answers](const Peers &peers) {
         return NodeKnowledge{
             peers, selfIn(peers.configuration, QString::fromUtf8(answers.at(0)).trimmed()),
@@ -100,6 +104,9 @@ Expected<NodeKnowledge> readDiscovery(const CommandOutput &output)
 Discovery proposedDiscovery(const ProfileMachine &first, const NodeKnowledge &knowledge)
 {
     Discovery found;
+    found.isBare = knowledge.isBare;
+    if (knowledge.isBare)
+        found.profile.machines << likeFirst(first, knowledge.self, first.address);
     found.profile.name = knowledge.configuration.name;
     for (const ConfiguredNode &node : knowledge.configuration.nodes) {
         const bool self = node.name == knowledge.self;

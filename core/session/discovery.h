@@ -13,18 +13,19 @@ namespace Core
 struct NodeKnowledge : Peers {
     NodeName self; // `uname -n`, as far as the configuration has it
     QString roots; // of the training cluster's machines, a folder each; empty: it is a real one
+    bool isBare = false; // it has no cluster, or only the default one of Debian's package
 };
 
 struct Discovery {
     ClusterProfile profile;
     QList<Message> notes; // what a person should know before saying yes
+    bool isBare = false; // the profile has only this machine, which is not in a cluster yet
     friend bool operator==(const Discovery &, const Discovery &) = default;
 };
 
 // One command for everything, read-only; `rootPrefix` as in the profile.
 Command discoveryCommand(const ProfileMachine &first);
-// Reads what that command printed. ParseFailed when the configuration cannot be read, Refused when
-// the machine has none: it is no member of a cluster.
+// Reads what that command printed. ParseFailed when the configuration cannot be read.
 Expected<NodeKnowledge> readDiscovery(const CommandOutput &output);
 
 // The profile to propose. The other machines are taken to be reached as the first one is (login,

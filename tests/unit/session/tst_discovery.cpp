@@ -18,7 +18,7 @@ private slots:
     void oneNodeTellsTheWholeCluster();
     void theTrainingClusterIsFoundByAddress();
     void passwordsAreInNothingThatIsProposed();
-    void aMachineWithoutClusterConfIsRefused();
+    void aMachineWithoutAClusterIsProposedAlone();
     void brokenClusterConfSaysWhere();
     void anAnswerCutShortIsNoCluster();
     void nodesWithoutAddressKeepTheirName();
@@ -133,11 +133,18 @@ void TstDiscovery::passwordsAreInNothingThatIsProposed()
         QVERIFY(!rendered(note).contains(QStringLiteral("hunter2")));
 }
 
-void TstDiscovery::aMachineWithoutClusterConfIsRefused()
+void TstDiscovery::aMachineWithoutAClusterIsProposedAlone()
 {
-    const Expected<NodeKnowledge> knowledge = readDiscovery(answer({}, {}));
-    QVERIFY(!knowledge);
-    QCOMPARE(knowledge.error().kind, ErrorKind::Refused);
+    const QByteArray debianDefault = "totem {\ncluster_name: debian\n}\nnodelist {\nnode {\n"
+                                     "name: node1\nring0_addr: 127.0.0.1\n}\n}\n";
+    for (const QByteArray &corosyncConf : {QByteArray(), debianDefault}) {
+        const Expected<NodeKnowledge> knowledge = readDiscovery(answer({}, {}, corosyncConf));
+        QVERIFY(knowledge);
+        const Discovery found = proposedDiscovery(first(), *knowledge);
+        QVERIFY(found.isBare);
+        QCOMPARE(found.profile.machines.size(), 1);
+        QCOMPARE(found.profile.machines[0].address, first().address);
+    }
 }
 
 void TstDiscovery::brokenClusterConfSaysWhere()
