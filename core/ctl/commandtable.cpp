@@ -3,6 +3,7 @@
 #include "core/ctl/commandtable.h"
 
 #include "core/base/terminal.h"
+#include "core/ctl/addcluster.h"
 #include "core/ctl/bundle.h"
 #include "core/ctl/conf.h"
 #include "core/ctl/formats.h"
@@ -10,6 +11,7 @@
 #include "core/ctl/lint.h"
 #include "core/ctl/parse.h"
 #include "core/ctl/risk.h"
+#include "core/ctl/setup.h"
 #include "core/ctl/splitbrain.h"
 #include "core/ctl/status.h"
 #include "core/ctl/verbs.h"
@@ -26,6 +28,34 @@ constexpr std::array commands{
                QT_TRANSLATE_NOOP("Core",
                                  "Reads FILE, or standard input when FILE is missing or -, and "
                                  "prints it as one JSON document.")},
+    Subcommand{
+        "add", runAdd, QT_TRANSLATE_NOOP("Core", "add a cluster, or two new servers"),
+        "add NAME ADDRESS [ADDRESS] [--identity FILE] [--host-key FINGERPRINT]... [--role ROLE]",
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "ADDRESS is [user@]host[:port]. With one address, discovers the cluster of that node. "
+            "With two, saves two servers for the setup command. --host-key accepts an unknown host "
+            "key that has this SHA256 fingerprint. ROLE is observer (the default), operator or "
+            "administrator.")},
+    Subcommand{"trust", runTrust, QT_TRANSLATE_NOOP("Core", "accept host keys by fingerprint"),
+               "trust CLUSTER FINGERPRINT...",
+               QT_TRANSLATE_NOOP(
+                   "Core",
+                   "Connects to each machine and saves its unknown host key if it has one of these "
+                   "SHA256 fingerprints. A changed host key is never accepted.")},
+    Subcommand{
+        "setup", runSetup, QT_TRANSLATE_NOOP("Core", "set up a Pacemaker cluster on Debian"),
+        "setup CLUSTER check|plan|apply [STAGE] | CLUSTER undo STAGE | CLUSTER runbook|export "
+        "[--bmc-password-file FILE] [--quorum-server ADDRESS] [--host-key FINGERPRINT]... [--plan] "
+        "[--yes] [--confirm TEXT] [--reason TEXT] [--json]",
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "STAGE is servers, network, cluster, fencing or quorum-server. check changes nothing; "
+            "exit status 1 means that a stage is not done. plan shows the next plan. apply runs "
+            "every remaining plan, including a reboot of each node to test fencing; with --json it "
+            "runs only the next one. FILE contains the BMC password, or one line for each node. "
+            "--quorum-server adds [user@]host[:port] to the profile. runbook prints all commands "
+            "as Markdown. export prints a profile from which another cluster can be built.")},
     Subcommand{"status", runStatus,
                QT_TRANSLATE_NOOP("Core", "poll a cluster once and show its status"),
                "status CLUSTER [--json] [--watch]",

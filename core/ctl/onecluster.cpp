@@ -15,16 +15,13 @@ using namespace std::chrono_literals;
 
 constexpr auto lookEvery = 50ms;
 
-// A script has nobody to ask: the window is where a key is compared and a password given.
-void declineQuestions(Session &session)
+// A script has nobody to ask, so passwords must be in the keychain.
+void declineQuestions(Session &session, const QStringList &hostKeys)
 {
-    QObject::connect(
-        &session, &Session::hostKeyAsked, &session, [&session](const HostKeyQuestion &asked) {
-            complain(Message::tr(
-                "%1: unknown host key %2; connect once in the graphical interface to verify it",
-                {asked.machine.text(), asked.sha256}));
-            session.answerHostKey(asked.id, false);
-        });
+    QObject::connect(&session, &Session::hostKeyAsked, &session,
+                     [&session, hostKeys](const HostKeyQuestion &asked) {
+                         session.answerHostKey(asked.id, acceptsHostKey(asked, hostKeys));
+                     });
     QObject::connect(
         &session, &Session::secretAsked, &session, [&session](const SecretQuestion &asked) {
             const char *words = asked.kind == SecretKind::BmcPassword
@@ -39,6 +36,23 @@ void declineQuestions(Session &session)
         });
 }
 } // namespace
+
+bool acceptsHostKey(const HostKeyQuestion &question, const QStringList &fingerprints)
+{
+    if (fingerprints.contains(question.sha256))
+        return true;
+    complain(Message::tr("%1: unknown host key %2; compare it with the machine's own, then pass it "
+                         "to binomectl trust or to --host-key",
+                         {question.machine.text(), question.sha256}));
+    return false;
+}
+
+ClusterProfile withoutBmcs(ClusterProfile profile)
+{
+    for (ProfileMachine &machine : profile.machines)
+        machine.bmc.clear();
+    return profile;
+}
 
 QString profileFileOf(const QString &cluster)
 {
@@ -62,10 +76,10 @@ std::variant<ClusterProfile, int> profileOf(const QString &cluster, const char *
 }
 
 OneCluster::OneCluster(const ClusterProfile &profile, std::chrono::seconds longestWait,
-                       bool fencePaths)
+                       bool fencePaths, const QStringList &hostKeys)
     : m_session(profile), m_longestWait(longestWait), m_fencePaths(fencePaths)
 {
-    declineQuestions(m_session);
+    declineQuestions(m_session, hostKeys);
     connect(&m_session, &Session::historyFailed, this,
             [](const Error &error) { complain(error.what); });
     connect(&m_timer, &QTimer::timeout, this, &OneCluster::look);

@@ -12,6 +12,12 @@
 // What every command that talks to a cluster begins with.
 namespace Ctl
 {
+// Whether the key has one of these SHA-256 fingerprints. If not, its own is printed.
+bool acceptsHostKey(const Core::HostKeyQuestion &question, const QStringList &fingerprints);
+
+// For a command that does not contact the BMCs, so that their passwords are not asked for.
+Core::ClusterProfile withoutBmcs(Core::ClusterProfile profile);
+
 // `cluster` is the name of a saved cluster or the path of a profile.
 QString profileFileOf(const QString &cluster);
 // The profile called so, or in that file. The exit code when there is none; it was said why.
@@ -31,8 +37,10 @@ class OneCluster : public QObject
     Q_OBJECT
 public:
     // fencePaths: they are tried first; the third verdict needs them.
+    // hostKeys: fingerprints of unknown host keys to accept.
     explicit OneCluster(const Core::ClusterProfile &profile,
-                        std::chrono::seconds longestWait = toObserve, bool fencePaths = false);
+                        std::chrono::seconds longestWait = toObserve, bool fencePaths = false,
+                        const QStringList &hostKeys = {});
     Core::Session &session() { return m_session; }
 
 signals:

@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/addcluster.h"
+
+#include "core/config/writtenaddress.h"
+#include "core/ctl/actionoptions.h"
+#include "core/ctl/commandtable.h"
+#include "core/ctl/onecluster.h"
+#include "core/session/clusterfinder.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+namespace Ctl
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+std::optional<int> checkFingerprints(const QStringList &fingerprints, const char *commandName)
+{
+    static const QRegularExpression sha256(u"^SHA256:[A-Za-z0-9+/]{43}$"_s);
+    for (const QString &fingerprint : fingerprints) {
+        if (!sha256.match(fingerprint).hasMatch())
+            return wrongUsage(
+                Message::tr("%1 is not a SHA256 fingerprint as printed by ssh-keygen -l",
+                            {fingerprint}),
+                commandName);
+    }
+    return std::nullopt;
+}
+
+Expected<Discovery> discover(const ProfileMachine &first, const QStringList &hostKeys)
+{
+    ClusterFinder finder;
+    Expected<Discovery> result;
+    QObject::connect(&finder, &ClusterFinder::hostKeyAsked, &finder,
+                     [&](const HostKeyQuestion &asked) {
+                         finder.answerHostKey(asked.id, acceptsHostKey(asked, hostKeys));
+                     });
+    QObject::connect(
+        &finder, &ClusterFinder::secretAsked, &finder,
+        [&](const SecretQuestion &asked) { finder.answerSecret(asked.id, {}, false); });
+    QObject::connect(&finder, &ClusterFinder::found, &finder,
+                     [&](const Expected<Discovery> &found) {
+                         result = found;
+                         QCoreApplication::exit();
+                     });
+    finder.start(first);
+    QCoreApplication::exec();
+    return result;
+}
+
+// The exit code if the machines cannot be read. Several addresses are the nodes of a new cluster.
+std::variant<ClusterProfile, int> profileFromMachines(const QStringList &addresses,
+                                                      const QString &identity,
+                                                      const QStringList &hostKeys)
+{
+    ClusterProfile profile;
+    for (const QString &text : addresses) {
+        const WrittenAddress written = writtenAddress(text);
+        ProfileMachine first{.name = NodeName(u"node"_s),
+                             .address = written.host,
+                             .port = written.port.value_or(22),
+                             .user = written.user.isEmpty() ? u"root"_s : written.user,
+                             .identityFile = identity};
+        first.elevation = first.user == u"root" ? Elevation::None : Elevation::Sudo;
+        if (faultIn({.name = u"new"_s, .machines = {first}}))
+            return wrongUsage(Message::tr("“%1” is not an address or a host name.", {text}), "add");
+        first.name = NodeName(written.host);
+        const Expected<Discovery> found = discover(first, hostKeys);
+        if (!found)
+            return ended(found.error().kind == ErrorKind::Unreachable ? CannotReach : NotAllowed,
+                         found.error().what);
+        if (found->isBare != (addresses.size() == 2))
+            return ended(
+                NotAllowed,
+                found->isBare
+                    ? Message::tr("%1 is not in a cluster; give the addresses of both "
+                                  "servers to set one up",
+                                  {text})
+                    : Message::tr("%1 is already in a cluster; give only that address", {text}));
+        for (const Message &note : found->notes)
+            complain(note);
+        profile.machines << found->profile.machines;
+    }
+    return profile;
+}
+} // namespace
+
+std::optional<int> takeHostKeys(QStringList &arguments, QStringList &fingerprints,
+                                const char *commandName)
+{
+    const QString option = u"--host-key"_s;
+    while (arguments.contains(option)) {
+        std::optional<QString> fingerprint;
+        if (!takeText(arguments, option, fingerprint))
+            return wrongUsage(Message::tr("%1 requires a value", {option}), commandName);
+        fingerprints << fingerprint.value_or(QString());
+    }
+    return checkFingerprints(fingerprints, commandName);
+}
+
+int runAdd(const QStringList &arguments)
+{
+    QStringList rest = arguments;
+    QStringList hostKeys;
+    if (const std::optional<int> wrong = takeHostKeys(rest, hostKeys, "add"))
+        return *wrong;
+    std::optional<QString> identity;
+    std::optional<QString> role;
+    if (!takeText(rest, u"--identity"_s, identity) || !takeText(rest, u"--role"_s, role))
+        return wrongUsage(Message::tr("%1 requires a value", {rest.last()}), "add");
+    if (const std::optional<int> wrong = unknownOption(rest, "add"))
+        return *wrong;
+    const QStringList roles{u"observer"_s, u"operator"_s, u"administrator"_s};
+    if (rest.size() < 2 || rest.size() > 3 || !roles.contains(role.value_or(roles.first())))
+        return wrongUsage(Message::tr("expected a NAME, one or two addresses, and a valid role"),
+                          "add");
+    const QString name = rest.takeFirst();
+    if (QFileInfo::exists(profilePath(name)))
+        return ended(NotAllowed, Message::tr("A cluster named %1 already exists.", {name}));
+    std::variant<ClusterProfile, int> found = profileFromMachines(
+        rest, identity ? QFileInfo(*identity).absoluteFilePath() : QString(), hostKeys);
+    if (const int *failed = std::get_if<int>(&found))
+        return *failed;
+    auto &profile = std::get<ClusterProfile>(found);
+    profile.name = name;
+    profile.role = UserRole(roles.indexOf(role.value_or(roles.first())));
+    if (const Expected<void> saved = saveProfile(profile, profilePath(name)); !saved)
+        return ended(BadInput, saved.error().what);
+    sayLine(Message::tr("Cluster %1 was saved to %2", {name, profilePath(name)}));
+    return Done;
+}
+
+int runTrust(const QStringList &arguments)
+{
+    if (const std::optional<int> wrong = unknownOption(arguments, "trust"))
+        return *wrong;
+    if (arguments.size() < 2)
+        return wrongUsage(Message::tr("expected a CLUSTER and at least one FINGERPRINT"), "trust");
+    if (const std::optional<int> wrong = checkFingerprints(arguments.mid(1), "trust"))
+        return *wrong;
+    const std::variant<ClusterProfile, int> loaded = profileOf(arguments.first(), "trust");
+    if (const int *wrong = std::get_if<int>(&loaded))
+        return *wrong;
+    OneCluster cluster(withoutBmcs(std::get<ClusterProfile>(loaded)), toObserve, false,
+                       arguments.mid(1));
+    QObject::connect(&cluster, &OneCluster::ready, &cluster, [] { QCoreApplication::exit(); });
+    QCoreApplication::exec();
+    int code = Done;
+    const SnapshotPtr snapshot = cluster.session().store().current();
+    for (const Machine &machine : snapshot->machines) {
+        if (machine.contact.state == ContactState::Connected) {
+            sayLine(Message::tr("%1: connected", {machine.name.text()}));
+            continue;
+        }
+        complain(Message::tr("%1 is not connected", {machine.name.text()}));
+        if (code != NotAllowed)
+            code = machine.contact.state == ContactState::Refused ? NotAllowed : CannotReach;
+    }
+    return code;
+}
+} // namespace Ctl

@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/setup.h"
+
+#include "core/base/terminal.h"
+#include "core/ctl/actioncall.h"
+#include "core/ctl/addcluster.h"
+#include "core/ctl/commandtable.h"
+#include "core/ctl/setupreport.h"
+#include "core/setup/runbook.h"
+
+#include <QCoreApplication>
+#include <QFile>
+
+#include <algorithm>
+
+namespace Ctl
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr qint64 passwordFileLimit = 1024;
+
+// One line for both nodes, or one line for each, in the order of the profile.
+Expected<BmcPasswords> readBmcPasswords(const QString &path, const SetupSpec &spec)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
+        return failure(ErrorKind::Storage, Message::tr("%1: %2", {path, file.errorString()}));
+    const QByteArray content = file.read(passwordFileLimit + 1);
+    QByteArrayList lines = content.split('\n');
+    lines.removeAll(QByteArray());
+    if (content.size() > passwordFileLimit || lines.isEmpty() || lines.size() > 2)
+        return failure(ErrorKind::ParseFailed,
+                       Message::tr("%1 must contain one or two passwords, one per line", {path}));
+    return BmcPasswords{{spec.nodes[0].name, Password(lines.first())},
+                        {spec.nodes[1].name, Password(lines.last())}};
+}
+
+bool isSettled(const StageStatus &status)
+{
+    return status.report.state == StageState::Done || status.report.state == StageState::Skipped;
+}
+
+struct SetupCall {
+    ClusterProfile profile;
+    SetupSpec spec;
+    const Stage *stage = nullptr; // null: all of them
+    ActionOptions options;
+    QStringList hostKeys;
+    BmcPasswords passwords;
+
+    // Empty if interrupted.
+    QList<StageStatus> checkedStages() const
+    {
+        OneCluster cluster(withoutBmcs(profile), toObserve, false, hostKeys);
+        SetupChecks checks(profile, cluster.session().actions());
+        QObject::connect(&cluster, &OneCluster::ready, &checks, &SetupChecks::check);
+        QObject::connect(&checks, &SetupChecks::finished, &checks,
+                         [] { QCoreApplication::exit(); });
+        QList<StageStatus> stages
+            = QCoreApplication::exec() == Done ? checks.stages() : QList<StageStatus>();
+        stages.removeIf(
+            [this](const StageStatus &status) { return stage && status.stage != stage; });
+        return stages;
+    }
+
+    int report(const QList<StageStatus> &stages) const
+    {
+        if (options.json)
+            writeTo(stdout, setupDocument(profile.name, stages));
+        else
+            say(setupText(stages));
+        if (stages.first().report.state == StageState::Unknown)
+            return CannotReach;
+        return std::ranges::all_of(stages, isSettled) ? Done : NotWell;
+    }
+
+    int runPlan(const Stage &planned, StageDirection direction) const
+    {
+        const Planner planner = stagePlanner(planned, direction, spec, passwords);
+        return runAction(
+            withoutBmcs(profile), options, [&planner](Session &) { return planner; }, "setup");
+    }
+
+    // A plan that leaves its stage as it was is not run again: it might be a fence test.
+    int apply() const
+    {
+        std::optional<Message> previous;
+        for (;;) {
+            const QList<StageStatus> stages = checkedStages();
+            if (stages.isEmpty())
+                return Interrupted;
+            const auto next = std::ranges::find_if_not(stages, isSettled);
+            if (next == stages.end() || next->report.state == StageState::Unknown
+                || next->report.summary == previous)
+                return report(stages);
+            previous = next->report.summary;
+            const int code = runPlan(*next->stage, StageDirection::Apply);
+            if (code != Done || options.plan || options.json)
+                return code;
+        }
+    }
+
+    int run(const QString &action)
+    {
+        if (action == u"runbook" || action == u"export") {
+            say(action == u"runbook" ? setupRunbook(spec)
+                                     : QString::fromUtf8(toJson(exportedSetup(profile))));
+            return Done;
+        }
+        if (action == u"check")
+            return report(checkedStages());
+        if (action == u"undo")
+            return runPlan(*stage, StageDirection::Undo);
+        options.plan = options.plan || action == u"plan";
+        return apply();
+    }
+};
+
+std::optional<int> takeStage(const QStringList &arguments, SetupCall &call)
+{
+    const QStringList actions{u"check"_s, u"plan"_s,    u"apply"_s,
+                              u"undo"_s,  u"runbook"_s, u"export"_s};
+    if (arguments.size() > 3 || !actions.contains(arguments.value(1)))
+        return wrongUsage(Message::tr("expected a CLUSTER and one of: %1", {actions.join(u", ")}),
+                          "setup");
+    call.stage = stageNamed(arguments.value(2));
+    if (call.stage || (arguments.size() == 2 && arguments[1] != u"undo"))
+        return std::nullopt;
+    QStringList ids;
+    for (const Stage &stage : allStages())
+        ids << QString::fromLatin1(stage.id);
+    return wrongUsage(Message::tr("STAGE is one of: %1", {ids.join(u", ")}), "setup");
+}
+
+// The new quorum server is saved only by a command that applies it.
+std::optional<int> loadSetup(const QStringList &arguments, const std::optional<QString> &server,
+                             SetupCall &call)
+{
+    const std::variant<ClusterProfile, int> loaded = profileOf(arguments[0], "setup");
+    if (const int *wrong = std::get_if<int>(&loaded))
+        return *wrong;
+    call.profile = std::get<ClusterProfile>(loaded);
+    if (server)
+        setQuorumServer(call.profile, *server);
+    const Expected<SetupSpec> spec = profileFromJson(toJson(call.profile)).and_then(setupSpecOf);
+    if (!spec)
+        return ended(BadInput, spec.error().what);
+    call.spec = *spec;
+    if (!server || arguments[1] != u"apply" || call.options.plan)
+        return std::nullopt;
+    const Expected<void> saved = saveProfile(call.profile, profileFileOf(arguments[0]));
+    return saved ? std::nullopt : std::optional(ended(NotWell, saved.error().what));
+}
+} // namespace
+
+int runSetup(const QStringList &arguments)
+{
+    SetupCall call;
+    QStringList rest = arguments;
+    std::optional<QString> passwordFile;
+    std::optional<QString> server;
+    if (!takeText(rest, u"--bmc-password-file"_s, passwordFile)
+        || !takeText(rest, u"--quorum-server"_s, server))
+        return wrongUsage(Message::tr("%1 requires a value", {rest.last()}), "setup");
+    std::optional<int> wrong = takeHostKeys(rest, call.hostKeys, "setup");
+    if (!wrong)
+        wrong = takeActionOptions(rest, call.options, "setup");
+    if (!wrong)
+        wrong = takeStage(rest, call);
+    if (!wrong)
+        wrong = loadSetup(rest, server, call);
+    if (wrong)
+        return *wrong;
+    if (passwordFile) {
+        const Expected<BmcPasswords> passwords = readBmcPasswords(*passwordFile, call.spec);
+        if (!passwords)
+            return ended(BadInput, passwords.error().what);
+        call.passwords = *passwords;
+    }
+    return call.run(rest[1]);
+}
+} // namespace Ctl
