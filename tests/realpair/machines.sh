@@ -202,13 +202,13 @@ set_working_mc 0x20
     addr ${address[bmc-$1]} 623
     priv_limit admin
     allowed_auths_admin none md2 md5 straight
-    guid a123456789abcdefa123456789abcdef
+    guid a123456789abcdefa123456789abcde${1#n}
   endlan
   chassis_control "$self $1"
   user 2 true "fence" "throw-away" admin 10 none md2 md5 straight
 END
     printf '%s\n' 'mc_setbmc 0x20' 'mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02' 'mc_enable 0x20' \
-        >"$folder/bmc.emu"
+        "mc_set_guid 0x20 a123456789abcdefa123456789abcde${1#n}" >"$folder/bmc.emu"
     ipmi_sim -n -c "$folder/lan.conf" -f "$folder/bmc.emu" -s "$folder" >"$folder/log" 2>&1 </dev/null &
 }
 # chassis MACHINE get|set power [VALUE]. A node that is back before its fencing has ended leaves the cluster
@@ -240,7 +240,8 @@ start_cluster()
     "$@"
     ssh-keygen -q -t ed25519 -N '' -f "$world/key"
     ip link set lo up
-    ip link add switch up type bridge
+    # Without an address of its own, a bridge takes that of a port, and the BMCs vanish when a machine boots.
+    ip link add switch address 02:00:00:00:00:fe up type bridge
     ip link add between up type bridge
     : >"$world/fenced"
     for name in desk bmc-n1 bmc-n2; do ip address add "${address[$name]}/24" dev switch; done

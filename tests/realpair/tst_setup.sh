@@ -1,0 +1,108 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# tst_setup.sh BIN_FOLDER: binomectl builds a fenced Pacemaker pair with a QDevice from three bare machines.
+# The machines' own tools confirm each result.
+# shellcheck source-path=SCRIPTDIR source=baremachines.sh
+source "$(dirname "${BASH_SOURCE[0]}")/baremachines.sh"
+
+if [ "${2:-}" != inside ]; then
+    with_bare_machines "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    exit
+fi
+# shellcheck source=desk.sh
+source "${0%/*}/desk.sh"
+# shellcheck source=setupdesk.sh
+source "${0%/*}/setupdesk.sh"
+
+behaviour "three bare machines start"
+start_bare_machines
+
+behaviour "an unknown host key is accepted only by its fingerprint"
+write_setup
+ends_with 69 'unknown host key' setup check
+ends_with 77 'n1: connected' trust "$(fingerprint n1)"
+ends_with 0 'n2: connected' trust "$(fingerprint n2)"
+ends_with 1 'servers +ready.*network +ready.*cluster +waiting.*quorum-server +waiting' setup check
+
+behaviour "a failed installation is finished by the next run"
+mv "$world"/n2/root/srv/repository/pacemaker_*.deb "$world"
+ends_with 1 'failed on n2' setup apply servers --yes
+mv "$world"/pacemaker_*.deb "$world/n2/root/srv/repository"
+ends_with 0 'servers +done' setup apply servers --yes
+
+behaviour "an interface that is in use or has no cable is refused"
+interface=lan write_setup
+ends_with 77 'lan on n1 is in use' setup apply network --yes
+write_setup
+unplug n2-cross
+ends_with 1 'addresses were removed' setup apply network --yes
+like '^$' on n1 sh -c 'ip -o -4 address show dev cross; ls -A /etc/network/interfaces.d'
+plug n2-cross between
+
+behaviour "the cluster replaces Debian's default one, and fencing waits for the password"
+ends_with 77 'BMC password of n1 is required' setup apply --yes
+like 'Online: \[ n1 n2 \]' on n1 crm_mon -1
+like 'LINK: 0[^L]*connected.*LINK: 1[^L]*connected' on n2 corosync-cfgtool -n
+
+behaviour "a wrong password and swapped BMC addresses create no device"
+ends_with 1 'cannot log in to the BMC' setup apply --yes --bmc-password-file <(say wrong)
+bmcs="bmc-n2 bmc-n1" write_setup
+ends_with 1 'belongs to n2, not to n1' setup apply --yes --bmc-password-file <(say throw-away)
+like 'No resources' on n1 crm_mon -1r
+[ ! -s "$world/fenced" ]
+
+behaviour "each node is fenced exactly once"
+write_setup
+ends_with 0 'fencing +done.*quorum-server +skipped' setup apply --yes --bmc-password-file <(say throw-away)
+[ "$(xargs <"$world/fenced")" = "n2 n1" ]
+like 'fence-n1[^*]*Started n2' on n1 crm_mon -1r
+
+behaviour "a quorum server that does not vote is removed again"
+on n1 cibadmin --create --scope resources --xml-text '<primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>'
+pacemaker_says 'web[^*]*Started'
+since=$(date +%s)
+install -D /dev/stdin "$world/n2/root/etc/systemd/system/corosync-qdevice.service.d/broken.conf" \
+    <<<$'[Service]\nExecStartPre=/bin/false'
+ends_with 1 'previous configuration was restored' setup apply quorum-server --yes \
+    --quorum-server "${address[qs]}" --host-key "$(fingerprint qs)"
+like 'Flags: *2Node Quorate' on n1 corosync-quorumtool -s
+
+behaviour "the quorum server is added"
+rm "$world/n2/root/etc/systemd/system/corosync-qdevice.service.d/broken.conf"
+on n2 systemctl daemon-reload
+ends_with 0 'quorum-server +done' setup apply --yes
+for node in n1 n2; do like 'Total votes: *3' on $node corosync-quorumtool -s; done
+
+behaviour "the resource kept running, and quorum was never lost"
+for node in n1 n2; do
+    on $node journalctl --quiet --since "@$since" >"$world/journal"
+    grep -q corosync "$world/journal"
+    appears_nowhere -E 'non-primary|Quorum lost|stop operation for web' "$world/journal"
+done
+
+behaviour "another workstation finds everything done, and changes nothing"
+cp -r "$BINOME_DATA" "$world/first-desk"
+export BINOME_DATA=$world/other-desk
+ends_with 0 'quorum: connected' trust "$(fingerprint n1)" "$(fingerprint n2)" "$(fingerprint qs)"
+ends_with 0 '^servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup apply --yes
+[ "$(xargs <"$world/fenced")" = "n2 n1" ]
+
+behaviour "a check that no longer holds says since when, and its plan repairs it"
+on n2 systemctl stop corosync-qdevice
+ends_with 1 'does not vote.*Failing since' setup check
+ends_with 0 'quorum-server +done' setup apply --yes
+
+behaviour "fencing cannot be removed while there are resources, but the quorum server can"
+ends_with 77 'they require fencing' setup undo fencing --yes
+ends_with 0 'Done and verified' setup undo quorum-server --yes
+like 'Flags: *2Node Quorate' on n2 corosync-quorumtool -s
+
+behaviour "no secret reached the audit log, the CIB or the output"
+grep -rqF 'secret=***' "$world/first-desk"
+for secret in throw-away "$(on n1 base64 -w0 /etc/corosync/authkey)" \
+    "$(on n1 base64 -w0 /etc/corosync/qdevice/net/nssdb/qdevice-net-node.p12)"; do
+    appears_nowhere -lF -- "${secret:0:40}" "$world/first-desk" "$world/transcript" "$world"/n?/disk/var/lib/pacemaker
+done
+behaviour "passed"
