@@ -6,6 +6,7 @@
 #include "gui/app/answers.h"
 #include "gui/base/openbox.h"
 #include "gui/settings/clusterdialog.h"
+#include "gui/setup/setuppage.h"
 #include "gui/window/configurations.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/welcomepage.h"
@@ -34,6 +35,8 @@ KnownClusters::KnownClusters(OpenSessions &sessions, Core::Settings &settings, M
     connect(&welcome, &WelcomePage::clusterRequested, this, &KnownClusters::open);
     connect(&welcome, &WelcomePage::changeRequested, this, &KnownClusters::change);
     connect(&welcome, &WelcomePage::forgetRequested, this, &KnownClusters::askToForget);
+    connect(&window.page().setup(), &SetupPage::saveRequested, this,
+            withFile(&KnownClusters::saveSetup));
     answerQuestions(m_finder, window);
     showThem();
 }
@@ -70,17 +73,22 @@ void KnownClusters::add()
     connect(dialog, &ClusterDialog::discoveryCancelled, &m_finder, &Core::ClusterFinder::cancel);
     connect(dialog, &QObject::destroyed, &m_finder, &Core::ClusterFinder::cancel);
     connect(dialog, &ClusterDialog::profileReady, this,
-            [this](const Core::ClusterProfile &profile) {
+            [this, dialog](const Core::ClusterProfile &profile) {
                 const QString file = Core::profilePath(profile.name);
-                if (keep(profile, file))
-                    openAnew(profile, file);
+                if (!keep(profile, file))
+                    return;
+                openAnew(profile, file);
+                if (dialog->isNewCluster())
+                    m_window.showPanel(QStringLiteral("setup"));
             });
     connect(&m_finder, &Core::ClusterFinder::found, dialog,
             [dialog](const Core::Expected<Core::Discovery> &found) {
-                if (found)
-                    dialog->showProposal(found->profile, found->notes);
-                else
+                if (!found)
                     dialog->showError(found.error());
+                else if (found->isBare)
+                    dialog->addBareServer(found->profile.machines.first());
+                else
+                    dialog->showProposal(found->profile, found->notes);
             });
     dialog->open();
 }
@@ -101,6 +109,19 @@ void KnownClusters::change(const QString &file)
                     openAnew(profile, file);
             });
     dialog->open();
+}
+
+// The session is reopened, because the settings can add a machine or a BMC.
+void KnownClusters::saveSetup(const QString &file)
+{
+    if (m_lock.refuses(m_notices))
+        return;
+    auto loaded = Core::loadProfile(file);
+    if (!loaded)
+        return m_notices.say(loaded.error());
+    m_window.page().setup().applySettingsTo(loaded->profile);
+    if (keep(loaded->profile, file))
+        openAnew(loaded->profile, file);
 }
 
 // On a full disk it is used all the same, until the program ends.

@@ -25,6 +25,7 @@ private:
     void showThem();
     void add();
     void change(const QString &file); // of its profile
+    void saveSetup(const QString &file); // what was edited on the Setup page
     // False: it could not be a profile, which was said.
     bool keep(const Core::ClusterProfile &profile, const QString &file);
     void openAnew(const Core::ClusterProfile &profile, const QString &file); // closed first

@@ -81,10 +81,35 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
     answerQuestions(*open.session, m_window);
     enforceLock();
     m_window.addCluster(profile.name, *open.source, &open.session->actions());
+    addSetup(open);
     restoreWindow(profile.name);
     open.session->actions().concludeUnfinished();
     open.session->tryFencePathsWhenSettled(); // the Failover verdict waits for them
     open.session->open();
+}
+
+void OpenSessions::addSetup(OpenSession &open)
+{
+    Core::Session *session = open.session.get();
+    open.setup = std::make_unique<Core::SetupChecks>(session->profile(), session->actions());
+    Core::SetupChecks *checks = open.setup.get();
+    m_window.setSetupChecks(session->profile().name, *checks);
+    const auto checkFirst = [session, checks] {
+        if (!checks->state() && !checks->isChecking() && session->settled()
+            && Core::isSetupSupported(*session->store().current()))
+            checks->check();
+    };
+    connect(&session->store(), &Core::SnapshotStore::published, checks, checkFirst);
+    connect(&m_window.page(), &ClusterPage::aged, checks, checkFirst);
+    connect(&session->actions(), &Core::ActionRunner::began, checks,
+            [session, checks](const Core::ActionRunPtr &run) {
+                if (run->plan().verb)
+                    return;
+                connect(run.get(), &Core::ActionRun::finished, checks, [session, checks] {
+                    session->refresh(); // a stage may have installed software to monitor
+                    checks->check();
+                });
+            });
 }
 
 void OpenSessions::close(const QString &name)

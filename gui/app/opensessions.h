@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/session/session.h"
+#include "core/setup/setupchecks.h"
 #include "gui/app/notices.h"
 #include "gui/app/openrecording.h"
 #include "gui/app/options.h"
@@ -42,8 +43,10 @@ private:
         QString file; // of its profile
         std::unique_ptr<Core::Session> session;
         std::unique_ptr<StoreSource> source;
+        std::unique_ptr<Core::SetupChecks> setup;
         std::optional<Core::UserRole> unlockedRole; // while the program is locked
     };
+    void addSetup(OpenSession &open);
     void restoreWindow(const QString &cluster);
     void showRecording(OpenRecording *recording);
     void chooseRole(const QString &cluster, Core::UserRole role);

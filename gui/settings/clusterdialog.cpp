@@ -46,9 +46,9 @@ QString typed(const Core::ProfileMachine &machine, const QString &key)
 QString missing(const QString &key)
 {
     if (key == QStringLiteral("address"))
-        return ClusterDialog::tr("The address is missing.");
-    return key == QStringLiteral("user") ? ClusterDialog::tr("The login is missing.")
-                                         : ClusterDialog::tr("The name is missing.");
+        return ClusterDialog::tr("Enter an address.");
+    return key == QStringLiteral("user") ? ClusterDialog::tr("Enter a user name.")
+                                         : ClusterDialog::tr("Enter a name.");
 }
 } // namespace
 
@@ -76,6 +76,8 @@ ClusterDialog::ClusterDialog(QWidget *parent)
     connect(m_back, &QPushButton::clicked, this, [this] {
         if (m_pages->currentIndex() == Waiting)
             emit discoveryCancelled();
+        else
+            m_bareServers.clear();
         showPage(First);
     });
     connect(m_next, &QPushButton::clicked, this, &ClusterDialog::goOn);
@@ -106,8 +108,26 @@ QWidget *ClusterDialog::reviewPage()
 void ClusterDialog::showProposal(const Core::ClusterProfile &profile,
                                  const QList<Core::Message> &notes)
 {
+    m_bareServers.clear();
     m_noteList = notes;
     showProfile(profile);
+}
+
+void ClusterDialog::addBareServer(const Core::ProfileMachine &server)
+{
+    if (m_bareServers.size() == 1 && m_bareServers.first().name == server.name)
+        return showError({.kind = Core::ErrorKind::Refused,
+                          .what = Core::Message::tr("This server is also named %1. The second "
+                                                    "node requires a different host name.",
+                                                    {server.name.text()})});
+    m_bareServers << server;
+    if (!isNewCluster())
+        return showPage(First);
+    m_noteList = {Core::Message::tr("These servers are not in a cluster yet. The Setup page builds "
+                                    "one, and requires the administrator role.")};
+    showProfile({.name = QStringLiteral("cluster"),
+                 .machines = m_bareServers,
+                 .role = Core::UserRole::Administrator});
 }
 
 void ClusterDialog::change(const Core::ClusterProfile &profile)
@@ -264,6 +284,11 @@ void ClusterDialog::retranslate()
         m_title->setText(tr("Machines found"));
         m_intro->setText(tr("Review these settings before Binôme connects to each machine. Nothing "
                             "was changed on the cluster."));
+    } else if (!m_bareServers.isEmpty()) {
+        m_title->setText(tr("Connect to the second server"));
+        m_intro->setText(tr("%1 is not in a cluster. To set one up, enter the address of the "
+                            "second server. Nothing is modified yet.")
+                             .arg(m_bareServers.first().name.text()));
     } else {
         m_title->setText(tr("Connect to one node"));
         m_intro->setText(tr("Binôme discovers the other node, the quorum server and the BMCs from "

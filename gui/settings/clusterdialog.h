@@ -30,6 +30,9 @@ public:
     explicit ClusterDialog(QWidget *parent = nullptr);
 
     void showProposal(const Core::ClusterProfile &profile, const QList<Core::Message> &notes);
+    // A server that is not in a cluster. After the first, the dialog asks for the second.
+    void addBareServer(const Core::ProfileMachine &server);
+    bool isNewCluster() const { return m_bareServers.size() == 2; }
     void change(const Core::ClusterProfile &profile); // of a known cluster, which keeps its name
     void showError(const Core::Error &error); // back on the first page, which keeps what was typed
     Core::ClusterProfile profile() const; // as edited on the last page
@@ -73,6 +76,7 @@ private:
     QElapsedTimer m_since;
     Core::ClusterProfile m_proposal;
     bool m_changing = false; // a cluster that is known
+    QList<Core::ProfileMachine> m_bareServers;
     QList<Core::Message> m_noteList;
     std::optional<Core::Error> m_lastError;
 };

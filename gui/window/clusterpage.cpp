@@ -15,6 +15,7 @@
 #include "gui/inspector/inspector.h"
 #include "gui/replication/curvepanel.h"
 #include "gui/replication/replicationpanel.h"
+#include "gui/setup/setuppage.h"
 #include "gui/tables/eventmodel.h"
 #include "gui/timeline/replaybar.h"
 #include "gui/timeline/timeline.h"
@@ -61,7 +62,8 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_configurations(new Configurations(theme, center, window)),
       m_exercises(new ExercisePanel(theme, this)), m_failover(new FailoverPage(theme, this)),
       m_failoverControl(
-          new FailoverControl(*m_failover, m_picture, center, m_journal->model(), this))
+          new FailoverControl(*m_failover, m_picture, center, m_journal->model(), this)),
+      m_setup(new SetupPage(theme, this))
 {
     setLayout(inColumn(
         {m_replayBar, {inColumn({m_banner, {m_pageRow, 1}}, 10, {12, 12, 12, 12}), 1}}, 0));
@@ -98,6 +100,7 @@ void ClusterPage::addPages()
     m_pages->add(QStringLiteral("journal"), pageCard(inColumn({m_journal})), m_journal);
     m_pages->add(QStringLiteral("configuration"), pageCard(inColumn({m_configurations})),
                  m_configurations);
+    m_pages->add(QStringLiteral("setup"), m_setup, m_setup);
     m_pages->add(QStringLiteral("training"), pageCard(inColumn({m_exercises})), m_exercises);
 }
 
@@ -168,6 +171,9 @@ void ClusterPage::connectParts()
         if (const OpenCluster *cluster = m_clusters.current())
             m_center.ask(cluster->name, offerOf(verb, cluster->view).planner);
     });
+    connect(m_setup, &SetupPage::planRequested, this, [this](const Core::Planner &planner) {
+        m_center.ask(m_clusters.currentName(), planner);
+    });
     connect(m_timeline, &Timeline::picked, &m_selection, &Selection::select);
     connect(m_range, &QToolButton::clicked, this, [this] {
         const auto *wider
@@ -189,6 +195,7 @@ void ClusterPage::refresh()
     OpenCluster *cluster = m_clusters.current();
     m_replayBar->setControl(cluster ? cluster->source->replay() : nullptr);
     m_events->setLog(cluster ? &cluster->log : nullptr);
+    m_setup->show(cluster ? cluster->setup() : nullptr, cluster ? cluster->view.snapshot : nullptr);
     if (!cluster) {
         m_replication->clear();
         return m_timeline->show(nullptr, {});
@@ -214,6 +221,11 @@ void ClusterPage::showVerdicts()
     for (Core::Verdict *verdict : {&health.service, &health.data, &health.nextFailure}) {
         if (verdict->state == Core::VerdictState::Unknown && cluster.source->awaitsFirstPoll())
             *verdict = {.headline = Core::Message::tr("Checking…")};
+    }
+    const Core::Message progress = cluster.setup() ? cluster.setup()->progress() : Core::Message();
+    if (!progress.isEmpty()) {
+        health.service = {.headline = Core::Message::tr("No cluster yet")};
+        health.nextFailure = {.headline = progress};
     }
     m_banner->show(health);
     m_banner->showIncident(cluster.monitor.incident(), cluster.incidents.toRead());

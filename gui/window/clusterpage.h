@@ -25,6 +25,7 @@ class JournalPanel;
 class OpenClusters;
 class ReplayBar;
 class ReplicationPanel;
+class SetupPage;
 class TablePanel;
 class Theme;
 class Timeline;
@@ -57,6 +58,7 @@ public:
     Configurations &configurations() const { return *m_configurations; }
     ExercisePanel &exercises() const { return *m_exercises; }
     FailoverPage &failover() const { return *m_failover; }
+    SetupPage &setup() const { return *m_setup; }
     Trial &trial() const;
 
 signals:
@@ -103,6 +105,7 @@ private:
     ExercisePanel *m_exercises;
     FailoverPage *m_failover;
     FailoverControl *m_failoverControl;
+    SetupPage *m_setup;
     QTimer m_second;
     QTimer m_awaitRelease;
 };

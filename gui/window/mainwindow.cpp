@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/mainwindow.h"
 
+#include "core/setup/setupchecks.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/actions/sheethost.h"
 #include "gui/actions/taskstrip.h"
@@ -191,6 +192,14 @@ void MainWindow::setCurrentCluster(const QString &name)
         showPanel(PageStack::overviewId);
 }
 
+void MainWindow::setSetupChecks(const QString &name, Core::SetupChecks &checks)
+{
+    if (OpenCluster *cluster = m_clusters.find(name))
+        cluster->setupChecks = &checks;
+    connect(&checks, &Core::SetupChecks::finished, this, &MainWindow::refresh);
+    refresh();
+}
+
 void MainWindow::setTrainingCluster(const QString &name)
 {
     m_clusters.setTraining(name);
@@ -251,7 +260,8 @@ void MainWindow::refreshSidebar()
     QList<SidebarEntry> panels;
     for (const Panel &panel : cluster ? Panel::all() : QList<Panel>()) {
         const PanelBadge badge = panel.badge ? panel.badge(*cluster) : PanelBadge();
-        if (!panel.isTraining() || m_clusters.isTraining())
+        if ((!panel.isTraining() || m_clusters.isTraining())
+            && (!panel.isSetup() || cluster->setup()))
             panels << SidebarEntry{.id = panel.id,
                                    .text = panel.titleOn(cluster->view),
                                    .icon = QString::fromLatin1(panel.icon),

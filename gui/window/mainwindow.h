@@ -43,6 +43,7 @@ public:
     void closeCurrent(); // asks first while something would be lost
     const QString &currentCluster() const { return m_clusters.currentName(); }
     ClusterSource *source() const; // of the current cluster; null: none
+    void setSetupChecks(const QString &name, Core::SetupChecks &checks); // lives until removal
     void setTrainingCluster(const QString &name); // that the exercises are made on; empty: none
 
     void showPanel(const QString &id);

@@ -2,10 +2,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/openclusters.h"
 
+#include "core/setup/stages.h"
+
 #include <algorithm>
 
 namespace Gui
 {
+Core::SetupChecks *OpenCluster::setup() const
+{
+    return view.snapshot && Core::isSetupSupported(*view.snapshot) ? setupChecks : nullptr;
+}
+
 void OpenClusters::add(const QString &name, ClusterSource &source)
 {
     if (find(name))

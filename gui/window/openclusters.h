@@ -10,6 +10,11 @@
 #include <memory>
 #include <vector>
 
+namespace Core
+{
+class SetupChecks;
+}
+
 namespace Gui
 {
 // A cluster that is open in the window. The source and its monitor outlive the entry.
@@ -21,6 +26,9 @@ struct OpenCluster {
     const EventLog &log = monitor.past().log;
     const Core::StateHistory &lanes = monitor.past().lanes;
     const Core::IncidentBook &incidents = monitor.past().incidents;
+    Core::SetupChecks *setupChecks = nullptr; // lives as long as the source
+
+    Core::SetupChecks *setup() const; // null: setup does not apply to this cluster
 };
 
 // The clusters that are open, in the order they were opened. Main thread.

@@ -4,6 +4,7 @@
 
 #include "gui/base/words.h"
 #include "gui/failover/scenario.h"
+#include "gui/setup/setupstatus.h"
 #include "gui/tables/eventmodel.h"
 #include "gui/tables/findingmodel.h"
 #include "gui/tables/guestmodel.h"
@@ -50,6 +51,12 @@ PanelBadge diagnosisBadge(const OpenCluster &cluster)
     if (!findings.isEmpty())
         badge.tone = findings.first().severity >= Core::Severity::Error ? Tone::Bad : Tone::Warning;
     return badge;
+}
+
+PanelBadge setupBadge(const OpenCluster &cluster)
+{
+    const Core::SetupChecks *checks = cluster.setup();
+    return {counted(checks ? failingStages(*checks) : 0).text, Tone::Bad};
 }
 
 struct PanelList {
@@ -137,6 +144,12 @@ QList<Panel> PanelList::toolPages()
          .inMenu = QT_TR_NOOP("&Configuration"),
          .keys = "Ctrl+Shift+E",
          .icon = "edit"},
+        {.id = QStringLiteral("setup"),
+         .title = QT_TR_NOOP("Setup"),
+         .inMenu = QT_TR_NOOP("Set&up"),
+         .keys = "Ctrl+Shift+P",
+         .icon = "settings",
+         .badge = setupBadge},
         {.id = QStringLiteral("journal"),
          .title = QT_TR_NOOP("Audit log"),
          .inMenu = QT_TR_NOOP("&Audit log"),

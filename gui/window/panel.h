@@ -36,6 +36,7 @@ struct Panel {
 
     QString titleOn(const ClusterView &view) const; // translated, in the words of the stack
     bool isTraining() const { return id == u"training"; } // only on the training cluster
+    bool isSetup() const { return id == u"setup"; } // only where OpenCluster::setup() applies
 
     static const QList<Panel> &all(); // in the order of the navigation, the overview first
     static QString of(const Subject &subject); // the page that lists the subject; empty: none

@@ -7,6 +7,6 @@ add_dependencies(gui_tests binome)
 
 # Paints the sample situations into a folder, to be looked at: gui_pictures FOLDER [actions|cluster|conf|console|help|manual]
 add_executable(gui_pictures pictures.cpp actionpictures.cpp confpictures.cpp
-    manualpictures.cpp samplecluster.cpp)
+    manualpictures.cpp samplecluster.cpp ../place.cpp)
 target_precompile_headers(gui_pictures REUSE_FROM binome_gui)
 target_link_libraries(gui_pictures PRIVATE project_qt_options Qt6::Test binome_gui binome_translations)

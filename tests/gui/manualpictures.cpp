@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/gui/manualpictures.h"
 
+#include "core/setup/setupchecks.h"
 #include "core/store/journal.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/configuration/confpanel.h"
@@ -11,6 +12,7 @@
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
 #include "tests/gui/resyncsource.h"
+#include "tests/setupsample.h"
 #include "tests/unit/provensample.h"
 
 #include <QTemporaryDir>
@@ -101,8 +103,8 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     save(window.topology(), folder, QStringLiteral("topology"));
     window.resize(narrow);
     for (const QString &panel : Gui::MainWindow::panelIds().mid(1)) {
-        if (panel == QStringLiteral("replication"))
-            continue; // see paintResync()
+        if (panel == QStringLiteral("replication") || panel == QStringLiteral("setup"))
+            continue; // see paintResync() and paintSetup()
         if (panel == QStringLiteral("failover")) // the other samples leave requirements unchecked
             source.publish(Sample::proven());
         else
@@ -126,6 +128,23 @@ void paintResync(Gui::Theme &theme, const QDir &folder)
     save(*window.page().pages().page(panel), folder, Gui::Manual::chapterOf(panel));
 }
 
+void paintSetup(Gui::Theme &theme, const QDir &folder)
+{
+    SampleCluster::Source source(SetupSample::snapshot());
+    SetupSample::Machines machines("cluster");
+    Core::SetupChecks checks(SetupSample::profile(), machines);
+    Gui::MainWindow window(theme);
+    window.addCluster(checks.profile().name, source);
+    window.setSetupChecks(checks.profile().name, checks);
+    window.resize(1120, 720);
+    window.show();
+    checks.check();
+    static_cast<void>(QTest::qWaitFor([&] { return !checks.isChecking(); }));
+    const QString panel = QStringLiteral("setup");
+    window.showPanel(panel);
+    save(*window.page().pages().page(panel), folder, panel);
+}
+
 // node2 was fenced, and its guest without HA is down.
 void paintIncident(Gui::Theme &theme, const QDir &folder)
 {
@@ -147,6 +166,7 @@ void paintManual(Gui::Theme &theme, const QDir &folder)
     folder.mkpath(QStringLiteral("."));
     paintIncident(theme, folder);
     paintResync(theme, folder);
+    paintSetup(theme, folder);
     paintPanels(theme, folder);
     SampleCluster::Source split(SampleCluster::provenSplit());
     Gui::SplitBrainDialog dialog(theme, split);

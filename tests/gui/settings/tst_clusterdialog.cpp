@@ -29,6 +29,7 @@ private slots:
     void aPastedAddressIsSplit_data();
     void aPastedAddressIsSplit();
     void clusterDialogAsksThenShowsThenSaves();
+    void twoBareServersMakeANewCluster();
     void theClusterDialogStaysWithinItsScreen();
     void everyMachineIsReadAtOnce();
     void whatCannotBeKeptIsSaidInTheClusterDialog();
@@ -138,6 +139,21 @@ void TstClusterDialog::clusterDialogAsksThenShowsThenSaves()
     QCOMPARE(saved.machines.size(), 2);
     QCOMPARE(saved.machines[1].address, QStringLiteral("192.0.2.9"));
     QCOMPARE(saved.machines[1].port, 22);
+}
+
+void TstClusterDialog::twoBareServersMakeANewCluster()
+{
+    ClusterDialog dialog;
+    dialog.show();
+    const QList<ProfileMachine> servers = proposal().machines;
+    dialog.addBareServer(servers[0]);
+    dialog.addBareServer(servers[0]);
+    QVERIFY(!dialog.isNewCluster());
+    QVERIFY(dialog.findChild<MachineForm *>()->isVisible());
+    dialog.addBareServer(servers[1]);
+    QVERIFY(dialog.isNewCluster());
+    QCOMPARE(dialog.profile().machines, servers);
+    QVERIFY(defaultButton(dialog)->isEnabled());
 }
 
 void TstClusterDialog::theClusterDialogStaysWithinItsScreen()

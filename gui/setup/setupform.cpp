@@ -1,0 +1,226 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/setup/setupform.h"
+
+#include "gui/base/languagechange.h"
+#include "gui/base/widgets.h"
+
+#include <QGridLayout>
+#include <QLabel>
+#include <QLineEdit>
+
+#include <algorithm>
+
+namespace Gui
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+QString writtenServer(const Core::ProfileMachine &server)
+{
+    QString text = server.address;
+    if (server.port != 22)
+        text = (text.contains(u':') ? u"[%1]:%2"_s : u"%1:%2"_s).arg(text).arg(server.port);
+    return server.user == u"root" ? text : server.user + u'@' + text;
+}
+
+void storeForMachine(Core::ClusterProfile &profile, const Core::NodeName &name, const QString &key,
+                     const QString &text)
+{
+    const auto machine = std::ranges::find(profile.machines, name, &Core::ProfileMachine::name);
+    if (machine == profile.machines.end())
+        return;
+    if (key == u"bmc")
+        machine->bmc = text;
+    else
+        Core::setSetupValue(machine->unknown, key, text);
+}
+} // namespace
+
+SetupForm::SetupForm(QWidget *parent) : QWidget(parent)
+{
+    setLayout(inColumn({}));
+}
+
+void SetupForm::load(const QString &stage, const Core::ClusterProfile &profile)
+{
+    m_profile = profile;
+    m_nodes = profile.machines;
+    m_nodes.removeIf([](const Core::ProfileMachine &machine) {
+        return machine.kind != Core::ProfileMachineKind::Node;
+    });
+    m_fields.clear();
+    m_passwords.clear();
+    m_passwordRow.clear();
+    delete m_content;
+    m_content = new QWidget;
+    m_grid = new QGridLayout(m_content);
+    m_grid->setContentsMargins({});
+    if (stage == u"network") {
+        addNetworkFields();
+    } else if (stage == u"cluster") {
+        addClusterRow(
+            u"clusterName"_s, [] { return tr("Name in corosync"); },
+            Core::setupValue(profile.unknown, u"clusterName"_s),
+            [](Core::ClusterProfile &kept, const QString &text) {
+                Core::setSetupValue(kept.unknown, u"clusterName"_s, text);
+            })
+            ->setPlaceholderText(profile.name);
+    } else if (stage == u"fencing") {
+        addFencingFields();
+    } else if (stage == u"quorum-server") {
+        addQuorumFields();
+    }
+    layout()->addWidget(m_content);
+}
+
+void SetupForm::addNetworkFields()
+{
+    addNodeHeadings();
+    const QList<QLineEdit *> addresses
+        = addNodeRow(u"clusterAddress"_s, [] { return tr("Cluster address"); });
+    const QList<QLineEdit *> replication
+        = addNodeRow(u"replicationAddress"_s, [] { return tr("Replication address"); });
+    addNodeRow(u"replicationInterface"_s, [] { return tr("Replication interface"); });
+    for (qsizetype index = 0; index < m_nodes.size(); ++index) {
+        addresses[index]->setPlaceholderText(m_nodes[index].address);
+        whenLanguageChanges(replication[index], [field = replication[index], index] {
+            field->setPlaceholderText(tr("Example: %1").arg(u"10.0.0.%1/24"_s.arg(index + 1)));
+        });
+    }
+}
+
+void SetupForm::addFencingFields()
+{
+    addNodeHeadings();
+    addNodeRow(u"bmc"_s, [] { return tr("BMC (user@address)"); });
+    addNodeRow(u"bmcGuid"_s, [] { return tr("BMC GUID (optional)"); });
+    addClusterRow(
+        u"ipmiCipher"_s, [] { return tr("IPMI cipher suite"); },
+        Core::setupValue(m_profile.unknown, u"ipmiCipher"_s),
+        [](Core::ClusterProfile &kept, const QString &text) {
+            Core::setSetupValue(kept.unknown, u"ipmiCipher"_s,
+                                text.isEmpty() ? QJsonValue() : QJsonValue(text.toInt()));
+        })
+        ->setPlaceholderText(QString::number(Core::SetupSpec().ipmiCipher));
+    const int row = m_grid->rowCount();
+    for (const Core::ProfileMachine &node : std::as_const(m_nodes)) {
+        auto *field = new QLineEdit;
+        field->setObjectName(u"password-"_s + node.name.text());
+        field->setEchoMode(QLineEdit::Password);
+        whenLanguageChanges(field, [field, name = node.name.text()] {
+            field->setAccessibleName(tr("%1 of %2").arg(tr("BMC password"), name));
+        });
+        m_passwords.insert(node.name, field);
+        m_passwordRow << field;
+        m_grid->addWidget(field, row, int(m_passwordRow.size()));
+    }
+    m_passwordRow << worded(new QLabel, [] { return tr("BMC password"); });
+    m_grid->addWidget(m_passwordRow.last(), row, 0);
+}
+
+void SetupForm::addQuorumFields()
+{
+    const auto server = std::ranges::find(
+        m_profile.machines, Core::ProfileMachineKind::QuorumServer, &Core::ProfileMachine::kind);
+    QLineEdit *field = addClusterRow(
+        u"quorumServer"_s, [] { return tr("Quorum server"); },
+        server == m_profile.machines.end() ? QString() : writtenServer(*server),
+        Core::setQuorumServer);
+    whenLanguageChanges(
+        field, [field] { field->setPlaceholderText(tr("Address, or user@address:port")); });
+}
+
+void SetupForm::addNodeHeadings()
+{
+    for (int index = 0; index < m_nodes.size(); ++index)
+        m_grid->addWidget(textLabel(m_nodes[index].name.text(), "section"), 0, index + 1);
+}
+
+QList<QLineEdit *> SetupForm::addNodeRow(const QString &key, const Label &label)
+{
+    const int row = m_grid->rowCount();
+    QList<QLineEdit *> fields;
+    for (const Core::ProfileMachine &node : std::as_const(m_nodes)) {
+        QLineEdit *field
+            = addField(key + u'-' + node.name.text(),
+                       key == u"bmc" ? node.bmc : Core::setupValue(node.unknown, key),
+                       [name = node.name, key](Core::ClusterProfile &kept, const QString &text) {
+                           storeForMachine(kept, name, key, text);
+                       });
+        whenLanguageChanges(field, [field, label, name = node.name.text()] {
+            field->setAccessibleName(tr("%1 of %2").arg(label(), name));
+        });
+        fields << field;
+        m_grid->addWidget(field, row, int(fields.size()));
+    }
+    m_grid->addWidget(worded(new QLabel, label), row, 0);
+    return fields;
+}
+
+QLineEdit *SetupForm::addClusterRow(const QString &key, const Label &label, const QString &value,
+                                    const Store &store)
+{
+    const int row = m_grid->rowCount();
+    QLineEdit *field = addField(key, value, store);
+    whenLanguageChanges(field, [field, label] { field->setAccessibleName(label()); });
+    m_grid->addWidget(labelFor(field, label), row, 0);
+    m_grid->addWidget(field, row, 1);
+    return field;
+}
+
+QLineEdit *SetupForm::addField(const QString &name, const QString &value, const Store &store)
+{
+    auto *field = new QLineEdit(value);
+    field->setObjectName(name);
+    connect(field, &QLineEdit::textChanged, this, &SetupForm::edited);
+    m_fields.append({field, value, store});
+    return field;
+}
+
+void SetupForm::setPasswordsVisible(bool visible)
+{
+    for (QWidget *widget : std::as_const(m_passwordRow))
+        widget->setVisible(visible);
+    for (QLineEdit *field : visible ? QList<QLineEdit *>() : m_passwords.values())
+        field->clear();
+}
+
+bool SetupForm::isModified() const
+{
+    return std::ranges::any_of(
+        m_fields, [](const Field &field) { return field.edit->text().trimmed() != field.loaded; });
+}
+
+void SetupForm::applyTo(Core::ClusterProfile &profile) const
+{
+    for (const Field &field : m_fields) {
+        if (const QString text = field.edit->text().trimmed(); text != field.loaded)
+            field.store(profile, text);
+    }
+}
+
+QString SetupForm::explanationOf(Core::Error error) const
+{
+    // The key has the form "machines[1].setup.replicationAddress".
+    const QString key = error.position.value_or(Core::ErrorPosition()).key;
+    const qsizetype index = key.section(u'[', 1).section(u']', 0, 0).toInt();
+    const Core::ProfileMachine machine = m_profile.machines.value(index);
+    const QString name = key.section(u'.', -1);
+    const QStringList candidates{name, name + u'-' + machine.name.text(), u"quorumServer"_s};
+    for (const Field &field : m_fields) {
+        if (!key.isEmpty() && candidates.contains(field.edit->objectName()))
+            error.what.args = {field.edit->accessibleName()};
+    }
+    return Core::rendered(error.what);
+}
+
+Core::BmcPasswords SetupForm::passwords() const
+{
+    Core::BmcPasswords passwords;
+    for (auto field = m_passwords.begin(); field != m_passwords.end(); ++field)
+        passwords.insert(field.key(), Core::Password(field.value()->text().toUtf8()));
+    return passwords;
+}
+} // namespace Gui

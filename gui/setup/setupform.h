@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+#include <QWidget>
+
+#include <functional>
+
+class QGridLayout;
+class QLineEdit;
+
+namespace Gui
+{
+// The settings of one setup stage, with a column for each node.
+class SetupForm : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit SetupForm(QWidget *parent = nullptr);
+
+    // Discards what was typed.
+    void load(const QString &stage, const Core::ClusterProfile &profile);
+    void setPasswordsVisible(bool visible);
+    bool isModified() const;
+    void applyTo(Core::ClusterProfile &profile) const; // never includes a password
+    Core::BmcPasswords passwords() const;
+    // The error with the name of its field in place of its key in the file.
+    QString explanationOf(Core::Error error) const;
+
+signals:
+    void edited();
+
+private:
+    using Store = std::function<void(Core::ClusterProfile &, const QString &text)>;
+    using Label = std::function<QString()>;
+    struct Field {
+        QLineEdit *edit;
+        QString loaded;
+        Store store;
+    };
+    void addNetworkFields();
+    void addFencingFields();
+    void addQuorumFields();
+    void addNodeHeadings();
+    // A field for each node. `key` is under the machine's "setup", or "bmc" for its BMC.
+    QList<QLineEdit *> addNodeRow(const QString &key, const Label &label);
+    QLineEdit *addClusterRow(const QString &key, const Label &label, const QString &value,
+                             const Store &store);
+    QLineEdit *addField(const QString &name, const QString &value, const Store &store);
+
+    Core::ClusterProfile m_profile;
+    QList<Core::ProfileMachine> m_nodes;
+    QWidget *m_content = nullptr;
+    QGridLayout *m_grid = nullptr;
+    QList<Field> m_fields;
+    QMap<Core::NodeName, QLineEdit *> m_passwords;
+    QList<QWidget *> m_passwordRow;
+};
+} // namespace Gui

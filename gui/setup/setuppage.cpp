@@ -1,0 +1,289 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/setup/setuppage.h"
+
+#include "core/base/wholefile.h"
+#include "core/setup/runbook.h"
+#include "gui/actions/actionfindings.h"
+#include "gui/base/actionnotice.h"
+#include "gui/base/languagechange.h"
+#include "gui/base/openbox.h"
+#include "gui/base/widgets.h"
+#include "gui/setup/setupform.h"
+#include "gui/setup/setupstatus.h"
+
+#include <QLabel>
+#include <QListWidget>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QToolButton>
+
+#include <algorithm>
+
+namespace Gui
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr int stageListWidth = 280;
+constexpr int narrowestWithList = 820; // px; beside the action sheet only the stage is shown
+constexpr qint64 recheckAfterSeconds = 60;
+
+QFrame *setupCard(QLayout *content)
+{
+    auto *card = new QFrame;
+    card->setObjectName(u"panelCard"_s);
+    card->setLayout(content);
+    return card;
+}
+} // namespace
+
+SetupPage::SetupPage(const Theme &theme, QWidget *parent)
+    : QWidget(parent), m_theme(theme), m_unavailable(textLabel()), m_list(new QListWidget),
+      m_listCard(setupCard(inColumn({m_list}, 0, {8, 8, 8, 8})))
+{
+    m_unavailable->setAlignment(Qt::AlignCenter);
+    m_list->setObjectName(u"stages"_s);
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setSpacing(3);
+    for (qsizetype row = 0; row < Core::allStages().size(); ++row)
+        m_list->addItem(QString());
+    m_list->setCurrentRow(0);
+    m_listCard->setFixedWidth(stageListWidth);
+    m_details = buildDetails();
+    setLayout(inRow({{m_unavailable, 1}, m_listCard, {m_details, 1}}, 10));
+    connect(m_list, &QListWidget::currentRowChanged, this, &SetupPage::loadSettings);
+    connect(m_form, &SetupForm::edited, this, &SetupPage::refreshButtons);
+    connect(&theme, &Theme::changed, this, &SetupPage::refresh);
+    whenLanguageChanges(this, [this] { refresh(); });
+}
+
+QWidget *SetupPage::buildDetails()
+{
+    m_title = textLabel({}, "title");
+    m_purpose = textLabel({}, "muted");
+    m_state = new ActionNotice(m_theme);
+    m_findings = new ActionFindings(m_theme);
+    m_form = new SetupForm;
+    m_error = textLabel();
+    m_error->setObjectName(u"errorText"_s);
+    m_steps = quotedText(m_theme);
+    m_steps->setObjectName(u"nextSteps"_s);
+    m_steps->setMinimumHeight(120);
+    auto *content = new QWidget;
+    content->setObjectName(u"panelText"_s);
+    QVBoxLayout *column = inColumn({m_state, m_findings, m_form, m_error, {m_steps, 1}}, 10);
+    column->addStretch();
+    content->setLayout(column);
+    return setupCard(
+        inColumn({inColumn({m_title, m_purpose}, 2), {scrolled(content), 1}, buildButtons()}, 10,
+                 {14, 12, 14, 12}));
+}
+
+QLayout *SetupPage::buildButtons()
+{
+    QToolButton *runbook = worded(linkButton(), [] { return tr("Save as a runbook…"); });
+    connect(runbook, &QToolButton::clicked, this, [this] {
+        saveFile(tr("Save the runbook"), m_checks->profile().name + u"-setup.md"_s,
+                 u"Markdown (*.md)"_s, Core::setupRunbook(*m_checks->spec()).toUtf8());
+    });
+    QToolButton *file = worded(linkButton(), [] { return tr("Export the setup file…"); });
+    connect(file, &QToolButton::clicked, this, [this] {
+        saveFile(tr("Export the setup file"), m_checks->profile().name + u"-setup.json"_s,
+                 u"JSON (*.json)"_s, Core::toJson(Core::exportedSetup(m_checks->profile())));
+    });
+    m_exports = {runbook, file};
+    m_undo = worded(new QPushButton, [] { return tr("Undo…"); });
+    m_undo->setObjectName(u"undoStage"_s);
+    connect(m_undo, &QPushButton::clicked, this,
+            [this] { requestPlan(Core::StageDirection::Undo); });
+    m_check = worded(new QPushButton, [] { return tr("Check again"); });
+    m_check->setObjectName(u"checkStages"_s);
+    connect(m_check, &QPushButton::clicked, this, [this] { m_checks->check(); });
+    m_primary = new QPushButton;
+    m_primary->setObjectName(u"applyStage"_s);
+    m_primary->setProperty("role", u"primary"_s);
+    connect(m_primary, &QPushButton::clicked, this, [this] {
+        if (m_form->isModified())
+            emit saveRequested();
+        else
+            requestPlan(Core::StageDirection::Apply);
+    });
+    return inColumn({inRow({runbook, file, space}), inRow({m_undo, space, m_check, m_primary})}, 4);
+}
+
+void SetupPage::show(Core::SetupChecks *checks, const Core::SnapshotPtr &snapshot)
+{
+    m_snapshot = snapshot;
+    if (checks == m_checks && (checks || m_details->isHidden()))
+        return;
+    if (m_checks)
+        disconnect(m_checks, nullptr, this, nullptr);
+    m_checks = checks;
+    if (checks) {
+        connect(checks, &Core::SetupChecks::started, this, &SetupPage::refresh);
+        connect(checks, &Core::SetupChecks::finished, this, &SetupPage::takeResult);
+    }
+    loadSettings();
+    if (checks && checks->state())
+        takeResult();
+}
+
+void SetupPage::selectStage(const QString &id)
+{
+    if (const Core::Stage *stage = Core::stageNamed(id))
+        m_list->setCurrentRow(int(stage - Core::allStages().data()));
+}
+
+void SetupPage::applySettingsTo(Core::ClusterProfile &profile) const
+{
+    m_form->applyTo(profile);
+}
+
+const Core::StageStatus &SetupPage::selected() const
+{
+    return m_checks->stages()[std::max(0, m_list->currentRow())];
+}
+
+// The first result of a cluster selects its first open stage. Later ones leave the selection alone.
+void SetupPage::takeResult()
+{
+    const QList<Core::StageStatus> &stages = m_checks->stages();
+    const auto open = std::ranges::find_if(stages, [](const Core::StageStatus &status) {
+        return status.report.state != Core::StageState::Done;
+    });
+    const bool isFirst = m_cluster != m_checks->profile().name;
+    m_cluster = m_checks->profile().name;
+    if (isFirst && open != stages.end() && !m_form->isModified())
+        m_list->setCurrentRow(int(open - stages.begin()));
+    refresh();
+}
+
+void SetupPage::loadSettings()
+{
+    if (m_checks)
+        m_form->load(QString::fromLatin1(selected().stage->id), m_checks->profile());
+    refresh();
+}
+
+void SetupPage::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    if (m_checks && !m_checks->isChecking()
+        && m_checks->checkedAt().secsTo(QDateTime::currentDateTimeUtc()) > recheckAfterSeconds)
+        m_checks->check();
+}
+
+void SetupPage::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    m_listCard->setVisible(m_checks && width() >= narrowestWithList);
+}
+
+void SetupPage::refresh()
+{
+    m_list->setAccessibleName(tr("Setup stages"));
+    m_steps->setAccessibleName(tr("Steps of the next plan"));
+    m_unavailable->setText(tr("Setup is available for two Debian servers, with or without "
+                              "Pacemaker, once a node is connected."));
+    m_unavailable->setVisible(!m_checks);
+    m_details->setVisible(m_checks);
+    m_listCard->setVisible(m_checks && width() >= narrowestWithList);
+    if (!m_checks)
+        return;
+    refreshList();
+    refreshState();
+    refreshButtons();
+}
+
+void SetupPage::refreshList()
+{
+    for (int row = 0; row < m_list->count(); ++row) {
+        const Core::StageStatus &status = m_checks->stages()[row];
+        QListWidgetItem *item = m_list->item(row);
+        item->setText(Core::rendered(status.stage->title) + u'\n'
+                      + Core::rendered(status.report.summary));
+        item->setIcon(toneIcon(m_theme.colors(), stageTone(status)));
+    }
+}
+
+void SetupPage::refreshState()
+{
+    const Core::StageStatus &status = selected();
+    m_title->setText(Core::rendered(status.stage->title));
+    m_purpose->setText(Core::rendered(status.stage->purpose));
+    QString when;
+    if (m_checks->isChecking())
+        when = tr("Checking the machines…");
+    else if (status.failingSince)
+        when = Core::rendered(Core::Message::tr("Failing since %1", {*status.failingSince}));
+    else if (m_checks->state())
+        when = Core::rendered(Core::Message::tr("Last check: %1", {m_checks->checkedAt()}));
+    m_state->show(stageTone(status), Core::rendered(status.report.summary), when);
+    m_findings->showProblems({.findings = status.report.findings}, std::nullopt);
+    m_findings->setVisible(!status.report.findings.isEmpty());
+    m_form->setPasswordsVisible(status.report.needsBmcPasswords);
+    m_steps->setPlainText(stepsText());
+    m_steps->setVisible(!m_steps->document()->isEmpty());
+}
+
+QString SetupPage::stepsText() const
+{
+    const std::optional<Core::SetupState> &state = m_checks->state();
+    if (!state || !m_snapshot || selected().report.state != Core::StageState::Ready)
+        return {};
+    const Core::ActionPlan plan
+        = Core::planStage(*selected().stage, Core::StageDirection::Apply, {*state, *m_snapshot});
+    QStringList steps;
+    for (const Core::Step &step : plan.steps)
+        steps << u"%1. %2\n%3"_s.arg(QString::number(steps.size() + 1),
+                                     Core::rendered(step.info.title), step.info.preview);
+    return steps.join(u"\n\n");
+}
+
+QString SetupPage::settingsError() const
+{
+    Core::ClusterProfile profile = m_checks->profile();
+    m_form->applyTo(profile);
+    const Core::Expected<Core::SetupSpec> spec
+        = Core::profileFromJson(Core::toJson(profile)).and_then(Core::setupSpecOf);
+    return spec ? QString() : m_form->explanationOf(spec.error());
+}
+
+void SetupPage::refreshButtons()
+{
+    const Core::StageStatus &status = selected();
+    const bool modified = m_form->isModified();
+    const bool usable = m_checks->spec().has_value() && !modified;
+    m_error->setText(settingsError());
+    m_error->setVisible(!m_error->text().isEmpty());
+    for (QToolButton *button : std::as_const(m_exports))
+        button->setEnabled(usable);
+    m_undo->setVisible(status.stage->undo != nullptr);
+    m_undo->setEnabled(usable && status.report.state != Core::StageState::Unknown);
+    m_check->setEnabled(usable);
+    m_primary->setText(modified ? tr("Save and check") : tr("Review and apply…"));
+    m_primary->setEnabled(modified ? m_error->text().isEmpty()
+                                   : status.report.state == Core::StageState::Ready);
+}
+
+void SetupPage::requestPlan(Core::StageDirection direction)
+{
+    emit planRequested(
+        Core::stagePlanner(*selected().stage, direction, *m_checks->spec(), m_form->passwords()));
+}
+
+void SetupPage::saveFile(const QString &title, const QString &name, const QString &kind,
+                         const QByteArray &content)
+{
+    connect(askForNewFile(title, name, {kind}, this), &QFileDialog::fileSelected, this,
+            [this, title, content](const QString &path) {
+                if (const Core::Expected<void> written = Core::writeWhole(path, content); !written)
+                    openBox(QMessageBox::Warning, title, Core::rendered(written.error().what),
+                            written.error().detail, this);
+            });
+}
+} // namespace Gui

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/setupchecks.h"
+#include "gui/base/theme.h"
+
+#include <QPointer>
+#include <QWidget>
+
+class QLabel;
+class QListWidget;
+class QPlainTextEdit;
+class QPushButton;
+class QToolButton;
+
+namespace Gui
+{
+class ActionFindings;
+class ActionNotice;
+class SetupForm;
+
+// The stages of the setup beside the selected one: its state, its settings and its next plan.
+class SetupPage : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit SetupPage(const Theme &theme, QWidget *parent = nullptr);
+
+    // `checks` is null if the cluster has no setup. Cheap if it is the same as before.
+    void show(Core::SetupChecks *checks, const Core::SnapshotPtr &snapshot);
+    void selectStage(const QString &id);
+    void applySettingsTo(Core::ClusterProfile &profile) const;
+
+signals:
+    void planRequested(const Core::Planner &planner);
+    void saveRequested(); // of the edited settings, which are valid
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    QWidget *buildDetails();
+    QLayout *buildButtons();
+    const Core::StageStatus &selected() const;
+    void takeResult();
+    void loadSettings();
+    void refresh();
+    void refreshList();
+    void refreshState();
+    void refreshButtons();
+    QString stepsText() const;
+    QString settingsError() const;
+    void requestPlan(Core::StageDirection direction);
+    void saveFile(const QString &title, const QString &name, const QString &kind,
+                  const QByteArray &content);
+
+    const Theme &m_theme;
+    QPointer<Core::SetupChecks> m_checks;
+    Core::SnapshotPtr m_snapshot;
+    QString m_cluster; // whose first open stage was selected
+    QLabel *m_unavailable;
+    QListWidget *m_list;
+    QWidget *m_listCard;
+    QWidget *m_details = nullptr;
+    QLabel *m_title = nullptr;
+    QLabel *m_purpose = nullptr;
+    ActionNotice *m_state = nullptr;
+    ActionFindings *m_findings = nullptr;
+    SetupForm *m_form = nullptr;
+    QLabel *m_error = nullptr;
+    QPlainTextEdit *m_steps = nullptr;
+    QList<QToolButton *> m_exports;
+    QPushButton *m_undo = nullptr;
+    QPushButton *m_check = nullptr;
+    QPushButton *m_primary = nullptr;
+};
+} // namespace Gui

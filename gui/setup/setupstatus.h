@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/setupchecks.h"
+#include "gui/base/statusstyle.h"
+
+namespace Gui
+{
+// A stage that has never passed is work to do, not a failure, so it is not red.
+Tone stageTone(const Core::StageStatus &status);
+// The stages that passed earlier and no longer do.
+qsizetype failingStages(const Core::SetupChecks &checks);
+} // namespace Gui

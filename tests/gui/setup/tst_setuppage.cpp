@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/setuphistory.h"
+#include "gui/actions/actionsheet.h"
+#include "gui/setup/setuppage.h"
+#include "gui/setup/setupstatus.h"
+#include "gui/window/mainwindow.h"
+#include "tests/gui/samplecluster.h"
+#include "tests/setupsample.h"
+#include "tests/testmain.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTest>
+
+using namespace Gui;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+struct SetupDesk {
+    explicit SetupDesk(const char *moment) : machines(moment)
+    {
+        QFile::remove(Core::setupHistoryPath(u"bare"_s));
+        window.addCluster(u"bare"_s, source, &machines);
+        window.setSetupChecks(u"bare"_s, checks);
+        window.resize(1280, 800);
+        window.show();
+        window.showPanel(u"setup"_s);
+        check();
+    }
+    void check()
+    {
+        checks.check();
+        QSignalSpy(&checks, &Core::SetupChecks::finished).wait();
+    }
+    template <typename Widget> Widget &part(const char *name)
+    {
+        return *window.findChild<Widget *>(QLatin1StringView(name));
+    }
+    bool listsSetup()
+    {
+        return !part<QListWidget>("panelList").findItems(u"Setup"_s, {}).isEmpty();
+    }
+
+    Theme theme;
+    SampleCluster::Source source{SetupSample::snapshot()};
+    SetupSample::Machines machines;
+    Core::SetupChecks checks{SetupSample::profile(), machines};
+    MainWindow window{theme};
+    SetupPage &page = window.page().setup();
+};
+} // namespace
+
+class TstSetupPage : public QObject
+{
+    Q_OBJECT
+private slots:
+    void itOpensOnTheFirstOpenStage()
+    {
+        SetupDesk desk("installed");
+        QVERIFY(desk.listsSetup());
+        QCOMPARE(desk.part<QListWidget>("stages").currentItem()->text(),
+                 u"Network\nReplication link to configure"_s);
+        QCOMPARE(Core::rendered(desk.checks.progress()), u"Setup: 1 of 5 stages done"_s);
+    }
+
+    void itIsNotListedOnProxmoxVe()
+    {
+        SetupDesk desk("bare");
+        Core::ClusterSnapshot proxmox = SetupSample::snapshot();
+        proxmox.machines[SetupSample::n1].providers << u"cman"_s;
+        desk.source.publish(proxmox);
+        QTRY_VERIFY(!desk.listsSetup());
+        QVERIFY(!desk.part<QPushButton>("applyStage").isVisible());
+    }
+
+    void aPlanRunsOnlyAfterItsConfirmation()
+    {
+        SetupDesk desk("bare");
+        desk.part<QPushButton>("applyStage").click();
+        const ActionSheet *sheet = desk.window.actionCenter().sheet();
+        QVERIFY(!desk.part<QPushButton>("confirm").isEnabled());
+        QTRY_COMPARE(Core::rendered(sheet->plan().title), u"Install the cluster packages"_s);
+        QVERIFY(desk.machines.confirmed.isEmpty());
+        desk.part<QPushButton>("confirm").click();
+        QCOMPARE(desk.machines.confirmed.size(), 1);
+    }
+
+    void aWrongSettingCannotBeSaved()
+    {
+        SetupDesk desk("installed");
+        auto &apply = desk.part<QPushButton>("applyStage");
+        const QSignalSpy saves(&desk.page, &SetupPage::saveRequested);
+        desk.part<QLineEdit>("replicationAddress-n2").setText(u"10.0.0"_s);
+        QVERIFY(!apply.isEnabled());
+        QVERIFY(desk.page.findChild<QLabel *>(u"errorText"_s)
+                    ->text()
+                    .contains(u"Replication address of n2"));
+        desk.part<QLineEdit>("replicationAddress-n2").setText(u"198.51.100.9"_s);
+        desk.check(); // a new result keeps what was typed
+        apply.click();
+        QCOMPARE(saves.size(), 1);
+        QVERIFY(!desk.window.actionCenter().sheet());
+        Core::ClusterProfile profile = SetupSample::profile();
+        desk.page.applySettingsTo(profile);
+        QCOMPARE(Core::setupSpecOf(profile)->nodes[1].replicationAddress, u"198.51.100.9"_s);
+    }
+
+    void thePasswordGoesToThePlanAndNotToTheProfile()
+    {
+        SetupDesk desk("cluster");
+        desk.part<QLineEdit>("password-n1").setText(u"hunter2"_s);
+        desk.part<QLineEdit>("password-n2").setText(u"hunter2"_s);
+        Core::ClusterProfile profile = SetupSample::profile();
+        desk.page.applySettingsTo(profile);
+        QCOMPARE(profile, SetupSample::profile());
+        desk.part<QPushButton>("applyStage").click();
+        QTRY_VERIFY(desk.part<QPushButton>("confirm").isEnabled());
+    }
+
+    void onlyALostStageIsRed()
+    {
+        SetupDesk desk("fenced");
+        QCOMPARE(failingStages(desk.checks), 0);
+        desk.machines.moment = "cluster";
+        desk.check();
+        QCOMPARE(failingStages(desk.checks), 1);
+    }
+};
+
+BINOME_TEST(TstSetupPage)
+#include "tst_setuppage.moc"
