@@ -11881,7 +11881,7 @@
     </message>
     <message>
         <source>Setup: %1 of %2 stages done</source>
-        <translation>Installation : %1 phases sur %2</translation>
+        <translation>Installation : %1 sur %2</translation>
     </message>
     <message>
         <source>No cluster yet</source>

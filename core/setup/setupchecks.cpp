@@ -61,7 +61,7 @@ void SetupChecks::finish(const SetupState &state)
 {
     m_state = state;
     m_checkedAt = QDateTime::currentDateTimeUtc();
-    SetupHistory history(setupHistoryPath(m_profile.name));
+    SetupHistory history(setupHistoryPath(m_profile.name), m_profile);
     for (StageStatus &status : m_stages) {
         const QString id = QString::fromLatin1(status.stage->id);
         status.report = checkStage(*status.stage, state);

@@ -2,23 +2,37 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/setuphistory.h"
 
+#include "core/action/configuration/nodeconffile.h"
 #include "core/base/paths.h"
 #include "core/base/wholefile.h"
 #include "core/config/safefile.h"
 
 #include <QDir>
+#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace Core
 {
 using namespace Qt::StringLiterals;
 
-SetupHistory::SetupHistory(QString path) : m_path(std::move(path))
+namespace
+{
+QString checksumOfSettings(const ClusterProfile &profile)
+{
+    QJsonArray settings{profile.unknown[u"setup"]};
+    for (const ProfileMachine &machine : profile.machines)
+        settings << machine.address << machine.bmc << machine.unknown[u"setup"];
+    return QString::fromLatin1(sha256Of(QJsonDocument(settings).toJson()));
+}
+} // namespace
+
+SetupHistory::SetupHistory(QString path, const ClusterProfile &profile)
+    : m_path(std::move(path)), m_settings(checksumOfSettings(profile))
 {
     const QJsonObject stored
         = QJsonDocument::fromJson(readSmallFile(m_path).value_or(QByteArray())).object();
     m_isNewer = stored[u"formatVersion"].toInt() > 1;
-    if (!m_isNewer)
+    if (!m_isNewer && stored[u"settings"] == m_settings)
         m_stages = stored[u"stages"].toObject();
 }
 
@@ -35,9 +49,9 @@ Expected<void> SetupHistory::record(const QString &stage, StageState state, cons
     if (m_stages == before || m_isNewer)
         return {};
     QDir().mkpath(QFileInfo(m_path).path());
-    return writeWhole(
-        m_path,
-        QJsonDocument(QJsonObject{{u"formatVersion"_s, 1}, {u"stages"_s, m_stages}}).toJson());
+    const QJsonObject stored{
+        {u"formatVersion"_s, 1}, {u"settings"_s, m_settings}, {u"stages"_s, m_stages}};
+    return writeWhole(m_path, QJsonDocument(stored).toJson());
 }
 
 std::optional<QDateTime> SetupHistory::failingSince(const QString &stage) const

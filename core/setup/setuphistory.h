@@ -11,8 +11,8 @@ class SetupHistory
 {
 public:
     // A file that is missing, damaged or from a newer release counts as empty. The last is never
-    // overwritten.
-    explicit SetupHistory(QString path);
+    // overwritten. A file for other settings counts as empty too: they are new work, not a failure.
+    SetupHistory(QString path, const ClusterProfile &profile);
 
     // An unknown or waiting stage keeps its record, because nothing was learned about it.
     Expected<void> record(const QString &stage, StageState state, const QDateTime &now);
@@ -20,6 +20,7 @@ public:
 
 private:
     const QString m_path;
+    const QString m_settings; // their checksum
     QJsonObject m_stages; // by ID: null if it passes, else the time of the first failure
     bool m_isNewer = false;
 };

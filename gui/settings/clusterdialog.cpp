@@ -121,8 +121,10 @@ void ClusterDialog::addBareServer(const Core::ProfileMachine &server)
                                                     "node requires a different host name.",
                                                     {server.name.text()})});
     m_bareServers << server;
-    if (!isNewCluster())
-        return showPage(First);
+    if (!isNewCluster()) {
+        showPage(First);
+        return m_form->askForAnotherAddress();
+    }
     m_noteList = {Core::Message::tr("These servers are not in a cluster yet. The Setup page builds "
                                     "one, and requires the administrator role.")};
     showProfile({.name = QStringLiteral("cluster"),

@@ -85,6 +85,12 @@ void MachineForm::splitAddress()
     m_address->setText(whole.address);
 }
 
+void MachineForm::askForAnotherAddress()
+{
+    m_address->clear();
+    m_address->setFocus();
+}
+
 bool MachineForm::isComplete() const
 {
     const Core::ProfileMachine whole = machine();

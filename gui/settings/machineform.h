@@ -20,6 +20,7 @@ public:
     explicit MachineForm(QWidget *parent = nullptr);
     Core::ProfileMachine machine() const;
     bool isComplete() const; // an address and a user
+    void askForAnotherAddress(); // keeps the login
 
 signals:
     void changed();

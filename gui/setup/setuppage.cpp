@@ -28,6 +28,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 constexpr int stageListWidth = 280;
+constexpr int stageRowHeight = 52;
 constexpr int narrowestWithList = 820; // px; beside the action sheet only the stage is shown
 constexpr qint64 recheckAfterSeconds = 60;
 
@@ -48,9 +49,8 @@ SetupPage::SetupPage(const Theme &theme, QWidget *parent)
     m_list->setObjectName(u"stages"_s);
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_list->setSpacing(3);
     for (qsizetype row = 0; row < Core::allStages().size(); ++row)
-        m_list->addItem(QString());
+        (new QListWidgetItem(m_list))->setSizeHint({0, stageRowHeight});
     m_list->setCurrentRow(0);
     m_listCard->setFixedWidth(stageListWidth);
     m_details = buildDetails();
@@ -132,12 +132,6 @@ void SetupPage::show(Core::SetupChecks *checks, const Core::SnapshotPtr &snapsho
         takeResult();
 }
 
-void SetupPage::selectStage(const QString &id)
-{
-    if (const Core::Stage *stage = Core::stageNamed(id))
-        m_list->setCurrentRow(int(stage - Core::allStages().data()));
-}
-
 void SetupPage::applySettingsTo(Core::ClusterProfile &profile) const
 {
     m_form->applyTo(profile);
@@ -148,7 +142,7 @@ const Core::StageStatus &SetupPage::selected() const
     return m_checks->stages()[std::max(0, m_list->currentRow())];
 }
 
-// The first result of a cluster selects its first open stage. Later ones leave the selection alone.
+// Moves to the first open stage on the first result, and when the selected stage has just passed.
 void SetupPage::takeResult()
 {
     const QList<Core::StageStatus> &stages = m_checks->stages();
@@ -157,7 +151,8 @@ void SetupPage::takeResult()
     });
     const bool isFirst = m_cluster != m_checks->profile().name;
     m_cluster = m_checks->profile().name;
-    if (isFirst && open != stages.end() && !m_form->isModified())
+    const bool hasPassed = m_selectedWasReady && selected().report.state == Core::StageState::Done;
+    if ((isFirst || hasPassed) && open != stages.end() && !m_form->isModified())
         m_list->setCurrentRow(int(open - stages.begin()));
     refresh();
 }
@@ -225,7 +220,8 @@ void SetupPage::refreshState()
     m_state->show(stageTone(status), Core::rendered(status.report.summary), when);
     m_findings->showProblems({.findings = status.report.findings}, std::nullopt);
     m_findings->setVisible(!status.report.findings.isEmpty());
-    m_form->setPasswordsVisible(status.report.needsBmcPasswords);
+    m_selectedWasReady = status.report.state == Core::StageState::Ready;
+    m_form->setPasswordsVisible(m_selectedWasReady && status.report.needsBmcPasswords);
     m_steps->setPlainText(stepsText());
     m_steps->setVisible(!m_steps->document()->isEmpty());
 }

@@ -29,7 +29,6 @@ public:
 
     // `checks` is null if the cluster has no setup. Cheap if it is the same as before.
     void show(Core::SetupChecks *checks, const Core::SnapshotPtr &snapshot);
-    void selectStage(const QString &id);
     void applySettingsTo(Core::ClusterProfile &profile) const;
 
 signals:
@@ -60,6 +59,7 @@ private:
     QPointer<Core::SetupChecks> m_checks;
     Core::SnapshotPtr m_snapshot;
     QString m_cluster; // whose first open stage was selected
+    bool m_selectedWasReady = false;
     QLabel *m_unavailable;
     QListWidget *m_list;
     QWidget *m_listCard;

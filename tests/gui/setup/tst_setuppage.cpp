@@ -66,6 +66,9 @@ private slots:
         QCOMPARE(desk.part<QListWidget>("stages").currentItem()->text(),
                  u"Network\nReplication link to configure"_s);
         QCOMPARE(Core::rendered(desk.checks.progress()), u"Setup: 1 of 5 stages done"_s);
+        desk.machines.moment = "cluster";
+        desk.check();
+        QVERIFY(desk.part<QListWidget>("stages").currentItem()->text().startsWith(u"Fencing"));
     }
 
     void itIsNotListedOnProxmoxVe()

@@ -39,15 +39,18 @@ private slots:
         QVERIFY(!quorumFailingSince().isValid());
     }
 
-    void theFirstFailureKeepsItsTime()
+    void theFirstFailureKeepsItsTimeUntilTheSettingsChange()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"history.json"_s);
+        ClusterProfile profile = SetupSample::profile();
         const QDateTime first = QDateTime::fromSecsSinceEpoch(1'800'000'000);
-        QVERIFY(SetupHistory(path).record(u"fencing"_s, StageState::Done, first.addDays(-1)));
-        QVERIFY(SetupHistory(path).record(u"fencing"_s, StageState::Ready, first));
-        QVERIFY(SetupHistory(path).record(u"fencing"_s, StageState::Blocked, first.addDays(1)));
-        QCOMPARE(SetupHistory(path).failingSince(u"fencing"_s).value_or(QDateTime()), first);
+        QVERIFY(SetupHistory(path, profile).record(u"fencing"_s, StageState::Done, first.addDays(-1)));
+        QVERIFY(SetupHistory(path, profile).record(u"fencing"_s, StageState::Ready, first));
+        QVERIFY(SetupHistory(path, profile).record(u"fencing"_s, StageState::Blocked, first.addDays(1)));
+        QCOMPARE(SetupHistory(path, profile).failingSince(u"fencing"_s).value_or(QDateTime()), first);
+        profile.machines[0].bmc = u"fence@192.0.2.99"_s;
+        QVERIFY(!SetupHistory(path, profile).failingSince(u"fencing"_s));
     }
 
     void aNewerHistoryIsNotOverwritten()
@@ -57,7 +60,7 @@ private slots:
         const QByteArray newer = "{\"formatVersion\": 2}";
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(newer) > 0);
         file.close();
-        QVERIFY(SetupHistory(file.fileName()).record(u"fencing"_s, StageState::Done, {}));
+        QVERIFY(SetupHistory(file.fileName(), {}).record(u"fencing"_s, StageState::Done, {}));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll(), newer);
     }
