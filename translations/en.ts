@@ -286,6 +286,27 @@
             <numerusform>%n disabled guests will start with the cluster: %1. To prevent this, first set autostart=&quot;0&quot; in cluster.conf</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n resource(s) not running</source>
+        <translation>
+            <numerusform>%n resource not running</numerusform>
+            <numerusform>%n resources not running</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>State of %n resource(s) unknown</source>
+        <translation>
+            <numerusform>State of %n resource unknown</numerusform>
+            <numerusform>State of %n resources unknown</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n resource(s) running</source>
+        <translation>
+            <numerusform>%1 of %n resource running</numerusform>
+            <numerusform>%1 of %n resources running</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::CardFacts</name>

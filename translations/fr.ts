@@ -1564,8 +1564,8 @@
         <translation>le service est gelé</translation>
     </message>
     <message>
-        <source>its failover domain forbids that node</source>
-        <translation>son domaine de bascule interdit ce nœud</translation>
+        <source>the node is not in the restricted failover domain of the service</source>
+        <translation>le nœud ne fait pas partie du domaine de bascule restreint du service</translation>
     </message>
     <message>
         <source>Refused on %1: %2</source>
@@ -2697,7 +2697,7 @@
         <translation>net n’indique aucun serveur de quorum (host)</translation>
     </message>
     <message>
-        <source>the provider corosync_votequorum is missing in quorum</source>
+        <source>the quorum section does not set provider: corosync_votequorum</source>
         <translation>le provider corosync_votequorum est absent de la section quorum</translation>
     </message>
     <message>
@@ -6612,7 +6612,7 @@
         <translation>au démarrage, un nœud attend %1 s avant de lancer le fencing de l’autre</translation>
     </message>
     <message>
-        <source>the second node was observed to join %1 s after the first</source>
+        <source>the second node joined %1 s after the first</source>
         <translation>le second nœud a rejoint le cluster %1 s après le premier</translation>
     </message>
     <message>
@@ -11189,15 +11189,15 @@
     </message>
     <message>
         <source>%1 is not in a cluster; give the addresses of both servers to set one up</source>
-        <translation>%1 ne fait partie d’aucun cluster ; indiquez les adresses des deux serveurs pour en créer un</translation>
+        <translation>%1 ne fait partie d’aucun cluster&#xa0;; indiquez les adresses des deux serveurs pour en créer un</translation>
     </message>
     <message>
         <source>%1 is already in a cluster; give only that address</source>
-        <translation>%1 fait déjà partie d’un cluster ; indiquez uniquement cette adresse</translation>
+        <translation>%1 fait déjà partie d’un cluster&#xa0;; indiquez uniquement cette adresse</translation>
     </message>
     <message>
         <source>expected a NAME, one or two addresses, and a valid role</source>
-        <translation>arguments attendus : NAME, une ou deux adresses et un rôle valide</translation>
+        <translation>arguments attendus&#xa0;: NAME, une ou deux adresses et un rôle valide</translation>
     </message>
     <message>
         <source>A cluster named %1 already exists.</source>
@@ -11209,11 +11209,11 @@
     </message>
     <message>
         <source>expected a CLUSTER and at least one FINGERPRINT</source>
-        <translation>arguments attendus : CLUSTER et au moins une empreinte (FINGERPRINT)</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER et au moins une empreinte (FINGERPRINT)</translation>
     </message>
     <message>
         <source>%1: connected</source>
-        <translation>%1 : connecté</translation>
+        <translation>%1&#xa0;: connecté</translation>
     </message>
     <message>
         <source>add a cluster, or two new servers</source>
@@ -11237,11 +11237,11 @@
     </message>
     <message>
         <source>STAGE is servers, network, cluster, fencing or quorum-server. check changes nothing; exit status 1 means that a stage is not done. plan shows the next plan. apply runs every remaining plan, including a reboot of each node to test fencing; with --json it runs only the next one. FILE contains the BMC password, or one line for each node. --quorum-server adds [user@]host[:port] to the profile. runbook prints all commands as Markdown. export prints a profile from which another cluster can be built.</source>
-        <translation>STAGE vaut servers, network, cluster, fencing ou quorum-server. check ne modifie rien ; le code de retour 1 signale une phase non terminée. plan affiche le prochain plan. apply exécute tous les plans restants, y compris un redémarrage de chaque nœud pour tester le fencing ; avec --json, seul le prochain plan est exécuté. FILE contient le mot de passe BMC, ou une ligne par nœud. --quorum-server ajoute [utilisateur@]hôte[:port] au profil. runbook affiche toutes les commandes au format Markdown. export affiche un profil qui permet d’installer un autre cluster.</translation>
+        <translation>STAGE vaut servers, network, cluster, fencing ou quorum-server. check ne modifie rien&#xa0;; le code de retour 1 signale une phase non terminée. plan affiche le prochain plan. apply exécute tous les plans restants, y compris un redémarrage de chaque nœud pour tester le fencing&#xa0;; avec --json, seul le prochain plan est exécuté. FILE contient le mot de passe BMC, ou une ligne par nœud. --quorum-server ajoute [utilisateur@]hôte[:port] au profil. runbook affiche toutes les commandes au format Markdown. export affiche un profil qui permet d’installer un autre cluster.</translation>
     </message>
     <message>
         <source>%1: unknown host key %2; compare it with the machine&apos;s own, then pass it to binomectl trust or to --host-key</source>
-        <translation>%1 : clé d’hôte inconnue %2 ; comparez-la à celle de la machine, puis passez-la à binomectl trust ou à --host-key</translation>
+        <translation>%1&#xa0;: clé d’hôte inconnue %2&#xa0;; comparez-la à celle de la machine, puis passez-la à binomectl trust ou à --host-key</translation>
     </message>
     <message>
         <source>%1 must contain one or two passwords, one per line</source>
@@ -11249,19 +11249,19 @@
     </message>
     <message>
         <source>expected a CLUSTER and one of: %1</source>
-        <translation>arguments attendus : CLUSTER et l’une de ces actions : %1</translation>
+        <translation>arguments attendus&#xa0;: CLUSTER et l’une de ces actions&#xa0;: %1</translation>
     </message>
     <message>
         <source>STAGE is one of: %1</source>
-        <translation>Valeurs possibles de STAGE : %1</translation>
+        <translation>Valeurs possibles de STAGE&#xa0;: %1</translation>
     </message>
     <message>
         <source>Failing since %1</source>
-        <translation>En échec depuis : %1</translation>
+        <translation>En échec depuis&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 belongs to another cluster, “%2”. Remove it from that cluster first.</source>
-        <translation>%1 appartient à un autre cluster, « %2 ». Retirez-le d’abord de ce cluster.</translation>
+        <translation>%1 appartient à un autre cluster, «&#xa0;%2&#xa0;». Retirez-le d’abord de ce cluster.</translation>
     </message>
     <message>
         <source>%1 has Pacemaker resources from an earlier cluster. Back them up and remove them first.</source>
@@ -11289,7 +11289,7 @@
     </message>
     <message>
         <source>Requires Servers and Network</source>
-        <translation>Prérequis : Serveurs et Réseau</translation>
+        <translation>Prérequis&#xa0;: Serveurs et Réseau</translation>
     </message>
     <message>
         <source>Second link to add</source>
@@ -11357,7 +11357,7 @@
     </message>
     <message>
         <source>Pacemaker does not show both nodes online. Check “journalctl -u pacemaker” on each node.</source>
-        <translation>Pacemaker ne voit pas les deux nœuds en ligne. Consultez « journalctl -u pacemaker » sur chaque nœud.</translation>
+        <translation>Pacemaker ne voit pas les deux nœuds en ligne. Consultez «&#xa0;journalctl -u pacemaker&#xa0;» sur chaque nœud.</translation>
     </message>
     <message>
         <source>Stop the cluster on %1 and back up its files</source>
@@ -11365,7 +11365,7 @@
     </message>
     <message>
         <source>No device can fence %1. Setup does not change fence devices that it did not create, so add one by hand.</source>
-        <translation>Aucun équipement ne peut fencer %1. L’assistant ne modifie pas les équipements de fencing qu’il n’a pas créés : ajoutez-en un manuellement.</translation>
+        <translation>Aucun équipement ne peut fencer %1. L’assistant ne modifie pas les équipements de fencing qu’il n’a pas créés&#xa0;: ajoutez-en un manuellement.</translation>
     </message>
     <message>
         <source>Fencing is disabled. Set stonith-enabled to true.</source>
@@ -11385,7 +11385,7 @@
     </message>
     <message>
         <source>The BMC of %1 is unreachable or refuses the stored password, so %1 cannot be fenced.</source>
-        <translation>La carte IPMI de %1 est injoignable ou refuse le mot de passe enregistré : %1 ne peut pas être fencé.</translation>
+        <translation>La carte IPMI de %1 est injoignable ou refuse le mot de passe enregistré&#xa0;: %1 ne peut pas être fencé.</translation>
     </message>
     <message>
         <source>Fence devices to configure</source>
@@ -11417,7 +11417,7 @@
     </message>
     <message>
         <source>%1 is running resources: %2. Put it in standby first.</source>
-        <translation>%1 exécute des ressources : %2. Mettez-le d’abord en standby.</translation>
+        <translation>%1 exécute des ressources&#xa0;: %2. Mettez-le d’abord en standby.</translation>
     </message>
     <message>
         <source>%1 is running DRBD or a virtual machine. Stop them first.</source>
@@ -11429,7 +11429,7 @@
     </message>
     <message>
         <source>%1 reports no boot ID, so a reboot cannot be verified.</source>
-        <translation>%1 ne fournit pas d’identifiant de démarrage : son redémarrage ne peut pas être vérifié.</translation>
+        <translation>%1 ne fournit pas d’identifiant de démarrage&#xa0;: son redémarrage ne peut pas être vérifié.</translation>
     </message>
     <message>
         <source>Remove the fence devices</source>
@@ -11453,7 +11453,7 @@
     </message>
     <message>
         <source>Both BMC addresses report the same GUID, so they may lead to the same server. Correct the addresses.</source>
-        <translation>Les deux cartes IPMI renvoient le même GUID : leurs adresses désignent peut-être le même serveur. Corrigez les adresses.</translation>
+        <translation>Les deux cartes IPMI renvoient le même GUID&#xa0;: leurs adresses désignent peut-être le même serveur. Corrigez les adresses.</translation>
     </message>
     <message>
         <source>The BMC at %1 belongs to %2, not to %3. Swap the BMC addresses.</source>
@@ -11461,7 +11461,7 @@
     </message>
     <message>
         <source>The GUID of the BMC at %1 does not match %2, so it may belong to another server. Correct the address. If %2 cannot read its own GUID, enter it in the settings.</source>
-        <translation>Le GUID de la carte IPMI %1 ne correspond pas à %2 : elle appartient peut-être à un autre serveur. Corrigez l’adresse. Si %2 ne peut pas lire son propre GUID, saisissez-le dans les paramètres.</translation>
+        <translation>Le GUID de la carte IPMI %1 ne correspond pas à %2&#xa0;: elle appartient peut-être à un autre serveur. Corrigez l’adresse. Si %2 ne peut pas lire son propre GUID, saisissez-le dans les paramètres.</translation>
     </message>
     <message>
         <source>Check that each BMC belongs to its node</source>
@@ -11481,7 +11481,7 @@
     </message>
     <message>
         <source>The fence device for %1 did not start. Check “crm_mon -1r” on %2.</source>
-        <translation>L’équipement de fencing de %1 n’a pas démarré. Consultez « crm_mon -1r » sur %2.</translation>
+        <translation>L’équipement de fencing de %1 n’a pas démarré. Consultez «&#xa0;crm_mon -1r&#xa0;» sur %2.</translation>
     </message>
     <message>
         <source>Remove the fence device for %1</source>
@@ -11533,7 +11533,7 @@
     </message>
     <message>
         <source>%1 has no interface %2. Its interfaces are: %3</source>
-        <translation>%1 n’a pas d’interface %2. Interfaces disponibles : %3</translation>
+        <translation>%1 n’a pas d’interface %2. Interfaces disponibles&#xa0;: %3</translation>
     </message>
     <message>
         <source>%2 on %1 is in use, or its address is. Choose an interface that has no address and is not part of a bridge or bond.</source>
@@ -11549,7 +11549,7 @@
     </message>
     <message>
         <source>Both links of %1 use %2, so they would fail together.</source>
-        <translation>Les deux liens de %1 passent par %2 : ils tomberaient en même temps.</translation>
+        <translation>Les deux liens de %1 passent par %2&#xa0;: ils tomberaient en même temps.</translation>
     </message>
     <message>
         <source>Both nodes have the same replication address.</source>
@@ -11573,7 +11573,7 @@
     </message>
     <message>
         <source>The nodes cannot reach each other on the replication link, so the addresses were removed. Check the cable and the interface names.</source>
-        <translation>Les nœuds ne communiquent pas par le lien de réplication : les adresses ont été retirées. Vérifiez le câble et le nom des interfaces.</translation>
+        <translation>Les nœuds ne communiquent pas par le lien de réplication&#xa0;: les adresses ont été retirées. Vérifiez le câble et le nom des interfaces.</translation>
     </message>
     <message>
         <source>Configure the replication link</source>
@@ -11613,7 +11613,7 @@
     </message>
     <message>
         <source>%1 has no apt-get. Install these packages by hand: %2</source>
-        <translation>apt-get est absent de %1. Installez ces paquets manuellement : %2</translation>
+        <translation>apt-get est absent de %1. Installez ces paquets manuellement&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 does not run systemd. Start corosync-qnetd there by hand, and make it start at boot.</source>
@@ -11649,7 +11649,7 @@
     </message>
     <message>
         <source>%1 could not be checked: %2</source>
-        <translation>Impossible de vérifier %1 : %2</translation>
+        <translation>Impossible de vérifier %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>Quorum server to add</source>
@@ -11713,7 +11713,7 @@
     </message>
     <message>
         <source>The quorum server does not vote for both nodes. Check “journalctl -u corosync-qdevice” on each node.</source>
-        <translation>Le serveur de quorum ne vote pas pour les deux nœuds. Consultez « journalctl -u corosync-qdevice » sur chaque nœud.</translation>
+        <translation>Le serveur de quorum ne vote pas pour les deux nœuds. Consultez «&#xa0;journalctl -u corosync-qdevice&#xa0;» sur chaque nœud.</translation>
     </message>
     <message>
         <source>Start corosync-qdevice and wait for its vote</source>
@@ -11745,7 +11745,7 @@
     </message>
     <message>
         <source>The host name of %1 is “%2”. DRBD and Pacemaker require the same name. Rename the server, or the node in the profile.</source>
-        <translation>Le nom d’hôte de %1 est « %2 ». DRBD et Pacemaker exigent des noms identiques. Renommez le serveur, ou le nœud dans le profil.</translation>
+        <translation>Le nom d’hôte de %1 est «&#xa0;%2&#xa0;». DRBD et Pacemaker exigent des noms identiques. Renommez le serveur, ou le nœud dans le profil.</translation>
     </message>
     <message>
         <source>%1 does not run systemd, which setup requires.</source>
@@ -11761,7 +11761,7 @@
     </message>
     <message>
         <source>The nodes run different systems: %1 and %2.</source>
-        <translation>Les nœuds utilisent des systèmes différents : %1 et %2.</translation>
+        <translation>Les nœuds utilisent des systèmes différents&#xa0;: %1 et %2.</translation>
     </message>
     <message>
         <source>Names, clocks and packages</source>
@@ -11789,23 +11789,23 @@
     </message>
     <message>
         <source>“%1” must be an object.</source>
-        <translation>« %1 » doit être un objet.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être un objet.</translation>
     </message>
     <message>
         <source>“%1” is not a known setting.</source>
-        <translation>« %1 » n’est pas un paramètre connu.</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un paramètre connu.</translation>
     </message>
     <message>
         <source>“%1” must be an IPv4 address, such as 10.0.0.1/24.</source>
-        <translation>« %1 » doit être une adresse IPv4, par exemple 10.0.0.1/24.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être une adresse IPv4, par exemple 10.0.0.1/24.</translation>
     </message>
     <message>
         <source>“%1” is not an interface name.</source>
-        <translation>« %1 » n’est pas un nom d’interface.</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un nom d’interface.</translation>
     </message>
     <message>
         <source>“%1” must have 32 hexadecimal digits.</source>
-        <translation>« %1 » doit comporter 32 chiffres hexadécimaux.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit comporter 32 chiffres hexadécimaux.</translation>
     </message>
     <message>
         <source>Setup is not available on the training cluster.</source>
@@ -11813,7 +11813,7 @@
     </message>
     <message>
         <source>“%1” may contain only letters, digits and hyphens.</source>
-        <translation>« %1 » ne peut contenir que des lettres, des chiffres et des tirets.</translation>
+        <translation>«&#xa0;%1&#xa0;» ne peut contenir que des lettres, des chiffres et des tirets.</translation>
     </message>
     <message>
         <source>Setup requires two nodes and at most one quorum server.</source>
@@ -11841,7 +11841,7 @@
     </message>
     <message>
         <source>Requires both nodes online</source>
-        <translation>Prérequis : deux nœuds en ligne</translation>
+        <translation>Prérequis&#xa0;: deux nœuds en ligne</translation>
     </message>
     <message>
         <source>%1 runs Proxmox VE. Setup supports only Debian with Pacemaker.</source>
@@ -11849,7 +11849,7 @@
     </message>
     <message>
         <source>Setup: %1</source>
-        <translation>Installation : %1</translation>
+        <translation>Installation&#xa0;: %1</translation>
     </message>
     <message>
         <source>This stage is already done.</source>
@@ -11877,15 +11877,56 @@
     </message>
     <message>
         <source>Last check: %1</source>
-        <translation>Dernière vérification : %1</translation>
+        <translation>Dernière vérification&#xa0;: %1</translation>
     </message>
     <message>
         <source>Setup: %1 of %2 stages done</source>
-        <translation>Installation : %1 sur %2</translation>
+        <translation>Installation&#xa0;: %1 sur %2</translation>
     </message>
     <message>
         <source>No cluster yet</source>
         <translation>Pas encore de cluster</translation>
+    </message>
+    <message>
+        <source>Resource %1 is not running</source>
+        <translation>La ressource %1 est arrêtée</translation>
+    </message>
+    <message>
+        <source>Resource %1: state unknown</source>
+        <translation>Ressource %1 : état inconnu</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n resource(s) not running</source>
+        <translation>
+            <numerusform>%n ressource arrêtée</numerusform>
+            <numerusform>%n ressources arrêtées</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>State of %n resource(s) unknown</source>
+        <translation>
+            <numerusform>État inconnu pour %n ressource</numerusform>
+            <numerusform>État inconnu pour %n ressources</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No resources expected to run</source>
+        <translation>Aucune ressource à exécuter</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n resource(s) running</source>
+        <translation>
+            <numerusform>%1 ressource en service sur %n</numerusform>
+            <numerusform>Ressources en service : %1 sur %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Start resource %1</source>
+        <translation>Démarrer la ressource %1</translation>
+    </message>
+    <message>
+        <source>Stop resource %1</source>
+        <translation>Arrêter la ressource %1</translation>
     </message>
 </context>
 <context>
@@ -12515,7 +12556,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Power state unknown</source>
-        <translation>Alimentation inconnue</translation>
+        <translation>État d’alimentation inconnu</translation>
     </message>
     <message>
         <source>running twice</source>
@@ -12593,7 +12634,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Power state unknown</source>
-        <translation>Alimentation inconnue</translation>
+        <translation>État d’alimentation inconnu</translation>
     </message>
     <message>
         <source>Powered on</source>
@@ -13571,7 +13612,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>M&amp;ot de passe à usage unique&#xa0;:</translation>
     </message>
     <message>
-        <source>Address of the console</source>
+        <source>Console address</source>
         <translation>Adresse de la console</translation>
     </message>
     <message>
@@ -16197,12 +16238,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Arrêter</translation>
     </message>
     <message>
-        <source>Stop, this node first</source>
-        <translation>Arrêter, ce nœud en premier</translation>
+        <source>Shut down, starting with this node</source>
+        <translation>Arrêter en commençant par ce nœud</translation>
     </message>
     <message>
-        <source>Start, this node first</source>
-        <translation>Démarrer, ce nœud en premier</translation>
+        <source>Power on, starting with this node</source>
+        <translation>Allumer en commençant par ce nœud</translation>
     </message>
     <message>
         <source>Start</source>
@@ -17393,7 +17434,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Coupure du lien de réplication</translation>
     </message>
     <message>
-        <source>Cluster link is cut</source>
+        <source>Cluster link fails</source>
         <translation>Coupure du lien du cluster</translation>
     </message>
     <message>
@@ -17670,7 +17711,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Example: %1</source>
-        <translation>Exemple : %1</translation>
+        <translation>Exemple&#xa0;: %1</translation>
     </message>
     <message>
         <source>BMC (user@address)</source>
@@ -18338,8 +18379,8 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Rétablir l’accès aux cartes IPMI</translation>
     </message>
     <message>
-        <source>Cut the quorum link of %1</source>
-        <translation>Couper le lien de quorum de %1</translation>
+        <source>Disconnect %1 from the quorum server</source>
+        <translation>Déconnecter %1 du serveur de quorum</translation>
     </message>
     <message>
         <source>Reconnect the quorum link of %1</source>

@@ -175,7 +175,7 @@ void checkVotequorum(CorosyncSheet &sheet, const ConfiguredVotes &votes)
     if (conf.value(u"quorum.provider").isEmpty()) {
         sheet.tell(
             "C35", Severity::Error, sheet.head(u"quorum"), votequorumManual,
-            Message::tr("the provider corosync_votequorum is missing in quorum"),
+            Message::tr("the quorum section does not set provider: corosync_votequorum"),
             Message::tr("votes are not counted, so both nodes keep running after a network split"));
         return sheet.fixBy(u"quorum.provider"_s, u"corosync_votequorum"_s);
     }

@@ -179,7 +179,7 @@ void judgeFenceDaemon(LintSheet &sheet)
                Message::tr("at startup, a node waits %1 s for its peer before fencing it",
                            {QString::number(delay)}),
                sheet.context.bootGap
-                   ? Message::tr("the second node was observed to join %1 s after the first",
+                   ? Message::tr("the second node joined %1 s after the first",
                                  {QString::number(gap.count())})
                    : Message::tr("boot times often differ by more than this delay, so the node "
                                  "that boots first fences the other"),

@@ -67,17 +67,34 @@ bool missed(const GuestView &guest)
     return guest.hosts.isEmpty() && (!wished || shouldRun(guest));
 }
 
+// Pacemaker calls what it runs resources, not guests.
+const char *guestsOrResources(const ClusterSnapshot &snapshot, const char *ofGuests,
+                              const char *ofResources)
+{
+    const bool hasResources = std::ranges::any_of(snapshot.machines, [](const Machine &machine) {
+        return machine.pacemaker.value.has_value();
+    });
+    return hasResources ? ofResources : ofGuests;
+}
+
 Verdict absence(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     if (guest.state == GuestState::Stopped)
         return {guest.byOrder ? VerdictState::Warning : VerdictState::Bad,
-                Message::tr("Guest %1 is not running", {label(guest)}),
+                message(guestsOrResources(snapshot,
+                                          QT_TRANSLATE_NOOP("Core", "Guest %1 is not running"),
+                                          QT_TRANSLATE_NOOP("Core", "Resource %1 is not running")),
+                        {label(guest)}),
                 serviceWord(guest, snapshot), guest.evidence};
-    return {VerdictState::Unknown, Message::tr("Guest %1: state unknown", {label(guest)}),
-            guest.ownerLost ? Message::tr("its node %1 is unreachable",
-                                          {guest.service->owner.value_or(NodeName()).text()})
-                            : serviceWord(guest, snapshot),
-            guest.evidence};
+    return {
+        VerdictState::Unknown,
+        message(guestsOrResources(snapshot, QT_TRANSLATE_NOOP("Core", "Guest %1: state unknown"),
+                                  QT_TRANSLATE_NOOP("Core", "Resource %1: state unknown")),
+                {label(guest)}),
+        guest.ownerLost ? Message::tr("its node %1 is unreachable",
+                                      {guest.service->owner.value_or(NodeName()).text()})
+                        : serviceWord(guest, snapshot),
+        guest.evidence};
 }
 
 // It has a process, and nobody looks into it.
@@ -113,8 +130,11 @@ Verdict absences(const QList<GuestView> &guests, const ClusterSnapshot &snapshot
     return together(
         guests, [&snapshot](const GuestView &guest) { return absence(guest, snapshot); },
         guests.first().state == GuestState::Stopped
-            ? QT_TRANSLATE_N_NOOP("Core", "%n guest(s) not running")
-            : QT_TRANSLATE_N_NOOP("Core", "State of %n guest(s) unknown"));
+            ? guestsOrResources(snapshot, QT_TRANSLATE_N_NOOP("Core", "%n guest(s) not running"),
+                                QT_TRANSLATE_N_NOOP("Core", "%n resource(s) not running"))
+            : guestsOrResources(snapshot,
+                                QT_TRANSLATE_N_NOOP("Core", "State of %n guest(s) unknown"),
+                                QT_TRANSLATE_N_NOOP("Core", "State of %n resource(s) unknown")));
 }
 
 Verdict frozen(const GuestView &guest)
@@ -123,7 +143,7 @@ Verdict frozen(const GuestView &guest)
             Message::tr("it will not be recovered if its node fails"), guest.evidence};
 }
 
-Verdict countVerdict(const QList<GuestView> &guests)
+Verdict countVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
 {
     int expected = 0;
     int running = 0;
@@ -135,12 +155,19 @@ Verdict countVerdict(const QList<GuestView> &guests)
         addEvidence(evidence, guest.evidence);
     }
     if (expected == 0)
-        return {VerdictState::Ok, Message::tr("No guests expected to run"), {}, evidence};
+        return {VerdictState::Ok,
+                message(guestsOrResources(
+                    snapshot, QT_TRANSLATE_NOOP("Core", "No guests expected to run"),
+                    QT_TRANSLATE_NOOP("Core", "No resources expected to run"))),
+                {},
+                evidence};
     const GuestView *moving
         = firstOf(guests, [](const GuestView &guest) { return !guest.movingTo.isEmpty(); });
     return {VerdictState::Ok,
-            message(QT_TRANSLATE_N_NOOP("Core", "%1 of %n guest(s) running"), {qint64(running)},
-                    expected),
+            message(guestsOrResources(snapshot,
+                                      QT_TRANSLATE_N_NOOP("Core", "%1 of %n guest(s) running"),
+                                      QT_TRANSLATE_N_NOOP("Core", "%1 of %n resource(s) running")),
+                    {qint64(running)}, expected),
             moving ? Message::tr("%1 is moving to %2", {label(*moving), moving->movingTo.text()})
                    : Message::tr("each running on a single node"),
             evidence};
@@ -239,7 +266,7 @@ Verdict guestsVerdict(const QList<GuestView> &guests, const ClusterSnapshot &sna
     // By processes or by `qm list`.
     if (!anyNode([](const Machine &node) { return node.running.known() || node.vms.known(); }))
         return notKnown(Message::tr("no node reports its running guests"));
-    Verdict result = countVerdict(guests);
+    Verdict result = countVerdict(guests, snapshot);
     QList<GuestView> still;
     for (const GuestView &guest : guests) {
         if (runsTwice(guest))

@@ -81,7 +81,7 @@ QString failureTitle(const Core::Failure &failure)
     case Core::FailureKind::ReplicationLink:
         return ScenarioText::tr("Replication link is cut");
     case Core::FailureKind::ClusterLink:
-        return ScenarioText::tr("Cluster link is cut");
+        return ScenarioText::tr("Cluster link fails");
     case Core::FailureKind::Bmc:
         break;
     }

@@ -115,7 +115,7 @@ void ConsoleView::retranslate()
     setWindowTitle(tr("Console of guest %1").arg(guest()));
     m_addressName->setText(tr("&Address:"));
     m_passwordName->setText(tr("&One-time password:"));
-    m_address->setAccessibleName(tr("Address of the console"));
+    m_address->setAccessibleName(tr("Console address"));
     m_password->setAccessibleName(tr("One-time password of the console"));
     m_copyAddress->setText(tr("Copy"));
     m_copyAddress->setAccessibleName(tr("Copy the address"));

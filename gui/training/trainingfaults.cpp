@@ -48,7 +48,7 @@ LabCable labCableOf(const Core::Link &link, const Core::ClusterSnapshot &snapsho
     }
     return {{u"iscsi:"_s + link.a.text()},
             {},
-            TrainingFaults::tr("Cut the quorum link of %1").arg(link.a.text()),
+            TrainingFaults::tr("Disconnect %1 from the quorum server").arg(link.a.text()),
             TrainingFaults::tr("Reconnect the quorum link of %1").arg(link.a.text())};
 }
 

@@ -318,9 +318,9 @@ void planCleared(ResourceDraft &draft)
 
 constexpr VerbRow<ResourceDraft> resourceVerbs[] = {
     {VerbKind::Migrate, QT_TRANSLATE_NOOP("Core", "Move %1 to %2"), planMoved},
-    {VerbKind::EnableService, QT_TRANSLATE_NOOP("Core", "Start %1 under HA"), planStarted},
-    {VerbKind::DisableService, QT_TRANSLATE_NOOP("Core", "Stop %1 under HA"), planStopped},
-    {VerbKind::RecoverService, QT_TRANSLATE_NOOP("Core", "Reset the failed HA service of %1"),
+    {VerbKind::EnableService, QT_TRANSLATE_NOOP("Core", "Start resource %1"), planStarted},
+    {VerbKind::DisableService, QT_TRANSLATE_NOOP("Core", "Stop resource %1"), planStopped},
+    {VerbKind::RecoverService, QT_TRANSLATE_NOOP("Core", "Clean up the failures of %1"),
      planCleaned},
     {VerbKind::FreezeService, QT_TRANSLATE_NOOP("Core", "Unmanage %1"), planLeftAlone},
     {VerbKind::ThawService, QT_TRANSLATE_NOOP("Core", "Manage %1 again"), planManagedAgain},

@@ -28,7 +28,8 @@ constexpr Answer refusals[] = {
     {245, QT_TRANSLATE_NOOP("Core", "the service is frozen")},
     {244, QT_TRANSLATE_NOOP("Core", "rgmanager is not running on the target node")},
     {243, QT_TRANSLATE_NOOP("Core", "fencing is still in progress")},
-    {241, QT_TRANSLATE_NOOP("Core", "its failover domain forbids that node")},
+    {241,
+     QT_TRANSLATE_NOOP("Core", "the node is not in the restricted failover domain of the service")},
     {240, QT_TRANSLATE_NOOP("Core", "the service is exclusive and must run alone on its node")},
     {239,
      QT_TRANSLATE_NOOP(

@@ -45,10 +45,13 @@ private slots:
         const QString path = folder.filePath(u"history.json"_s);
         ClusterProfile profile = SetupSample::profile();
         const QDateTime first = QDateTime::fromSecsSinceEpoch(1'800'000'000);
-        QVERIFY(SetupHistory(path, profile).record(u"fencing"_s, StageState::Done, first.addDays(-1)));
+        QVERIFY(
+            SetupHistory(path, profile).record(u"fencing"_s, StageState::Done, first.addDays(-1)));
         QVERIFY(SetupHistory(path, profile).record(u"fencing"_s, StageState::Ready, first));
-        QVERIFY(SetupHistory(path, profile).record(u"fencing"_s, StageState::Blocked, first.addDays(1)));
-        QCOMPARE(SetupHistory(path, profile).failingSince(u"fencing"_s).value_or(QDateTime()), first);
+        QVERIFY(SetupHistory(path, profile)
+                    .record(u"fencing"_s, StageState::Blocked, first.addDays(1)));
+        QCOMPARE(SetupHistory(path, profile).failingSince(u"fencing"_s).value_or(QDateTime()),
+                 first);
         profile.machines[0].bmc = u"fence@192.0.2.99"_s;
         QVERIFY(!SetupHistory(path, profile).failingSince(u"fencing"_s));
     }
