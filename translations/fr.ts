@@ -1508,7 +1508,7 @@
         <translation>délai, en secondes, avant le fencing d’un nœud en panne</translation>
     </message>
     <message>
-        <source>the nodes of the cluster</source>
+        <source>the cluster nodes</source>
         <translation>les nœuds du cluster</translation>
     </message>
     <message>
@@ -3493,7 +3493,7 @@
     </message>
     <message>
         <source>The recovery step “%1” was skipped because it requires the lease. Run it manually if it is still needed.</source>
-        <translation>L’étape de rétablissement «&#xa0;%1&#xa0;» n’a pas été exécutée, car elle nécessite le bail. Exécutez-la manuellement si elle est encore utile.</translation>
+        <translation>L’étape de rétablissement « %1 » n’a pas été exécutée, car elle nécessite le verrou du cluster. Exécutez-la manuellement si elle est encore utile.</translation>
     </message>
     <message>
         <source>This console stopped the action because no node confirmed its lease after the computer resumed from sleep. Check the cluster before you continue.</source>
@@ -5467,7 +5467,7 @@
     </message>
     <message>
         <source>HA starts the guests that are down</source>
-        <translation>La HA démarre les VM à l’arrêt</translation>
+        <translation>Le gestionnaire HA démarre les VM arrêtées</translation>
     </message>
     <message>
         <source>This user is not allowed to read the cluster configuration. Log in as root, or enable sudo.</source>
@@ -5654,7 +5654,7 @@
     </message>
     <message>
         <source>%1: BMC reports a power cycle</source>
-        <translation>%1&#xa0;: extinction puis rallumage en cours selon sa carte IPMI</translation>
+        <translation>%1 : redémarrage électrique en cours selon sa carte IPMI</translation>
     </message>
     <message>
         <source>%1: BMC reports no power state</source>
@@ -10209,7 +10209,7 @@
         <translation>Pour un service HA, ACTION vaut enable, disable, relocate, restart, freeze, thaw ou recover (depuis l’état failed). Pour une VM hors HA, ACTION vaut start, shutdown, stop ou reset. Sous Proxmox VE 4 à 9, add met une VM sous HA et remove l’en retire. Sous Pacemaker, clear supprime les contraintes qui l’excluent d’un nœud.</translation>
     </message>
     <message>
-        <source>Pacemaker is in maintenance mode. No monitoring, failover or fencing takes place until HA is armed again</source>
+        <source>Pacemaker is in maintenance mode. Monitoring, failover and fencing are suspended until maintenance mode is turned off</source>
         <translation>Pacemaker est en mode maintenance. La surveillance, la bascule et le fencing sont suspendus jusqu’au réarmement de la HA</translation>
     </message>
     <message>
@@ -11857,7 +11857,7 @@
     </message>
     <message>
         <source>There is nothing to undo.</source>
-        <translation>Il n’y a rien à défaire.</translation>
+        <translation>Aucune modification à annuler.</translation>
     </message>
     <message>
         <source>The check returned incomplete output.</source>
@@ -11893,7 +11893,7 @@
     </message>
     <message>
         <source>Resource %1: state unknown</source>
-        <translation>Ressource %1 : état inconnu</translation>
+        <translation>Ressource %1&#xa0;: état inconnu</translation>
     </message>
     <message numerus="yes">
         <source>%n resource(s) not running</source>
@@ -11917,7 +11917,7 @@
         <source>%1 of %n resource(s) running</source>
         <translation>
             <numerusform>%1 ressource en service sur %n</numerusform>
-            <numerusform>Ressources en service : %1 sur %n</numerusform>
+            <numerusform>Ressources en service&#xa0;: %1 sur %n</numerusform>
         </translation>
     </message>
     <message>
@@ -11927,6 +11927,46 @@
     <message>
         <source>Stop resource %1</source>
         <translation>Arrêter la ressource %1</translation>
+    </message>
+    <message>
+        <source>Configuration to reload</source>
+        <translation>Configuration à recharger</translation>
+    </message>
+    <message>
+        <source>Reload corosync.conf</source>
+        <translation>Recharger corosync.conf</translation>
+    </message>
+    <message>
+        <source>corosync.conf was changed but never loaded. If setup did not make this change, review the file on the Configuration page first.</source>
+        <translation>corosync.conf a été modifié sans être rechargé. Si cette modification ne vient pas de l’assistant, relisez d’abord le fichier sur la page Configuration.</translation>
+    </message>
+    <message>
+        <source>Pacemaker has no node named %1. Use Pacemaker&apos;s node names in the profile.</source>
+        <translation>Pacemaker n’a pas de nœud nommé %1. Utilisez dans le profil les noms de nœuds de Pacemaker.</translation>
+    </message>
+    <message>
+        <source>Fencing will be enabled. From then on, Pacemaker reboots a node that fails.</source>
+        <translation>Le fencing sera activé. Pacemaker redémarrera désormais tout nœud défaillant.</translation>
+    </message>
+    <message>
+        <source>The cluster has failed actions, which could trigger fencing at once. Clean them up first.</source>
+        <translation>Le cluster contient des actions en échec, qui pourraient déclencher un fencing immédiat. Effacez-les d’abord (cleanup).</translation>
+    </message>
+    <message>
+        <source>The subnet of %1 overlaps %2, which is in use. Choose a subnet that exists nowhere else in your network.</source>
+        <translation>Le sous-réseau de %1 chevauche %2, déjà utilisé. Choisissez un sous-réseau qui n’existe nulle part ailleurs dans votre réseau.</translation>
+    </message>
+    <message>
+        <source>Requires the Cluster stage</source>
+        <translation>Prérequis : phase Cluster</translation>
+    </message>
+    <message>
+        <source>A node is missing, so the new configuration was kept. Run this stage again when both nodes are online.</source>
+        <translation>Un nœud est absent : la nouvelle configuration a été conservée. Relancez cette phase lorsque les deux nœuds seront en ligne.</translation>
+    </message>
+    <message>
+        <source>Installing packages on %1 would restart corosync or Pacemaker. Put the node in standby and update it first.</source>
+        <translation>L’installation de paquets sur %1 redémarrerait corosync ou Pacemaker. Mettez d’abord le nœud en standby et mettez-le à jour.</translation>
     </message>
 </context>
 <context>
@@ -13413,8 +13453,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
 <context>
     <name>Gui::ConfRecipes</name>
     <message>
-        <source>BMC of %1: address</source>
-        <translation>Carte IPMI de&#xa0;%1&#xa0;: adresse</translation>
+        <source>BMC address of %1</source>
+        <translation>Carte IPMI de %1 : adresse</translation>
     </message>
     <message>
         <source>login</source>
@@ -13875,7 +13915,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>CSV table (*.csv)</source>
-        <translation>Tableau CSV (*.csv)</translation>
+        <translation>Fichiers CSV (*.csv)</translation>
     </message>
     <message>
         <source>SVG image (*.svg)</source>
@@ -14953,7 +14993,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>L’hôte %1 (port %2) est inconnu. Il présente cette clé %3&#xa0;:</translation>
     </message>
     <message>
-        <source>Fingerprint of the host key</source>
+        <source>Host key fingerprint</source>
         <translation>Empreinte de la clé d’hôte</translation>
     </message>
     <message>
@@ -15585,7 +15625,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>%1 BMC denies access</source>
-        <translation>BMC %1&#xa0;: refus</translation>
+        <translation>BMC %1 : requête refusée</translation>
     </message>
     <message>
         <source>%1 BMC unreachable</source>
@@ -15912,7 +15952,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>none, or user@host:port</source>
-        <translation>aucun, ou compte@hôte:port</translation>
+        <translation>aucun, ou utilisateur@hôte:port</translation>
     </message>
     <message>
         <source>Browse…</source>
@@ -15983,7 +16023,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>A machine from this table, or user@host:port. Leave empty for a direct connection.</source>
-        <translation>Une machine de ce tableau, ou compte@hôte:port. Laissez vide pour une connexion directe.</translation>
+        <translation>Une machine de ce tableau, ou utilisateur@hôte:port. Laissez vide pour une connexion directe.</translation>
     </message>
     <message>
         <source>Run commands with sudo (the login is not root)</source>

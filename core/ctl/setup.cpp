@@ -69,6 +69,8 @@ struct SetupCall {
 
     int report(const QList<StageStatus> &stages) const
     {
+        if (stages.isEmpty())
+            return Interrupted;
         if (options.json)
             writeTo(stdout, setupDocument(profile.name, stages));
         else
@@ -91,8 +93,6 @@ struct SetupCall {
         std::optional<Message> previous;
         for (;;) {
             const QList<StageStatus> stages = checkedStages();
-            if (stages.isEmpty())
-                return Interrupted;
             const auto next = std::ranges::find_if_not(stages, isSettled);
             if (next == stages.end() || next->report.state == StageState::Unknown
                 || next->report.summary == previous)

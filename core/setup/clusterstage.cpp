@@ -80,6 +80,8 @@ StageReport checkCluster(const SetupState &state)
         checkBothConfigured(state, report);
     if (state.isPairUp())
         checkCorosyncLinks(state, report);
+    if (state.isPairUp() && state.needsReload())
+        return report.concluded(StageState::Ready, Message::tr("Configuration to reload"));
     if (state.isPairUp() && !needsSecondLink(state))
         return report.concluded(StageState::Done, Message::tr("Two members"));
     if (serversStage().check(state).state != StageState::Done
@@ -106,6 +108,16 @@ void planSecondLink(const StageRequest &request, ActionPlan &plan)
     addCorosyncChange(request, withSecondLink(conf, addresses, runningContext(request)), plan);
 }
 
+void planReload(const StageRequest &request, ActionPlan &plan)
+{
+    plan.title = Message::tr("Reload corosync.conf");
+    warn(plan, "setup.cluster.reload",
+         Message::tr("corosync.conf was changed but never loaded. If setup did not make this "
+                     "change, review the file on the Configuration page first."));
+    const QByteArray &conf = request.state.of(request.state.spec.nodes[0].name).corosyncConf;
+    addCorosyncChange(request, withVersionAbove(conf, conf), plan);
+}
+
 bool hasResources(const SetupState &state)
 {
     return std::ranges::any_of(state.spec.nodeNames(), [&state](const NodeName &node) {
@@ -115,6 +127,8 @@ bool hasResources(const SetupState &state)
 
 void planCluster(const StageRequest &request, ActionPlan &plan)
 {
+    if (request.state.isPairUp() && request.state.needsReload())
+        return planReload(request, plan);
     if (request.state.isPairUp())
         return planSecondLink(request, plan);
     plan.title = Message::tr("Start the cluster on both nodes");

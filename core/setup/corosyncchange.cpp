@@ -3,6 +3,8 @@
 #include "core/setup/corosyncchange.h"
 
 #include "core/action/configuration/nodeconffile.h"
+#include "core/clusterconf/corosynctext.h"
+#include "core/clusterconf/edit.h"
 #include "core/clusterconf/lintfacts.h"
 #include "core/setup/setupsteps.h"
 #include "core/setup/surveyscript.h"
@@ -74,6 +76,15 @@ void addCorosyncChange(const StageRequest &request, const Expected<Recipe> &reci
     const auto behindReload = std::find_if(steps.rbegin(), steps.rend(), commits).base();
     steps.insert(behindReload, afterReload.begin(), afterReload.end());
     append(plan.steps, std::move(steps));
+}
+
+Expected<Recipe> withVersionAbove(const QByteArray &conf, const QByteArray &newest)
+{
+    const CorosyncText text(QString::fromUtf8(conf));
+    const quint32 version = corosyncVersion(CorosyncText(QString::fromUtf8(newest))).value_or(0);
+    return raisedCorosyncVersion(text, version).map([&text](const TextEdit &edit) {
+        return Recipe{applied(text.text(), {edit}).toUtf8(), {}};
+    });
 }
 
 QByteArray initialCorosyncConf(const SetupSpec &spec)

@@ -37,11 +37,19 @@ bool isOurDevice(const SetupState &state, const NodeName &victim)
     return fencerOf(state, victim).value("device-password_script") == fencePasswordPath(victim);
 }
 
+bool isTested(const SetupState &state, const SetupNode &node)
+{
+    return state.of(node.name).value("fence-test") == fenceTestRecord(node);
+}
+
+// The fencer could pick another device for the test. One that was added after it does no harm.
 bool hasOtherDevice(const SetupState &state, const NodeName &victim)
 {
-    return !isOurDevice(state, victim)
-        && (fencerOf(state, victim).has("fences-peer")
-            || !resourcesNamed(fenceDeviceOf(victim), pacemakerOf(state)).isEmpty());
+    const QStringList devices = fencerOf(state, victim).values("fences-peer");
+    if (isOurDevice(state, victim))
+        return devices.size() > 1 && !isTested(state, state.spec.node(victim));
+    return !devices.isEmpty()
+        || !resourcesNamed(fenceDeviceOf(victim), pacemakerOf(state)).isEmpty();
 }
 
 bool isDeviceCurrent(const SetupState &state, const NodeName &victim)
@@ -78,7 +86,7 @@ bool areDevicesReady(const SetupState &state)
 NodeName nextVictim(const SetupState &state)
 {
     for (const SetupNode &node : {state.spec.nodes[1], state.spec.nodes[0]}) {
-        if (state.of(node.name).value("fence-test") != fenceTestRecord(node))
+        if (!isTested(state, node))
             return node.name;
     }
     return {};
@@ -122,9 +130,19 @@ StageReport checkFencing(const SetupState &state)
     if (!state.isPairUp())
         return waitingForCluster();
     const QList<NodeName> nodes = state.spec.nodeNames();
+    StageReport report;
+    for (const NodeName &node : nodes) {
+        if (std::ranges::count(pacemakerOf(state).nodes, node, &PacemakerNode::name) == 0)
+            report.block(
+                "setup.fence.name",
+                Message::tr(
+                    "Pacemaker has no node named %1. Use Pacemaker's node names in the profile.",
+                    {node.text()}));
+    }
+    if (report.isBlocked())
+        return report.concluded(StageState::Blocked, {});
     if (hasOtherDevice(state, nodes[0]) || hasOtherDevice(state, nodes[1]))
         return checkExistingDevices(state);
-    StageReport report;
     for (const SetupNode &node : state.spec.nodes) {
         if (node.bmcHost.isEmpty())
             report.block("setup.bmc.missing",
@@ -169,9 +187,24 @@ std::vector<Step> deviceSteps(const SetupState &state, const BmcPasswords &passw
     return steps;
 }
 
+// Pacemaker fences a node on which a stop has failed as soon as it is allowed to.
+void checkEnablingIsSafe(const PacemakerStatus &status, ActionPlan &plan)
+{
+    warn(
+        plan, "setup.fence.enables",
+        Message::tr("Fencing will be enabled. From then on, Pacemaker reboots a node that fails."));
+    if (!status.failures.isEmpty()
+        || std::ranges::count(status.resources, true, &PacemakerResource::blocked) > 0)
+        block(plan, "setup.fence.failures",
+              Message::tr("The cluster has failed actions, which could trigger fencing at once. "
+                          "Clean them up first."));
+}
+
 void planDevices(const StageRequest &request, ActionPlan &plan)
 {
     plan.title = Message::tr("Configure the fence devices");
+    if (!isFencingEnabled(request.state))
+        checkEnablingIsSafe(pacemakerOf(request.state), plan);
     BmcPasswords needed;
     for (const NodeName &node : request.state.spec.nodeNames()) {
         if (canLogIn(request.state, node))
@@ -194,6 +227,16 @@ QStringList resourcesOn(const PacemakerStatus &status, const NodeName &node)
     return ids;
 }
 
+bool keepsQuorumAlone(const MachineSurvey &survivor)
+{
+    if (!survivor.quorum || !survivor.quorum->votes)
+        return false;
+    qint64 votes = survivor.quorum->votes->total;
+    for (const CorosyncNode &node : survivor.quorum->nodes)
+        votes -= node.local ? 0 : node.votes.value_or(1);
+    return votes >= survivor.quorum->votes->quorum;
+}
+
 void planFenceTest(const SetupState &state, const NodeName &victim, ActionPlan &plan)
 {
     const QString name = victim.text();
@@ -210,9 +253,7 @@ void planFenceTest(const SetupState &state, const NodeName &victim, ActionPlan &
     else if (state.of(victim).has("unmanaged-data"))
         block(plan, "setup.fence.busy",
               Message::tr("%1 is running DRBD or a virtual machine. Stop them first.", {name}));
-    const CorosyncVotes votes
-        = fencerOf(state, victim).quorum.value_or(CorosyncQuorum()).votes.value_or(CorosyncVotes());
-    if (votes.total <= votes.quorum)
+    if (!keepsQuorumAlone(fencerOf(state, victim)))
         block(plan, "setup.fence.quorum",
               Message::tr("The other node would lose quorum. Restore the vote of the quorum "
                           "server first."));
@@ -233,6 +274,8 @@ void planFencing(const StageRequest &request, ActionPlan &plan)
 void undoFencing(const StageRequest &request, ActionPlan &plan)
 {
     plan.title = Message::tr("Remove the fence devices");
+    if (!request.state.isPairUp())
+        return block(plan, "setup.waiting", waitingForCluster().summary);
     if (!resourcesOn(pacemakerOf(request.state), {}).isEmpty())
         block(plan, "setup.fence.needed",
               Message::tr("The cluster has resources, and they require fencing."));

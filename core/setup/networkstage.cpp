@@ -7,6 +7,8 @@
 #include "core/setup/setupsteps.h"
 #include "core/setup/surveyscript.h"
 
+#include <QHostAddress>
+
 #include <algorithm>
 
 namespace Core
@@ -52,6 +54,27 @@ void checkClusterLink(const SetupState &state, const SetupNode &node, StageRepor
                                  {node.name.text(), peer.clusterAddress}));
 }
 
+// An address or route whose traffic the new subnet would take over; empty if there is none.
+QString capturedBySubnet(const SetupState &state, const SetupNode &node)
+{
+    const SetupSpec &spec = state.spec;
+    const MachineSurvey &survey = state.of(node.name);
+    QStringList inUse{spec.quorumAddress, survey.value("workstation")};
+    for (const SetupNode &one : spec.nodes)
+        inUse << one.clusterAddress << one.bmcHost;
+    for (const QString &route : survey.values("route")) {
+        if (route.section(u' ', 1) != node.replicationInterface)
+            inUse << route.section(u' ', 0, 0);
+    }
+    const QHostAddress address(node.replicationAddress);
+    for (const QString &used : std::as_const(inUse)) {
+        const auto [network, prefix] = QHostAddress::parseSubnet(used);
+        if (prefix > 0 && address.isInSubnet(network, std::min(prefix, node.replicationPrefix)))
+            return used;
+    }
+    return {};
+}
+
 void checkFreeInterface(const SetupState &state, const SetupNode &node, StageReport &report)
 {
     const MachineSurvey &survey = state.of(node.name);
@@ -70,6 +93,11 @@ void checkFreeInterface(const SetupState &state, const SetupNode &node, StageRep
                      Message::tr("%2 on %1 is in use, or its address is. Choose an interface that "
                                  "has no address and is not part of a bridge or bond.",
                                  {node.name.text(), name}));
+    else if (const QString captured = capturedBySubnet(state, node); !captured.isEmpty())
+        report.block("setup.interface.overlap",
+                     Message::tr("The subnet of %1 overlaps %2, which is in use. Choose a subnet "
+                                 "that exists nowhere else in your network.",
+                                 {addressWithPrefix(node), captured}));
     else if (!survey.has("ifupdown") && !survey.has("replication-saved"))
         report.block("setup.interface.manager",
                      Message::tr("%1 does not use /etc/network/interfaces.d. Configure %2 on %3 "
@@ -177,9 +205,13 @@ std::vector<Step> networkSteps(const SetupState &state)
 {
     QList<SetupNode> nodes = state.spec.nodes;
     nodes.removeIf([&state](const SetupNode &node) { return !needsInterface(state, node); });
-    if (nodes.isEmpty())
-        return {};
-    std::vector<Step> steps{tryLinkStep(state.spec, nodes)};
+    // An address that exists already may carry traffic, so the test must never remove it.
+    QList<SetupNode> unaddressed = nodes;
+    unaddressed.removeIf(
+        [&state](const SetupNode &node) { return hasReplicationAddress(state, node); });
+    std::vector<Step> steps;
+    if (!unaddressed.isEmpty())
+        steps.push_back(tryLinkStep(state.spec, unaddressed));
     for (const SetupNode &node : std::as_const(nodes)) {
         if (!state.of(node.name).has("replication-saved"))
             steps.push_back(saveInterfaceStep(node));

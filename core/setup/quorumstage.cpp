@@ -4,7 +4,6 @@
 
 #include "core/clusterconf/corosyncrecipes.h"
 #include "core/clusterconf/corosynctext.h"
-#include "core/clusterconf/edit.h"
 #include "core/setup/corosyncchange.h"
 #include "core/setup/quorumsteps.h"
 #include "core/setup/setupsteps.h"
@@ -117,6 +116,8 @@ StageReport checkQuorum(const SetupState &state)
 {
     if (!state.isPairUp())
         return waitingForCluster();
+    if (state.needsReload())
+        return {.state = StageState::Waiting, .summary = Message::tr("Requires the Cluster stage")};
     StageReport report;
     const QString configured = configuredServer(state);
     const NodeName &server = state.spec.quorumServer;
@@ -167,16 +168,6 @@ std::vector<Step> preparationSteps(const SetupState &state, const QString &clust
     return steps;
 }
 
-// The running file with a version above the new one, which corosync requires to go back.
-Expected<QByteArray> fallbackConf(const QByteArray &running, const QByteArray &next)
-{
-    const CorosyncText conf(QString::fromUtf8(running));
-    const quint32 version = corosyncVersion(CorosyncText(QString::fromUtf8(next))).value_or(0);
-    return raisedCorosyncVersion(conf, version).map([&conf](const TextEdit &edit) {
-        return applied(conf.text(), {edit}).toUtf8();
-    });
-}
-
 void planQuorum(const StageRequest &request, ActionPlan &plan)
 {
     const SetupState &state = request.state;
@@ -194,11 +185,12 @@ void planQuorum(const StageRequest &request, ActionPlan &plan)
          Message::tr("The quorum server must not be a guest of this cluster."));
     const Expected<Recipe> recipe
         = withQuorumServer(confBytesOf(state), spec.quorumAddress, runningContext(request));
-    const Expected<QByteArray> fallback = recipe.and_then(
-        [&state](const Recipe &next) { return fallbackConf(confBytesOf(state), next.text); });
+    const Expected<Recipe> fallback = recipe.and_then(
+        [&state](const Recipe &next) { return withVersionAbove(confBytesOf(state), next.text); });
     if (!fallback)
         return block(plan, "setup.corosync", fallback.error().what);
-    addCorosyncChange(request, recipe, plan, {startVoteStep(spec, spec.nodeNames(), *fallback)});
+    addCorosyncChange(request, recipe, plan,
+                      {startVoteStep(spec, spec.nodeNames(), fallback->text)});
 }
 
 void undoQuorum(const StageRequest &request, ActionPlan &plan)

@@ -96,6 +96,29 @@ Step fallbackStep(const SetupSpec &spec, const QByteArray &conf)
                                      "configuration could not be restored. Both nodes must stay "
                                      "up. Undo this stage now.")));
 }
+
+// A daemon that cannot be started must not keep the other node from getting its vote.
+Expected<void> runEverywhere(Shell &shell, const QList<MachineCommand> &commands)
+{
+    Expected<void> result;
+    for (const MachineCommand &one : commands) {
+        if (const Expected<void> done = executed(shell, one.on, one.command); !done && result)
+            result = done;
+    }
+    return result;
+}
+
+// A node that is alone depends on the quorum server's vote, so its daemon must keep running.
+Expected<void> fallBack(Shell &shell, const SetupSpec &spec, const Step &fallback)
+{
+    const QList<StateTest> together = testsOnBothNodes(
+        spec, visibleScript("corosync-quorumtool -s | grep '^Nodes: *2$'"),
+        Message::tr("A node is missing, so the new configuration was kept. Run this stage again "
+                    "when both nodes are online."));
+    return awaitTests(shell, together, 3s)
+        .and_then([&] { return fallback.execute(shell); })
+        .and_then([&] { return fallback.verify(shell); });
+}
 } // namespace
 
 Step startQnetdStep(const SetupSpec &spec)
@@ -164,24 +187,23 @@ Step startVoteStep(const SetupSpec &spec, const QList<NodeName> &nodes,
                             .timeout = 3min,
                             .pointOfNoReturn = true},
                            commands, {});
+    step.execute = [commands](Shell &shell) { return runEverywhere(shell, commands); };
     step.verify = [votes](Shell &shell) { return awaitTests(shell, votes, voteTakes); };
     if (fallbackConf.isEmpty())
         return step;
     const Step fallback = fallbackStep(spec, fallbackConf);
     step.info.title = Message::tr("Start corosync-qdevice, and undo if it does not vote");
     step.info.preview += u"\n# undo:\n"_s + fallback.info.preview;
-    step.execute = [start = step.execute, voted = step.verify, fallback](Shell &shell) {
+    step.execute = [start = step.execute, voted = step.verify, spec, fallback](Shell &shell) {
         const Expected<void> started = start(shell).and_then([&] { return voted(shell); });
         if (started)
             return started;
-        return fallback.execute(shell)
-            .and_then([&] { return fallback.verify(shell); })
-            .and_then([&]() -> Expected<void> {
-                return failure(ErrorKind::CommandFailed,
-                               Message::tr("The previous configuration was restored. %1",
-                                           {MessageList{started.error().what}}),
-                               started.error().detail);
-            });
+        return fallBack(shell, spec, fallback).and_then([&]() -> Expected<void> {
+            return failure(ErrorKind::CommandFailed,
+                           Message::tr("The previous configuration was restored. %1",
+                                       {MessageList{started.error().what}}),
+                           started.error().detail);
+        });
     };
     return step;
 }

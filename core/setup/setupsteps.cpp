@@ -14,7 +14,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// Installed packages are never upgraded or removed, because that could restart a running cluster.
 constexpr auto installScript = R"(export DEBIAN_FRONTEND=noninteractive
 apt-get -qq update
 apt-get -q -y -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=120 --no-install-recommends \
@@ -22,6 +21,11 @@ apt-get -q -y -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=120 --no-install-recomme
 
 constexpr auto finishInstallScript = R"(export DEBIAN_FRONTEND=noninteractive
 dpkg --force-confold --configure -a || apt-get -q -y --no-remove --fix-broken install)";
+
+// Configuring or upgrading one of these packages restarts its service.
+constexpr auto restartsClusterScript = R"(apt-get -qq update
+{ dpkg --audit; apt-get -s --no-install-recommends --no-upgrade install "$@"; } |
+  grep -E '^( |Inst |Conf )(corosync|pacemaker) ')";
 
 constexpr auto installedScript = R"sh([ -z "$(dpkg --audit)" ] || exit
 for program; do command -v "$program" || exit; done)sh";
@@ -49,6 +53,21 @@ Expected<void> awaitTest(Shell &shell, const StateTest &test,
         if (std::chrono::steady_clock::now() >= end || !shell.sleepFor(pause))
             return unseen(test.otherwise);
     }
+}
+
+Expected<void> checkNoRestart(Shell &shell, const NodeName &machine, const QStringList &packages)
+{
+    Command command = visibleScript(restartsClusterScript, packages);
+    command.timeout = 10min;
+    const Expected<CommandOutput> output = shell.run(machine, command);
+    if (!output)
+        return tl::unexpected(output.error());
+    if (output->exitCode == 1)
+        return {};
+    return refused(Message::tr("Installing packages on %1 would restart corosync or Pacemaker. "
+                               "Put the node in standby and update it first.",
+                               {machine.text()}),
+                   QString::fromUtf8(output->out));
 }
 } // namespace
 
@@ -132,9 +151,13 @@ Step installStep(const NodeName &machine, const QList<Package> &packages,
                             .timeout = 30min,
                             .mayBeginEarly = true},
                            commands, {});
-    step.execute = [install = step.execute](Shell &shell) {
+    const bool inService
+        = survey.has("stored-resources") || (survey.quorum && survey.quorum->nodes.size() > 1);
+    step.execute = [=, install = step.execute](Shell &shell) {
         shell.letNextBegin();
-        return install(shell);
+        const Expected<void> safe
+            = inService ? checkNoRestart(shell, machine, names) : Expected<void>();
+        return safe ? install(shell) : safe;
     };
     step.verify = [installed](Shell &shell) { return awaitTests(shell, {installed}, 10s); };
     return step;

@@ -121,6 +121,14 @@ bool SetupState::isPairUp() const
     });
 }
 
+bool SetupState::needsReload() const
+{
+    return std::ranges::any_of(spec.nodeNames(), [this](const NodeName &node) {
+        const CorosyncText conf(QString::fromUtf8(of(node).corosyncConf));
+        return corosyncVersion(conf).value_or(0) != of(node).value("running-version").toUInt();
+    });
+}
+
 bool isDebianDefault(const QByteArray &corosyncConf)
 {
     const CorosyncText conf(QString::fromUtf8(corosyncConf));

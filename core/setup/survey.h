@@ -47,6 +47,8 @@ struct SetupState {
     bool isConfigured(const NodeName &node) const;
     // Whether each node sees both in corosync and online in Pacemaker.
     bool isPairUp() const;
+    // Whether a node runs another version than its file has, as after an interrupted change.
+    bool needsReload() const;
 };
 
 // Whether this is the one-node cluster that Debian's corosync package starts by itself.

@@ -41,8 +41,11 @@ holds cluster-ping ping -c 1 -W 1 "$peerAddress"
 if [ -n "$ownReplication" ]; then
   fact replication-route "$(routeTo "$peerReplication")"
   holds replication-ping ping -c 1 -W 1 -I "$ownReplication" "$peerReplication"
-  holds replication-saved grep -rswF "$ownReplication" /etc/network /etc/systemd/network \
-    /etc/NetworkManager /etc/netplan -q
+  { for name in $(ifquery --list; ifquery --list --allow hotplug); do ifquery "$name"; done
+    grep -hs '^[^#]*$' /etc/systemd/network/*.network /etc/NetworkManager/system-connections/* /etc/netplan/*.yaml
+  } | holds replication-saved grep -wF "$ownReplication"
+  ip -o -4 route show | sed -n 's/^\([0-9][^ ]*\) .*dev \([^ ]*\).*/route \1 \2/p'
+  fact workstation "${SSH_CLIENT%% *}"
   holds replication-ours grep -wF "$ownReplication" /etc/network/interfaces.d/binome-replication
   holds ifupdown grep -E '^source(-directory)? +(/etc/network/)?interfaces\.d' /etc/network/interfaces
 fi
@@ -53,6 +56,7 @@ constexpr auto clusterSurvey = R"sh(encoded corosync-conf cat /etc/corosync/coro
 holds stored-resources grep '<primitive' /var/lib/pacemaker/cib/cib.xml
 holds unmanaged-data sh -c 'ls /sys/block/drbd* || pgrep -f "^[^ ]*(qemu-system|/kvm )"'
 encoded quorum timeout 10 corosync-quorumtool -s
+fact running-version "$(timeout 10 corosync-cmapctl -g totem.config_version | sed -n 's/.* = //p')"
 encoded links timeout 10 corosync-cfgtool -n
 holds qdevice-certificate certutil -V -u C -n 'Cluster Cert' -d /etc/corosync/qdevice/net/nssdb
 fact qdevice-ca "$(certificateSum /etc/corosync/qdevice/net/nssdb)"

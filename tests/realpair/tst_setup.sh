@@ -94,6 +94,10 @@ on n2 systemctl stop corosync-qdevice
 ends_with 1 'does not vote.*Failing since' setup check
 ends_with 0 'quorum-server +done' setup apply --yes
 
+behaviour "a file that was written but not loaded is reloaded"
+for node in n1 n2; do on $node sed -i 's/config_version: .*/config_version: 50/' /etc/corosync/corosync.conf; done
+ends_with 0 'Reload corosync.conf.*quorum-server +done' setup apply --yes
+
 behaviour "fencing cannot be removed while there are resources, but the quorum server can"
 ends_with 77 'they require fencing' setup undo fencing --yes
 ends_with 0 'Done and verified' setup undo quorum-server --yes
@@ -105,4 +109,12 @@ for secret in throw-away "$(on n1 base64 -w0 /etc/corosync/authkey)" \
     "$(on n1 base64 -w0 /etc/corosync/qdevice/net/nssdb/qdevice-net-node.p12)"; do
     appears_nowhere -lF -- "${secret:0:40}" "$world/first-desk" "$world/transcript" "$world"/n?/disk/var/lib/pacemaker
 done
+
+behaviour "an empty cluster can be taken apart, and its servers added again"
+on n1 cibadmin --delete --xpath "//primitive[@id='web']"
+on n1 crm_resource --wait
+for stage in fencing cluster network; do ends_with 0 'Done and verified' setup undo $stage --yes --confirm bare; done
+ends_with 1 'servers +done.*network +ready.*cluster +waiting' setup check
+"$binomectl" add again "${address[n1]}" "${address[n2]}" --identity "$world/key"
+grep -q '"name": "n2"' "$BINOME_DATA/clusters/again.json"
 behaviour "passed"

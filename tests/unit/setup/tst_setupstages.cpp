@@ -132,6 +132,26 @@ private slots:
                  u"setup.interface.used"_s);
     }
 
+    void theReplicationLinkNeverDisturbsALiveNetwork()
+    {
+        SetupState state = SetupSample::state("bare");
+        setFact(state, n1, "route", u"198.51.0.0/16 lan"_s);
+        QCOMPARE(blockersOf(planOf(u"network"_s, state)), u"setup.interface.overlap"_s);
+        state = SetupSample::state("bare");
+        state.spec.nodes[1].bmcHost = u"198.51.100.77"_s;
+        QCOMPARE(blockersOf(planOf(u"network"_s, state)), u"setup.interface.overlap"_s);
+        state = SetupSample::state("complete");
+        setFact(state, n1, "replication-saved", {});
+        QCOMPARE(planOf(u"network"_s, state).steps.size(), 1U); // saved, but not added or removed
+    }
+
+    void aFileThatWasNotLoadedIsNotDone()
+    {
+        SetupState state = SetupSample::state("complete");
+        setFact(state, n2, "running-version", u"1"_s);
+        QCOMPARE(statesOf(state), u"done done ready done waiting"_s);
+    }
+
     void onlyDebiansEmptyDefaultClusterIsReplaced()
     {
         SetupState state = SetupSample::state("installed");
@@ -191,6 +211,30 @@ private slots:
         QCOMPARE(blockersOf(planOf(u"fencing"_s, busy)), u"setup.fence.busy"_s);
         state.surveys[n2].quorum->votes->quorum = 2;
         QCOMPARE(blockersOf(planOf(u"fencing"_s, state)), u"setup.fence.quorum"_s);
+    }
+
+    void aRunningClusterIsNotPutAtRisk()
+    {
+        SetupState untested = SetupSample::state("fenced");
+        setFact(untested, n1, "fence-test", {});
+        const auto blockersOfFencing = [](const SetupState &state, StageDirection direction = {}) {
+            return blockersOf(planOf(u"fencing"_s, state, direction));
+        };
+        SetupState state = untested;
+        state.surveys[n1].crmMon->nodes[0].name = NodeName(u"n1.example.org"_s);
+        QCOMPARE(blockersOfFencing(state), u"setup.fence.name"_s);
+        state = untested;
+        state.surveys[n2].quorum->nodes[0].votes = 2;
+        QCOMPARE(blockersOfFencing(state), u"setup.fence.quorum"_s);
+        state = untested;
+        state.surveys[n2].facts[u"fences-peer"_s] << u"pdu"_s;
+        QVERIFY(planOf(u"fencing"_s, state).steps.empty());
+        state = untested;
+        state.surveys[n1].crmMon->options.fencing = false;
+        state.surveys[n1].crmMon->failures << PacemakerFailure{.task = u"stop"_s};
+        QCOMPARE(blockersOfFencing(state), u"setup.fence.failures"_s);
+        state.surveys[n1].crmMon.reset();
+        QCOMPARE(blockersOfFencing(state, StageDirection::Undo), u"setup.waiting"_s);
     }
 
     void aBmcMustBelongToItsNode()
