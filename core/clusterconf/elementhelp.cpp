@@ -60,7 +60,7 @@ const Gloss glosses[]{
      Message::tr("seconds to wait for a booting node before fencing it")},
     {u"fence_daemon", u"post_fail_delay",
      Message::tr("seconds to wait before a failed node is fenced")},
-    {u"clusternodes", u"", Message::tr("the nodes of the cluster")},
+    {u"clusternodes", u"", Message::tr("the cluster nodes")},
     {u"clusternode", u"", Message::tr("a node and its fencing configuration")},
     {u"clusternode", u"name",
      Message::tr("host name of the node; must resolve to its cluster network address")},

@@ -57,7 +57,7 @@ void fenceByBmc(const Kitchen &kitchen)
             continue;
         const QString name = node.name.text();
         asked << BmcQueries{node.name,
-                            kitchen.dialog.addText(Said::tr("BMC of %1: address").arg(name)),
+                            kitchen.dialog.addText(Said::tr("BMC address of %1").arg(name)),
                             kitchen.dialog.addText(Said::tr("login")),
                             kitchen.dialog.addText(Said::tr("password"), {}, true)};
     }

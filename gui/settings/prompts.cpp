@@ -130,7 +130,7 @@ HostKeyPrompt::HostKeyPrompt(const Core::HostKeyQuestion &question, QWidget *par
             [this, id = question.id](int result) { emit answered(id, result == Accepted); });
     whenLanguageChanges(this, [this, fingerprint] {
         setWindowTitle(tr("New machine"));
-        fingerprint->setAccessibleName(tr("Fingerprint of the host key"));
+        fingerprint->setAccessibleName(tr("Host key fingerprint"));
     });
 }
 

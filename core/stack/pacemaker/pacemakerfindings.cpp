@@ -110,10 +110,11 @@ void judgeModes(AnswerFindings &findings, const PacemakerStatus &status,
                 const CibVersions &versions)
 {
     if (status.options.maintenance == true) {
-        findings.add("pacemaker.disarmed", Severity::Warning,
-                     QT_TRANSLATE_NOOP("Core",
-                                       "Pacemaker is in maintenance mode. No monitoring, failover "
-                                       "or fencing takes place until HA is armed again"));
+        findings.add(
+            "pacemaker.disarmed", Severity::Warning,
+            QT_TRANSLATE_NOOP("Core",
+                              "Pacemaker is in maintenance mode. Monitoring, failover and fencing "
+                              "are suspended until maintenance mode is turned off"));
         findings.all.last().since
             = setSince(QStringLiteral("cib-bootstrap-options-maintenance-mode"), versions);
     }
