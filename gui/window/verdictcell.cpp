@@ -39,6 +39,7 @@ void VerdictCell::setTitle(const QString &title)
 {
     setText(title);
     describe();
+    redraw();
 }
 
 void VerdictCell::show(const Core::Verdict &verdict)
@@ -50,10 +51,14 @@ void VerdictCell::show(const Core::Verdict &verdict)
         reason.clear();
     if (tone == m_tone && headline == m_headline && reason == m_reason)
         return;
+    // The reason can contain an age that changes every second, and it is not drawn.
+    const bool looksDifferent = tone != m_tone || headline != m_headline;
     m_tone = tone;
     m_headline = headline;
     m_reason = reason;
     describe();
+    if (looksDifferent)
+        redraw();
 }
 
 void VerdictCell::setOffer(const QString &offer)
@@ -62,6 +67,7 @@ void VerdictCell::setOffer(const QString &offer)
         return;
     m_offer = offer;
     describe();
+    redraw();
 }
 
 void VerdictCell::describe()
@@ -73,6 +79,10 @@ void VerdictCell::describe()
     setToolTip(sentence);
     setAccessibleName(QStringLiteral("%1: %2").arg(text(), toneWord(m_tone)));
     setAccessibleDescription(sentence);
+}
+
+void VerdictCell::redraw()
+{
     updateGeometry();
     update();
 }

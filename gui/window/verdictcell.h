@@ -31,6 +31,7 @@ private:
     int headlineLeft() const;
     int headlineWidth(int cellWidth) const;
     void describe();
+    void redraw();
 
     const Theme &m_theme;
     QString m_headline;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/verdictcell.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
@@ -92,6 +93,21 @@ private slots:
         const QStringList painted = paints.after(
             [&] { desk.source.publish(SampleCluster::counted(SampleCluster::healthy())); });
         QVERIFY2(painted.isEmpty(), qPrintable(painted.join(u' ')));
+    }
+
+    void aVerdictThatOnlyAgesPaintsNothing()
+    {
+        Desk desk(SampleCluster::healthy());
+        auto *cell = desk.window.findChild<VerdictCell *>();
+        const auto showAge = [cell](qint64 seconds) {
+            cell->show({.headline = Core::message("Ready"),
+                        .reason = Core::message("checked %1 ago", {seconds})});
+        };
+        showAge(1);
+        Paints paints;
+        const QStringList painted = paints.after([&] { showAge(2); });
+        QVERIFY2(painted.isEmpty(), qPrintable(painted.join(u' ')));
+        QVERIFY(cell->toolTip().contains(u'2'));
     }
 
     void aStateThatChangesPaintsThePicture()
