@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/clusterconf/lint.h"
 #include "core/clusterconf/recipes.h"
 #include "core/setup/stage.h"
 

@@ -239,7 +239,7 @@ bool keepsQuorumAlone(const MachineSurvey &survivor)
 
 void planFenceTest(const SetupState &state, const NodeName &victim, ActionPlan &plan)
 {
-    const QString name = victim.text();
+    const QString &name = victim.text();
     plan.title = Message::tr("Test fencing of %1", {name});
     plan.confirmation = {ConfirmationKind::TypeName, name, false};
     plan.needs = UserRole::Operator; // like any other fence

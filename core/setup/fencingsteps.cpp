@@ -250,7 +250,7 @@ std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
                                  const QString &bootId)
 {
     const NodeName peer = spec.peerOf(victim).name;
-    const QString name = victim.text();
+    const QString &name = victim.text();
     const QString record = fenceTestRecord(spec.node(victim));
     Step fence = testedStep(
         {.title = Message::tr("Fence %1 and wait for it to rejoin", {name}),
