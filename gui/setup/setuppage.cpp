@@ -188,7 +188,7 @@ void SetupPage::refresh()
     m_details->setVisible(m_checks);
     m_listCard->setVisible(m_checks && width() >= narrowestWithList);
     if (!m_checks)
-        return;
+        return m_primary->setText(tr("Review and apply…"));
     refreshList();
     refreshState();
     refreshButtons();

@@ -234,8 +234,8 @@ private slots:
         Core::ClusterSnapshot snapshot = Sample::proven();
         snapshot.configuration->quorumDisk->heuristics = 1;
         const Desk desk(snapshot);
-        QCOMPARE(desk.cells(u"Cluster link is cut"_s), QStringList(3, u"Fence loop"_s));
-        desk.select(u"Cluster link is cut"_s);
+        QCOMPARE(desk.cells(u"Cluster link fails"_s), QStringList(3, u"Fence loop"_s));
+        desk.select(u"Cluster link fails"_s);
         QVERIFY(desk.fix(u"master_wins"_s));
     }
 

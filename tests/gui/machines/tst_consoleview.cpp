@@ -111,7 +111,7 @@ void TstConsoleView::withoutAViewerTheAddressAndThePasswordAreThere()
     Shown shown;
     shown.view->start(std::nullopt);
     QVERIFY(shown.says(u"No VNC viewer"_s));
-    QCOMPARE(shown.named<QLineEdit>(u"Address of the console"_s)->text(),
+    QCOMPARE(shown.named<QLineEdit>(u"Console address"_s)->text(),
              u"127.0.0.1:%1"_s.arg(shown.port));
     auto *password = shown.named<QLineEdit>(u"One-time password of the console"_s);
     QCOMPARE(password->text(), shown.password);

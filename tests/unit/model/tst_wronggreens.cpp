@@ -65,8 +65,8 @@ void TstWronggreens::isToldInWords_data()
         "Fencing is disabled (stonith-enabled=false). If the nodes lose contact, both may run the "
         "same guest");
     row("crm-mon/2.1/cluster_maintenance",
-        "Pacemaker is in maintenance mode. No monitoring, failover or fencing takes place until HA "
-        "is armed again");
+        "Pacemaker is in maintenance mode. Monitoring, failover and fencing are suspended until "
+        "maintenance mode is turned off");
     row("crm-mon/2.1/node_standby",
         "n2 is in standby, which persists across reboots. No resource starts there until standby "
         "is ended");
