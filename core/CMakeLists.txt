@@ -19,7 +19,8 @@ file(GLOB binome_core_sources CONFIGURE_DEPENDS
     plan/*.h plan/*.cpp provider/*.h provider/*.cpp transport/*.h transport/*.cpp bmc/*.h bmc/*.cpp
     store/*.h store/*.cpp collect/*.h collect/*.cpp action/*/*.h action/*/*.cpp config/*.h config/*.cpp
     stack/*.h stack/*.cpp stack/*/*.h stack/*/*.cpp session/*.h session/*.cpp access/*.h access/*.cpp
-    diagnostics/*.h diagnostics/*.cpp monitor/*.h monitor/*.cpp setup/*.h setup/*.cpp)
+    diagnostics/*.h diagnostics/*.cpp monitor/*.h monitor/*.cpp setup/*.h setup/*.cpp
+    setup/*/*.h setup/*/*.cpp)
 if(WIN32)
     list(FILTER binome_core_sources EXCLUDE REGEX "_posix\\.cpp$")
 else()

@@ -3493,7 +3493,7 @@
     </message>
     <message>
         <source>The recovery step “%1” was skipped because it requires the lease. Run it manually if it is still needed.</source>
-        <translation>L’étape de rétablissement « %1 » n’a pas été exécutée, car elle nécessite le verrou du cluster. Exécutez-la manuellement si elle est encore utile.</translation>
+        <translation>L’étape de rétablissement «&#xa0;%1&#xa0;» n’a pas été exécutée, car elle nécessite le verrou du cluster. Exécutez-la manuellement si elle est encore utile.</translation>
     </message>
     <message>
         <source>This console stopped the action because no node confirmed its lease after the computer resumed from sleep. Check the cluster before you continue.</source>
@@ -5654,7 +5654,7 @@
     </message>
     <message>
         <source>%1: BMC reports a power cycle</source>
-        <translation>%1 : redémarrage électrique en cours selon sa carte IPMI</translation>
+        <translation>%1&#xa0;: redémarrage électrique en cours selon sa carte IPMI</translation>
     </message>
     <message>
         <source>%1: BMC reports no power state</source>
@@ -11845,6 +11845,7 @@
     </message>
     <message>
         <source>%1 runs Proxmox VE. Setup supports only Debian with Pacemaker.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 utilise Proxmox VE. L’assistant ne prend en charge que Debian avec Pacemaker.</translation>
     </message>
     <message>
@@ -11958,15 +11959,31 @@
     </message>
     <message>
         <source>Requires the Cluster stage</source>
-        <translation>Prérequis : phase Cluster</translation>
+        <translation>Prérequis&#xa0;: phase Cluster</translation>
     </message>
     <message>
         <source>A node is missing, so the new configuration was kept. Run this stage again when both nodes are online.</source>
-        <translation>Un nœud est absent : la nouvelle configuration a été conservée. Relancez cette phase lorsque les deux nœuds seront en ligne.</translation>
+        <translation>Un nœud est absent&#xa0;: la nouvelle configuration a été conservée. Relancez cette phase lorsque les deux nœuds seront en ligne.</translation>
     </message>
     <message>
         <source>Installing packages on %1 would restart corosync or Pacemaker. Put the node in standby and update it first.</source>
         <translation>L’installation de paquets sur %1 redémarrerait corosync ou Pacemaker. Mettez d’abord le nœud en standby et mettez-le à jour.</translation>
+    </message>
+    <message>
+        <source>This system has no stage named %1.</source>
+        <translation>Ce système n’a pas d’étape nommée %1.</translation>
+    </message>
+    <message>
+        <source>“%1” is not one of the possible values.</source>
+        <translation>« %1 » ne fait pas partie des valeurs possibles.</translation>
+    </message>
+    <message>
+        <source>BMC password</source>
+        <translation>Mot de passe BMC</translation>
+    </message>
+    <message>
+        <source>The system on %1 is not supported, or differs from the system on the other node.</source>
+        <translation>Le système de %1 n’est pas pris en charge, ou diffère de celui de l’autre nœud.</translation>
     </message>
 </context>
 <context>
@@ -13454,7 +13471,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ConfRecipes</name>
     <message>
         <source>BMC address of %1</source>
-        <translation>Carte IPMI de %1 : adresse</translation>
+        <translation>Carte IPMI de&#xa0;%1&#xa0;: adresse</translation>
     </message>
     <message>
         <source>login</source>
@@ -15625,7 +15642,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>%1 BMC denies access</source>
-        <translation>BMC %1 : requête refusée</translation>
+        <translation>BMC %1&#xa0;: requête refusée</translation>
     </message>
     <message>
         <source>%1 BMC unreachable</source>
@@ -17770,10 +17787,6 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>%1 de %2</translation>
     </message>
     <message>
-        <source>BMC password</source>
-        <translation>Mot de passe BMC</translation>
-    </message>
-    <message>
         <source>Quorum server</source>
         <translation>Serveur de quorum</translation>
     </message>
@@ -17817,10 +17830,6 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Étapes du prochain plan</translation>
     </message>
     <message>
-        <source>Setup is available for two Debian servers, with or without Pacemaker, once a node is connected.</source>
-        <translation>L’assistant d’installation est disponible pour deux serveurs Debian, avec ou sans Pacemaker, dès qu’un nœud est connecté.</translation>
-    </message>
-    <message>
         <source>Checking the machines…</source>
         <translation>Vérification des machines…</translation>
     </message>
@@ -17831,6 +17840,10 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>Review and apply…</source>
         <translation>Relire et appliquer…</translation>
+    </message>
+    <message>
+        <source>Setup is available once a node is connected.</source>
+        <translation>L’installation est disponible dès qu’un nœud est connecté.</translation>
     </message>
 </context>
 <context>

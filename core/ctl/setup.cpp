@@ -47,13 +47,13 @@ bool isSettled(const StageStatus &status)
 struct SetupCall {
     ClusterProfile profile;
     SetupSpec spec;
-    const Stage *stage = nullptr; // null: all of them
+    QString stage; // empty: all of them
     ActionOptions options;
     QStringList hostKeys;
     BmcPasswords passwords;
 
-    // Empty if interrupted.
-    QList<StageStatus> checkedStages() const
+    // At least one stage, or the exit code.
+    tl::expected<QList<StageStatus>, int> checkedStages() const
     {
         OneCluster cluster(withoutBmcs(profile), toObserve, false, hostKeys);
         SetupChecks checks(profile, cluster.session().actions());
@@ -62,15 +62,19 @@ struct SetupCall {
                          [] { QCoreApplication::exit(); });
         QList<StageStatus> stages
             = QCoreApplication::exec() == Done ? checks.stages() : QList<StageStatus>();
-        stages.removeIf(
-            [this](const StageStatus &status) { return stage && status.stage != stage; });
+        if (stages.isEmpty())
+            return tl::unexpected(Interrupted);
+        stages.removeIf([this](const StageStatus &status) {
+            return !stage.isEmpty() && stage != QLatin1StringView(status.stage->id);
+        });
+        if (stages.isEmpty())
+            return tl::unexpected(
+                ended(BadInput, Message::tr("This system has no stage named %1.", {stage})));
         return stages;
     }
 
     int report(const QList<StageStatus> &stages) const
     {
-        if (stages.isEmpty())
-            return Interrupted;
         if (options.json)
             writeTo(stdout, setupDocument(profile.name, stages));
         else
@@ -92,7 +96,10 @@ struct SetupCall {
     {
         std::optional<Message> previous;
         for (;;) {
-            const QList<StageStatus> stages = checkedStages();
+            const auto checked = checkedStages();
+            if (!checked)
+                return checked.error();
+            const QList<StageStatus> &stages = *checked;
             const auto next = std::ranges::find_if_not(stages, isSettled);
             if (next == stages.end() || next->report.state == StageState::Unknown
                 || next->report.summary == previous)
@@ -107,14 +114,17 @@ struct SetupCall {
     int run(const QString &action)
     {
         if (action == u"runbook" || action == u"export") {
-            say(action == u"runbook" ? setupRunbook(spec)
+            say(action == u"runbook" ? setupRunbook({spec})
                                      : QString::fromUtf8(toJson(exportedSetup(profile))));
             return Done;
         }
-        if (action == u"check")
-            return report(checkedStages());
-        if (action == u"undo")
-            return runPlan(*stage, StageDirection::Undo);
+        if (action == u"check" || action == u"undo") {
+            const auto checked = checkedStages();
+            if (!checked)
+                return checked.error();
+            return action == u"check" ? report(*checked)
+                                      : runPlan(*checked->first().stage, StageDirection::Undo);
+        }
         options.plan = options.plan || action == u"plan";
         return apply();
     }
@@ -127,12 +137,15 @@ std::optional<int> takeStage(const QStringList &arguments, SetupCall &call)
     if (arguments.size() > 3 || !actions.contains(arguments.value(1)))
         return wrongUsage(Message::tr("expected a CLUSTER and one of: %1", {actions.join(u", ")}),
                           "setup");
-    call.stage = stageNamed(arguments.value(2));
-    if (call.stage || (arguments.size() == 2 && arguments[1] != u"undo"))
-        return std::nullopt;
     QStringList ids;
-    for (const Stage &stage : allStages())
-        ids << QString::fromLatin1(stage.id);
+    for (const Platform &platform : allPlatforms()) {
+        for (const Stage &stage : platform.stages)
+            ids << QString::fromLatin1(stage.id);
+    }
+    ids.removeDuplicates();
+    call.stage = arguments.value(2);
+    if (ids.contains(call.stage) || (arguments.size() == 2 && arguments[1] != u"undo"))
+        return std::nullopt;
     return wrongUsage(Message::tr("STAGE is one of: %1", {ids.join(u", ")}), "setup");
 }
 

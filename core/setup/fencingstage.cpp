@@ -152,7 +152,7 @@ StageReport checkFencing(const SetupState &state)
                         Message::tr("The BMC of %1 is unreachable or refuses the stored password, "
                                     "so %1 cannot be fenced.",
                                     {node.name.text()}));
-        report.needsBmcPasswords = report.needsBmcPasswords || !canLogIn(state, node.name);
+        report.needsPasswords = report.needsPasswords || !canLogIn(state, node.name);
     }
     if (!areDevicesReady(state))
         return report.concluded(StageState::Ready, Message::tr("Fence devices to configure"));

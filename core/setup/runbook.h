@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/setup/setupspec.h"
+#include "core/setup/survey.h"
 
 namespace Core
 {
 // Every stage with its commands and files, as Markdown in the current language. It has no secret.
 // Main thread.
-QString setupRunbook(const SetupSpec &spec);
+QString setupRunbook(const SetupState &state);
 } // namespace Core

@@ -15,11 +15,17 @@ namespace Core
 SetupChecks::SetupChecks(const ClusterProfile &profile, ActionSource &source, QObject *parent)
     : QObject(parent), m_profile(profile), m_spec(setupSpecOf(profile)), m_source(source)
 {
-    for (const Stage &stage : allStages())
-        m_stages << StageStatus{.stage = &stage, .report = {.summary = Message::tr("Not checked")}};
+    listStages(m_spec ? platformOf({*m_spec}) : allPlatforms().first());
     m_daily.setInterval(std::chrono::hours(24));
     m_daily.setTimerType(Qt::VeryCoarseTimer);
     connect(&m_daily, &QTimer::timeout, this, &SetupChecks::check);
+}
+
+void SetupChecks::listStages(const Platform &platform)
+{
+    m_stages.clear();
+    for (const Stage &stage : platform.stages)
+        m_stages << StageStatus{.stage = &stage, .report = {.summary = Message::tr("Not checked")}};
 }
 
 void SetupChecks::check()
@@ -60,6 +66,7 @@ Message SetupChecks::progress() const
 void SetupChecks::finish(const SetupState &state)
 {
     m_state = state;
+    listStages(platformOf(state));
     m_checkedAt = QDateTime::currentDateTimeUtc();
     SetupHistory history(setupHistoryPath(m_profile.name), m_profile);
     for (StageStatus &status : m_stages) {

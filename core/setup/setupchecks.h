@@ -41,6 +41,7 @@ signals:
     void finished();
 
 private:
+    void listStages(const Platform &platform);
     void finish(const SetupState &state);
 
     const ClusterProfile m_profile;

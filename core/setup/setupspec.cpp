@@ -5,6 +5,7 @@
 #include "core/clusterconf/corosyncfacts.h"
 #include "core/config/jsonobjectreader.h"
 #include "core/config/writtenaddress.h"
+#include "core/setup/platform.h"
 
 #include <QRegularExpression>
 
@@ -37,6 +38,37 @@ Expected<void> finishReading(JsonObjectReader &reader)
     if (reader.failed())
         return tl::unexpected(reader.error());
     return {};
+}
+
+void readSetting(JsonObjectReader &reader, const Setting &setting, SettingValues &values)
+{
+    const QString key = QString::fromLatin1(setting.key);
+    const QString value = reader.text(key, {});
+    if (value.isEmpty())
+        return;
+    values.given.insert(key, value);
+    const bool isChoice = std::ranges::any_of(setting.choices, [&](const SettingChoice &choice) {
+        return value == QLatin1StringView(choice.value);
+    });
+    if (!setting.choices.isEmpty() && !isChoice)
+        reader.fail(key, Message::tr("“%1” is not one of the possible values."));
+    else if (!matchesWhole(value, QString::fromLatin1(setting.pattern)))
+        reader.fail(key, setting.invalid);
+}
+
+// The platform is not known before the survey, so the settings of all platforms are accepted.
+SettingValues readSettings(JsonObjectReader &reader, SettingScope scope)
+{
+    SettingValues values;
+    for (const Platform &platform : allPlatforms()) {
+        for (const Stage &stage : platform.stages) {
+            for (const Setting &setting : stage.settings) {
+                if (setting.scope == scope)
+                    readSetting(reader, setting, values);
+            }
+        }
+    }
+    return values;
 }
 
 QString readClusterAddress(JsonObjectReader &reader, const ProfileMachine &machine)
@@ -78,6 +110,7 @@ SetupNode readNode(JsonObjectReader &reader, const ProfileMachine &machine)
     node.bmcGuid = reader.text(u"bmcGuid"_s, {}).remove(u'-');
     if (!matchesWhole(node.bmcGuid, u"([0-9A-Fa-f]{32})?"_s))
         reader.fail(u"bmcGuid"_s, Message::tr("“%1” must have 32 hexadecimal digits."));
+    node.settings = readSettings(reader, SettingScope::Node);
     return node;
 }
 
@@ -103,6 +136,11 @@ Expected<void> readMachines(const ClusterProfile &profile, SetupSpec &spec)
 }
 } // namespace
 
+QString SettingValues::operator[](const Setting &setting) const
+{
+    return given.value(QString::fromLatin1(setting.key), QString::fromLatin1(setting.defaultValue));
+}
+
 QList<NodeName> SetupSpec::machines() const
 {
     QList<NodeName> names = nodeNames();
@@ -122,6 +160,10 @@ Expected<SetupSpec> setupSpecOf(const ClusterProfile &profile)
         reader.fail(u"clusterName"_s,
                     Message::tr("“%1” may contain only letters, digits and hyphens."));
     spec.ipmiCipher = reader.integer(u"ipmiCipher"_s, spec.ipmiCipher, 1, 17);
+    spec.platform = reader.text(u"platform"_s, {});
+    if (!spec.platform.isEmpty() && !platformNamed(spec.platform))
+        reader.fail(u"platform"_s, Message::tr("“%1” is not one of the possible values."));
+    spec.settings = readSettings(reader, SettingScope::Cluster);
     const Expected<void> read
         = finishReading(reader).and_then([&] { return readMachines(profile, spec); });
     if (!read)

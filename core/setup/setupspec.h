@@ -5,11 +5,21 @@
 #include "core/base/error.h"
 #include "core/base/names.h"
 #include "core/config/clusterprofile.h"
+#include "core/setup/setting.h"
+
+#include <QMap>
 
 // The cluster that setup builds. It is part of the profile, under the "setup" keys of the profile
 // and of each machine, so a profile is also the setup file. It holds no secret.
 namespace Core
 {
+// The values of the stages' settings, by key.
+struct SettingValues {
+    QMap<QString, QString> given;
+
+    QString operator[](const Setting &setting) const; // its default if it was not given
+};
+
 struct SetupNode {
     NodeName name;
     QString clusterAddress; // of corosync's link 0; by default the SSH address
@@ -20,6 +30,7 @@ struct SetupNode {
     int bmcPort = 623;
     QString bmcUser;
     QString bmcGuid; // for a server that cannot report it; hexadecimal
+    SettingValues settings;
 };
 
 struct SetupSpec {
@@ -28,6 +39,8 @@ struct SetupSpec {
     NodeName quorumServer; // empty: none
     QString quorumAddress; // at which the nodes reach it
     int ipmiCipher = 3;
+    QString platform; // for the runbook when no node was surveyed; may be empty
+    SettingValues settings;
 
     QList<NodeName> nodeNames() const { return {nodes[0].name, nodes[1].name}; }
     QList<NodeName> machines() const;

@@ -23,7 +23,7 @@ struct StageReport {
     StageState state = StageState::Unknown;
     Message summary;
     QList<Finding> findings = {};
-    bool needsBmcPasswords = false;
+    bool needsPasswords = false; // one for each node; see Stage::passwordLabel
 
     void block(const char *id, Message text);
     void warn(const char *id, Message text);
@@ -51,6 +51,8 @@ struct Stage {
     void (*undo)(const StageRequest &request, ActionPlan &plan); // null: there is no undo
     // Every step that the stage takes on new servers, for the runbook.
     std::vector<Step> (*allSteps)(const SetupSpec &spec);
+    QList<Setting> settings = {};
+    Message passwordLabel = Message::tr("BMC password");
 };
 
 StageReport waitingForCluster();

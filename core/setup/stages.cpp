@@ -3,14 +3,7 @@
 #include "core/setup/stages.h"
 
 #include "core/action/steps/steps.h"
-#include "core/setup/clusterstage.h"
-#include "core/setup/fencingstage.h"
-#include "core/setup/networkstage.h"
-#include "core/setup/quorumstage.h"
-#include "core/setup/serversstage.h"
 #include "core/setup/surveyscript.h"
-#include "core/stack/pacemaker/pacemakerstack.h"
-#include "core/stack/stacks.h"
 
 #include <algorithm>
 
@@ -18,19 +11,20 @@ namespace Core
 {
 namespace
 {
-// Why no stage can be judged; none if all can.
-std::optional<StageReport> unusableSurvey(const SetupState &state)
+// Why the stage cannot be judged; none if it can.
+std::optional<StageReport> unusableSurvey(const Stage &stage, const SetupState &state)
 {
     StageReport report{.summary = Message::tr("Not checked")};
     for (const NodeName &node : state.spec.nodeNames()) {
+        const Platform *platform = platformNamed(state.of(node).value("platform"));
         if (!state.surveys.contains(node))
             report.block("setup.unreachable",
                          Message::tr("%1 could not be checked: %2",
                                      {node.text(), MessageList{state.failures.value(node).what}}));
-        else if (state.of(node).has("proxmox"))
-            report.block("setup.proxmox",
-                         Message::tr("%1 runs Proxmox VE. Setup supports only Debian with "
-                                     "Pacemaker.",
+        else if (!platform || stageNamed(QString::fromLatin1(stage.id), *platform) != &stage)
+            report.block("setup.platform",
+                         Message::tr("The system on %1 is not supported, or differs from the "
+                                     "system on the other node.",
                                      {node.text()}));
     }
     return report.isBlocked() ? std::optional(report) : std::nullopt;
@@ -85,30 +79,16 @@ struct SurveyingPlanner {
 };
 } // namespace
 
-const QList<Stage> &allStages()
-{
-    static const QList<Stage> stages{serversStage(), networkStage(), clusterStage(), fencingStage(),
-                                     quorumStage()};
-    return stages;
-}
-
-const Stage *stageNamed(const QString &id)
-{
-    const auto found = std::ranges::find_if(
-        allStages(), [&id](const Stage &stage) { return id == QLatin1StringView(stage.id); });
-    return found == allStages().end() ? nullptr : &*found;
-}
-
 StageReport checkStage(const Stage &stage, const SetupState &state)
 {
-    const std::optional<StageReport> unusable = unusableSurvey(state);
+    const std::optional<StageReport> unusable = unusableSurvey(stage, state);
     return unusable ? *unusable : stage.check(state);
 }
 
 ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRequest &request)
 {
     ActionPlan plan = emptyPlan(stage, request.state.spec);
-    if (const std::optional<StageReport> unusable = unusableSurvey(request.state))
+    if (const std::optional<StageReport> unusable = unusableSurvey(stage, request.state))
         plan.findings = unusable->findings;
     else if (direction == StageDirection::Apply)
         addApplySteps(stage, request, plan);
@@ -131,16 +111,8 @@ Planner stagePlanner(const Stage &stage, StageDirection direction, const SetupSp
 
 bool isSetupSupported(const ClusterSnapshot &snapshot)
 {
-    bool reported = false;
-    for (const Machine &machine : snapshot.machines) {
-        if (machine.kind != MachineKind::Node)
-            continue;
-        reported = reported || !machine.providers.isEmpty();
-        for (const Stack *stack : allStacks()) {
-            if (stack != &pacemakerStack() && stack->runsWith(machine.providers))
-                return false;
-        }
-    }
-    return reported;
+    return std::ranges::any_of(snapshot.machines, [](const Machine &machine) {
+        return machine.kind == MachineKind::Node && !machine.providers.isEmpty();
+    });
 }
 } // namespace Core

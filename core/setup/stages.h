@@ -2,14 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/setup/stage.h"
+#include "core/setup/platform.h"
 
 // The stages of the setup, their checks and their plans. Pure; any thread.
 namespace Core
 {
-const QList<Stage> &allStages(); // in order
-const Stage *stageNamed(const QString &id); // null: no such stage
-
 StageReport checkStage(const Stage &stage, const SetupState &state);
 
 enum class StageDirection : quint8 { Apply, Undo };
@@ -19,6 +16,6 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
 Planner stagePlanner(const Stage &stage, StageDirection direction, const SetupSpec &spec,
                      const BmcPasswords &passwords = {});
 
-// Whether the nodes have reported their software, and it is Pacemaker or no cluster at all.
+// Whether a node has connected and reported its software.
 bool isSetupSupported(const ClusterSnapshot &snapshot);
 } // namespace Core

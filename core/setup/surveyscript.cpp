@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/surveyscript.h"
 
+#include "core/setup/platform.h"
+
 namespace Core
 {
 using namespace Qt::StringLiterals;
@@ -20,7 +22,6 @@ fact boot-id "$(cat /proc/sys/kernel/random/boot_id)"
 fact uid "$(id -u)"
 fact system "$(. /etc/os-release && echo "$ID $VERSION_ID")"
 holds systemd test -d /run/systemd/system
-holds proxmox test -d /etc/pve
 [ -z "$(dpkg --audit)" ] || fact unfinished-packages yes
 for program in apt-get corosync-quorumtool pacemakerd crm_mon fence_ipmilan ipmitool \
     corosync-qdevice-net-certutil corosync-qnetd-tool; do
@@ -63,7 +64,7 @@ fact qdevice-ca "$(certificateSum /etc/corosync/qdevice/net/nssdb)"
 )sh";
 
 // Only the named parameters leave the node, never a password.
-constexpr auto pacemakerSurvey = R"sh(if pidof pacemakerd >/dev/null; then
+constexpr auto fenceDeviceSurvey = R"sh(if pidof pacemakerd >/dev/null; then
   encoded pacemaker timeout 10 crm_mon --output-as=xml -1 --inactive
   timeout 10 cibadmin --query --xpath "//primitive[@id='$device']" | sed -En \
     's/.*name="(ip|ipport|username|cipher|password_script)" value="([^"]*)".*/device-\1 \2/p'
@@ -125,15 +126,24 @@ Command bmcGuidCommand(const SetupSpec &spec, const NodeName &victim)
                u"OPERATOR"_s, u"-E"_s, u"raw"_s, u"6"_s, u"0x37"_s}};
 }
 
+QByteArray pacemakerSurvey(const SetupSpec &spec, const NodeName &machine)
+{
+    return machine == spec.quorumServer ? QByteArray() : QByteArray(fenceDeviceSurvey);
+}
+
 Command surveyCommand(const SetupSpec &spec, const NodeName &machine)
 {
     QByteArray script = commonSurvey;
     QStringList arguments;
     if (machine == spec.quorumServer) {
         script += quorumServerSurvey;
+        for (const Platform &platform : allPlatforms())
+            script += platform.survey(spec, machine);
     } else {
-        script += nodeVariables(spec, machine) + networkSurvey + clusterSurvey + pacemakerSurvey
-            + ownGuidScript;
+        script += nodeVariables(spec, machine) + networkSurvey + clusterSurvey + ownGuidScript;
+        for (const Platform &platform : allPlatforms())
+            script += QByteArray("if ") + platform.test + "; then fact platform " + platform.id
+                + '\n' + platform.survey(spec, machine) + "fi\n";
         const Command guid = bmcGuidCommand(spec, spec.peerOf(machine).name);
         arguments << guid.program << guid.arguments;
     }

@@ -22,4 +22,6 @@ Command surveyCommand(const SetupSpec &spec, const NodeName &machine);
 extern const char *const ownGuidScript;
 // Prints the system GUID of the victim's BMC. The password is read from IPMI_PASSWORD.
 Command bmcGuidCommand(const SetupSpec &spec, const NodeName &victim);
+// The part of the survey that reads Pacemaker and its fence devices.
+QByteArray pacemakerSurvey(const SetupSpec &spec, const NodeName &machine);
 } // namespace Core

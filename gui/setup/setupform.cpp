@@ -5,6 +5,7 @@
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
 
+#include <QComboBox>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -43,8 +44,10 @@ SetupForm::SetupForm(QWidget *parent) : QWidget(parent)
     setLayout(inColumn({}));
 }
 
-void SetupForm::load(const QString &stage, const Core::ClusterProfile &profile)
+void SetupForm::load(const Core::Stage &stage, const Core::ClusterProfile &profile)
 {
+    const QLatin1StringView id(stage.id);
+    m_stage = &stage;
     m_profile = profile;
     m_nodes = profile.machines;
     m_nodes.removeIf([](const Core::ProfileMachine &machine) {
@@ -57,9 +60,9 @@ void SetupForm::load(const QString &stage, const Core::ClusterProfile &profile)
     m_content = new QWidget;
     m_grid = new QGridLayout(m_content);
     m_grid->setContentsMargins({});
-    if (stage == u"network") {
+    if (id == u"network") {
         addNetworkFields();
-    } else if (stage == u"cluster") {
+    } else if (id == u"cluster") {
         addClusterRow(
             u"clusterName"_s, [] { return tr("Name in corosync"); },
             Core::setupValue(profile.unknown, u"clusterName"_s),
@@ -67,17 +70,66 @@ void SetupForm::load(const QString &stage, const Core::ClusterProfile &profile)
                 Core::setSetupValue(kept.unknown, u"clusterName"_s, text);
             })
             ->setPlaceholderText(profile.name);
-    } else if (stage == u"fencing") {
+    } else if (id == u"fencing") {
         addFencingFields();
-    } else if (stage == u"quorum-server") {
+    } else if (id == u"quorum-server") {
         addQuorumFields();
     }
+    for (const Core::Setting &setting : stage.settings)
+        addSetting(setting);
+    addPasswordRow();
     layout()->addWidget(m_content);
+}
+
+void SetupForm::addSetting(const Core::Setting &setting)
+{
+    const QString key = QString::fromLatin1(setting.key);
+    const Label label = [text = setting.label] { return Core::rendered(text); };
+    const Store store = [key](Core::ClusterProfile &kept, const QString &text) {
+        Core::setSetupValue(kept.unknown, key, text);
+    };
+    if (!setting.choices.isEmpty())
+        return addChoice(setting, store);
+    const QList<QLineEdit *> fields = setting.scope == Core::SettingScope::Node
+        ? addNodeRow(key, label)
+        : QList{addClusterRow(key, label, Core::setupValue(m_profile.unknown, key), store)};
+    const QString defaultValue = QString::fromLatin1(setting.defaultValue);
+    const QString example = QString::fromLatin1(setting.example);
+    for (QLineEdit *field : fields) {
+        whenLanguageChanges(field, [=] {
+            field->setPlaceholderText(example.isEmpty() ? defaultValue
+                                                        : tr("Example: %1").arg(example));
+        });
+    }
+}
+
+void SetupForm::addChoice(const Core::Setting &setting, const Store &store)
+{
+    const QString key = QString::fromLatin1(setting.key);
+    auto *box = new QComboBox;
+    box->setObjectName(key);
+    box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    for (const Core::SettingChoice &choice : setting.choices)
+        box->addItem({}, QString::fromLatin1(choice.value));
+    const QString given = Core::setupValue(m_profile.unknown, key);
+    box->setCurrentIndex(
+        box->findData(given.isEmpty() ? QString::fromLatin1(setting.defaultValue) : given));
+    whenLanguageChanges(box, [box, setting] {
+        box->setAccessibleName(Core::rendered(setting.label));
+        for (int index = 0; index < box->count(); ++index)
+            box->setItemText(index, Core::rendered(setting.choices[index].label));
+    });
+    connect(box, &QComboBox::currentIndexChanged, this, &SetupForm::edited);
+    const auto text = [box] { return box->currentData().toString(); };
+    m_fields.append({box, text, text(), store});
+    const int row = m_grid->rowCount();
+    m_grid->addWidget(labelFor(box, [label = setting.label] { return Core::rendered(label); }), row,
+                      0);
+    m_grid->addWidget(box, row, 1, 1, 2);
 }
 
 void SetupForm::addNetworkFields()
 {
-    addNodeHeadings();
     const QList<QLineEdit *> addresses
         = addNodeRow(u"clusterAddress"_s, [] { return tr("Cluster address"); });
     const QList<QLineEdit *> replication
@@ -93,7 +145,6 @@ void SetupForm::addNetworkFields()
 
 void SetupForm::addFencingFields()
 {
-    addNodeHeadings();
     addNodeRow(u"bmc"_s, [] { return tr("BMC (user@address)"); });
     addNodeRow(u"bmcGuid"_s, [] { return tr("BMC GUID (optional)"); });
     addClusterRow(
@@ -104,19 +155,24 @@ void SetupForm::addFencingFields()
                                 text.isEmpty() ? QJsonValue() : QJsonValue(text.toInt()));
         })
         ->setPlaceholderText(QString::number(Core::SetupSpec().ipmiCipher));
+}
+
+void SetupForm::addPasswordRow()
+{
+    const Label label = [text = m_stage->passwordLabel] { return Core::rendered(text); };
     const int row = m_grid->rowCount();
     for (const Core::ProfileMachine &node : std::as_const(m_nodes)) {
         auto *field = new QLineEdit;
         field->setObjectName(u"password-"_s + node.name.text());
         field->setEchoMode(QLineEdit::Password);
-        whenLanguageChanges(field, [field, name = node.name.text()] {
-            field->setAccessibleName(tr("%1 of %2").arg(tr("BMC password"), name));
+        whenLanguageChanges(field, [field, label, name = node.name.text()] {
+            field->setAccessibleName(tr("%1 of %2").arg(label(), name));
         });
         m_passwords.insert(node.name, field);
         m_passwordRow << field;
         m_grid->addWidget(field, row, int(m_passwordRow.size()));
     }
-    m_passwordRow << worded(new QLabel, [] { return tr("BMC password"); });
+    m_passwordRow << worded(new QLabel, label);
     m_grid->addWidget(m_passwordRow.last(), row, 0);
 }
 
@@ -134,12 +190,15 @@ void SetupForm::addQuorumFields()
 
 void SetupForm::addNodeHeadings()
 {
+    if (m_grid->itemAtPosition(0, 1))
+        return;
     for (int index = 0; index < m_nodes.size(); ++index)
         m_grid->addWidget(textLabel(m_nodes[index].name.text(), "section"), 0, index + 1);
 }
 
 QList<QLineEdit *> SetupForm::addNodeRow(const QString &key, const Label &label)
 {
+    addNodeHeadings();
     const int row = m_grid->rowCount();
     QList<QLineEdit *> fields;
     for (const Core::ProfileMachine &node : std::as_const(m_nodes)) {
@@ -175,7 +234,7 @@ QLineEdit *SetupForm::addField(const QString &name, const QString &value, const 
     auto *field = new QLineEdit(value);
     field->setObjectName(name);
     connect(field, &QLineEdit::textChanged, this, &SetupForm::edited);
-    m_fields.append({field, value, store});
+    m_fields.append({field, [field] { return field->text().trimmed(); }, value, store});
     return field;
 }
 
@@ -189,14 +248,14 @@ void SetupForm::setPasswordsVisible(bool visible)
 
 bool SetupForm::isModified() const
 {
-    return std::ranges::any_of(
-        m_fields, [](const Field &field) { return field.edit->text().trimmed() != field.loaded; });
+    return std::ranges::any_of(m_fields,
+                               [](const Field &field) { return field.text() != field.loaded; });
 }
 
 void SetupForm::applyTo(Core::ClusterProfile &profile) const
 {
     for (const Field &field : m_fields) {
-        if (const QString text = field.edit->text().trimmed(); text != field.loaded)
+        if (const QString text = field.text(); text != field.loaded)
             field.store(profile, text);
     }
 }

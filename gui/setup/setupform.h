@@ -21,7 +21,8 @@ public:
     explicit SetupForm(QWidget *parent = nullptr);
 
     // Discards what was typed.
-    void load(const QString &stage, const Core::ClusterProfile &profile);
+    void load(const Core::Stage &stage, const Core::ClusterProfile &profile);
+    const Core::Stage *stage() const { return m_stage; }
     void setPasswordsVisible(bool visible);
     bool isModified() const;
     void applyTo(Core::ClusterProfile &profile) const; // never includes a password
@@ -36,13 +37,17 @@ private:
     using Store = std::function<void(Core::ClusterProfile &, const QString &text)>;
     using Label = std::function<QString()>;
     struct Field {
-        QLineEdit *edit;
+        QWidget *edit;
+        std::function<QString()> text;
         QString loaded;
         Store store;
     };
     void addNetworkFields();
     void addFencingFields();
     void addQuorumFields();
+    void addSetting(const Core::Setting &setting);
+    void addChoice(const Core::Setting &setting, const Store &store);
+    void addPasswordRow();
     void addNodeHeadings();
     // A field for each node. `key` is under the machine's "setup", or "bmc" for its BMC.
     QList<QLineEdit *> addNodeRow(const QString &key, const Label &label);
@@ -50,6 +55,7 @@ private:
                              const Store &store);
     QLineEdit *addField(const QString &name, const QString &value, const Store &store);
 
+    const Core::Stage *m_stage = nullptr;
     Core::ClusterProfile m_profile;
     QList<Core::ProfileMachine> m_nodes;
     QWidget *m_content = nullptr;

@@ -28,7 +28,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 constexpr int stageListWidth = 280;
-constexpr int stageRowHeight = 52;
+constexpr int stageRowHeight = 50;
 constexpr int narrowestWithList = 820; // px; beside the action sheet only the stage is shown
 constexpr qint64 recheckAfterSeconds = 60;
 
@@ -49,9 +49,6 @@ SetupPage::SetupPage(const Theme &theme, QWidget *parent)
     m_list->setObjectName(u"stages"_s);
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    for (qsizetype row = 0; row < Core::allStages().size(); ++row)
-        (new QListWidgetItem(m_list))->setSizeHint({0, stageRowHeight});
-    m_list->setCurrentRow(0);
     m_listCard->setFixedWidth(stageListWidth);
     m_details = buildDetails();
     setLayout(inRow({{m_unavailable, 1}, m_listCard, {m_details, 1}}, 10));
@@ -88,7 +85,9 @@ QLayout *SetupPage::buildButtons()
     QToolButton *runbook = worded(linkButton(), [] { return tr("Save as a runbook…"); });
     connect(runbook, &QToolButton::clicked, this, [this] {
         saveFile(tr("Save the runbook"), m_checks->profile().name + u"-setup.md"_s,
-                 u"Markdown (*.md)"_s, Core::setupRunbook(*m_checks->spec()).toUtf8());
+                 u"Markdown (*.md)"_s,
+                 Core::setupRunbook(m_checks->state().value_or(Core::SetupState{*m_checks->spec()}))
+                     .toUtf8());
     });
     QToolButton *file = worded(linkButton(), [] { return tr("Export the setup file…"); });
     connect(file, &QToolButton::clicked, this, [this] {
@@ -139,13 +138,16 @@ void SetupPage::applySettingsTo(Core::ClusterProfile &profile) const
 
 const Core::StageStatus &SetupPage::selected() const
 {
-    return m_checks->stages()[std::max(0, m_list->currentRow())];
+    return m_checks
+        ->stages()[std::clamp(m_list->currentRow(), 0, int(m_checks->stages().size()) - 1)];
 }
 
 // Moves to the first open stage on the first result, and when the selected stage has just passed.
 void SetupPage::takeResult()
 {
     const QList<Core::StageStatus> &stages = m_checks->stages();
+    if (m_form->stage() != selected().stage || m_list->count() != stages.size())
+        loadSettings(); // the survey found another platform
     const auto open = std::ranges::find_if(stages, [](const Core::StageStatus &status) {
         return status.report.state != Core::StageState::Done;
     });
@@ -159,8 +161,15 @@ void SetupPage::takeResult()
 
 void SetupPage::loadSettings()
 {
-    if (m_checks)
-        m_form->load(QString::fromLatin1(selected().stage->id), m_checks->profile());
+    if (m_checks) {
+        const QSignalBlocker blocker(m_list);
+        while (m_list->count() > m_checks->stages().size())
+            delete m_list->item(m_list->count() - 1);
+        while (m_list->count() < m_checks->stages().size())
+            (new QListWidgetItem(m_list))->setSizeHint({0, stageRowHeight});
+        m_list->setCurrentRow(std::max(0, m_list->currentRow()));
+        m_form->load(*selected().stage, m_checks->profile());
+    }
     refresh();
 }
 
@@ -182,8 +191,7 @@ void SetupPage::refresh()
 {
     m_list->setAccessibleName(tr("Setup stages"));
     m_steps->setAccessibleName(tr("Steps of the next plan"));
-    m_unavailable->setText(tr("Setup is available for two Debian servers, with or without "
-                              "Pacemaker, once a node is connected."));
+    m_unavailable->setText(tr("Setup is available once a node is connected."));
     m_unavailable->setVisible(!m_checks);
     m_details->setVisible(m_checks);
     m_listCard->setVisible(m_checks && width() >= narrowestWithList);
@@ -221,7 +229,7 @@ void SetupPage::refreshState()
     m_findings->showProblems({.findings = status.report.findings}, std::nullopt);
     m_findings->setVisible(!status.report.findings.isEmpty());
     m_selectedWasReady = status.report.state == Core::StageState::Ready;
-    m_form->setPasswordsVisible(m_selectedWasReady && status.report.needsBmcPasswords);
+    m_form->setPasswordsVisible(m_selectedWasReady && status.report.needsPasswords);
     m_steps->setPlainText(stepsText());
     m_steps->setVisible(!m_steps->document()->isEmpty());
 }

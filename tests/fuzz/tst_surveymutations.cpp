@@ -39,7 +39,8 @@ private slots:
                 const QByteArray text = mutated(SetupSample::captured(moment, machine), random);
                 state.surveys.remove(machine);
                 state.add(machine, CommandOutput{.out = text}, QDateTime::fromSecsSinceEpoch(0));
-                const Stage &stage = allStages()[round % allStages().size()];
+                const QList<Stage> &stages = platformOf(state).stages;
+                const Stage &stage = stages[round % stages.size()];
                 for (const auto direction : {StageDirection::Apply, StageDirection::Undo}) {
                     const ActionPlan plan = planStage(stage, direction, {state, snapshot});
                     QVERIFY(plan.blocked() || (!plan.steps.empty() && plan.steps.back().verify));

@@ -71,12 +71,13 @@ private slots:
         QVERIFY(desk.part<QListWidget>("stages").currentItem()->text().startsWith(u"Fencing"));
     }
 
-    void itIsNotListedOnProxmoxVe()
+    void itIsNotListedBeforeANodeHasConnected()
     {
         SetupDesk desk("bare");
-        Core::ClusterSnapshot proxmox = SetupSample::snapshot();
-        proxmox.machines[SetupSample::n1].providers << u"cman"_s;
-        desk.source.publish(proxmox);
+        Core::ClusterSnapshot silent = SetupSample::snapshot();
+        for (Core::Machine &machine : silent.machines)
+            machine.providers.clear();
+        desk.source.publish(silent);
         QTRY_VERIFY(!desk.listsSetup());
         QVERIFY(!desk.part<QPushButton>("applyStage").isVisible());
     }

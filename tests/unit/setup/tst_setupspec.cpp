@@ -73,13 +73,13 @@ private slots:
     {
         const QByteArray file = toJson(exportedSetup(SetupSample::profile()));
         QVERIFY(!file.contains("/keys/admin"));
-        QCOMPARE(setupRunbook(profileFromJson(file).and_then(setupSpecOf).value()),
-                 setupRunbook(setupSpecOf(SetupSample::profile()).value()));
+        QCOMPARE(setupRunbook({profileFromJson(file).and_then(setupSpecOf).value()}),
+                 setupRunbook({setupSpecOf(SetupSample::profile()).value()}));
     }
 
     void theRunbookHasEveryStage()
     {
-        const QString runbook = setupRunbook(setupSpecOf(SetupSample::profile()).value());
+        const QString runbook = setupRunbook({setupSpecOf(SetupSample::profile()).value()});
         for (const char *line :
              {"apt-get", "+ iface cross inet static", "ring1_addr: 198.51.100.2",
               "n1# stonith_admin --reboot n2", "n2# stonith_admin --reboot n1", "host: 192.0.2.3"})

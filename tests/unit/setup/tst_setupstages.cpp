@@ -21,7 +21,7 @@ QString statesOf(const SetupState &state)
     const QStringList words{u"unknown"_s, u"waiting"_s, u"skipped"_s,
                             u"blocked"_s, u"ready"_s,   u"done"_s};
     QStringList states;
-    for (const Stage &stage : allStages())
+    for (const Stage &stage : platformOf(state).stages)
         states << words[int(checkStage(stage, state).state)];
     return states.join(u' ');
 }
@@ -75,7 +75,7 @@ private slots:
 
     void aFinishedStageHasNothingToRun()
     {
-        for (const Stage &stage : allStages()) {
+        for (const Stage &stage : allPlatforms().first().stages) {
             const ActionPlan plan
                 = planOf(QLatin1StringView(stage.id), SetupSample::state("complete"));
             QCOMPARE(blockersOf(plan), u"setup.done"_s);
@@ -101,8 +101,8 @@ private slots:
         state = SetupSample::state("bare");
         setFact(state, n2, "hostname", u"debian"_s);
         QCOMPARE(blockersOf(planOf(u"servers"_s, state)), u"setup.hostname"_s);
-        setFact(state, n1, "proxmox", u"yes"_s);
-        QCOMPARE(blockersOf(planOf(u"servers"_s, state)), u"setup.proxmox"_s);
+        setFact(state, n1, "platform", u"other"_s);
+        QCOMPARE(blockersOf(planOf(u"servers"_s, state)), u"setup.platform"_s);
     }
 
     void anInterruptedInstallationIsFinished()
