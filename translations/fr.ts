@@ -11975,7 +11975,7 @@
     </message>
     <message>
         <source>“%1” is not one of the possible values.</source>
-        <translation>« %1 » ne fait pas partie des valeurs possibles.</translation>
+        <translation>«&#xa0;%1&#xa0;» ne fait pas partie des valeurs possibles.</translation>
     </message>
     <message>
         <source>BMC password</source>
@@ -11984,6 +11984,182 @@
     <message>
         <source>The system on %1 is not supported, or differs from the system on the other node.</source>
         <translation>Le système de %1 n’est pas pris en charge, ou diffère de celui de l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>Unused disk</source>
+        <translation>Disque inutilisé</translation>
+    </message>
+    <message>
+        <source>“%1” must be a device, such as /dev/sdb.</source>
+        <translation>« %1 » doit être un périphérique, par exemple /dev/sdb.</translation>
+    </message>
+    <message>
+        <source>Guest name</source>
+        <translation>Nom de l’invité</translation>
+    </message>
+    <message>
+        <source>“%1” must start with a letter and have 2 to 31 letters, digits or hyphens.</source>
+        <translation>« %1 » doit commencer par une lettre et compter de 2 à 31 lettres, chiffres ou tirets.</translation>
+    </message>
+    <message>
+        <source>Guest ID</source>
+        <translation>Identifiant de la VM</translation>
+    </message>
+    <message>
+        <source>“%1” must be a number, 100 or higher.</source>
+        <translation>« %1 » doit être un nombre supérieur ou égal à 100.</translation>
+    </message>
+    <message>
+        <source>Memory (MiB)</source>
+        <translation>Mémoire (Mio)</translation>
+    </message>
+    <message>
+        <source>“%1” must be a number of MiB, such as 2048.</source>
+        <translation>« %1 » doit être un nombre de Mio, par exemple 2048.</translation>
+    </message>
+    <message>
+        <source>Guest disk size</source>
+        <translation>Taille du disque de l’invité</translation>
+    </message>
+    <message>
+        <source>“%1” must be a size, such as 512M or 32G.</source>
+        <translation>« %1 » doit être une taille, par exemple 512M ou 32G.</translation>
+    </message>
+    <message>
+        <source>Network bridge</source>
+        <translation>Bridge réseau</translation>
+    </message>
+    <message>
+        <source>ISO or disk image</source>
+        <translation>Image ISO ou image disque</translation>
+    </message>
+    <message>
+        <source>“%1” must be a path without spaces.</source>
+        <translation>« %1 » doit être un chemin sans espaces.</translation>
+    </message>
+    <message>
+        <source>The resync of %1 has stopped: %2, %3.</source>
+        <translation>La resynchronisation de %1 s’est arrêtée : %2, %3.</translation>
+    </message>
+    <message>
+        <source>%1 % synchronized</source>
+        <translation>%1 % synchronisés</translation>
+    </message>
+    <message>
+        <source>%1 is not in sync yet.</source>
+        <translation>%1 n’est pas encore synchronisée.</translation>
+    </message>
+    <message>
+        <source>Write %1</source>
+        <translation>Écrire %1</translation>
+    </message>
+    <message>
+        <source>Copy %1 to %2</source>
+        <translation>Copier %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Create the metadata of %1 on %2</source>
+        <translation>Créer les métadonnées de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 on %2 has no DRBD metadata.</source>
+        <translation>%1 sur %2 n’a pas de métadonnées DRBD.</translation>
+    </message>
+    <message>
+        <source>%1 does not connect. Check the replication link and the firewalls.</source>
+        <translation>%1 ne se connecte pas. Vérifiez le lien de réplication et les pare-feu.</translation>
+    </message>
+    <message>
+        <source>Connect %1</source>
+        <translation>Connecter %1</translation>
+    </message>
+    <message>
+        <source>Start the first sync of %1 from %2</source>
+        <translation>Lancer la synchronisation initiale de %1 depuis %2</translation>
+    </message>
+    <message>
+        <source>%1 is not UpToDate on %2.</source>
+        <translation>%1 n’est pas UpToDate sur %2.</translation>
+    </message>
+    <message>
+        <source>Wait until %1 is in sync</source>
+        <translation>Attendre la synchronisation de %1</translation>
+    </message>
+    <message>
+        <source>it is read-only</source>
+        <translation>il est en lecture seule</translation>
+    </message>
+    <message>
+        <source>it has the partition %1</source>
+        <translation>il contient la partition %1</translation>
+    </message>
+    <message>
+        <source>it is used as %1</source>
+        <translation>il est utilisé comme %1</translation>
+    </message>
+    <message>
+        <source>it has a signature of type %1</source>
+        <translation>il porte une signature de type %1</translation>
+    </message>
+    <message>
+        <source>%1 refers to it</source>
+        <translation>%1 y fait référence</translation>
+    </message>
+    <message>
+        <source>it belongs to %1</source>
+        <translation>il appartient à %1</translation>
+    </message>
+    <message>
+        <source>it cannot be opened exclusively</source>
+        <translation>son ouverture exclusive est impossible</translation>
+    </message>
+    <message>
+        <source>it contains data at byte %1</source>
+        <translation>il contient des données à l’octet %1</translation>
+    </message>
+    <message>
+        <source>the check with %1 failed</source>
+        <translation>le contrôle avec %1 a échoué</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is not blank: %3. Choose another disk, or erase this one completely if its data is no longer needed.</source>
+        <translation>%1 sur %2 n’est pas vierge : %3. Choisissez un autre disque, ou effacez entièrement celui-ci si ses données ne servent plus.</translation>
+    </message>
+    <message>
+        <source>Enter the disk of %1.</source>
+        <translation>Indiquez le disque de %1.</translation>
+    </message>
+    <message>
+        <source>%1 has no disk named %2.</source>
+        <translation>%1 n’a pas de disque nommé %2.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 (%3, serial number %4) has no partition, signature or user, and all sampled blocks are empty.</source>
+        <translation>%1 sur %2 (%3, numéro de série %4) n’a ni partition ni signature, n’est pas utilisé, et tous les blocs échantillonnés sont vides.</translation>
+    </message>
+    <message>
+        <source>the checks did not finish</source>
+        <translation>les contrôles n’ont pas abouti</translation>
+    </message>
+    <message>
+        <source>Disks of %1: %2</source>
+        <translation>Disques de %1 : %2</translation>
+    </message>
+    <message>
+        <source>Both nodes see the same disk (WWN %1). Replication requires a separate disk in each node.</source>
+        <translation>Les deux nœuds voient le même disque (WWN %1). La réplication exige un disque distinct dans chaque nœud.</translation>
+    </message>
+    <message>
+        <source>The disks differ in size. Only %1 can be replicated.</source>
+        <translation>Les disques n’ont pas la même taille. La réplication est limitée à %1.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 reports no serial number. Make sure that it is the right disk.</source>
+        <translation>%1 sur %2 n’indique pas de numéro de série. Vérifiez qu’il s’agit du bon disque.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is no longer the disk that was confirmed.</source>
+        <translation>%1 sur %2 n’est plus le disque qui a été confirmé.</translation>
     </message>
 </context>
 <context>

@@ -18,6 +18,12 @@ void StageReport::warn(const char *id, Message text)
         .id = QString::fromLatin1(id), .severity = Severity::Warning, .text = std::move(text)};
 }
 
+void StageReport::note(const char *id, Message text)
+{
+    findings << Finding{
+        .id = QString::fromLatin1(id), .severity = Severity::Note, .text = std::move(text)};
+}
+
 bool StageReport::isBlocked() const
 {
     return std::ranges::count(findings, Severity::Blocker, &Finding::severity) > 0;

@@ -27,6 +27,7 @@ struct StageReport {
 
     void block(const char *id, Message text);
     void warn(const char *id, Message text);
+    void note(const char *id, Message text);
     bool isBlocked() const;
     // Sets the state and the summary, unless a blocker was found.
     StageReport concluded(StageState reached, Message text) const;

@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/message.h"
+#include "core/setup/setting.h"
+
+// The settings that several platforms use.
+namespace Core
+{
+Setting diskSetting(); // of each node
+Setting guestNameSetting();
+Setting guestIdSetting();
+Setting guestMemorySetting(); // MiB
+Setting guestDiskSetting(); // see mebibytesOf()
+Setting guestBridgeSetting();
+Setting guestImageSetting();
+
+// "512" or "512M" is 512; "2G" is 2048.
+qint64 mebibytesOf(const QString &size);
+} // namespace Core

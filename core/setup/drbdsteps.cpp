@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/drbdsteps.h"
+
+#include "core/setup/setupsteps.h"
+
+#include <QRandomGenerator>
+#include <QRegularExpression>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// Without a terminal, drbdmeta answers each of its own questions with no.
+constexpr auto createMetadataScript = R"(drbdadm create-md "$1" </dev/null)";
+constexpr auto hasMetadataScript = R"(blkid -p -o value -s TYPE "$1" | grep -x drbd)";
+constexpr auto drbdConnectedScript
+    = R"(drbdadm cstate "$1" | grep -E '^(Connected|Sync|PausedSync)')";
+
+// The peer's state is known only while the nodes are connected.
+constexpr auto firstSyncScript = R"sh(state=$(drbdadm dstate "$1")
+[ "$state" = Inconsistent/Inconsistent ] || { echo "$1 is $state" >&2; exit 1; }
+drbdadm -- --overwrite-data-of-peer primary "$1")sh";
+
+// DRBD 8 reports the progress in /proc/drbd, DRBD 9 in its status.
+constexpr auto syncProgressScript = R"sh(drbdadm cstate "$1"; drbdadm dstate "$1"
+minor=$(drbdadm sh-minor "$1")
+sed -n "/^ *$minor: /,/sync'ed/s/.*sync'ed: *\([0-9.]*\).*/done:\1/p" /proc/drbd | head -n 1
+drbdadm status "$1" 2>/dev/null | grep -o 'done:[0-9.]*' || true)sh";
+
+QByteArray randomSecret()
+{
+    std::array<quint32, 4> words{};
+    QRandomGenerator::system()->fillRange(words.data(), words.size());
+    return QByteArray(reinterpret_cast<const char *>(words.data()), sizeof(words)).toHex();
+}
+
+Expected<void> writeSecretFile(Shell &shell, const NodeName &node, const QString &path,
+                               const QByteArray &content)
+{
+    return executed(shell, node, writeCommand({node, path, content, u"600"_s}));
+}
+
+// drbdadm prints the secret, so its output is dropped.
+Expected<void> confirmResourceFile(Shell &shell, const NodeName &node, const QString &path)
+{
+    return executed(shell, node,
+                    visibleScript(R"(test -s "$1" && drbdadm dump all >/dev/null)", {path}));
+}
+
+Expected<void> followSync(Shell &shell, const NodeName &node, const QString &resource)
+{
+    const Command query = visibleScript(syncProgressScript, {resource});
+    for (std::chrono::seconds pause = 1s;; pause = std::min(pause * 2, 60s)) {
+        if (const Expected<CommandOutput> output = shell.run(node, query)) {
+            const QStringList lines = QString::fromUtf8(output->out).split(u'\n');
+            if (lines.value(1) == u"UpToDate/UpToDate")
+                return {};
+            if (lines.value(0) == u"StandAlone" || lines.value(1).contains(u"Diskless"))
+                return unseen(Message::tr("The resync of %1 has stopped: %2, %3.",
+                                          {resource, lines.value(0), lines.value(1)}));
+            const double percent = lines.value(2).section(u':', 1).toDouble();
+            shell.tell({Message::tr("%1 % synchronized", {qint64(percent)}), percent / 100});
+            if (percent > 50)
+                pause = std::min(pause, 10s);
+        }
+        if (!shell.sleepFor(pause))
+            return unseen(Message::tr("%1 is not in sync yet.", {resource}));
+    }
+}
+} // namespace
+
+Step writeDrbdResourceStep(const DrbdResourceFile &file, const QList<NodeName> &nodes)
+{
+    QStringList preview;
+    for (const NodeName &node : nodes)
+        preview << previewOn(node, writeCommand({node, file.path, {}, u"600"_s}));
+    preview << fileDiff(file.path, {}, file.text);
+    const auto write = [=](Shell &shell) {
+        const QByteArray content
+            = QByteArray(file.text).replace(drbdSecretPlaceholder, randomSecret());
+        Expected<void> done;
+        for (const NodeName &node : nodes)
+            done = done.and_then([&] { return writeSecretFile(shell, node, file.path, content); });
+        return done;
+    };
+    const auto verify = [=](Shell &shell) {
+        Expected<void> done;
+        for (const NodeName &node : nodes)
+            done = done.and_then([&] { return confirmResourceFile(shell, node, file.path); });
+        return done;
+    };
+    return {{.title = Message::tr("Write %1", {file.path}),
+             .preview = preview.join(u'\n'),
+             .timeout = 2min},
+            write,
+            verify};
+}
+
+Step copyDrbdResourceStep(const QString &path, const NodeName &from, const NodeName &to)
+{
+    const auto copy = [=](Shell &shell) {
+        return readSecretFile(shell, from, path).and_then([&](const QByteArray &content) {
+            return writeSecretFile(shell, to, path, content);
+        });
+    };
+    return {{.title = Message::tr("Copy %1 to %2", {path, to.text()}),
+             .preview = previewOn(from, commandLine({u"cat"_s, path})) + u'\n'
+                 + previewOn(to, writeCommand({to, path, {}, u"600"_s})),
+             .timeout = 2min},
+            copy,
+            [=](Shell &shell) { return confirmResourceFile(shell, to, path); }};
+}
+
+Step createDrbdMetadataStep(const NodeName &node, const QString &resource, const QString &backing)
+{
+    return testedStep(
+        {.title = Message::tr("Create the metadata of %1 on %2", {resource, node.text()}),
+         .timeout = 5min},
+        {{node, visibleScript(createMetadataScript, {resource})}},
+        {{node, visibleScript(hasMetadataScript, {backing}),
+          Message::tr("%1 on %2 has no DRBD metadata.", {backing, node.text()})}});
+}
+
+Step connectDrbdStep(const QList<NodeName> &nodes, const QString &resource)
+{
+    QList<MachineCommand> commands;
+    QList<StateTest> tests;
+    for (const NodeName &node : nodes) {
+        commands.append(
+            {node, visibleScript(R"(modprobe drbd && drbdadm adjust "$1")", {resource})});
+        tests.append({node, visibleScript(drbdConnectedScript, {resource}),
+                      Message::tr("%1 does not connect. Check the replication link and the "
+                                  "firewalls.",
+                                  {resource})});
+    }
+    return testedStep({.title = Message::tr("Connect %1", {resource}), .timeout = 90s}, commands,
+                      tests);
+}
+
+Step startFirstSyncStep(const NodeName &source, const QString &resource)
+{
+    return testedStep(
+        {.title = Message::tr("Start the first sync of %1 from %2", {resource, source.text()}),
+         .timeout = 1min,
+         .pointOfNoReturn = true},
+        {{source, visibleScript(firstSyncScript, {resource})}},
+        {{source, visibleScript(R"(drbdadm dstate "$1" | grep ^UpToDate/)", {resource}),
+          Message::tr("%1 is not UpToDate on %2.", {resource, source.text()})}});
+}
+
+Step awaitDrbdSyncStep(const NodeName &node, const QString &resource)
+{
+    return watchStep(
+        {.title = Message::tr("Wait until %1 is in sync", {resource}),
+         .preview = previewOn(node, commandLine({u"drbdadm"_s, u"dstate"_s, resource})),
+         .timeout = 72h,
+         .mayStopWatching = true},
+        [=](Shell &shell) { return followSync(shell, node, resource); });
+}
+
+QByteArray withLvmFilter(const QByteArray &conf, const QStringList &patterns, const QString &key)
+{
+    QString text = QString::fromUtf8(conf);
+    const QString list = u'"' + patterns.join(u"\", \"") + u'"';
+    const auto find = [&text](const QString &pattern) {
+        return QRegularExpression(pattern, QRegularExpression::MultilineOption).match(text);
+    };
+    if (const auto filter = find(uR"(^[ \t]*%1\s*=\s*\[(?=(\s*\])?))"_s.arg(key));
+        filter.hasMatch()) {
+        const bool isEmpty = filter.capturedLength(1) > 0;
+        return text.insert(filter.capturedEnd(), u' ' + list + (isEmpty ? u""_s : u","_s)).toUtf8();
+    }
+    // A single pattern may be written without brackets.
+    if (const auto single = find(uR"(^[ \t]*%1\s*=\s*("[^"]*"))"_s.arg(key)); single.hasMatch())
+        return text
+            .replace(single.capturedStart(1), single.capturedLength(1),
+                     u"[ %1, %2 ]"_s.arg(list, single.captured(1)))
+            .toUtf8();
+    const auto section = find(uR"(^[ \t]*devices\s*\{)"_s);
+    if (!section.hasMatch())
+        return {};
+    return text.insert(section.capturedEnd(), u"\n\t%1 = [ %2 ]"_s.arg(key, list)).toUtf8();
+}
+} // namespace Core

@@ -1,0 +1,220 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/unuseddisk.h"
+
+#include "core/action/steps/steps.h"
+#include "core/setup/commonsettings.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto listDisksScript = R"sh(lsblk -dnrb -o NAME,TYPE,SIZE |
+  sed -n '/^\(drbd\|zram\|zd\)/d; s/ disk / /p' | sed 's/^/disk-listed /'
+)sh";
+
+// Sets $disk to the device node and $block to its folder in sysfs.
+constexpr auto identifyDiskScript = R"sh(disk=$(readlink -f "$root$device")
+name=${disk##*/}
+block=$root/sys/class/block/$name
+if [ -e "$disk" ] && [ -e "$block/size" ]; then
+  stable=/dev/$name
+  names=$stable
+  for link in "$root"/dev/disk/by-*/*; do
+    [ "$(readlink -f "$link")" = "$disk" ] || continue
+    names="$names ${link#"$root"}"
+    case $stable$link in /dev/"$name"*/by-id/*) stable=${link#"$root"};; esac
+  done
+  property() { udevadm info --query=property --name="$disk" | sed -n "s/^$1=//p"; }
+  echo "disk-device $stable"
+  echo "disk-sectors $(cat "$block/size")"
+  echo "disk-serial $({ property ID_SERIAL_SHORT; cat "$block/serial" "$block/device/serial"; } | head -n 1)"
+  echo "disk-wwn $(property ID_WWN_WITH_EXTENSION)"
+  echo "disk-model $(head -n 1 "$block/device/model")"
+)sh";
+
+// Reads the first and last MiB and 400 samples in between. The exclusive open fails if the kernel
+// has the device in use, even in another mount namespace.
+constexpr auto probeDiskScript = R"sh(  used() { sed -n "s|^..*|disk-use $1 &|p"; }
+  [ "$(cat "$block/ro")" = 0 ] || echo "disk-use read-only"
+  ls "$block" | grep "^$name" | used partition
+  ls "$block/holders" | used holder
+  awk -v disk="/dev/$name" '$1 == disk { print $2 }' "$root/proc/mounts" | used mount
+  awk -v disk="/dev/$name" '$1 == disk { print "swap" }' "$root/proc/swaps" | used mount
+  signatures=$(wipefs -n -p "$disk") || echo "disk-use unchecked wipefs"
+  echo "$signatures" | grep -v '^#' | awk -F , '{ print $NF }' | sort -u | used signature
+  for alias in $names; do echo "$alias"; done | {
+    grep -rlswF -f - "$root/etc/fstab" "$root/etc/crypttab" "$root/etc/drbd.conf" "$root/etc/drbd.d" \
+      "$root/etc/libvirt/qemu" "$root/etc/binome/guests" "$root/etc/tgt" "$root"/etc/pve/nodes/*/*/*.conf
+  } | used file
+  ! command -v pvs >/dev/null || pvs --noheadings -o pv_name | grep -wF "/dev/$name" | used lvm
+  ! command -v zpool >/dev/null || zpool status -LP | grep -owF "/dev/$name" | used zfs
+  perl -MFcntl -e 'my ($path, $size) = ($ARGV[0], $ARGV[1] * 512);
+    sysopen(my $disk, $path, O_RDONLY | O_EXCL) or do { print "disk-use busy\n"; exit };
+    my @samples = ([0, 1048576], [$size > 1048576 ? $size - 1048576 : 0, 1048576],
+      map { [int($size / 400 * $_ / 4096) * 4096, 16384] } 1 .. 399);
+    for (@samples) {
+      sysseek($disk, $$_[0], 0) && sysread($disk, my $data, $$_[1]) or exit 1;
+      if ($data =~ /[^\0]/) { print "disk-use data ", $$_[0] + $-[0], "\n"; exit }
+    }' "$disk" "$(cat "$block/size")" || echo "disk-use unchecked perl"
+  echo "disk-probed yes"
+fi
+)sh";
+
+Message describeUse(const QString &line)
+{
+    const QString kind = line.section(u' ', 0, 0);
+    const QString detail = line.section(u' ', 1);
+    if (kind == u"read-only")
+        return Message::tr("it is read-only");
+    if (kind == u"partition")
+        return Message::tr("it has the partition %1", {detail});
+    if (kind == u"holder" || kind == u"mount")
+        return Message::tr("it is used as %1", {detail});
+    if (kind == u"signature")
+        return Message::tr("it has a signature of type %1", {detail});
+    if (kind == u"file")
+        return Message::tr("%1 refers to it", {detail});
+    if (kind == u"lvm" || kind == u"zfs")
+        return Message::tr("it belongs to %1", {kind.toUpper()});
+    if (kind == u"busy")
+        return Message::tr("it cannot be opened exclusively");
+    if (kind == u"data")
+        return Message::tr("it contains data at byte %1", {detail});
+    return Message::tr("the check with %1 failed", {detail});
+}
+
+Message diskInUse(const NodeName &node, const QString &device, const SurveyedDisk &disk)
+{
+    return Message::tr("%1 on %2 is not blank: %3. Choose another disk, or erase this one "
+                       "completely if its data is no longer needed.",
+                       {device, node.text(), disk.uses});
+}
+
+QString chosenDisk(const SetupState &state, const NodeName &node)
+{
+    return state.spec.node(node).settings[diskSetting()];
+}
+
+void checkUnusedDisk(const SetupState &state, const NodeName &node, StageReport &report)
+{
+    const QString device = chosenDisk(state, node);
+    const SurveyedDisk disk = surveyedDisk(state.of(node));
+    if (device.isEmpty())
+        report.block("setup.disk.missing", Message::tr("Enter the disk of %1.", {node.text()}));
+    else if (disk.device.isEmpty())
+        report.block("setup.disk.missing",
+                     Message::tr("%1 has no disk named %2.", {node.text(), device}));
+    else if (!disk.uses.isEmpty())
+        report.block("setup.disk.used", diskInUse(node, device, disk));
+    else
+        report.note("setup.disk.unused",
+                    Message::tr("%1 on %2 (%3, serial number %4) has no partition, signature or "
+                                "user, and all sampled blocks are empty.",
+                                {device, node.text(), Bytes{disk.size},
+                                 disk.serial.isEmpty() ? u"?"_s : disk.serial}));
+}
+} // namespace
+
+QByteArray unusedDiskSurvey(const QString &device, const QString &root)
+{
+    if (device.isEmpty())
+        return listDisksScript;
+    return "root=" + quoted(root) + "\ndevice=" + quoted(device) + '\n' + identifyDiskScript
+        + probeDiskScript;
+}
+
+SurveyedDisk surveyedDisk(const MachineSurvey &survey)
+{
+    SurveyedDisk disk{.device = survey.value("disk-device"),
+                      .serial = survey.value("disk-serial").simplified().replace(u' ', u'_'),
+                      .wwn = survey.value("disk-wwn"),
+                      .model = survey.value("disk-model"),
+                      .size = qint64(survey.value("disk-sectors").left(15).toULongLong()) * 512,
+                      .uses = {}};
+    for (const QString &line : survey.values("disk-use"))
+        disk.uses << describeUse(line);
+    if (!survey.has("disk-probed"))
+        disk.uses << Message::tr("the checks did not finish");
+    return disk;
+}
+
+void listDisks(const SetupState &state, StageReport &report)
+{
+    for (const NodeName &node : state.spec.nodeNames()) {
+        MessageList disks;
+        for (const QString &line : state.of(node).values("disk-listed"))
+            disks << Message::tr(
+                "%1 (%2)",
+                {u"/dev/"_s + line.section(u' ', 0, 0), Bytes{line.section(u' ', 1).toLongLong()}});
+        if (!disks.isEmpty())
+            report.note("setup.disk.list", Message::tr("Disks of %1: %2", {node.text(), disks}));
+    }
+}
+
+void checkUnusedDisks(const SetupState &state, const QList<NodeName> &nodes, StageReport &report)
+{
+    for (const NodeName &node : nodes)
+        checkUnusedDisk(state, node, report);
+    if (nodes.size() < 2 || report.isBlocked())
+        return;
+    const SurveyedDisk first = surveyedDisk(state.of(nodes[0]));
+    const SurveyedDisk second = surveyedDisk(state.of(nodes[1]));
+    if (!first.wwn.isEmpty() && first.wwn == second.wwn)
+        report.block("setup.disk.shared",
+                     Message::tr("Both nodes see the same disk (WWN %1). Replication requires a "
+                                 "separate disk in each node.",
+                                 {first.wwn}));
+    if (first.size != second.size)
+        report.warn("setup.disk.sizes",
+                    Message::tr("The disks differ in size. Only %1 can be replicated.",
+                                {Bytes{std::min(first.size, second.size)}}));
+}
+
+void confirmWithSerials(const SetupState &state, const QList<NodeName> &nodes, ActionPlan &plan)
+{
+    QStringList serials;
+    for (const NodeName &node : nodes) {
+        const QString serial = surveyedDisk(state.of(node)).serial;
+        serials << (serial.isEmpty() ? node.text() + u':' + chosenDisk(state, node) : serial);
+        if (serial.isEmpty())
+            warn(plan, "setup.disk.serial",
+                 Message::tr("%1 on %2 reports no serial number. Make sure that it is the right "
+                             "disk.",
+                             {chosenDisk(state, node), node.text()}));
+    }
+    plan.confirmation = {ConfirmationKind::TypeName, serials.join(u' '), false};
+}
+
+Step onUnusedDisk(const SetupState &state, const NodeName &node, Step step, const QString &root)
+{
+    const SurveyedDisk confirmed = surveyedDisk(state.of(node));
+    Command probe = scriptCommand(u"exec 2>/dev/null\n"_s
+                                  + QString::fromUtf8(unusedDiskSurvey(confirmed.device, root)));
+    probe.shownAs = u"wipefs -n "_s + confirmed.device;
+    probe.timeout = 2min;
+    step.info.timeout += 2min;
+    step.info.pointOfNoReturn = true;
+    step.execute = [=, write = step.execute](Shell &shell) -> Expected<void> {
+        const Expected<CommandOutput> output = ran(shell, node, probe);
+        if (!output)
+            return tl::unexpected(output.error());
+        MachineSurvey survey;
+        survey.facts = parseSurveyFacts(output->out);
+        const SurveyedDisk found = surveyedDisk(survey);
+        if (found.device != confirmed.device || found.serial != confirmed.serial
+            || found.size != confirmed.size)
+            return refused(Message::tr("%1 on %2 is no longer the disk that was confirmed.",
+                                       {confirmed.device, node.text()}));
+        if (!found.uses.isEmpty())
+            return refused(diskInUse(node, confirmed.device, found));
+        return write(shell);
+    };
+    return step;
+}
+} // namespace Core

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+// Proof that a disk is unused, before setup writes to it. No single tool can give it, so the
+// survey asks all of them. A probe that fails counts as a use.
+namespace Core
+{
+// A part of a survey script that probes `device`, or lists the disks if it is empty. `root`
+// precedes every path.
+QByteArray unusedDiskSurvey(const QString &device, const QString &root = {});
+
+struct SurveyedDisk {
+    QString device; // /dev/disk/by-id/... if the disk has such a name; empty: no such disk
+    QString serial; // empty: the disk reports none
+    QString wwn;
+    QString model;
+    qint64 size = 0; // bytes
+    MessageList uses; // empty: unused
+};
+SurveyedDisk surveyedDisk(const MachineSurvey &survey);
+
+// Lists the disks of both nodes, for a stage whose disk has not been chosen yet.
+void listDisks(const SetupState &state, StageReport &report);
+// Reports what was found on the disks of these nodes. Blocks unless each one is unused.
+void checkUnusedDisks(const SetupState &state, const QList<NodeName> &nodes, StageReport &report);
+// The user must type the serial numbers, separated by a space.
+void confirmWithSerials(const SetupState &state, const QList<NodeName> &nodes, ActionPlan &plan);
+// Repeats every probe just before the step, and sends nothing unless the same disk is still unused.
+Step onUnusedDisk(const SetupState &state, const NodeName &node, Step step,
+                  const QString &root = {});
+} // namespace Core
