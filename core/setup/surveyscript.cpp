@@ -149,6 +149,7 @@ Command surveyCommand(const SetupSpec &spec, const NodeName &machine)
     }
     Command command = scriptCommand(QString::fromUtf8(script + surveyEnd), arguments);
     command.outputCap = 8 * 1024 * 1024;
+    command.timeout = std::chrono::minutes(3); // more than the timeouts in the script add up to
     return command;
 }
 } // namespace Core
