@@ -11232,14 +11232,6 @@
         <translation>Se connecte à chaque machine et enregistre sa clé d’hôte inconnue si elle a l’une de ces empreintes SHA256. Une clé d’hôte modifiée n’est jamais acceptée.</translation>
     </message>
     <message>
-        <source>set up a Pacemaker cluster on Debian</source>
-        <translation>installer un cluster Pacemaker sous Debian</translation>
-    </message>
-    <message>
-        <source>STAGE is servers, network, cluster, fencing or quorum-server. check changes nothing; exit status 1 means that a stage is not done. plan shows the next plan. apply runs every remaining plan, including a reboot of each node to test fencing; with --json it runs only the next one. FILE contains the BMC password, or one line for each node. --quorum-server adds [user@]host[:port] to the profile. runbook prints all commands as Markdown. export prints a profile from which another cluster can be built.</source>
-        <translation>STAGE vaut servers, network, cluster, fencing ou quorum-server. check ne modifie rien&#xa0;; le code de retour 1 signale une phase non terminée. plan affiche le prochain plan. apply exécute tous les plans restants, y compris un redémarrage de chaque nœud pour tester le fencing&#xa0;; avec --json, seul le prochain plan est exécuté. FILE contient le mot de passe BMC, ou une ligne par nœud. --quorum-server ajoute [utilisateur@]hôte[:port] au profil. runbook affiche toutes les commandes au format Markdown. export affiche un profil qui permet d’installer un autre cluster.</translation>
-    </message>
-    <message>
         <source>%1: unknown host key %2; compare it with the machine&apos;s own, then pass it to binomectl trust or to --host-key</source>
         <translation>%1&#xa0;: clé d’hôte inconnue %2&#xa0;; comparez-la à celle de la machine, puis passez-la à binomectl trust ou à --host-key</translation>
     </message>
@@ -11971,7 +11963,7 @@
     </message>
     <message>
         <source>This system has no stage named %1.</source>
-        <translation>Ce système n’a pas d’étape nommée %1.</translation>
+        <translation>Ce système n’a pas de phase nommée %1.</translation>
     </message>
     <message>
         <source>“%1” is not one of the possible values.</source>
@@ -11991,15 +11983,15 @@
     </message>
     <message>
         <source>“%1” must be a device, such as /dev/sdb.</source>
-        <translation>« %1 » doit être un périphérique, par exemple /dev/sdb.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être un périphérique, par exemple /dev/sdb.</translation>
     </message>
     <message>
         <source>Guest name</source>
-        <translation>Nom de l’invité</translation>
+        <translation>Nom de la VM</translation>
     </message>
     <message>
         <source>“%1” must start with a letter and have 2 to 31 letters, digits or hyphens.</source>
-        <translation>« %1 » doit commencer par une lettre et compter de 2 à 31 lettres, chiffres ou tirets.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit commencer par une lettre et compter de 2 à 31 lettres, chiffres ou tirets.</translation>
     </message>
     <message>
         <source>Guest ID</source>
@@ -12007,7 +11999,7 @@
     </message>
     <message>
         <source>“%1” must be a number, 100 or higher.</source>
-        <translation>« %1 » doit être un nombre supérieur ou égal à 100.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être un nombre supérieur ou égal à 100.</translation>
     </message>
     <message>
         <source>Memory (MiB)</source>
@@ -12015,15 +12007,15 @@
     </message>
     <message>
         <source>“%1” must be a number of MiB, such as 2048.</source>
-        <translation>« %1 » doit être un nombre de Mio, par exemple 2048.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être un nombre de Mio, par exemple 2048.</translation>
     </message>
     <message>
         <source>Guest disk size</source>
-        <translation>Taille du disque de l’invité</translation>
+        <translation>Taille du disque de la VM</translation>
     </message>
     <message>
         <source>“%1” must be a size, such as 512M or 32G.</source>
-        <translation>« %1 » doit être une taille, par exemple 512M ou 32G.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être une taille, par exemple 512M ou 32G.</translation>
     </message>
     <message>
         <source>Network bridge</source>
@@ -12035,15 +12027,15 @@
     </message>
     <message>
         <source>“%1” must be a path without spaces.</source>
-        <translation>« %1 » doit être un chemin sans espaces.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être un chemin sans espaces.</translation>
     </message>
     <message>
         <source>The resync of %1 has stopped: %2, %3.</source>
-        <translation>La resynchronisation de %1 s’est arrêtée : %2, %3.</translation>
+        <translation>La resynchronisation de %1 s’est arrêtée&#xa0;: %2, %3.</translation>
     </message>
     <message>
         <source>%1 % synchronized</source>
-        <translation>%1 % synchronisés</translation>
+        <translation>%1&#xa0;% synchronisés</translation>
     </message>
     <message>
         <source>%1 is not in sync yet.</source>
@@ -12123,7 +12115,7 @@
     </message>
     <message>
         <source>%1 on %2 is not blank: %3. Choose another disk, or erase this one completely if its data is no longer needed.</source>
-        <translation>%1 sur %2 n’est pas vierge : %3. Choisissez un autre disque, ou effacez entièrement celui-ci si ses données ne servent plus.</translation>
+        <translation>%1 sur %2 n’est pas vierge&#xa0;: %3. Choisissez un autre disque, ou effacez entièrement celui-ci si ses données ne servent plus.</translation>
     </message>
     <message>
         <source>Enter the disk of %1.</source>
@@ -12143,7 +12135,7 @@
     </message>
     <message>
         <source>Disks of %1: %2</source>
-        <translation>Disques de %1 : %2</translation>
+        <translation>Disques de %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>Both nodes see the same disk (WWN %1). Replication requires a separate disk in each node.</source>
@@ -12160,6 +12152,530 @@
     <message>
         <source>%1 on %2 is no longer the disk that was confirmed.</source>
         <translation>%1 sur %2 n’est plus le disque qui a été confirmé.</translation>
+    </message>
+    <message>
+        <source>%1 has not started on %2. Check the fencing of %3 with “crm_mon -1r” on %2.</source>
+        <translation>%1 n’a pas démarré sur %2. Vérifiez le fencing de %3 avec «&#xa0;crm_mon -1r&#xa0;» sur %2.</translation>
+    </message>
+    <message>
+        <source>Crash %1 and wait for %2 to start on %3</source>
+        <translation>Faire planter %1 et attendre le démarrage de %2 sur %3</translation>
+    </message>
+    <message>
+        <source>The failover was not measured. Run the drill again.</source>
+        <translation>La bascule n’a pas été mesurée. Relancez le test.</translation>
+    </message>
+    <message>
+        <source>Last drill: %1. The time does not include the guest&apos;s own boot.</source>
+        <translation>Dernier test&#xa0;: %1. Le délai ne comprend pas le démarrage du système de la VM.</translation>
+    </message>
+    <message>
+        <source>Failover in %1</source>
+        <translation>Bascule en %1</translation>
+    </message>
+    <message>
+        <source>Requires a running guest</source>
+        <translation>Exige une VM en marche</translation>
+    </message>
+    <message>
+        <source>Requires fencing</source>
+        <translation>Exige le fencing</translation>
+    </message>
+    <message>
+        <source>Requires the storage</source>
+        <translation>Exige le stockage</translation>
+    </message>
+    <message>
+        <source>Drill to run</source>
+        <translation>Test à lancer</translation>
+    </message>
+    <message>
+        <source>%1 also runs %2. Move these resources to the other node first.</source>
+        <translation>%1 exécute aussi %2. Déplacez d’abord ces ressources sur l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>%1 has no kernel of its own, so it cannot be crashed.</source>
+        <translation>%1 n’a pas son propre noyau&#xa0;: il est impossible de provoquer son plantage.</translation>
+    </message>
+    <message>
+        <source>The failover of %1 is not ready: %2</source>
+        <translation>La bascule de %1 n’est pas prête&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Failover drill: crash %1</source>
+        <translation>Test de bascule&#xa0;: plantage de %1</translation>
+    </message>
+    <message>
+        <source>The kernel of %1 will be crashed on purpose. %2 loses its unsaved data, as in a power failure.</source>
+        <translation>Le noyau de %1 va être planté volontairement. %2 perdra ses données non enregistrées, comme lors d’une coupure de courant.</translation>
+    </message>
+    <message>
+        <source>Reset the failover drill</source>
+        <translation>Réinitialiser le test de bascule</translation>
+    </message>
+    <message>
+        <source>Failover drill</source>
+        <translation>Test de bascule</translation>
+    </message>
+    <message>
+        <source>Crashes the node that runs the guest, and measures the time until the guest runs on the other node.</source>
+        <translation>Fait planter le nœud qui exécute la VM, et mesure le délai de son redémarrage sur l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>DRBD mode</source>
+        <translation>Mode DRBD</translation>
+    </message>
+    <message>
+        <source>Two Primaries: live migration</source>
+        <translation>Double primaire&#xa0;: migration à chaud</translation>
+    </message>
+    <message>
+        <source>One Primary: a move restarts the guest</source>
+        <translation>Un seul Primary&#xa0;: déplacer la VM la redémarre</translation>
+    </message>
+    <message>
+        <source>Not requested</source>
+        <translation>Phase non demandée</translation>
+    </message>
+    <message>
+        <source>%1 was not found on a node where DRBD is Primary. Copy it there.</source>
+        <translation>%1 est introuvable sur les nœuds où DRBD est Primary. Copiez-y ce fichier.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 already contains data. Clear the image setting to start the guest from that data.</source>
+        <translation>Le disque de %1 contient déjà des données. Videz le champ de l’image pour démarrer la VM sur ces données.</translation>
+    </message>
+    <message>
+        <source>libvirt on %1 already has a guest named %2.</source>
+        <translation>libvirt a déjà une VM nommée %2 sur %1.</translation>
+    </message>
+    <message>
+        <source>%1 has no bridge named %2. Create it on both nodes.</source>
+        <translation>%1 n’a pas de bridge nommé %2. Créez-le sur les deux nœuds.</translation>
+    </message>
+    <message>
+        <source>%1 does not exist on %2.</source>
+        <translation>%1 n’existe pas sur %2.</translation>
+    </message>
+    <message>
+        <source>%1 does not have enough memory for this guest.</source>
+        <translation>%1 n’a pas assez de mémoire pour cette VM.</translation>
+    </message>
+    <message>
+        <source>%1 has no hardware virtualization, so the guest will be very slow. Enable it in the firmware.</source>
+        <translation>%1 n’a pas de virtualisation matérielle&#xa0;: la VM sera très lente. Activez-la dans le firmware.</translation>
+    </message>
+    <message>
+        <source>Pacemaker already has a resource named %1. Choose another guest name.</source>
+        <translation>Pacemaker a déjà une ressource nommée %1. Choisissez un autre nom de VM.</translation>
+    </message>
+    <message>
+        <source>%1 differs between the nodes. Copy the correct file to the other node.</source>
+        <translation>%1 diffère d’un nœud à l’autre. Copiez le bon fichier sur l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>%1 runs on %2</source>
+        <translation>%1 tourne sur %2</translation>
+    </message>
+    <message>
+        <source>Enter the full path of the image.</source>
+        <translation>Indiquez le chemin complet de l’image.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 holds an incomplete copy of an image.</source>
+        <translation>Le disque de %1 contient une copie incomplète d’une image.</translation>
+    </message>
+    <message>
+        <source>Without a bridge, the guest has no network interface.</source>
+        <translation>Sans bridge, la VM n’a pas d’interface réseau.</translation>
+    </message>
+    <message>
+        <source>Without an image, the guest has no operating system to start.</source>
+        <translation>Sans image, la VM n’a aucun système à démarrer.</translation>
+    </message>
+    <message>
+        <source>Guest to create</source>
+        <translation>VM à créer</translation>
+    </message>
+    <message>
+        <source>Create the guest %1</source>
+        <translation>Créer la VM %1</translation>
+    </message>
+    <message>
+        <source>Remove the guest %1</source>
+        <translation>Retirer la VM %1</translation>
+    </message>
+    <message>
+        <source>The guest&apos;s disk and its data are kept.</source>
+        <translation>Le disque de la VM et ses données sont conservés.</translation>
+    </message>
+    <message>
+        <source>Remove %1 from %2</source>
+        <translation>Supprimer %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 still exists on %2.</source>
+        <translation>%1 existe toujours sur %2.</translation>
+    </message>
+    <message>
+        <source>First guest</source>
+        <translation>Première VM</translation>
+    </message>
+    <message>
+        <source>Creates a libvirt guest on the replicated disk and puts it under Pacemaker.</source>
+        <translation>Crée une VM libvirt sur le disque répliqué et la confie à Pacemaker.</translation>
+    </message>
+    <message>
+        <source>libvirt does not respond on %1.</source>
+        <translation>libvirt ne répond pas sur %1.</translation>
+    </message>
+    <message>
+        <source>Start libvirt</source>
+        <translation>Démarrer libvirt</translation>
+    </message>
+    <message>
+        <source>The disk of %1 differs from %2.</source>
+        <translation>Le disque de %1 diffère de %2.</translation>
+    </message>
+    <message>
+        <source>Copy %1 to the disk of %2</source>
+        <translation>Copier %1 sur le disque de %2</translation>
+    </message>
+    <message>
+        <source>%1 was not changed.</source>
+        <translation>%1 n’a pas été modifié.</translation>
+    </message>
+    <message>
+        <source>Mark the disk as used</source>
+        <translation>Marquer le disque comme utilisé</translation>
+    </message>
+    <message>
+        <source>Add %1 to Pacemaker</source>
+        <translation>Ajouter %1 à Pacemaker</translation>
+    </message>
+    <message>
+        <source>Pacemaker has not started %1. Check “crm_mon -1r” on %2.</source>
+        <translation>Pacemaker n’a pas démarré %1. Consultez «&#xa0;crm_mon -1r&#xa0;» sur %2.</translation>
+    </message>
+    <message>
+        <source>Migration keys to install</source>
+        <translation>Clés de migration à installer</translation>
+    </message>
+    <message>
+        <source>Both ways, %1 pause</source>
+        <translation>Aller-retour, pause de %1</translation>
+    </message>
+    <message>
+        <source>Migration to %1 to test</source>
+        <translation>Migration vers %1 à tester</translation>
+    </message>
+    <message>
+        <source>Pacemaker would restart %1 instead of migrating it. Check that DRBD is promoted on both nodes.</source>
+        <translation>Pacemaker redémarrerait %1 au lieu de la migrer. Vérifiez que DRBD est promu sur les deux nœuds.</translation>
+    </message>
+    <message>
+        <source>Remove live migration</source>
+        <translation>Retirer la migration à chaud</translation>
+    </message>
+    <message>
+        <source>The keys are kept, because other guests use them.</source>
+        <translation>Les clés sont conservées, car d’autres VM les utilisent.</translation>
+    </message>
+    <message>
+        <source>Live migration</source>
+        <translation>Migration à chaud</translation>
+    </message>
+    <message>
+        <source>Lets the nodes log in to each other over the replication link, then migrates the guest in each direction.</source>
+        <translation>Autorise les nœuds à se connecter l’un à l’autre par le lien de réplication, puis migre la VM dans chaque sens.</translation>
+    </message>
+    <message>
+        <source>The node returned no Ed25519 key.</source>
+        <translation>Le nœud n’a renvoyé aucune clé Ed25519.</translation>
+    </message>
+    <message>
+        <source>%1 cannot log in to %2 at %3. Allow root logins with a key in sshd_config.</source>
+        <translation>%1 ne peut pas se connecter à %2 (%3). Autorisez la connexion de root par clé dans sshd_config.</translation>
+    </message>
+    <message>
+        <source>Allow %1 to log in to %2</source>
+        <translation>Autoriser %1 à se connecter à %2</translation>
+    </message>
+    <message>
+        <source>Remove the migration keys from %1</source>
+        <translation>Supprimer les clés de migration sur %1</translation>
+    </message>
+    <message>
+        <source>Enable live migration for %1</source>
+        <translation>Activer la migration à chaud de %1</translation>
+    </message>
+    <message>
+        <source>Disable live migration for %1</source>
+        <translation>Désactiver la migration à chaud de %1</translation>
+    </message>
+    <message>
+        <source>Check that the migration was live, and record it</source>
+        <translation>Vérifier que la migration s’est faite à chaud, et l’enregistrer</translation>
+    </message>
+    <message>
+        <source>%1 is still in the CIB.</source>
+        <translation>%1 figure toujours dans la CIB.</translation>
+    </message>
+    <message>
+        <source>Remove the test result from the CIB</source>
+        <translation>Supprimer le résultat du test dans la CIB</translation>
+    </message>
+    <message>
+        <source>DRBD requires a replication link. Configure it in the Network stage.</source>
+        <translation>DRBD exige un lien de réplication. Configurez-le dans la phase Réseau.</translation>
+    </message>
+    <message>
+        <source>The kernel of %1 has no DRBD module. Install Debian&apos;s standard kernel.</source>
+        <translation>Le noyau de %1 n’a pas de module DRBD. Installez le noyau standard de Debian.</translation>
+    </message>
+    <message>
+        <source>The nodes have different major versions of DRBD.</source>
+        <translation>Les nœuds n’ont pas la même version majeure de DRBD.</translation>
+    </message>
+    <message>
+        <source>drbd.service is enabled on %1. Disable it, because Pacemaker starts DRBD.</source>
+        <translation>drbd.service est activé sur %1. Désactivez-le, car c’est Pacemaker qui démarre DRBD.</translation>
+    </message>
+    <message>
+        <source>lvm.conf on %1 has no devices section. Add one.</source>
+        <translation>lvm.conf n’a pas de section devices sur %1. Ajoutez-en une.</translation>
+    </message>
+    <message>
+        <source>%1 has a volume group named “binome” that setup did not create. Rename it.</source>
+        <translation>%1 a un groupe de volumes «&#xa0;binome&#xa0;» qui n’a pas été créé par l’installation. Renommez-le.</translation>
+    </message>
+    <message>
+        <source>%1 already has a volume or a DRBD resource named %2. Choose another guest name.</source>
+        <translation>%1 a déjà un volume ou une ressource DRBD nommé %2. Choisissez un autre nom de VM.</translation>
+    </message>
+    <message>
+        <source>%1 was created with the other DRBD mode. Select that mode again.</source>
+        <translation>%1 a été créée avec l’autre mode DRBD. Sélectionnez de nouveau ce mode.</translation>
+    </message>
+    <message>
+        <source>%1 has only %2 free. Choose a smaller guest disk.</source>
+        <translation>%1 n’a que %2 d’espace libre. Réduisez la taille du disque de la VM.</translation>
+    </message>
+    <message>
+        <source>LVM filter to restore</source>
+        <translation>Filtre LVM à rétablir</translation>
+    </message>
+    <message>
+        <source>DRBD, in sync</source>
+        <translation>DRBD, synchronisé</translation>
+    </message>
+    <message>
+        <source>Resync in progress</source>
+        <translation>Resynchronisation en cours</translation>
+    </message>
+    <message>
+        <source>DRBD is stopped on a node</source>
+        <translation>DRBD arrêté sur un nœud</translation>
+    </message>
+    <message>
+        <source>%1 is not in sync. See the Replication page.</source>
+        <translation>%1 n’est pas synchronisée. Consultez la page Réplication.</translation>
+    </message>
+    <message>
+        <source>Disks to initialize</source>
+        <translation>Disques à initialiser</translation>
+    </message>
+    <message>
+        <source>DRBD resource to complete</source>
+        <translation>Ressource DRBD à terminer</translation>
+    </message>
+    <message>
+        <source>Initialize the disks</source>
+        <translation>Initialiser les disques</translation>
+    </message>
+    <message>
+        <source>Create the replicated disk of %1</source>
+        <translation>Créer le disque répliqué de %1</translation>
+    </message>
+    <message>
+        <source>Both nodes will be Primary, which live migration requires. If the replication link fails, the guest may be restarted on the other node.</source>
+        <translation>Les deux nœuds seront Primary, ce qu’exige la migration à chaud. Si le lien de réplication tombe, la VM peut être redémarrée sur l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>Remove the replicated disk of %1</source>
+        <translation>Supprimer le disque répliqué de %1</translation>
+    </message>
+    <message>
+        <source>The disk of %1 may contain data, so setup does not remove it.</source>
+        <translation>Le disque de %1 peut contenir des données&#xa0;: l’installation ne le supprime pas.</translation>
+    </message>
+    <message>
+        <source>Replicated storage</source>
+        <translation>Stockage répliqué</translation>
+    </message>
+    <message>
+        <source>Creates a volume group on an unused disk of each node, and a DRBD resource for the first guest.</source>
+        <translation>Crée un groupe de volumes sur un disque inutilisé de chaque nœud, et une ressource DRBD pour la première VM.</translation>
+    </message>
+    <message>
+        <source>Another file overrides the LVM filter on %1. Add “r|^/dev/drbd|” to global_filter there.</source>
+        <translation>Un autre fichier remplace le filtre LVM sur %1. Ajoutez-y «&#xa0;r|^/dev/drbd|&#xa0;» à global_filter.</translation>
+    </message>
+    <message>
+        <source>Create the volume group on %1</source>
+        <translation>Créer le groupe de volumes sur %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is not in the volume group.</source>
+        <translation>%1 sur %2 ne fait pas partie du groupe de volumes.</translation>
+    </message>
+    <message>
+        <source>Create %1 on %2</source>
+        <translation>Créer %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 is still Primary on %2.</source>
+        <translation>%1 est toujours Primary sur %2.</translation>
+    </message>
+    <message>
+        <source>Make %1 Secondary</source>
+        <translation>Passer %1 Secondary</translation>
+    </message>
+    <message>
+        <source>Pacemaker has not promoted %1. Check “crm_mon -1r” on %2.</source>
+        <translation>Pacemaker n’a pas promu %1. Consultez «&#xa0;crm_mon -1r&#xa0;» sur %2.</translation>
+    </message>
+    <message>
+        <source>Stop %1 and remove it from Pacemaker</source>
+        <translation>Arrêter %1 et la retirer de Pacemaker</translation>
+    </message>
+    <message>
+        <source>set up a cluster, or check its setup</source>
+        <translation>installer un cluster ou contrôler son installation</translation>
+    </message>
+    <message>
+        <source>check lists each STAGE and changes nothing; exit status 1 means that a stage is not done. plan shows the next plan. apply runs every remaining plan, including the fence tests and the failover drill, which reboot nodes; with --json it runs only the next one. FILE contains one password, or one line for each node. --quorum-server adds [user@]host[:port] to the profile. runbook prints all commands as Markdown. export prints a profile from which another cluster can be built.</source>
+        <translation>check affiche chaque phase (STAGE) sans rien modifier&#xa0;; le code de retour 1 signifie qu’une phase n’est pas terminée. plan affiche le prochain plan. apply exécute tous les plans restants, y compris les tests de fencing et le test de bascule, qui redémarrent des nœuds&#xa0;; avec --json, il n’exécute que le prochain. FILE contient un mot de passe, ou une ligne par nœud. --quorum-server ajoute [utilisateur@]hôte[:port] au profil. runbook affiche toutes les commandes en Markdown. export affiche un profil qui permet d’installer un autre cluster.</translation>
+    </message>
+    <message>
+        <source>Enter the PDU and the outlet of %1.</source>
+        <translation>Indiquez le PDU et la prise de %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not installed on %2.</source>
+        <translation>%1 n’est pas installé sur %2.</translation>
+    </message>
+    <message>
+        <source>The PDU settings of %1 have changed since its test. Undo this stage, then apply it again.</source>
+        <translation>Les paramètres du PDU de %1 ont changé depuis son test. Défaites cette phase, puis appliquez-la de nouveau.</translation>
+    </message>
+    <message>
+        <source>%1 already has fencing levels or several fence devices. Add the PDU by hand.</source>
+        <translation>%1 a déjà des niveaux de fencing ou plusieurs équipements. Ajoutez le PDU manuellement.</translation>
+    </message>
+    <message>
+        <source>Both nodes have the same outlet.</source>
+        <translation>Les deux nœuds ont la même prise.</translation>
+    </message>
+    <message>
+        <source>PDU login to configure</source>
+        <translation>Accès au PDU à configurer</translation>
+    </message>
+    <message>
+        <source>Outlet of %1 to test</source>
+        <translation>Prise de %1 à tester</translation>
+    </message>
+    <message>
+        <source>PDU, tested both ways</source>
+        <translation>PDU, deux prises testées</translation>
+    </message>
+    <message>
+        <source>The PDU password of %1 is required.</source>
+        <translation>Le mot de passe du PDU de %1 est requis.</translation>
+    </message>
+    <message>
+        <source>Test the outlet of %1</source>
+        <translation>Tester la prise de %1</translation>
+    </message>
+    <message>
+        <source>Follow the power cable first: if outlet %1 is not the one of %2, another device loses power.</source>
+        <translation>Suivez d’abord le câble d’alimentation&#xa0;: si la prise %1 n’est pas celle de %2, un autre appareil sera coupé.</translation>
+    </message>
+    <message>
+        <source>Remove the second fencing level</source>
+        <translation>Retirer le second niveau de fencing</translation>
+    </message>
+    <message>
+        <source>Second fencing level</source>
+        <translation>Second niveau de fencing</translation>
+    </message>
+    <message>
+        <source>Fences a node through a switched PDU when its BMC does not respond, as after a power supply failure.</source>
+        <translation>Permet de fencer un nœud par un PDU commandé quand son BMC ne répond pas, par exemple après une panne d’alimentation.</translation>
+    </message>
+    <message>
+        <source>PDU password</source>
+        <translation>Mot de passe du PDU</translation>
+    </message>
+    <message>
+        <source>PDU (user@address)</source>
+        <translation>PDU (utilisateur@adresse)</translation>
+    </message>
+    <message>
+        <source>“%1” must have the form user@address.</source>
+        <translation>«&#xa0;%1&#xa0;» doit être de la forme utilisateur@adresse.</translation>
+    </message>
+    <message>
+        <source>Outlet</source>
+        <translation>Prise</translation>
+    </message>
+    <message>
+        <source>“%1” must be the number or the name of one outlet.</source>
+        <translation>«&#xa0;%1&#xa0;» doit être le numéro ou le nom d’une seule prise.</translation>
+    </message>
+    <message>
+        <source>Fence agent</source>
+        <translation>Agent de fencing</translation>
+    </message>
+    <message>
+        <source>“%1” must be a fence agent, such as fence_apc.</source>
+        <translation>«&#xa0;%1&#xa0;» doit être un agent de fencing, par exemple fence_apc.</translation>
+    </message>
+    <message>
+        <source>Agent options</source>
+        <translation>Options de l’agent</translation>
+    </message>
+    <message>
+        <source>“%1” must be NAME=VALUE pairs, without a password, an address or an outlet.</source>
+        <translation>«&#xa0;%1&#xa0;» doit contenir des paires NOM=VALEUR, sans mot de passe, ni adresse, ni prise.</translation>
+    </message>
+    <message>
+        <source>Store the PDU password of %1 on %2</source>
+        <translation>Enregistrer le mot de passe du PDU de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>The PDU does not report the outlet of %1 as on. Check the address, the user, the password and the outlet.</source>
+        <translation>Le PDU n’indique pas que la prise de %1 est sous tension. Vérifiez l’adresse, l’utilisateur, le mot de passe et la prise.</translation>
+    </message>
+    <message>
+        <source>Switch the outlet of %1 off and on</source>
+        <translation>Couper puis rétablir la prise de %1</translation>
+    </message>
+    <message>
+        <source>%1 kept running. The outlet is wrong, or the server has a second power supply.</source>
+        <translation>%1 est resté en marche. Ce n’est pas la bonne prise, ou le serveur a une seconde alimentation.</translation>
+    </message>
+    <message>
+        <source>Add the second fencing level for %1</source>
+        <translation>Ajouter le second niveau de fencing de %1</translation>
+    </message>
+    <message>
+        <source>Remove the second fencing level for %1</source>
+        <translation>Retirer le second niveau de fencing de %1</translation>
+    </message>
+    <message>
+        <source>Remove the fencing levels first.</source>
+        <translation>Retirez d’abord les niveaux de fencing.</translation>
     </message>
 </context>
 <context>

@@ -44,16 +44,16 @@ constexpr std::array commands{
                    "Connects to each machine and saves its unknown host key if it has one of these "
                    "SHA256 fingerprints. A changed host key is never accepted.")},
     Subcommand{
-        "setup", runSetup, QT_TRANSLATE_NOOP("Core", "set up a Pacemaker cluster on Debian"),
+        "setup", runSetup, QT_TRANSLATE_NOOP("Core", "set up a cluster, or check its setup"),
         "setup CLUSTER check|plan|apply [STAGE] | CLUSTER undo STAGE | CLUSTER runbook|export "
-        "[--bmc-password-file FILE] [--quorum-server ADDRESS] [--host-key FINGERPRINT]... [--plan] "
-        "[--yes] [--confirm TEXT] [--reason TEXT] [--json]",
+        "[--bmc-password-file FILE] [--pdu-password-file FILE] [--quorum-server ADDRESS] "
+        "[--host-key FINGERPRINT]... [--plan] [--yes] [--confirm TEXT] [--reason TEXT] [--json]",
         QT_TRANSLATE_NOOP(
             "Core",
-            "STAGE is servers, network, cluster, fencing or quorum-server. check changes nothing; "
-            "exit status 1 means that a stage is not done. plan shows the next plan. apply runs "
-            "every remaining plan, including a reboot of each node to test fencing; with --json it "
-            "runs only the next one. FILE contains the BMC password, or one line for each node. "
+            "check lists each STAGE and changes nothing; exit status 1 means that a stage is not "
+            "done. plan shows the next plan. apply runs every remaining plan, including the fence "
+            "tests and the failover drill, which reboot nodes; with --json it runs only the next "
+            "one. FILE contains one password, or one line for each node. "
             "--quorum-server adds [user@]host[:port] to the profile. runbook prints all commands "
             "as Markdown. export prints a profile from which another cluster can be built.")},
     Subcommand{"status", runStatus,

@@ -24,8 +24,11 @@ namespace
 constexpr qint64 passwordFileLimit = 1024;
 
 // One line for both nodes, or one line for each, in the order of the profile.
-Expected<BmcPasswords> readBmcPasswords(const QString &path, const SetupSpec &spec)
+Expected<BmcPasswords> readPasswords(const std::optional<QString> &given, const SetupSpec &spec)
 {
+    if (!given)
+        return BmcPasswords();
+    const QString &path = *given;
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
         return failure(ErrorKind::Storage, Message::tr("%1: %2", {path, file.errorString()}));
@@ -50,7 +53,8 @@ struct SetupCall {
     QString stage; // empty: all of them
     ActionOptions options;
     QStringList hostKeys;
-    BmcPasswords passwords;
+    BmcPasswords bmcPasswords;
+    BmcPasswords pduPasswords;
 
     // At least one stage, or the exit code.
     tl::expected<QList<StageStatus>, int> checkedStages() const
@@ -86,7 +90,9 @@ struct SetupCall {
 
     int runPlan(const Stage &planned, StageDirection direction) const
     {
-        const Planner planner = stagePlanner(planned, direction, spec, passwords);
+        const bool usesPdu = QLatin1StringView(planned.id) == u"second-fencing";
+        const Planner planner
+            = stagePlanner(planned, direction, spec, usesPdu ? pduPasswords : bmcPasswords);
         return runAction(
             withoutBmcs(profile), options, [&planner](Session &) { return planner; }, "setup");
     }
@@ -174,9 +180,11 @@ int runSetup(const QStringList &arguments)
 {
     SetupCall call;
     QStringList rest = arguments;
-    std::optional<QString> passwordFile;
+    std::optional<QString> bmcFile;
+    std::optional<QString> pduFile;
     std::optional<QString> server;
-    if (!takeText(rest, u"--bmc-password-file"_s, passwordFile)
+    if (!takeText(rest, u"--bmc-password-file"_s, bmcFile)
+        || !takeText(rest, u"--pdu-password-file"_s, pduFile)
         || !takeText(rest, u"--quorum-server"_s, server))
         return wrongUsage(Message::tr("%1 requires a value", {rest.last()}), "setup");
     std::optional<int> wrong = takeHostKeys(rest, call.hostKeys, "setup");
@@ -188,12 +196,12 @@ int runSetup(const QStringList &arguments)
         wrong = loadSetup(rest, server, call);
     if (wrong)
         return *wrong;
-    if (passwordFile) {
-        const Expected<BmcPasswords> passwords = readBmcPasswords(*passwordFile, call.spec);
-        if (!passwords)
-            return ended(BadInput, passwords.error().what);
-        call.passwords = *passwords;
-    }
+    const Expected<BmcPasswords> bmcPasswords = readPasswords(bmcFile, call.spec);
+    const Expected<BmcPasswords> pduPasswords = readPasswords(pduFile, call.spec);
+    if (!bmcPasswords || !pduPasswords)
+        return ended(BadInput, (bmcPasswords ? pduPasswords : bmcPasswords).error().what);
+    call.bmcPasswords = *bmcPasswords;
+    call.pduPasswords = *pduPasswords;
     return call.run(rest[1]);
 }
 } // namespace Ctl

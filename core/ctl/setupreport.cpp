@@ -31,7 +31,7 @@ QString setupText(const QList<StageStatus> &stages)
     QList<Finding> shown; // an unreachable node is a finding of every stage
     for (const StageStatus &status : stages) {
         text += u"%1  %2  %3\n"_s.arg(
-            QString::fromLatin1(status.stage->id).leftJustified(13),
+            QString::fromLatin1(status.stage->id).leftJustified(14),
             scriptWord(stageStateWords, status.report.state).leftJustified(7),
             rendered(status.report.summary));
         if (status.failingSince)

@@ -32,11 +32,6 @@ PacemakerStatus pacemakerOf(const SetupState &state)
     return state.of(state.spec.nodes[0].name).crmMon.value_or(PacemakerStatus());
 }
 
-bool isOurDevice(const SetupState &state, const NodeName &victim)
-{
-    return fencerOf(state, victim).value("device-password_script") == fencePasswordPath(victim);
-}
-
 bool isTested(const SetupState &state, const SetupNode &node)
 {
     return state.of(node.name).value("fence-test") == fenceTestRecord(node);
@@ -46,7 +41,7 @@ bool isTested(const SetupState &state, const SetupNode &node)
 bool hasOtherDevice(const SetupState &state, const NodeName &victim)
 {
     const QStringList devices = fencerOf(state, victim).values("fences-peer");
-    if (isOurDevice(state, victim))
+    if (isOurFenceDevice(state, victim))
         return devices.size() > 1 && !isTested(state, state.spec.node(victim));
     return !devices.isEmpty()
         || !resourcesNamed(fenceDeviceOf(victim), pacemakerOf(state)).isEmpty();
@@ -239,27 +234,8 @@ bool keepsQuorumAlone(const MachineSurvey &survivor)
 
 void planFenceTest(const SetupState &state, const NodeName &victim, ActionPlan &plan)
 {
-    const QString &name = victim.text();
-    plan.title = Message::tr("Test fencing of %1", {name});
-    plan.confirmation = {ConfirmationKind::TypeName, name, false};
-    plan.needs = UserRole::Operator; // like any other fence
-    plan.changes.nodes.insert(victim, NodeChange::Joins);
-    warn(plan, "setup.fence.test",
-         Message::tr("%1 will be powered off and on again, without a shutdown.", {name}));
-    if (const QStringList running = resourcesOn(pacemakerOf(state), victim); !running.isEmpty())
-        block(plan, "setup.fence.busy",
-              Message::tr("%1 is running resources: %2. Put it in standby first.",
-                          {name, running.join(u", ")}));
-    else if (state.of(victim).has("unmanaged-data"))
-        block(plan, "setup.fence.busy",
-              Message::tr("%1 is running DRBD or a virtual machine. Stop them first.", {name}));
-    if (!keepsQuorumAlone(fencerOf(state, victim)))
-        block(plan, "setup.fence.quorum",
-              Message::tr("The other node would lose quorum. Restore the vote of the quorum "
-                          "server first."));
-    if (!state.of(victim).has("boot-id"))
-        block(plan, "setup.fence.boot",
-              Message::tr("%1 reports no boot ID, so a reboot cannot be verified.", {name}));
+    plan.title = Message::tr("Test fencing of %1", {victim.text()});
+    prepareFenceTest(state, victim, plan);
     plan.steps = fenceTestSteps(state.spec, victim, state.of(victim).value("boot-id"));
 }
 
@@ -280,7 +256,9 @@ void undoFencing(const StageRequest &request, ActionPlan &plan)
         block(plan, "setup.fence.needed",
               Message::tr("The cluster has resources, and they require fencing."));
     for (const NodeName &node : request.state.spec.nodeNames()) {
-        if (isOurDevice(request.state, node))
+        if (request.state.of(node).has("fence-level"))
+            block(plan, "setup.fence.levels", Message::tr("Remove the fencing levels first."));
+        if (isOurFenceDevice(request.state, node))
             plan.steps.push_back(removeDeviceStep(request.state.spec, node));
     }
 }
@@ -293,6 +271,35 @@ std::vector<Step> allFencingSteps(const SetupSpec &spec)
     return steps;
 }
 } // namespace
+
+bool isOurFenceDevice(const SetupState &state, const NodeName &victim)
+{
+    return fencerOf(state, victim).value("device-password_script") == fencePasswordPath(victim);
+}
+
+void prepareFenceTest(const SetupState &state, const NodeName &victim, ActionPlan &plan)
+{
+    const QString &name = victim.text();
+    plan.confirmation = {ConfirmationKind::TypeName, name, false};
+    plan.needs = UserRole::Operator; // like any other fence
+    plan.changes.nodes.insert(victim, NodeChange::Joins);
+    warn(plan, "setup.fence.test",
+         Message::tr("%1 will be powered off and on again, without a shutdown.", {name}));
+    if (const QStringList running = resourcesOn(pacemakerOf(state), victim); !running.isEmpty())
+        block(plan, "setup.fence.busy",
+              Message::tr("%1 is running resources: %2. Put it in standby first.",
+                          {name, running.join(u", ")}));
+    else if (state.of(victim).has("unmanaged-data"))
+        block(plan, "setup.fence.busy",
+              Message::tr("%1 is running DRBD or a virtual machine. Stop them first.", {name}));
+    if (!keepsQuorumAlone(fencerOf(state, victim)))
+        block(plan, "setup.fence.quorum",
+              Message::tr("The other node would lose quorum. Restore the vote of the quorum "
+                          "server first."));
+    if (!state.of(victim).has("boot-id"))
+        block(plan, "setup.fence.boot",
+              Message::tr("%1 reports no boot ID, so a reboot cannot be verified.", {name}));
+}
 
 Stage fencingStage()
 {

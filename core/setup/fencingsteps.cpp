@@ -188,24 +188,29 @@ Step proveBmcsStep(const SetupSpec &spec, const BmcPasswords &passwords)
                     prove);
 }
 
-// The script keeps the password out of the CIB and out of Pacemaker's saved transitions.
+Step passwordScriptStep(Message title, const QString &path, const Password &password,
+                        const StateTest &accepted)
+{
+    const QByteArray start = "#!/bin/sh\nprintf '%s\\n' ";
+    const NewFile file{accepted.on, path, start + quoted(QString::fromUtf8(password.view())) + '\n',
+                       u"700"_s};
+    // Not verified by a checksum, which would expose the password in the audit log.
+    Step step = testedStep({.title = std::move(title), .timeout = 90s},
+                           {{accepted.on, writeCommand(file)}}, {});
+    step.info.preview += u'\n' + fileDiff(path, {}, start + "'***'\n");
+    // One attempt only: a device locks the account after repeated failures.
+    step.verify = [accepted](Shell &shell) { return awaitTests(shell, {accepted}, 0s); };
+    return step;
+}
+
 Step storePasswordStep(const SetupSpec &spec, const NodeName &victim, const Password &password)
 {
     const NodeName peer = spec.peerOf(victim).name;
-    const QByteArray start = "#!/bin/sh\nprintf '%s\\n' ";
-    const NewFile file{peer, fencePasswordPath(victim),
-                       start + quoted(QString::fromUtf8(password.view())) + '\n', u"700"_s};
-    // A checksum of the file would expose the password in the audit log.
-    const StateTest accepted{
-        peer, bmcLoginCommand(spec, victim, {}),
-        Message::tr("The BMC of %1 refuses the stored password.", {victim.text()})};
-    Step step = testedStep(
-        {.title = Message::tr("Store the BMC password of %1 on %2", {victim.text(), peer.text()})},
-        {{peer, writeCommand(file)}}, {});
-    step.info.preview += u'\n' + fileDiff(file.path, {}, start + "'***'\n");
-    // One attempt only: a BMC locks the account after repeated failures.
-    step.verify = [accepted](Shell &shell) { return awaitTests(shell, {accepted}, 0s); };
-    return step;
+    return passwordScriptStep(
+        Message::tr("Store the BMC password of %1 on %2", {victim.text(), peer.text()}),
+        fencePasswordPath(victim), password,
+        {peer, bmcLoginCommand(spec, victim, {}),
+         Message::tr("The BMC of %1 refuses the stored password.", {victim.text()})});
 }
 
 Step createDeviceStep(const SetupSpec &spec, const NodeName &victim)
@@ -246,6 +251,15 @@ Step enableFencingStep(const NodeName &node)
           Message::tr("Fencing is still disabled.")}});
 }
 
+QList<StateTest> rejoinTests(const NodeName &node, const QString &bootId)
+{
+    const QString &name = node.text();
+    return {{node, visibleScript(hasRebootedScript, {bootId}),
+             Message::tr("%1 has not come back from a reboot. Check its console.", {name})},
+            {node, visibleScript(isOnlineScript, {name}),
+             Message::tr("%1 has rebooted but has not rejoined. Run the Cluster stage.", {name})}};
+}
+
 std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
                                  const QString &bootId)
 {
@@ -258,10 +272,7 @@ std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
          .pointOfNoReturn = true,
          .mayStopWatching = true},
         {{peer, commandLine({u"stonith_admin"_s, u"--reboot"_s, name, u"--timeout"_s, u"120"_s})}},
-        {{victim, visibleScript(hasRebootedScript, {bootId}),
-          Message::tr("%1 has not come back from a reboot. Check its console.", {name})},
-         {victim, visibleScript(isOnlineScript, {name}),
-          Message::tr("%1 has rebooted but has not rejoined. Run the Cluster stage.", {name})}});
+        rejoinTests(victim, bootId));
     Step save = testedStep(
         {.title = Message::tr("Record the test in the CIB")},
         {{peer,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/setup/setupsteps.h"
 #include "core/setup/stage.h"
 
 namespace Core
@@ -21,6 +22,10 @@ Expected<void> checkBmcOwners(const SetupSpec &spec, const QMap<NodeName, BmcIde
 
 // Logs in to each BMC from the other node, with the given password or else the stored one.
 Step proveBmcsStep(const SetupSpec &spec, const BmcPasswords &passwords);
+// Writes a script that prints the password, on the node that runs `accepted`. A fence agent calls
+// it, which keeps the password out of the CIB and out of Pacemaker's saved transitions.
+Step passwordScriptStep(Message title, const QString &path, const Password &password,
+                        const StateTest &accepted);
 Step storePasswordStep(const SetupSpec &spec, const NodeName &victim, const Password &password);
 Step createDeviceStep(const SetupSpec &spec, const NodeName &victim);
 Step removeDeviceStep(const SetupSpec &spec, const NodeName &victim);
@@ -28,4 +33,6 @@ Step enableFencingStep(const NodeName &node);
 // Reboots the victim through the fencer, once, and waits until it has rejoined.
 std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
                                  const QString &bootId);
+// Pass once the node has booted again and is online in Pacemaker.
+QList<StateTest> rejoinTests(const NodeName &node, const QString &bootId);
 } // namespace Core

@@ -62,18 +62,12 @@ StageReport checkServers(const SetupState &state)
 void planServers(const StageRequest &request, ActionPlan &plan)
 {
     plan.title = Message::tr("Install the cluster packages");
-    for (const NodeName &node : request.state.spec.nodeNames()) {
-        const MachineSurvey &survey = request.state.of(node);
-        if (const QList<Package> missing = missingPackages(survey, clusterPackages);
-            !missing.isEmpty())
-            plan.steps.push_back(installStep(node, missing, survey));
-    }
+    plan.steps = installSteps(request.state, clusterPackages);
 }
 
 std::vector<Step> allServerSteps(const SetupSpec &spec)
 {
-    return {installStep(spec.nodes[0].name, clusterPackages, {}),
-            installStep(spec.nodes[1].name, clusterPackages, {})};
+    return installSteps({spec}, clusterPackages);
 }
 } // namespace
 

@@ -163,6 +163,17 @@ Step installStep(const NodeName &machine, const QList<Package> &packages,
     return step;
 }
 
+std::vector<Step> installSteps(const SetupState &state, const QList<Package> &wanted)
+{
+    std::vector<Step> steps;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        const MachineSurvey &survey = state.of(node);
+        if (const QList<Package> missing = missingPackages(survey, wanted); !missing.isEmpty())
+            steps.push_back(installStep(node, missing, survey));
+    }
+    return steps;
+}
+
 Command writeCommand(const NewFile &file)
 {
     Command command = shellCommand(writeScript, {file.path, file.mode},

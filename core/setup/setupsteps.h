@@ -41,6 +41,8 @@ QList<Package> missingPackages(const MachineSurvey &survey, const QList<Package>
 // The next installation may run at the same time.
 Step installStep(const NodeName &machine, const QList<Package> &packages,
                  const MachineSurvey &survey);
+// An installation for each node that lacks one of the packages.
+std::vector<Step> installSteps(const SetupState &state, const QList<Package> &wanted);
 
 struct NewFile {
     NodeName on;

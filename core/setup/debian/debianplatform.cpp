@@ -3,6 +3,13 @@
 #include "core/setup/debian/debianplatform.h"
 
 #include "core/setup/clusterstage.h"
+#include "core/setup/debian/drillstage.h"
+#include "core/setup/debian/gueststage.h"
+#include "core/setup/debian/guestsurvey.h"
+#include "core/setup/debian/migrationstage.h"
+#include "core/setup/debian/pdustage.h"
+#include "core/setup/debian/pdusteps.h"
+#include "core/setup/debian/storagestage.h"
 #include "core/setup/fencingstage.h"
 #include "core/setup/networkstage.h"
 #include "core/setup/quorumstage.h"
@@ -11,12 +18,24 @@
 
 namespace Core
 {
+namespace
+{
+QByteArray debianSurvey(const SetupSpec &spec, const NodeName &machine)
+{
+    if (machine == spec.quorumServer)
+        return {};
+    return pacemakerSurvey(spec, machine) + pduSurvey(spec, machine)
+        + firstGuestSurvey(spec, machine);
+}
+} // namespace
+
 Platform debianPlatform()
 {
     return {.id = "debian",
             .test = "[ ! -d /etc/pve ]",
-            .survey = pacemakerSurvey,
-            .stages
-            = {serversStage(), networkStage(), clusterStage(), fencingStage(), quorumStage()}};
+            .survey = debianSurvey,
+            .stages = {serversStage(), networkStage(), clusterStage(), fencingStage(),
+                       quorumStage(), pduStage(), debianStorageStage(), debianGuestStage(),
+                       debianMigrationStage(), debianDrillStage()}};
 }
 } // namespace Core

@@ -25,7 +25,7 @@ private slots:
             SetupChecks checks(SetupSample::profile(), machines);
             checks.check();
             QSignalSpy(&checks, &SetupChecks::finished).wait();
-            return checks.stages().last().failingSince.value_or(QDateTime());
+            return checks.stages()[4].failingSince.value_or(QDateTime());
         };
         QVERIFY(!quorumFailingSince().isValid());
         machines.moment = "complete";

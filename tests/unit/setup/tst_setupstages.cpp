@@ -16,13 +16,20 @@ using SetupSample::qs;
 
 namespace
 {
+// The stages that the sample's setup file asks for.
+QList<const Stage *> clusterStages()
+{
+    return {stageNamed(u"servers"_s), stageNamed(u"network"_s), stageNamed(u"cluster"_s),
+            stageNamed(u"fencing"_s), stageNamed(u"quorum-server"_s)};
+}
+
 QString statesOf(const SetupState &state)
 {
     const QStringList words{u"unknown"_s, u"waiting"_s, u"skipped"_s,
                             u"blocked"_s, u"ready"_s,   u"done"_s};
     QStringList states;
-    for (const Stage &stage : platformOf(state).stages)
-        states << words[int(checkStage(stage, state).state)];
+    for (const Stage *stage : clusterStages())
+        states << words[int(checkStage(*stage, state).state)];
     return states.join(u' ');
 }
 
@@ -75,9 +82,9 @@ private slots:
 
     void aFinishedStageHasNothingToRun()
     {
-        for (const Stage &stage : allPlatforms().first().stages) {
+        for (const Stage *stage : clusterStages()) {
             const ActionPlan plan
-                = planOf(QLatin1StringView(stage.id), SetupSample::state("complete"));
+                = planOf(QLatin1StringView(stage->id), SetupSample::state("complete"));
             QCOMPARE(blockersOf(plan), u"setup.done"_s);
             QVERIFY(plan.steps.empty());
         }

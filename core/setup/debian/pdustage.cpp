@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/debian/pdustage.h"
+
+#include "core/setup/debian/firstguest.h"
+#include "core/setup/debian/pdusteps.h"
+#include "core/setup/fencingstage.h"
+#include "core/setup/surveyscript.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+const MachineSurvey &outletUserOf(const SetupState &state, const NodeName &victim)
+{
+    return state.of(state.spec.peerOf(victim).name);
+}
+
+bool wantsPdu(const SetupSpec &spec)
+{
+    return std::ranges::any_of(
+        spec.nodes, [](const SetupNode &node) { return !node.settings[pduSetting()].isEmpty(); });
+}
+
+QStringList firstLevelOf(const SetupState &state, const NodeName &victim)
+{
+    QStringList devices = outletUserOf(state, victim).values("fences-peer");
+    devices.removeAll(pduDeviceOf(victim));
+    return devices;
+}
+
+void checkOutlet(const SetupState &state, const SetupNode &node, StageReport &report)
+{
+    const MachineSurvey &user = outletUserOf(state, node.name);
+    const QString &name = node.name.text();
+    if (node.settings[pduSetting()].isEmpty() || node.settings[pduOutletSetting()].isEmpty())
+        return report.block("setup.pdu.missing",
+                            Message::tr("Enter the PDU and the outlet of %1.", {name}));
+    if (!user.has("pdu-agent"))
+        report.block("setup.pdu.agent",
+                     Message::tr("%1 is not installed on %2.",
+                                 {state.spec.settings[pduAgentSetting()],
+                                  state.spec.peerOf(node.name).name.text()}));
+    if (user.has("pdu-device") && user.value("pdu-device") != pduTestRecord(state.spec, node.name))
+        report.block("setup.pdu.changed",
+                     Message::tr("The PDU settings of %1 have changed since its test. Undo this "
+                                 "stage, then apply it again.",
+                                 {name}));
+    if (!user.has("pdu-device")
+        && (user.has("fence-level") || firstLevelOf(state, node.name).size() != 1
+            || !surveyedResources(state, pduDeviceOf(node.name)).isEmpty()))
+        report.block("setup.pdu.levels",
+                     Message::tr("%1 already has fencing levels or several fence devices. Add "
+                                 "the PDU by hand.",
+                                 {name}));
+}
+
+// Empty: both outlets are tested.
+NodeName nextOutlet(const SetupState &state)
+{
+    for (const NodeName &node : {state.spec.nodes[1].name, state.spec.nodes[0].name}) {
+        const MachineSurvey &user = outletUserOf(state, node);
+        if (!user.has("pdu-device") || user.values("fence-level").size() < 2)
+            return node;
+    }
+    return {};
+}
+
+StageReport checkPdu(const SetupState &state)
+{
+    if (!wantsPdu(state.spec))
+        return notRequested();
+    if (!state.isPairUp())
+        return waitingForCluster();
+    if (fencingStage().check(state).state != StageState::Done)
+        return {.state = StageState::Waiting, .summary = Message::tr("Requires fencing")};
+    StageReport report;
+    for (const SetupNode &node : state.spec.nodes) {
+        checkOutlet(state, node, report);
+        report.needsPasswords
+            = report.needsPasswords || !outletUserOf(state, node.name).has("pdu-login");
+    }
+    const QList<NodeName> nodes = state.spec.nodeNames();
+    if (pduTestRecord(state.spec, nodes[0]) == pduTestRecord(state.spec, nodes[1]))
+        report.block("setup.pdu.same", Message::tr("Both nodes have the same outlet."));
+    if (report.needsPasswords)
+        return report.concluded(StageState::Ready, Message::tr("PDU login to configure"));
+    if (const NodeName victim = nextOutlet(state); !victim.isEmpty())
+        return report.concluded(StageState::Ready,
+                                Message::tr("Outlet of %1 to test", {victim.text()}));
+    return report.concluded(StageState::Done, Message::tr("PDU, tested both ways"));
+}
+
+void planPdu(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        if (outletUserOf(state, node).has("pdu-login"))
+            continue;
+        if (request.passwords.value(node).view().isEmpty())
+            block(plan, "setup.pdu.password",
+                  Message::tr("The PDU password of %1 is required.", {node.text()}));
+        plan.steps.push_back(storePduPasswordStep(state.spec, node, request.passwords.value(node)));
+    }
+    if (!plan.steps.empty())
+        return;
+    const NodeName victim = nextOutlet(state);
+    plan.title = Message::tr("Test the outlet of %1", {victim.text()});
+    prepareFenceTest(state, victim, plan);
+    warn(plan, "setup.pdu.cable",
+         Message::tr("Follow the power cable first: if outlet %1 is not the one of %2, another "
+                     "device loses power.",
+                     {state.spec.node(victim).settings[pduOutletSetting()], victim.text()}));
+    plan.steps = pduTestSteps(state.spec, victim, state.of(victim).value("boot-id"),
+                              firstLevelOf(state, victim).value(0));
+}
+
+void undoPdu(const StageRequest &request, ActionPlan &plan)
+{
+    plan.title = Message::tr("Remove the second fencing level");
+    if (!request.state.isPairUp())
+        return block(plan, "setup.waiting", waitingForCluster().summary);
+    for (const NodeName &node : request.state.spec.nodeNames()) {
+        const MachineSurvey &user = outletUserOf(request.state, node);
+        if (user.has("pdu-device") || user.has("pdu-login"))
+            plan.steps.push_back(removePduStep(request.state.spec, node));
+    }
+}
+
+std::vector<Step> allPduSteps(const SetupSpec &spec)
+{
+    std::vector<Step> steps;
+    for (const NodeName &node : wantsPdu(spec) ? spec.nodeNames() : QList<NodeName>()) {
+        steps.push_back(storePduPasswordStep(spec, node, {}));
+        append(steps, pduTestSteps(spec, node, {}, fenceDeviceOf(node)));
+    }
+    return steps;
+}
+} // namespace
+
+Stage pduStage()
+{
+    return {.id = "second-fencing",
+            .title = Message::tr("Second fencing level"),
+            .purpose = Message::tr("Fences a node through a switched PDU when its BMC does not "
+                                   "respond, as after a power supply failure."),
+            .check = checkPdu,
+            .plan = planPdu,
+            .undo = undoPdu,
+            .allSteps = allPduSteps,
+            .settings = {pduSetting(), pduOutletSetting(), pduAgentSetting(), pduOptionsSetting()},
+            .passwordLabel = Message::tr("PDU password")};
+}
+} // namespace Core

@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/debian/pdusteps.h"
+
+#include "core/config/writtenaddress.h"
+#include "core/setup/debian/storagesteps.h"
+#include "core/setup/fencingsteps.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// Fence agents read NAME=VALUE lines on standard input.
+constexpr auto runAgentScript = R"(agent=$1; shift; printf '%s\n' "$@" | "$agent")";
+
+constexpr auto pduSurveyScript = R"sh(if pidof pacemakerd >/dev/null; then
+  timeout 10 cibadmin --query --xpath "//primitive[@id='pdu-$peer']" |
+    sed -n 's/.*<primitive.* description="\([^"]*\)".*/pdu-device \1/p'
+  timeout 10 cibadmin --query --scope fencing-topology | grep -E "target=\"$peer\"|target-(pattern|attribute)=" |
+    sed -n 's/.* id="\([^"]*\)".*/fence-level \1/p'
+fi
+)sh";
+
+constexpr auto pduDeviceTemplate = R"(<configuration><resources>
+ <primitive id="%1" class="stonith" type="%2" description="%3">
+  <instance_attributes id="%1-settings">
+%4  </instance_attributes>
+  <operations><op id="%1-monitor" name="monitor" interval="300s" timeout="60s"/></operations>
+ </primitive>
+</resources><constraints>
+ <rsc_location id="%1-location" rsc="%1" node="%5" score="-INFINITY"/>
+</constraints><fencing-topology>
+ <fencing-level id="%1-level-1" target="%5" index="1" devices="%6"/>
+ <fencing-level id="%1-level-2" target="%5" index="2" devices="%1"/>
+</fencing-topology></configuration>)";
+
+constexpr auto removePduScript = R"sh(cibadmin --delete-all --force --xpath \
+  "//fencing-level[starts-with(@id, '$1-level-')] | //rsc_location[@rsc='$1'] | //primitive[@id='$1']"
+rm -f "$2")sh";
+
+QString pduPasswordPath(const NodeName &victim)
+{
+    return u"/etc/binome/"_s + pduDeviceOf(victim);
+}
+
+QStringList pduParameters(const SetupSpec &spec, const NodeName &victim)
+{
+    const SettingValues &settings = spec.node(victim).settings;
+    const WrittenAddress pdu = writtenAddress(settings[pduSetting()]);
+    QStringList parameters{u"ip="_s + pdu.host, u"username="_s + pdu.user,
+                           u"password_script="_s + pduPasswordPath(victim),
+                           u"plug="_s + settings[pduOutletSetting()]};
+    if (pdu.port)
+        parameters << u"ipport=%1"_s.arg(*pdu.port);
+    return parameters + spec.settings[pduOptionsSetting()].split(u' ', Qt::SkipEmptyParts);
+}
+
+Command agentCommand(const SetupSpec &spec, const NodeName &victim, const QString &action)
+{
+    Command command = visibleScript(runAgentScript,
+                                    QStringList{spec.settings[pduAgentSetting()]}
+                                        << pduParameters(spec, victim) << u"action="_s + action);
+    command.timeout = 1min;
+    return command;
+}
+
+QString pduDeviceXml(const SetupSpec &spec, const NodeName &victim, const QString &firstDevice)
+{
+    const QString id = pduDeviceOf(victim).toHtmlEscaped();
+    QString pairs;
+    for (const QString &parameter : pduParameters(spec, victim)
+             << u"pcmk_host_list="_s + victim.text())
+        pairs += u"   <nvpair id=\"%1-%2\" name=\"%2\" value=\"%3\"/>\n"_s.arg(
+            id, parameter.section(u'=', 0, 0), parameter.section(u'=', 1).toHtmlEscaped());
+    return QString::fromLatin1(pduDeviceTemplate)
+        .arg(id, spec.settings[pduAgentSetting()], pduTestRecord(spec, victim), pairs,
+             victim.text().toHtmlEscaped(), firstDevice.toHtmlEscaped());
+}
+} // namespace
+
+Setting pduSetting()
+{
+    return {.key = "pdu",
+            .scope = SettingScope::Node,
+            .label = Message::tr("PDU (user@address)"),
+            .pattern = R"([\w.-]+@\w[\w.-]*(:[1-9][0-9]{0,4})?)",
+            .invalid = Message::tr("“%1” must have the form user@address.")};
+}
+
+Setting pduOutletSetting()
+{
+    return {.key = "pduOutlet",
+            .scope = SettingScope::Node,
+            .label = Message::tr("Outlet"),
+            .pattern = R"(\w[\w.:-]{0,31})",
+            .invalid = Message::tr("“%1” must be the number or the name of one outlet.")};
+}
+
+Setting pduAgentSetting()
+{
+    return {.key = "pduAgent",
+            .label = Message::tr("Fence agent"),
+            .defaultValue = "fence_apc",
+            .pattern = R"(fence_\w{1,40})",
+            .invalid = Message::tr("“%1” must be a fence agent, such as fence_apc.")};
+}
+
+Setting pduOptionsSetting()
+{
+    return {
+        .key = "pduOptions",
+        .label = Message::tr("Agent options"),
+        .example = "ssh=1",
+        .pattern
+        = R"(((?!\w*(passw|community|secret)|(action|ip|ipport|plug|port|username)=)\w+=[\w./-]+( +|$))+)",
+        .invalid = Message::tr("“%1” must be NAME=VALUE pairs, without a password, an address "
+                               "or an outlet.")};
+}
+
+QString pduDeviceOf(const NodeName &victim)
+{
+    return u"pdu-"_s + victim.text();
+}
+
+QString pduTestRecord(const SetupSpec &spec, const NodeName &victim)
+{
+    const SettingValues &settings = spec.node(victim).settings;
+    return QStringList{spec.settings[pduAgentSetting()], settings[pduSetting()],
+                       settings[pduOutletSetting()], spec.settings[pduOptionsSetting()]}
+        .join(u' ')
+        .simplified();
+}
+
+QByteArray pduSurvey(const SetupSpec &spec, const NodeName &node)
+{
+    const SetupNode &victim = spec.peerOf(node);
+    QByteArray script = pduSurveyScript;
+    if (victim.settings[pduSetting()].isEmpty())
+        return script;
+    return script + "holds pdu-agent command -v " + quoted(spec.settings[pduAgentSetting()])
+        + "\n[ ! -x " + quoted(pduPasswordPath(victim.name)) + " ] || holds pdu-login timeout 30 "
+        + shellLine(agentCommand(spec, victim.name, u"status"_s)) + '\n';
+}
+
+Step storePduPasswordStep(const SetupSpec &spec, const NodeName &victim, const Password &password)
+{
+    const NodeName peer = spec.peerOf(victim).name;
+    return passwordScriptStep(
+        Message::tr("Store the PDU password of %1 on %2", {victim.text(), peer.text()}),
+        pduPasswordPath(victim), password,
+        {peer, agentCommand(spec, victim, u"status"_s),
+         Message::tr("The PDU does not report the outlet of %1 as on. Check the address, the "
+                     "user, the password and the outlet.",
+                     {victim.text()})});
+}
+
+std::vector<Step> pduTestSteps(const SetupSpec &spec, const NodeName &victim, const QString &bootId,
+                               const QString &firstDevice)
+{
+    const NodeName peer = spec.peerOf(victim).name;
+    const QString &name = victim.text();
+    Step cycle = testedStep({.title = Message::tr("Switch the outlet of %1 off and on", {name}),
+                             .timeout = 3min,
+                             .pointOfNoReturn = true},
+                            {{peer, agentCommand(spec, victim, u"reboot"_s)}}, {});
+    // Only a node that still runs the same boot proves that the outlet is wrong.
+    cycle.verify = [=](Shell &shell) -> Expected<void> {
+        Command query = commandLine({u"cat"_s, u"/proc/sys/kernel/random/boot_id"_s});
+        query.timeout = 10s;
+        const Expected<CommandOutput> boot = shell.run(victim, query);
+        if (boot && boot->out.trimmed() == bootId.toLatin1())
+            return unseen(Message::tr("%1 kept running. The outlet is wrong, or the server has a "
+                                      "second power supply.",
+                                      {name}));
+        return {};
+    };
+    const Command isRegistered = visibleScript(
+        R"(crm_resource --locate --resource "$1" | grep 'running on')", {pduDeviceOf(victim)});
+    return {std::move(cycle),
+            testedStep({.title = Message::tr("Wait for %1 to rejoin", {name}),
+                        .timeout = 20min,
+                        .mayStopWatching = true},
+                       {}, rejoinTests(victim, bootId)),
+            addToCibStep(Message::tr("Add the second fencing level for %1", {name}), peer,
+                         pduDeviceXml(spec, victim, firstDevice),
+                         {peer, isRegistered,
+                          Message::tr("The fence device for %1 did not start. Check “crm_mon -1r” "
+                                      "on %2.",
+                                      {name, peer.text()})})};
+}
+
+Step removePduStep(const SetupSpec &spec, const NodeName &victim)
+{
+    const NodeName peer = spec.peerOf(victim).name;
+    const QString id = pduDeviceOf(victim);
+    return testedStep(
+        {.title = Message::tr("Remove the second fencing level for %1", {victim.text()})},
+        {{peer, visibleScript(removePduScript, {id, pduPasswordPath(victim)})}},
+        {{peer,
+          visibleScript(
+              R"sh(cib=$(cibadmin --query --scope configuration) && ! echo "$cib" | grep -F "\"$1\"")sh",
+              {id}),
+          Message::tr("%1 is still in the CIB.", {id})}});
+}
+} // namespace Core
