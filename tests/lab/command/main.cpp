@@ -6,10 +6,13 @@
 #include "shell.h"
 #include "vncproxy.h"
 
+#include "common/texttools.h"
 #include "common/wire.h"
+#include "guardedtool.h"
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
@@ -72,6 +75,17 @@ std::vector<std::string> asOnTheNode(const Place &place, std::vector<std::string
     return words;
 }
 
+// Setup puts the machine's root before every path, but a simulated device is not a file.
+std::vector<std::string> withDeviceNames(const Place &place, std::vector<std::string> words)
+{
+    const std::string root = place.folder + "/nodes/" + place.machine;
+    for (std::string &word : words) {
+        if (word.starts_with(root + "/dev/"))
+            word.erase(0, root.size());
+    }
+    return words;
+}
+
 } // namespace
 
 // One program, many names: the name it was called by decides what it is.
@@ -87,17 +101,19 @@ int main(int argc, char **argv)
     }
     if (program == "lab-shell")
         return shell(place);
+    if (std::ranges::count(textTools, program) > 0)
+        return guardedTool(place, program, words);
     if (program == "date")
         return date(place, words);
     if (program == "dd")
         return copyVolume(place, words);
     if (program == "df")
         return call(place, program, asOnTheNode(place, words));
-    if (program == "ipmitool")
+    if (program == "ipmitool" && std::ranges::count(words, "-H") > 0)
         return routedIpmitool(place, words);
     if (program == "fence_ipmilan")
         return fenceAgent(place);
     if (program == "qm" && words.size() == 2 && words[0] == "vncproxy")
         return vncProxy(place, words[1]);
-    return call(place, program, words);
+    return call(place, program, withDeviceNames(place, words));
 }

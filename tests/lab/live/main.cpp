@@ -46,6 +46,7 @@ struct Line {
     std::optional<int> bootSeconds;
     bool json = false;
     bool foreground = false;
+    bool bare = false;
     bool virtually = false;
     int seed = 1;
     bool good = true;
@@ -78,6 +79,8 @@ Line parsed(const Words &arguments)
             line.json = true;
         else if (word == "--foreground")
             line.foreground = true;
+        else if (word == "--bare")
+            line.bare = true;
         else if (word == "--virtual")
             line.virtually = true;
         else if (word == "--seed" || word == "--dir" || word == "--speed" || word == "--boot-time")
@@ -92,7 +95,7 @@ Line parsed(const Words &arguments)
 int usage(std::FILE *to, int exit)
 {
     std::fputs("usage: binome-lab up [--dir DIR] [--speed 1..10] [--boot-time SECONDS] [--json] "
-               "[--foreground]\n"
+               "[--foreground] [--bare]\n"
                "       binome-lab down [--dir DIR]\n"
                "       binome-lab status [--json] [--dir DIR]\n"
                "       binome-lab kill|power-cut [--with-bmc]|boot MACHINE, cut|heal LINK, do "
@@ -168,7 +171,7 @@ void report(const Line &line)
     ::prctl(PR_SET_NAME, "binome-lab");
     ::signal(SIGPIPE, SIG_IGN);
     auto supervisor = std::make_unique<Supervisor>(
-        Options{line.folder, nodeCommand(), line.speed, line.bootSeconds});
+        Options{line.folder, nodeCommand(), line.speed, line.bootSeconds, line.bare});
     const std::string message = supervisor->start().value_or(std::string());
     if (!message.empty())
         supervisor.reset(); // whoever hears of it finds nothing left

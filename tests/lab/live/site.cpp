@@ -5,6 +5,7 @@
 #include "common/process.h"
 #include "filetree.h"
 #include "render/commands.h"
+#include "setuppath.h"
 #include "siteconfig.h"
 
 #include <fcntl.h>
@@ -150,7 +151,7 @@ bool Site::chooseGuestPorts()
 bool Site::rewriteBmc(const Bmc &access, int node) const
 {
     const BmcSite &bmc = m_bmcs.at(node);
-    return writeWhole(bmc.folder + "/lan.conf", ipmiConfig(bmc, access.password, access.level));
+    return writeWhole(bmc.folder + "/lan.conf", ipmiConfig(bmc, access));
 }
 
 std::optional<std::string> Site::prepare(const std::string &commandProgram)
@@ -233,7 +234,8 @@ std::optional<std::string> Site::makeMachine(MachineSite &machine)
 {
     const std::string key = readLine(machine.folder + "/host_ed25519.pub");
     machine.hostKey = key.substr(0, key.rfind(' '));
-    if (!writeWhole(machine.folder + "/sshd_config", sshdConfig(m_folder, machine)))
+    if (!writeWhole(machine.folder + "/sshd_config", sshdConfig(m_folder, machine))
+        || (m_bare && machine.kind == "node" && !makeDataDisk(machine.root)))
         return failure("cannot write " + machine.folder);
     return std::nullopt;
 }
@@ -242,12 +244,13 @@ std::optional<std::string> Site::makeBmc(const BmcSite &bmc)
 {
     if (!makeFolders(bmc.folder + "/state", false))
         return failure("cannot make " + bmc.folder);
+    Bmc access;
+    access.password = m_passwords.at(bmc.node);
     const std::string chassis = bmc.folder + "/chassis";
     if (!writeWhole(chassis, chassisScript(m_folder, bmc.node), 0700)
-        || !writeWhole(bmc.folder + "/lan.conf",
-                       ipmiConfig(bmc, m_passwords.at(bmc.node), "operator"))
+        || !writeWhole(bmc.folder + "/lan.conf", ipmiConfig(bmc, access))
         || !writeWhole(bmc.folder + "/inlet", "22\n")
-        || !writeWhole(bmc.folder + "/sim.emu", ipmiCommands()))
+        || !writeWhole(bmc.folder + "/sim.emu", ipmiCommands(bmc.node)))
         return failure("cannot write " + bmc.folder);
     return std::nullopt;
 }
@@ -259,7 +262,7 @@ std::optional<std::string> Site::writeProfile()
         hosts += "[" + machine.published.address + "]:" + std::to_string(machine.published.port)
             + " " + machine.hostKey + "\n";
     if (!writeWhole(m_folder + "/known_hosts", hosts)
-        || !writeWhole(m_folder + "/profile.json", profileJson(m_folder, m_machines)))
+        || !writeWhole(m_folder + "/profile.json", profileJson(*this, m_bare)))
         return failure("cannot write in " + m_folder);
     return std::nullopt;
 }

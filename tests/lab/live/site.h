@@ -43,7 +43,7 @@ struct GuestSite {
 class Site
 {
 public:
-    explicit Site(std::string folder) : m_folder(std::move(folder)) { }
+    Site(std::string folder, bool bare) : m_folder(std::move(folder)), m_bare(bare) { }
     ~Site() { release(); }
     Site(const Site &) = delete;
     Site &operator=(const Site &) = delete;
@@ -75,6 +75,7 @@ private:
     std::optional<std::string> writeProfile();
 
     std::string m_folder;
+    bool m_bare;
     std::string m_network;
     std::string m_lockPath;
     Fd m_lock;

@@ -36,6 +36,17 @@ bool passwordLocked()
     return entry && entry->sp_pwdp && entry->sp_pwdp[0] == '!';
 }
 
+std::string setupKeys(const Site &site, const MachineSite &machine)
+{
+    if (machine.kind != "node")
+        return {};
+    const int node = machine.name.back() - '0';
+    const Endpoint &bmc = site.bmcs().at(node).published;
+    return printed(R"(, "bmc": "fence@%s:%d", "setup": {"replicationAddress": "192.168.99.%d/24", )"
+                   R"("replicationInterface": "eth4", "disk": "/dev/sdb"})",
+                   bmc.address.c_str(), bmc.port, node);
+}
+
 } // namespace
 
 std::string jsonText(const std::string &text)
@@ -73,8 +84,9 @@ std::string sshdConfig(const std::string &folder, const MachineSite &machine)
 }
 
 // The user that the cluster fences with has OPERATOR; "monitor" may only look, "admin" all.
-std::string ipmiConfig(const BmcSite &bmc, const std::string &password, const std::string &level)
+std::string ipmiConfig(const BmcSite &bmc, const Bmc &access)
 {
+    const std::string &password = access.password;
     std::string text = printed(
         "name \"bmc%d\"\nset_working_mc 0x20\n  startlan 1\n    addr %s %d\n    priv_limit admin\n",
         bmc.node, bmc.server.address.c_str(), bmc.server.port);
@@ -84,8 +96,9 @@ std::string ipmiConfig(const BmcSite &bmc, const std::string &password, const st
         "    guid a123456789abcdefa123456789abcd%02d\n  endlan\n  chassis_control \"./chassis\"\n",
         bmc.node);
     text += "  user 1 false \"\" \"" + password + "\" user 10 none md2 md5 straight\n";
-    text
-        += "  user 2 true \"binome\" \"" + password + "\" " + level + " 10 none md2 md5 straight\n";
+    if (!access.login.empty())
+        text += "  user 2 true \"" + access.login + "\" \"" + password + "\" " + access.level
+            + " 10 none md2 md5 straight\n";
     text += "  user 3 true \"monitor\" \"" + password + "\" user 10 none md2 md5 straight\n";
     text += "  user 4 true \"admin\" \"" + password + "\" admin 10 none md2 md5 straight\n";
     return text;
@@ -95,7 +108,7 @@ std::string ipmiConfig(const BmcSite &bmc, const std::string &password, const st
 // machine is on or not; a full record (IPMI 2.0, table 43-1), one degree a step. What the
 // simulation does not model (fans, supplies) the BMC does not claim to measure.
 // Read from a file: a value set here never becomes ready from OpenIPMI 2.0.34 to 2.0.37.
-std::string ipmiCommands()
+std::string ipmiCommands(int node)
 {
     return "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\n"
            "sel_enable 0x20 1000 0x0a\n"
@@ -107,7 +120,8 @@ std::string ipmiCommands()
            "sensor_add 0x20 0 1 0x01 0x01 poll 60000 file \"inlet\"\n"
            "sensor_set_event_support 0x20 0 1 enable scanning per-state 000111111000000 "
            "000111111000000 000111111000000 000111111000000\n"
-           "mc_enable 0x20\n";
+           "mc_enable 0x20\n"
+        + printed("mc_set_guid 0x20 a123456789abcdefa123456789abcd%02d\n", node);
 }
 
 std::string chassisScript(const std::string &folder, int node)
@@ -117,19 +131,25 @@ std::string chassisScript(const std::string &folder, int node)
         + shellQuoted(folder + printed("/machines/node%d/bin/lab-shell", node)) + " \"$@\"\n";
 }
 
-std::string profileJson(const std::string &folder,
-                        const std::map<std::string, MachineSite> &machines)
+std::string profileJson(const Site &site, bool bare)
 {
-    std::string text = "{\n  \"formatVersion\": 1,\n  \"name\": \"lab\",\n  "
-                       "\"role\": \"administrator\",\n  \"machines\": [";
+    const std::string &folder = site.folder();
+    std::string text = printed(
+        "{\n  \"formatVersion\": 1,\n  \"name\": \"%s\",\n  \"role\": \"administrator\",\n",
+        bare ? "practice" : "lab");
+    if (bare)
+        text += R"(  "setup": {"guestId": "100", "guestMemory": "1024", "guestDisk": "2G"},)"
+                "\n";
+    text += "  \"machines\": [";
     const char *separator = "\n";
-    for (const auto &[name, machine] : machines) {
+    for (const auto &[name, machine] : site.machines()) {
         text += std::string(separator) + "    {\"name\": " + jsonText(name) + ", \"kind\": "
             + jsonText(machine.kind) + ", \"address\": " + jsonText(machine.published.address)
             + printed(", \"port\": %d", machine.published.port) + ", \"user\": "
             + jsonText(userName()) + ", \"identityFile\": " + jsonText(folder + "/id_ed25519")
             + ", \"knownHostsFile\": " + jsonText(folder + "/known_hosts")
-            + ", \"rootPrefix\": " + jsonText(machine.root) + ", \"elevation\": \"none\"}";
+            + ", \"rootPrefix\": " + jsonText(machine.root) + ", \"elevation\": \"none\""
+            + (bare ? setupKeys(site, machine) : "") + "}";
         separator = ",\n";
     }
     return text + "\n  ]\n}\n";

@@ -12,10 +12,10 @@ namespace Lab
 
 // Texts of the configuration files that the real servers read.
 std::string sshdConfig(const std::string &folder, const MachineSite &machine);
-std::string ipmiConfig(const BmcSite &bmc, const std::string &password, const std::string &level);
-std::string ipmiCommands();
+std::string ipmiConfig(const BmcSite &bmc, const Bmc &access);
+std::string ipmiCommands(int node);
 std::string chassisScript(const std::string &folder, int node);
-std::string profileJson(const std::string &folder,
-                        const std::map<std::string, MachineSite> &machines);
+// That of a bare cluster also has the settings of its setup.
+std::string profileJson(const Site &site, bool bare);
 
 } // namespace Lab

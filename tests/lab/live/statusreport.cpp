@@ -82,7 +82,8 @@ std::string drbdJson(const Resource &resource, const Node &node)
 
 std::string guestJson(const Site &site, const Guest &guest, const World &world)
 {
-    const Endpoint &there = site.guests().at(guest.vmid).published;
+    const auto known = site.guests().find(guest.vmid); // only 100 to 103 have an address
+    const Endpoint there = known == site.guests().end() ? Endpoint() : known->second.published;
     return printed("{\"vmid\":%d,\"state\":\"%s\",\"node\":\"%s\",\"address\":\"%s\",\"port\":%d}",
                    guest.vmid, guestWord(guest), world.nameOf(hostOf(guest)).c_str(),
                    there.address.c_str(), there.port);

@@ -29,7 +29,7 @@ constexpr Time filePeriod{200};
 
 World newWorld(const Options &options)
 {
-    World world = healthyWorld("127.0.0");
+    World world = options.bare ? bareWorld("127.0.0") : healthyWorld("127.0.0");
     world.speed = options.speed;
     world.wallStart = std::time(nullptr);
     if (options.bootSeconds)
@@ -48,7 +48,7 @@ bool changesDrbd(const Control::Words &command)
 } // namespace
 
 Supervisor::Supervisor(Options options)
-    : m_options(std::move(options)), m_site(m_options.folder), m_fence(m_site),
+    : m_options(std::move(options)), m_site(m_options.folder, m_options.bare), m_fence(m_site),
       m_simulation(newWorld(m_options), m_fence),
       m_control(m_loop, [this](const Control::Words &words) { return handle(words); })
 {
@@ -85,7 +85,8 @@ void Supervisor::follow()
     const World &world = m_simulation.world();
     for (BmcLine &line : m_lines) {
         const Node &victim = world.node(line.victim);
-        const bool own = victim.bmc.powered && linkUp(world, "ipmi:" + victim.name);
+        const bool own = victim.bmc.powered && victim.bmc.otherAddress.empty()
+            && linkUp(world, "ipmi:" + victim.name);
         const bool open = line.observer ? bmcPath(world, line.observer, line.victim) : own;
         line.relay->setPassage(open ? Passage::Open : Passage::Silent);
         const auto delay = world.linkDelay.find("ipmi:" + victim.name);
@@ -93,8 +94,10 @@ void Supervisor::follow()
     }
     for (const Node &node : world.nodes)
         followBmc(node);
-    for (auto &[vmid, responder] : m_responders)
-        responder->follow(world, *world.guest(vmid), m_simulation.queue().now());
+    for (auto &[vmid, responder] : m_responders) {
+        if (const Guest *guest = world.guest(vmid))
+            responder->follow(world, *guest, m_simulation.queue().now());
+    }
     if (m_loop.now() - m_filesWritten >= filePeriod)
         writeFiles();
 }
@@ -102,7 +105,7 @@ void Supervisor::follow()
 // ipmi_sim reads who may log in when it starts.
 void Supervisor::followBmc(const Node &node)
 {
-    const std::string access = node.bmc.password + "\n" + node.bmc.level;
+    const std::string access = node.bmc.login + "\n" + node.bmc.password + "\n" + node.bmc.level;
     std::string &before = m_bmcAccess[node.id];
     if (before.empty())
         before = access;
@@ -175,6 +178,7 @@ void Supervisor::writeFiles()
 {
     m_filesWritten = m_loop.now();
     followEdits();
+    linkPrograms();
     for (auto &[name, machine] : m_machines)
         machine.files->update(filesOf(m_simulation.world(), name, m_simulation.queue().now()));
 }
@@ -182,6 +186,8 @@ void Supervisor::writeFiles()
 // What SSH sessions do to cluster.conf. A write that pmxcfs refuses is undone by the next update.
 void Supervisor::followEdits()
 {
+    if (m_options.bare)
+        followConfiguration(m_simulation.changeWorld(), m_simulation.readFile);
     Pmxcfs &pmxcfs = m_simulation.pmxcfs();
     bool any = false;
     for (const Node &node : m_simulation.world().nodes) {
@@ -264,7 +270,7 @@ Reply Supervisor::handle(const Control::Words &words)
         Reply reply
             = m_jobs.begin(runCommand(m_simulation, rest.front(), {rest.begin() + 1, rest.end()}));
         // The real /proc/drbd shows a change as soon as drbdadm returns.
-        if (changesDrbd(rest))
+        if (changesDrbd(rest) || m_options.bare)
             writeFiles();
         return reply;
     }
@@ -340,7 +346,10 @@ Reply Supervisor::route(const Control::Words &words) const
                         {}};
         }
     }
-    return {0, words[1] + "\n" + words[2] + "\n", {}};
+    // No packet may leave the lab, whatever address a configuration names.
+    const bool inside = words[1].starts_with(m_site.network() + ".")
+        && words[1].find_first_not_of("0123456789.") == std::string::npos;
+    return {0, (inside ? words[1] : m_site.network() + ".250") + "\n" + words[2] + "\n", {}};
 }
 
 } // namespace Lab

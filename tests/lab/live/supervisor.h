@@ -17,6 +17,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace Lab
@@ -27,6 +28,7 @@ struct Options {
     std::string commandProgram;
     int speed = 1;
     std::optional<int> bootSeconds;
+    bool bare = false; // start before the setup
 };
 
 // The live driver: virtual time follows the clock, machines are real servers, paths are relays.
@@ -49,6 +51,7 @@ private:
         MachineSite site;
         std::unique_ptr<TcpRelay> relay;
         std::unique_ptr<FileTree> files;
+        std::optional<std::set<std::string>> missingPrograms; // when its PATH was last filled
         pid_t sshd = -1;
         int boots = 0; // of the simulated machine, when this sshd was started
     };
@@ -73,6 +76,7 @@ private:
     void stopMachine(Machine &machine);
     Passage passageTo(const std::string &machine) const;
     void writeFiles();
+    void linkPrograms();
     void followEdits();
     void signalled();
     void reap();

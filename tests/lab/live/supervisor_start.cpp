@@ -3,6 +3,7 @@
 #include "supervisor.h"
 
 #include "common/process.h"
+#include "setuppath.h"
 
 #include <arpa/inet.h>
 #include <fcntl.h>
@@ -16,6 +17,7 @@
 #include <cerrno>
 #include <cstring>
 #include <fstream>
+#include <sstream>
 #include <thread>
 
 namespace Lab
@@ -87,6 +89,11 @@ std::optional<std::string> Supervisor::start()
         return "cannot write in " + m_site.folder();
     World &world = m_simulation.changeWorld();
     moveToNetwork(world);
+    m_simulation.readFile = [this](const std::string &machine, const std::string &path) {
+        std::ostringstream content;
+        content << std::ifstream(m_site.machines().at(machine).root + "/" + path).rdbuf();
+        return content.str();
+    };
     if (!m_control.listen(m_site.folder()))
         return std::string("cannot open the control socket: ") + std::strerror(errno);
     for (const auto &[name, site] : m_site.machines()) {
@@ -99,6 +106,18 @@ std::optional<std::string> Supervisor::start()
         return error;
     writeFiles();
     return awaitServers();
+}
+
+void Supervisor::linkPrograms()
+{
+    World &world = m_simulation.changeWorld();
+    for (auto &[name, machine] : m_machines) {
+        const Node *node = world.nodeNamed(name);
+        const auto &missing = node ? node->installed.missingPrograms : world.quorum.missingPrograms;
+        if (machine.missingPrograms != missing
+            && linkSetupPath(machine.site.root, node != nullptr, m_options.commandProgram, missing))
+            machine.missingPrograms = missing;
+    }
 }
 
 void Supervisor::moveToNetwork(World &world)

@@ -94,7 +94,7 @@ const Choices &ioErrorWords()
 
 const Choices &handlerWords()
 {
-    static const Choices words{"none", "outdate"};
+    static const Choices words{"none", "outdate", "stonith"};
     return words;
 }
 

@@ -43,8 +43,8 @@ struct DrbdOptions {
     NetOptions net; // taken by a new connection only
     DiskOptions disk; // taken when a disk is attached
     SyncerOptions syncer; // taken at once
-    // What the fence-peer handler does: "outdate" asks the peer over the cluster's network; empty:
-    // there is no handler.
+    // What the fence-peer handler does: "outdate" asks the peer over the cluster's network;
+    // "stonith" fences it; empty: there is no handler.
     std::string fencePeer;
 };
 

@@ -111,7 +111,8 @@ struct Resource {
     int minor = 1;
     int port = 7788;
     std::string backingDisk;
-    std::string volumeGroup;
+    std::string volumeGroup; // empty: none yet
+    bool inStorageConfig = true;
     std::uint64_t sizeKiB = 0;
     std::uint64_t workingSetKiB = 2 * 1024 * 1024;
     std::array<DrbdSide, 2> sides; // by node id - 1

@@ -20,7 +20,7 @@ void reviewSessions(World &world, Time now)
     for (Node &node : world.nodes) {
         IscsiSession &session = node.iscsi;
         if (node.stage != Stage::Up) {
-            session = {};
+            session = {.loggedIn = node.installed.iscsiAtBoot};
         } else if (!session.loggedIn || iscsiPath(world, node.id)) {
             session.pathLost = Time{-1};
         } else if (session.pathLost < Time{0}) {

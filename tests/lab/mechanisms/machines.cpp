@@ -50,6 +50,9 @@ void Machines::goDown(Node &node, Stage next, Absence absence)
     m_daemons.membership.forget(node.id);
     node.qdiskd = node.fenced = node.hung = node.sshdHung = node.waitsForPeer = false;
     node.linksDown.clear();
+    node.installed.ipmiDriver = false;
+    if (m_world.bare)
+        node.drbdAddress = node.installed.savedDrbdAddress;
     node.stage = next;
     node.absence = absence;
     ++node.boots;
@@ -163,7 +166,8 @@ void Machines::comeUp(int id)
     node.upSince = m_queue.now();
     note(m_world, m_queue.now(), node.name + ": up");
     logBoot(m_world, id, m_queue.now());
-    m_daemons.replication.bringUp(id);
+    if (!m_world.resources.empty())
+        m_daemons.replication.bringUp(id);
     node.waitsForPeer = true;
     awaitPeer(id);
 }
@@ -191,6 +195,8 @@ std::string Machines::startCman(int node)
 {
     if (m_world.node(node).cman)
         return {};
+    if (!m_world.node(node).installed.clustered)
+        return "/etc/cluster/cluster.conf does not exist";
     const std::string error = m_daemons.pmxcfs.load(node);
     if (error.empty())
         m_daemons.membership.start(node);

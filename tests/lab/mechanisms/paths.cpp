@@ -46,6 +46,8 @@ bool clusterPath(const World &world)
 
 bool drbdPath(const World &world)
 {
+    if (world.nodes[0].drbdAddress.empty() || world.nodes[1].drbdAddress.empty())
+        return false;
     return linkUp(world, "drbd") && linkUp(world, "drbd:node1") && linkUp(world, "drbd:node2");
 }
 
@@ -64,8 +66,8 @@ bool iscsiReachable(const World &world, int node)
 bool bmcPath(const World &world, int observer, int victim)
 {
     const Node &target = world.node(victim);
-    return target.bmc.powered && linkUp(world, "ipmi:" + target.name)
-        && eth0(world, world.node(observer).name);
+    return target.bmc.powered && target.bmc.otherAddress.empty()
+        && linkUp(world, "ipmi:" + target.name) && eth0(world, world.node(observer).name);
 }
 
 bool sshPath(const World &world, const std::string &machine)

@@ -108,6 +108,8 @@ public:
     // For whoever has to prove that nothing was lost.
     std::function<void(const VolumeWrite &)> onWrite;
 
+    // The "stonith" handler: runs fence_node for the peer of that node, and reports its success.
+    std::function<void(int node, const std::function<void(bool)> &done)> fenceNode;
     // How fast a resynchronisation or verification runs now, KiB a second.
     int rateOf(const Resource &resource) const;
 
@@ -171,6 +173,7 @@ private:
     void stepDown(Resource &resource, int node);
     void startFencing(Resource &resource, int node);
     void fencePeer(Resource &resource, int node);
+    void powerFencePeer(int node);
     int askPeerToBeOutdated(Resource &resource, int node);
 
     void meet(Resource &resource);
@@ -205,6 +208,7 @@ private:
     World &m_world;
     EventQueue &m_queue;
     DrbdLog m_log;
+    std::map<int, int> m_fencingSince; // by node: its Node::boots while its handler runs
     Time m_advanced{0};
     std::uint64_t m_writes = 0; // tells one write from another
     std::map<std::pair<std::string, int>, std::uint64_t> m_writeCarry;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "replication.h"
 
+#include <utility>
+
 namespace Lab
 {
 
@@ -21,6 +23,11 @@ void Replication::startFencing(Resource &resource, int node)
         && side.connection != Connection::Disconnecting;
     if (!wanted)
         return;
+    // A peer that leaves in order outdates its own disk, so the handler is not called.
+    if (side.connection == Connection::TearDown && side.running.fencePeer == "stonith") {
+        side.peerDisk = Disk::Outdated;
+        return;
+    }
     side.suspended = side.running.disk.fencing == "resource-and-stonith";
     of(timers(resource).fence, node).setAfter(handlerTime, [this, &resource, node] {
         fencePeer(resource, node);
@@ -33,6 +40,8 @@ void Replication::fencePeer(Resource &resource, int node)
     if (side.connection >= Connection::WFReportParams
         || side.connection == Connection::Unconfigured)
         return;
+    if (side.running.fencePeer == "stonith")
+        return powerFencePeer(node);
     const int status = askPeerToBeOutdated(resource, node);
     m_log.helper(resource, node, "fence-peer", status);
     if (status == 0) {
@@ -48,6 +57,27 @@ void Replication::fencePeer(Resource &resource, int node)
         if (side.generations.bitmap == 0)
             beginGeneration(resource, node);
     }
+}
+
+// One fence operation serves all the resources that wait for it. Exit status 7 resumes their I/O.
+void Replication::powerFencePeer(int node)
+{
+    const int life = m_world.node(node).boots;
+    if (std::exchange(m_fencingSince[node], life) == life)
+        return;
+    fenceNode(node, [this, node](bool fenced) {
+        m_fencingSince.erase(node);
+        for (Resource &resource : m_world.resources) {
+            DrbdSide &side = resource.side(node);
+            if (!side.suspended || connected(side.connection))
+                continue;
+            m_log.helper(resource, node, "fence-peer", fenced ? 7 : 1);
+            if (fenced) {
+                side.peerDisk = Disk::Outdated;
+                resumeIo(resource, node);
+            }
+        }
+    });
 }
 
 // What the handler's script finds out, as its exit status tells the kernel: 0 there is none, 3 the

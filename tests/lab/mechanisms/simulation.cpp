@@ -43,6 +43,13 @@ Simulation::Simulation(World world, FencePort &port)
     m_groups.moveGuest = [this](int vmid, int target, const ResourceGroups::Moved &moved) {
         return m_migrations.begin(vmid, target, true, moved);
     };
+    m_replication.fenceNode = [this](int node, const std::function<void(bool)> &done) {
+        if (!m_world.node(node).cman)
+            return done(false);
+        m_fencing.byHand(node, World::peerOf(node), [done](FenceOutcome outcome, const auto &) {
+            done(outcome == FenceOutcome::Success);
+        });
+    };
     const auto log = std::make_shared<DaemonLog>(m_world, m_queue);
     m_queue.setAround([this] { m_replication.advance(); },
                       [this, log] {
@@ -51,7 +58,8 @@ Simulation::Simulation(World world, FencePort &port)
                       });
     for (const Node &node : m_world.nodes) {
         logBoot(m_world, node.id, m_queue.now());
-        m_fencing.join(node.id);
+        if (node.fenced)
+            m_fencing.join(node.id);
     }
     review();
     log->review();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "bareworld.h"
 #include "fencing.h"
 #include "machines.h"
 #include "membership.h"
@@ -50,6 +51,8 @@ public:
     Fencing &fencing() { return m_fencing; }
     Pmxcfs &pmxcfs() { return m_pmxcfs; }
     Membership &membership() { return m_membership; }
+    // A file below a machine's root. Only a live lab has any; elsewhere each one is empty.
+    ReadFile readFile = [](const std::string &, const std::string &) { return std::string(); };
     World &changeWorld() { return m_world; }
     // To be called after any change made from outside an event.
     void settle();

@@ -142,6 +142,7 @@ struct Bmc {
     std::string password;
     std::string level = "operator"; // what it grants the cluster's user
     bool powered = true;
+    std::string otherAddress; // what it is set to instead of `address`; nothing reaches it then
 };
 
 // A task of Proxmox VE: `qm` and the web page run what takes long as one.
@@ -158,6 +159,16 @@ struct IscsiSession {
     bool loggedIn = true;
     int number = 1;
     Time pathLost{-1}; // negative: the path is good
+};
+
+// The parts of a node that setup changes. The defaults are those of a finished cluster.
+struct Installation {
+    std::set<std::string> missingPrograms;
+    bool clustered = true; // it has a cluster.conf
+    bool ipmiDriver = false; // loaded since the last boot
+    bool iscsiAtBoot = true;
+    std::string savedDrbdAddress; // in /etc/network/interfaces; read on a bare cluster only
+    std::vector<std::pair<std::string, std::uint64_t>> partitions; // of /dev/sdb: name and KiB
 };
 
 struct Node {
@@ -178,6 +189,7 @@ struct Node {
     std::set<std::string> linksDown; // interfaces that were taken down there, until the next boot
     int memoryMiB = 32768; // for guests
     Bmc bmc;
+    Installation installed;
 
     bool cman = false;
     int cmanStart = 0; // counts the starts of cman
@@ -223,6 +235,9 @@ struct QuorumServer {
     bool hung = false;
     bool sshdHung = false;
     bool tgtd = true;
+    std::string target = "iqn.2013-10.local.quorum:pve_quorum"; // empty: none is exported
+    std::string backingStore = "/dev/vg_system/pve_quorum";
+    std::set<std::string> missingPrograms;
     Time upSince{0};
 
     bool running() const { return stage == Stage::Up && !hung; }
@@ -310,6 +325,7 @@ struct Service {
 
 // Everything that is the case. Mechanisms change it, renderers print it, nothing else stores it.
 struct World {
+    bool bare = false; // it began before its setup; see bareworld.h
     Settings settings;
     std::string committed; // /etc/pve/cluster.conf when written by hand; empty: from the settings
     std::optional<std::string> pending; // /etc/pve/cluster.conf.new

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands.h"
 #include "mechanisms/votes.h"
+#include "setupcommands.h"
 
 #include <cstdlib>
 
@@ -270,6 +271,10 @@ Answer cmanTool(const Call &call)
 
 Answer pvecm(const Call &call)
 {
+    if (call.first() == "create")
+        return createCluster(call);
+    if (call.first() == "add")
+        return joinCluster(call);
     if (call.first() != "status" && call.first() != "nodes" && call.first() != "expected")
         return {255, {}, "ERROR: unknown command '" + call.first() + "'\n"};
     if (!call.self().cman)

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands.h"
 
+#include "setupcommands.h"
+
 #include <map>
 
 namespace Lab
@@ -77,6 +79,9 @@ Answer runCommand(Simulation &simulation, const std::string &machine,
     const auto it = argv.empty() ? commands().end() : commands().find(argv.front());
     Node *node = simulation.changeWorld().nodeNamed(machine);
     const int id = node ? node->id : 0;
+    if (const auto extra = setupCommands(id != 0).find(argv.empty() ? "" : argv.front());
+        extra != setupCommands(id != 0).end())
+        return extra->second({simulation, id, {argv.begin() + 1, argv.end()}});
     if (it == commands().end() || !installed(it->second, id))
         return {127, {}, "sh: " + (argv.empty() ? std::string() : argv.front()) + ": not found\n"};
     const Call call{simulation, id, {argv.begin() + 1, argv.end()}};

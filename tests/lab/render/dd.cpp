@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands.h"
 
+#include "setupcommands.h"
+
 #include <cstdlib>
 
 namespace Lab
@@ -81,6 +83,8 @@ Answer blockdev(const Call &call)
     if (call.first() != "--getsize64")
         return {1, {}, "blockdev: Unknown command: " + call.first() + "\n"};
     const std::string path = call.at(1);
+    if (isQuorumLun(call, path))
+        return {0, "12582912\n", {}};
     if (const Resource *disk = diskAt(call, path))
         return {0, std::to_string(diskKiB(*disk, path) * 1024) + "\n", {}};
     const Answer volume = dd({call.simulation, call.node, {path}});

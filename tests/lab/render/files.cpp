@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "files.h"
 
+#include "barefiles.h"
 #include "commands.h"
 #include "drbdtexts.h"
 #include "mechanisms/clusterconfig.h"
@@ -50,6 +51,8 @@ std::string members(const World &world, const Node &self)
         text += printed(
             "\"cluster\": { \"name\": \"%s\", \"version\": %d, \"nodes\": 2, \"quorate\": %d },\n",
             world.settings.clusterName.c_str(), self.view.configVersion, self.view.quorate);
+    if (!self.installed.clustered)
+        return text.substr(0, text.size() - 2) + "\n}\n";
     text += "\"nodelist\": {\n";
     const char *separator = "";
     for (const Node &node : world.nodes) {
@@ -66,9 +69,11 @@ std::string storageConfig(const World &world)
 {
     std::string text = "dir: local\n\tpath /var/lib/vz\n\tcontent images,iso,vztmpl,rootdir\n"
                        "\tmaxfiles 0\n\n";
-    for (const Resource &resource : world.resources)
-        text += printed("lvm: drbd%c\n\tvgname %s\n\tcontent images\n\tshared\n\n",
-                        resource.name.back(), resource.volumeGroup.c_str());
+    for (const Resource &resource : world.resources) {
+        if (resource.inStorageConfig)
+            text += printed("lvm: drbd%c\n\tvgname %s\n\tcontent images\n\tshared\n\n",
+                            resource.name.back(), resource.volumeGroup.c_str());
+    }
     return text;
 }
 
@@ -195,6 +200,8 @@ std::string statistics(const World &world, Time now)
 void addProcesses(Files &files, const World &world, const Node &self, Time now)
 {
     files["proc/uptime"] = uptime(self.upSince, now);
+    files["proc/sys/kernel/random/boot_id"]
+        = printed("5b1e0c7a-000%d-4000-8000-%012d\n", self.id, self.boots);
     if (self.drbdLoaded)
         files["proc/drbd"] = procDrbd(world, self.id, now);
     for (const Guest &guest : world.guests) {
@@ -208,10 +215,14 @@ void addProcesses(Files &files, const World &world, const Node &self, Time now)
 
 void addDrbd(Files &files, const World &world, const Node &self)
 {
-    files["etc/drbd.conf"] = drbdMainFile();
-    files["etc/drbd.d/global_common.conf"] = drbdCommonFile();
+    if (!world.bare) {
+        files["etc/drbd.conf"] = drbdMainFile();
+        files["etc/drbd.d/global_common.conf"] = drbdCommonFile();
+    }
     for (const Resource &resource : world.resources) {
-        files["etc/drbd.d/" + resource.name + ".res"] = drbdResourceFile(world, resource, self.id);
+        if (!world.bare)
+            files["etc/drbd.d/" + resource.name + ".res"]
+                = drbdResourceFile(world, resource, self.id);
         if (self.drbdLoaded && !unconfigured(resource.side(self.id)))
             files[printed("sys/block/drbd%d/size", resource.minor)]
                 = std::to_string(resource.sizeKiB * 2) + "\n";
@@ -222,8 +233,9 @@ void addPve(Files &files, const World &world, const Node &self)
 {
     files["etc/pve/.vmlist"] = vmlist(world);
     files["etc/pve/.members"] = members(world, self);
-    files["etc/pve/cluster.conf"]
-        = self.confSeen == world.confSerial ? committedConf(world) : localConf(world, self);
+    if (self.installed.clustered)
+        files["etc/pve/cluster.conf"]
+            = self.confSeen == world.confSerial ? committedConf(world) : localConf(world, self);
     files["etc/pve/storage.cfg"] = storageConfig(world);
     if (world.pending)
         files["etc/pve/cluster.conf.new"] = *world.pending;
@@ -244,9 +256,12 @@ Files nodeFiles(const World &world, const Node &self, Time now)
 {
     Files files;
     files["etc/hostname"] = self.name + "\n";
-    files["etc/cluster/cluster.conf"] = localConf(world, self);
+    if (self.installed.clustered)
+        files["etc/cluster/cluster.conf"] = localConf(world, self);
     files["etc/default/redhat-cluster-pve"]
         = std::string(world.settings.fenceJoin ? "" : "# ") + "FENCE_JOIN=\"yes\"\n";
+    if (world.bare)
+        addBareFiles(files, self);
     for (const auto &[path, text] : self.logs)
         files[path] = text;
     if (self.stage != Stage::Up)

@@ -38,7 +38,7 @@ std::string sessionDetail(const Call &call)
     const Node &node = call.self();
     const SessionWords words = wordsOf(sessionPhase(node, call.now()));
     const std::string at = portal(call.world());
-    std::string text = std::string("Target: ") + targetName + "\n\tCurrent Portal: " + at
+    std::string text = "Target: " + call.world().quorum.target + "\n\tCurrent Portal: " + at
         + "\n\tPersistent Portal: " + at + "\n\t\t**********\n\t\tInterface:\n\t\t**********\n";
     text += "\t\tIface Name: default\n\t\tIface Transport: tcp\n\t\tIface Initiatorname: "
         + initiator(node) + "\n\t\tIface IPaddress: " + node.address
@@ -79,7 +79,7 @@ Answer sessions(const Call &call)
     if (level.empty() || level == "0")
         return {0,
                 printed("tcp: [%d] %s %s\n", call.self().iscsi.number, portal(call.world()).c_str(),
-                        targetName),
+                        call.world().quorum.target.c_str()),
                 {}};
     const std::string detail = sessionDetail(call);
     const std::string version = "iSCSI Transport Class version 2.0-870\nversion 2.0-873\n";
@@ -90,7 +90,8 @@ Answer sessions(const Call &call)
 
 std::string place(const World &world)
 {
-    return printed("target: %s, portal: %s,3260]", targetName, world.quorum.address.c_str());
+    return printed("target: %s, portal: %s,3260]", world.quorum.target.c_str(),
+                   world.quorum.address.c_str());
 }
 
 // A login to a silent portal is tried for two minutes; the answer comes at once here.
@@ -128,17 +129,27 @@ Answer logOut(const Call &call)
 
 Answer nodes(const Call &call)
 {
+    if (valueOf(call.arguments, "-n") == "node.startup")
+        call.simulation.changeWorld().node(call.node).installed.iscsiAtBoot
+            = valueOf(call.arguments, "-v") == "automatic";
+    if (call.has("-o"))
+        return {};
+    if (call.has("-T") && valueOf(call.arguments, "-T") != call.world().quorum.target)
+        return {19,
+                {},
+                "iscsiadm: initiator reported error (19 - encountered non-retryable iSCSI login "
+                "failure)\n"};
     if (call.has("-l") || call.has("--login"))
         return logIn(call);
     if (call.has("-u") || call.has("--logout"))
         return logOut(call);
-    return {0, portal(call.world()) + " " + targetName + "\n", {}};
+    return {0, portal(call.world()) + " " + call.world().quorum.target + "\n", {}};
 }
 
 Answer discovery(const Call &call)
 {
     if (iscsiReachable(call.world(), call.node))
-        return {0, portal(call.world()) + " " + targetName + "\n", {}};
+        return {0, portal(call.world()) + " " + call.world().quorum.target + "\n", {}};
     return {4,
             {},
             "iscsiadm: connect to " + call.world().quorum.address

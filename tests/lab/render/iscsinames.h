@@ -9,8 +9,7 @@
 namespace Lab
 {
 
-// The one target of the quorum server, and who logs in to it.
-constexpr const char *targetName = "iqn.2013-10.local.quorum:pve_quorum";
+// The name under which a node logs in to the quorum server.
 std::string initiator(const Node &node);
 
 } // namespace Lab

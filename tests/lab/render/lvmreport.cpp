@@ -114,7 +114,8 @@ Answer lvmReport(const Call &call, const std::string &normal, const LvmRows &row
 bool lvmReadable(const Resource &resource, int node)
 {
     const DrbdSide &side = resource.side(node);
-    return side.role == Role::Primary && side.connection != Connection::Unconfigured;
+    return !resource.volumeGroup.empty() && side.role == Role::Primary
+        && side.connection != Connection::Unconfigured;
 }
 
 std::string physicalVolumeId(const Resource &resource)
@@ -126,6 +127,8 @@ std::string lvmWarnings(const Call &call)
 {
     std::string text;
     for (const Resource &resource : call.world().resources) {
+        if (resource.volumeGroup.empty())
+            continue;
         std::string id = physicalVolumeId(resource);
         std::erase(id, '-');
         if (!lvmReadable(resource, call.node))

@@ -126,6 +126,17 @@ Answer route(const Call &call, const std::vector<std::string> &words)
     return {};
 }
 
+// "address replace|del ADDRESS/PREFIX dev eth4"
+Answer changeAddress(const Call &call, const std::vector<std::string> &words)
+{
+    if (call.node == 0 || words[4] != "eth4")
+        return {1, {}, "ip: only the address of eth4 can be changed here\n"};
+    call.simulation.changeWorld().node(call.node).drbdAddress
+        = words[1] == "del" ? std::string() : words[2].substr(0, words[2].find('/'));
+    call.simulation.settle();
+    return {};
+}
+
 // "neigh show ADDRESS", as it is after an attempt to reach that address.
 Answer neighbour(const Call &call, const std::string &address)
 {
@@ -149,6 +160,11 @@ Answer ip(const Call &call)
     std::copy_if(call.arguments.begin(), call.arguments.end(), std::back_inserter(words),
                  [](const std::string &word) { return !word.empty() && word[0] != '-'; });
     const std::string object = words.empty() ? std::string() : words.front();
+    if (isFor(object, "link") && words.size() == 1)
+        return {0,
+                call.node ? "1: lo: <LOOPBACK,UP>\n2: eth0: <BROADCAST,UP>\n6: eth4: <BROADCAST>\n"
+                          : "1: lo: <LOOPBACK,UP>\n2: eth0: <BROADCAST,UP>\n",
+                {}};
     if (isFor(object, "link"))
         return setLink(call, words);
     if (isFor(object, "route"))
@@ -157,9 +173,11 @@ Answer ip(const Call &call)
         return neighbour(call, words.back());
     if (!isFor(object, "address"))
         return {1, {}, "ip: only addresses, links, neighbours and routes are known here\n"};
+    if (words.size() == 5 && (words[1] == "replace" || words[1] == "del"))
+        return changeAddress(call, words);
     std::string text
         = "1: lo    inet 127.0.0.1/8 scope host lo\n" + addressLine(2, "eth0", own(call).address);
-    if (call.node)
+    if (call.node && !call.self().drbdAddress.empty())
         text += addressLine(6, "eth4", call.self().drbdAddress);
     return {0, text, {}};
 }
@@ -202,6 +220,8 @@ Answer uname(const Call &call)
 
 Answer hostname(const Call &call)
 {
+    if (call.has("-i"))
+        return {0, own(call).address + "\n", {}};
     const bool full = call.has("-f") || call.has("--fqdn");
     return {0, own(call).name + (full ? ".example.net\n" : "\n"), {}};
 }

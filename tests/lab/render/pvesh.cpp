@@ -78,12 +78,12 @@ std::string changes(const World &world)
     return a && b && same(*a, *b) ? std::string() : difference(before, *world.pending);
 }
 
-Answer good(const std::string &out = {})
+Answer apiSuccess(const std::string &out = {})
 {
     return {0, out, "200 OK\n"};
 }
 
-Answer bad(const std::string &why)
+Answer apiFailure(const std::string &why)
 {
     return {255, {}, "500 " + why + "\n"};
 }
@@ -92,7 +92,7 @@ Answer activate(const Call &call)
 {
     const std::string error = call.simulation.pmxcfs().activate(call.node);
     call.simulation.settle();
-    return error.empty() ? good() : bad(error);
+    return error.empty() ? apiSuccess() : apiFailure(error);
 }
 
 std::string quoted(const std::string &text)
@@ -135,7 +135,7 @@ Answer guestStatus(const Call &call, const GuestPath &path)
                                  {},
                                  "Configuration file 'nodes/" + path.node + "/qemu-server/"
                                      + path.vmid + ".conf' does not exist\n"}
-                        : good(text);
+                        : apiSuccess(text);
 }
 
 Answer answerOf(const Call &call)
@@ -143,13 +143,13 @@ Answer answerOf(const Call &call)
     const std::string verb = call.first();
     const std::string path = call.at(1);
     if (path == "/cluster/ha/changes" && verb == "get")
-        return good((call.world().pending ? quoted(changes(call.world())) : "null") + "\n");
+        return apiSuccess((call.world().pending ? quoted(changes(call.world())) : "null") + "\n");
     if (path == "/cluster/ha/changes" && verb == "create")
         return activate(call);
     if (path == "/cluster/ha/changes" && verb == "delete")
         return call.simulation.pmxcfs().dropPending(call.node)
-            ? good()
-            : bad("unlink failed - No such file or directory");
+            ? apiSuccess()
+            : apiFailure("unlink failed - No such file or directory");
     if (path == "/cluster/ha/groups" && verb == "get") {
         std::string text = "[\n";
         const char *separator = "";
@@ -157,7 +157,7 @@ Answer answerOf(const Call &call)
             text += printed("%s   {\n      \"id\" : \"pvevm:%d\"\n   }", separator, one.vmid);
             separator = ",\n";
         }
-        return good(text + "\n]\n");
+        return apiSuccess(text + "\n]\n");
     }
     if (const auto guest = guestOf(path); guest && verb == "get")
         return guestStatus(call, *guest);

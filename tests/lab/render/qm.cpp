@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "qmverbs.h"
 
+#include "setupcommands.h"
+
 #include <algorithm>
 #include <cstdlib>
 #include <map>
@@ -153,6 +155,8 @@ Answer qm(const Call &call)
 {
     if (call.first() == "list")
         return guestList(call);
+    if (call.first() == "create")
+        return createGuest(call);
     const Guest *guest = call.world().guest(std::atoi(call.at(1).c_str()));
     if (!guest || guest->configNode != call.node)
         return {255,

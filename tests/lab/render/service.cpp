@@ -3,6 +3,7 @@
 #include "commands.h"
 
 #include "mechanisms/nodelog.h"
+#include "setupcommands.h"
 
 namespace Lab
 {
@@ -282,6 +283,10 @@ Answer qdiskd(const Call &call)
 
 Answer service(const Call &call)
 {
+    if (call.node == 0)
+        return targetService(call);
+    if (call.first() == "open-iscsi" && call.at(1) == "start")
+        return {};
     if (call.first() == "cman")
         return cman(call, call.at(1));
     if (call.first() == "rgmanager")

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands.h"
 #include "iscsinames.h"
+#include "setupcommands.h"
 
 namespace Lab
 {
@@ -47,12 +48,14 @@ std::string lun(int number, const char *type, const char *size, const char *back
 
 std::string target(const World &world)
 {
-    std::string text = std::string("Target 1: ") + targetName
+    if (world.quorum.target.empty())
+        return {};
+    std::string text = "Target 1: " + world.quorum.target
         + "\n    System information:\n        Driver: iscsi\n        State: ready\n    I_T nexus "
           "information:\n";
     text += nexuses(world) + "    LUN information:\n"
         + lun(0, "controller", "0 MB, Block size: 1", "None");
-    text += lun(1, "disk", "13 MB, Block size: 512", "/dev/vg_system/pve_quorum")
+    text += lun(1, "disk", "13 MB, Block size: 512", world.quorum.backingStore.c_str())
         + "    Account information:\n    ACL information:\n";
     for (const Node &node : world.nodes)
         text += "        " + node.address + "\n";
@@ -75,8 +78,10 @@ Answer tgtadm(const Call &call)
 
 Answer tgtAdmin(const Call &call)
 {
+    if (call.first() == "--update")
+        return exportTarget(call);
     if (!call.has("-s") && !call.has("--show"))
-        return {1, {}, "tgt-admin: only --show is known here\n"};
+        return {1, {}, "tgt-admin: only --show and --update are known here\n"};
     return tgtadm(
         {call.simulation, call.node, {"--lld", "iscsi", "--mode", "target", "--op", "show"}});
 }
@@ -85,16 +90,20 @@ Answer mkqdisk(const Call &call)
 {
     const World &world = call.world();
     std::string text = "mkqdisk v3.2.0\n\n";
+    if (call.has("-c"))
+        return labelQuorumDisk(call);
     if (!call.has("-L"))
-        return {1, {}, "mkqdisk: only -L is known here\n"};
-    if (!iscsiPath(world, call.node))
+        return {1, {}, "mkqdisk: only -L and -c are known here\n"};
+    if (!iscsiPath(world, call.node) || (world.bare && world.diskLabels.empty()))
         return {0, text, {}};
     text += world.settings.qdiskDevice + ":\n/dev/disk/by-path/ip-" + world.quorum.address
-        + ":3260-iscsi-" + targetName
-        + "-lun-1-part1:\n/dev/sdc1:\n\tMagic:                eb7a62c2\n\tLabel:                "
-        + world.settings.qdiskLabel + "\n\tCreated:              "
-        + ctimeText(world.wallStart - 86400 * 30) + "\n\tHost:                 "
-        + world.nodes[0].name + "\n\tKernel Sector Size:   512\n\tRecorded Sector Size: 512\n\n";
+        + ":3260-iscsi-" + world.quorum.target
+        + (world.bare ? "-lun-1:\n/dev/sdc" : "-lun-1-part1:\n/dev/sdc1")
+        + ":\n\tMagic:                eb7a62c2\n\tLabel:                "
+        + (world.bare ? world.diskLabels.front() : world.settings.qdiskLabel)
+        + "\n\tCreated:              " + ctimeText(world.wallStart - 86400 * 30)
+        + "\n\tHost:                 " + world.nodes[0].name
+        + "\n\tKernel Sector Size:   512\n\tRecorded Sector Size: 512\n\n";
     return {0, text, {}};
 }
 
