@@ -11801,6 +11801,7 @@
     </message>
     <message>
         <source>Setup is not available on the training cluster.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>L’assistant d’installation n’est pas disponible sur le cluster d’entraînement.</translation>
     </message>
     <message>
@@ -12676,6 +12677,502 @@
     <message>
         <source>Remove the fencing levels first.</source>
         <translation>Retirez d’abord les niveaux de fencing.</translation>
+    </message>
+    <message>
+        <source>BMC netmask</source>
+        <translation>Masque réseau du BMC</translation>
+    </message>
+    <message>
+        <source>“%1” must be a netmask, such as 255.255.255.0.</source>
+        <translation>« %1 » doit être un masque réseau, par exemple 255.255.255.0.</translation>
+    </message>
+    <message>
+        <source>Existing BMC address</source>
+        <translation>Adresse actuelle du BMC</translation>
+    </message>
+    <message>
+        <source>Never replace it</source>
+        <translation>Ne jamais la remplacer</translation>
+    </message>
+    <message>
+        <source>Replace it, as the article does</source>
+        <translation>La remplacer, comme dans l’article</translation>
+    </message>
+    <message>
+        <source>Set the BMC address of %1</source>
+        <translation>Définir l’adresse de la carte IPMI de %1</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 did not take the new settings. Restart it with “ipmitool mc reset cold”.</source>
+        <translation>La carte IPMI de %1 n’a pas appliqué les nouveaux réglages. Redémarrez-la avec « ipmitool mc reset cold ».</translation>
+    </message>
+    <message>
+        <source>Create the BMC user %1 on %2</source>
+        <translation>Créer l’utilisateur IPMI %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Load the IPMI driver on %1</source>
+        <translation>Charger le pilote IPMI sur %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach its own BMC. Configure the BMC by hand, and enter its GUID.</source>
+        <translation>%1 n’accède pas à sa propre carte IPMI. Configurez-la à la main et saisissez son GUID.</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 already has the address %2, which its web interface also uses. Enter that address, or allow setup to replace it.</source>
+        <translation>La carte IPMI de %1 a déjà l’adresse %2, qui sert aussi à son interface web. Saisissez cette adresse, ou autorisez son remplacement.</translation>
+    </message>
+    <message>
+        <source>The address %1 is already in use. Give the BMC of %2 its own address.</source>
+        <translation>L’adresse %1 est déjà utilisée. Donnez une adresse propre à la carte IPMI de %2.</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 has no room for another user. Enter an existing one.</source>
+        <translation>La carte IPMI de %1 ne peut plus recevoir d’utilisateur. Saisissez un utilisateur existant.</translation>
+    </message>
+    <message>
+        <source>The password of the BMC&apos;s root user will be stored in cluster.conf. Enter a new name instead, and setup creates a user that can only control the power.</source>
+        <translation>Le mot de passe root de la carte IPMI sera enregistré dans cluster.conf. Saisissez plutôt un nouveau nom : l’installation créera un utilisateur limité à la gestion de l’alimentation.</translation>
+    </message>
+    <message>
+        <source>Record the start of this stage</source>
+        <translation>Enregistrer le début de cette étape</translation>
+    </message>
+    <message>
+        <source>%1 belongs to the cluster “%2”, whose nodes are: %3. Setup does not change it. Correct the node names in the profile, or reinstall %1.</source>
+        <translation>%1 appartient au cluster « %2 », dont les nœuds sont : %3. L’installation ne le modifie pas. Corrigez les noms des nœuds dans le profil, ou réinstallez %1.</translation>
+    </message>
+    <message>
+        <source>Both nodes online</source>
+        <translation>Deux nœuds en ligne</translation>
+    </message>
+    <message>
+        <source>The cluster name “%1” is too long. cman allows 15 characters.</source>
+        <translation>Le nom de cluster « %1 » est trop long. cman accepte 15 caractères.</translation>
+    </message>
+    <message>
+        <source>%1 has guests, whose configuration it would lose by joining: %2. Back them up and remove them first.</source>
+        <translation>%1 a des VM dont la configuration serait perdue en rejoignant le cluster : %2. Sauvegardez-les puis supprimez-les.</translation>
+    </message>
+    <message>
+        <source>The nodes do not form one cluster. Check that the network passes multicast, and compare cluster.conf on both.</source>
+        <translation>Les nœuds ne forment pas un seul cluster. Vérifiez que le réseau laisse passer le multicast et comparez leurs cluster.conf.</translation>
+    </message>
+    <message>
+        <source>Cluster services to start</source>
+        <translation>Services à démarrer</translation>
+    </message>
+    <message>
+        <source>Create the cluster on %1</source>
+        <translation>Créer le cluster sur %1</translation>
+    </message>
+    <message>
+        <source>cman did not start on %1. Check its syslog.</source>
+        <translation>cman n’a pas démarré sur %1. Consultez son syslog.</translation>
+    </message>
+    <message>
+        <source>Copy the public SSH key of %1 to %2</source>
+        <translation>Copier la clé SSH publique de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Add %1 to the cluster</source>
+        <translation>Ajouter %1 au cluster</translation>
+    </message>
+    <message>
+        <source>cman is stopped on both nodes, and the first to start would fence the other. Use the “Whole cluster” actions.</source>
+        <translation>cman est arrêté sur les deux nœuds, et le premier démarré fencerait l’autre. Utilisez les actions « Tout le cluster ».</translation>
+    </message>
+    <message>
+        <source>Create the cluster %1</source>
+        <translation>Créer le cluster %1</translation>
+    </message>
+    <message>
+        <source>%1 will lose its own /etc/pve, including users, storage and root&apos;s authorized SSH keys, and take those of %2. This cannot be undone.</source>
+        <translation>%1 perdra son /etc/pve, y compris les utilisateurs, les stockages et les clés SSH autorisées de root, au profit de ceux de %2. Cette opération est irréversible.</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum or does not see the other node. Check “pvecm status”.</source>
+        <translation>%1 n’a pas le quorum ou ne voit pas l’autre nœud. Consultez « pvecm status ».</translation>
+    </message>
+    <message>
+        <source>Creates the Proxmox VE cluster on the first node, and adds the second.</source>
+        <translation>Crée le cluster Proxmox VE sur le premier nœud et y ajoute le second.</translation>
+    </message>
+    <message>
+        <source>When replication is cut</source>
+        <translation>Si la réplication est coupée</translation>
+    </message>
+    <message>
+        <source>Fence one node (recommended)</source>
+        <translation>Fencer un nœud (recommandé)</translation>
+    </message>
+    <message>
+        <source>Keep writing on both, as in the article</source>
+        <translation>Écrire des deux côtés, comme dans l’article</translation>
+    </message>
+    <message>
+        <source>%1 is not replicated between two Primary nodes. Repair it on the Replication page.</source>
+        <translation>%1 n’est pas répliquée entre deux nœuds Primary. Réparez-la depuis la page Réplication.</translation>
+    </message>
+    <message>
+        <source>r1 and r2, dual-primary</source>
+        <translation>r1 et r2 en double primaire</translation>
+    </message>
+    <message>
+        <source>DRBD requires the replication addresses. Enter them in the Network stage.</source>
+        <translation>DRBD a besoin des adresses de réplication. Saisissez-les à l’étape Réseau.</translation>
+    </message>
+    <message>
+        <source>The disks are too small for two partitions.</source>
+        <translation>Les disques sont trop petits pour deux partitions.</translation>
+    </message>
+    <message>
+        <source>/etc/lvm/lvm.conf on %1 has no devices section. Restore the file.</source>
+        <translation>/etc/lvm/lvm.conf n’a pas de section devices sur %1. Restaurez ce fichier.</translation>
+    </message>
+    <message>
+        <source>If the replication link fails, one node is fenced. If the lost node cannot be fenced, I/O stays frozen on the other until you run “drbdadm resume-io all”.</source>
+        <translation>Si le lien de réplication tombe, un nœud est fencé. Si le nœud perdu ne peut pas être fencé, les E/S restent gelées sur l’autre jusqu’à ce que vous lanciez « drbdadm resume-io all ».</translation>
+    </message>
+    <message>
+        <source>If the replication link fails, both nodes keep writing. The result is a split brain, and a failover or migration then starts guests on old data.</source>
+        <translation>Si le lien de réplication tombe, les deux nœuds continuent d’écrire. Il en résulte un split-brain : une bascule ou une migration lance alors les VM sur des données anciennes.</translation>
+    </message>
+    <message>
+        <source>Existing DRBD resources</source>
+        <translation>Ressources DRBD existantes</translation>
+    </message>
+    <message>
+        <source>No disk entered</source>
+        <translation>Aucun disque saisi</translation>
+    </message>
+    <message>
+        <source>A storage named drbd1 or drbd2 already exists. Remove it first.</source>
+        <translation>Un stockage nommé drbd1 ou drbd2 existe déjà. Supprimez-le d’abord.</translation>
+    </message>
+    <message>
+        <source>Storage to complete</source>
+        <translation>Stockage à terminer</translation>
+    </message>
+    <message>
+        <source>Storage to create</source>
+        <translation>Stockage à créer</translation>
+    </message>
+    <message>
+        <source>The partition %1 did not appear on %2.</source>
+        <translation>La partition %1 n’est pas apparue sur %2.</translation>
+    </message>
+    <message>
+        <source>Create two partitions on %1 of %2</source>
+        <translation>Créer deux partitions sur %1 de %2</translation>
+    </message>
+    <message>
+        <source>Enable DRBD on %1</source>
+        <translation>Activer DRBD sur %1</translation>
+    </message>
+    <message>
+        <source>Set “usage-count no” in the global section of DRBD on %1.</source>
+        <translation>Indiquez « usage-count no » dans la section global de DRBD sur %1.</translation>
+    </message>
+    <message>
+        <source>%1 does not see %2 through DRBD alone. Check the filter in /etc/lvm/lvm.conf.</source>
+        <translation>%1 ne voit pas %2 uniquement à travers DRBD. Vérifiez le filtre de /etc/lvm/lvm.conf.</translation>
+    </message>
+    <message>
+        <source>Make %1 Primary on both nodes</source>
+        <translation>Passer %1 Primary sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>%1 is not Primary on both nodes.</source>
+        <translation>%1 n’est pas Primary sur les deux nœuds.</translation>
+    </message>
+    <message>
+        <source>Create the volume group %1</source>
+        <translation>Créer le groupe de volumes %1</translation>
+    </message>
+    <message>
+        <source>Add the shared storage %1</source>
+        <translation>Ajouter le stockage partagé %1</translation>
+    </message>
+    <message>
+        <source>%1 does not list the storage %2.</source>
+        <translation>Le stockage %2 n’apparaît pas sur %1.</translation>
+    </message>
+    <message>
+        <source>Create the replicated storage</source>
+        <translation>Créer le stockage répliqué</translation>
+    </message>
+    <message>
+        <source>Splits an unused disk of each node into two DRBD resources, one for the guests of each node, and shares them as LVM storage.</source>
+        <translation>Découpe un disque inutilisé de chaque nœud en deux ressources DRBD, une pour les VM de chaque nœud, et les partage comme stockage LVM.</translation>
+    </message>
+    <message>
+        <source>A node is outside the fence domain, or will not join it at boot. Set FENCE_JOIN=&quot;yes&quot; in /etc/default/redhat-cluster-pve, and run “fence_tool join”.</source>
+        <translation>Un nœud est hors du domaine de fencing ou ne le rejoindra pas au démarrage. Indiquez FENCE_JOIN="yes" dans /etc/default/redhat-cluster-pve et lancez « fence_tool join ».</translation>
+    </message>
+    <message>
+        <source>The BMC address of %1 differs from the one in cluster.conf. Correct it here or on the Configuration page.</source>
+        <translation>L’adresse de la carte IPMI de %1 diffère de celle de cluster.conf. Corrigez-la ici ou sur la page Configuration.</translation>
+    </message>
+    <message>
+        <source>Fence domain to join</source>
+        <translation>Domaine de fencing à rejoindre</translation>
+    </message>
+    <message>
+        <source>IPMI driver to load</source>
+        <translation>Pilote IPMI à charger</translation>
+    </message>
+    <message>
+        <source>Join the fence domain on both nodes</source>
+        <translation>Rejoindre le domaine de fencing sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>The BMC password of %1 is required: up to 20 letters, digits or characters from %2</source>
+        <translation>Le mot de passe IPMI de %1 est requis : au plus 20 lettres, chiffres ou caractères parmi %2</translation>
+    </message>
+    <message>
+        <source>Record the test</source>
+        <translation>Enregistrer le test</translation>
+    </message>
+    <message>
+        <source>Load the IPMI driver</source>
+        <translation>Charger le pilote IPMI</translation>
+    </message>
+    <message>
+        <source>%1 is still in the fence domain.</source>
+        <translation>%1 est toujours dans le domaine de fencing.</translation>
+    </message>
+    <message>
+        <source>Delete the record of the tests</source>
+        <translation>Effacer l’enregistrement des tests</translation>
+    </message>
+    <message>
+        <source>The fence domain of %1 does not have both nodes. Check “fence_tool ls”.</source>
+        <translation>Le domaine de fencing de %1 ne contient pas les deux nœuds. Consultez « fence_tool ls ».</translation>
+    </message>
+    <message>
+        <source>Requires the Fencing stage</source>
+        <translation>Après l’étape Fencing</translation>
+    </message>
+    <message>
+        <source>Export the quorum disk from %1</source>
+        <translation>Exporter le disque de quorum depuis %1</translation>
+    </message>
+    <message>
+        <source>%1 does not export the quorum disk. Check “tgt-admin -s”.</source>
+        <translation>%1 n’exporte pas le disque de quorum. Consultez « tgt-admin -s ».</translation>
+    </message>
+    <message>
+        <source>Connect %1 to the quorum disk</source>
+        <translation>Connecter %1 au disque de quorum</translation>
+    </message>
+    <message>
+        <source>%1 does not see the quorum disk. Check that it can reach TCP port 3260 on %2.</source>
+        <translation>%1 ne voit pas le disque de quorum. Vérifiez son accès au port TCP 3260 de %2.</translation>
+    </message>
+    <message>
+        <source>On %1, the label %2 is missing or also on another disk. Check “mkqdisk -L”.</source>
+        <translation>Sur %1, le label %2 est absent ou figure aussi sur un autre disque. Consultez « mkqdisk -L ».</translation>
+    </message>
+    <message>
+        <source>Label the quorum disk</source>
+        <translation>Initialiser le disque de quorum</translation>
+    </message>
+    <message>
+        <source>Existing network</source>
+        <translation>Réseau existant</translation>
+    </message>
+    <message>
+        <source>/etc/network/interfaces on %1 is unreadable or already uses %2. Choose another interface, or configure it by hand.</source>
+        <translation>Sur %1, /etc/network/interfaces est illisible ou utilise déjà %2. Choisissez une autre interface, ou configurez-la à la main.</translation>
+    </message>
+    <message>
+        <source>Checks the cluster link and configures the link for DRBD, usually a direct cable.</source>
+        <translation>Vérifie le lien du cluster et configure celui de DRBD, en général un câble direct.</translation>
+    </message>
+    <message>
+        <source>The host name of %1 is “%2”. cman and DRBD require the same name. Rename the node in the profile.</source>
+        <translation>Le nom d’hôte de %1 est « %2 ». cman et DRBD exigent le même nom. Renommez le nœud dans le profil.</translation>
+    </message>
+    <message>
+        <source>The name of %1 resolves to “%2” instead of its cluster address %3. cman uses the resolved address, so correct /etc/hosts.</source>
+        <translation>Le nom de %1 est résolu en « %2 » au lieu de son adresse de cluster %3. cman utilise l’adresse résolue : corrigez /etc/hosts.</translation>
+    </message>
+    <message>
+        <source>Checks the host names and clocks of both nodes, and installs the tools for IPMI, iSCSI and DRBD.</source>
+        <translation>Vérifie les noms d’hôte et les horloges des deux nœuds, et installe les outils IPMI, iSCSI et DRBD.</translation>
+    </message>
+    <message>
+        <source>Vote of the disk</source>
+        <translation>Vote du disque</translation>
+    </message>
+    <message>
+        <source>For one node only (recommended)</source>
+        <translation>Pour un seul nœud (recommandé)</translation>
+    </message>
+    <message>
+        <source>For both nodes, as in the article</source>
+        <translation>Pour les deux nœuds, comme dans l’article</translation>
+    </message>
+    <message>
+        <source>The iSCSI target requires IPv4 addresses. Enter one instead of %1.</source>
+        <translation>La cible iSCSI exige des adresses IPv4. Saisissez-en une à la place de %1.</translation>
+    </message>
+    <message>
+        <source>Quorum disk online</source>
+        <translation>Disque de quorum en ligne</translation>
+    </message>
+    <message>
+        <source>The quorum disk is offline on at least one node. Check the quorum server, the iSCSI sessions and qdiskd.</source>
+        <translation>Le disque de quorum est hors ligne sur au moins un nœud. Vérifiez le serveur de quorum, les sessions iSCSI et qdiskd.</translation>
+    </message>
+    <message>
+        <source>If the nodes lose each other but both reach the disk, both keep quorum and try to fence each other. A vote for one node only prevents this.</source>
+        <translation>Si les nœuds ne se voient plus mais accèdent tous deux au disque, chacun garde le quorum et tente de fencer l’autre. Le vote pour un seul nœud évite ce duel.</translation>
+    </message>
+    <message>
+        <source>Quorum disk to start</source>
+        <translation>Disque de quorum à démarrer</translation>
+    </message>
+    <message>
+        <source>%1 does not get the vote of the quorum disk. Check /var/log/cluster/qdiskd.log.</source>
+        <translation>%1 ne reçoit pas le vote du disque de quorum. Consultez /var/log/cluster/qdiskd.log.</translation>
+    </message>
+    <message>
+        <source>Start qdiskd on both nodes</source>
+        <translation>Démarrer qdiskd sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Restart cman on %1</source>
+        <translation>Redémarrer cman sur %1</translation>
+    </message>
+    <message>
+        <source>cman must restart on each node, which would stop these HA guests: %1. Disable their HA services first.</source>
+        <translation>cman doit redémarrer sur chaque nœud, ce qui arrêterait ces VM en HA : %1. Désactivez d’abord leurs services HA.</translation>
+    </message>
+    <message>
+        <source>A third machine exports a small iSCSI disk, whose vote decides which node continues when the nodes lose contact.</source>
+        <translation>Une troisième machine exporte un petit disque iSCSI, dont le vote désigne le nœud qui continue quand les nœuds ne se voient plus.</translation>
+    </message>
+    <message>
+        <source>Tested both ways</source>
+        <translation>Testée dans les deux sens</translation>
+    </message>
+    <message>
+        <source>Migrate guest %1 to %2</source>
+        <translation>Migrer la VM %1 vers %2</translation>
+    </message>
+    <message>
+        <source>The article&apos;s last test, pulling the power cord, cannot fail over and is not run. The BMC loses power too, so fencing fails and no guest restarts until you acknowledge the fence by hand. A second power supply or a switched PDU closes this gap.</source>
+        <translation>Le dernier test de l’article, débrancher le câble d’alimentation, ne peut pas aboutir à une bascule et n’est pas exécuté. La carte IPMI s’éteint aussi : le fencing échoue et aucune VM ne redémarre tant que vous ne l’avez pas acquitté à la main. Une seconde alimentation ou un PDU commandé y remédie.</translation>
+    </message>
+    <message>
+        <source>Two failovers passed</source>
+        <translation>Deux bascules réussies</translation>
+    </message>
+    <message>
+        <source>Power-off to test</source>
+        <translation>Extinction à tester</translation>
+    </message>
+    <message>
+        <source>Network loss to test</source>
+        <translation>Perte du réseau à tester</translation>
+    </message>
+    <message>
+        <source>Moves the running guest to the other node and back.</source>
+        <translation>Migre la VM en marche vers l’autre nœud, puis la ramène.</translation>
+    </message>
+    <message>
+        <source>Disconnects the network of the guest&apos;s node, then powers off its new node through the BMC, and measures each failover.</source>
+        <translation>Coupe le réseau du nœud de la VM, puis éteint son nouveau nœud par la carte IPMI, et mesure chaque bascule.</translation>
+    </message>
+    <message>
+        <source>Guest %1 already exists. Enter a free ID.</source>
+        <translation>La VM %1 existe déjà. Saisissez un ID libre.</translation>
+    </message>
+    <message>
+        <source>%1 has no bridge named %2.</source>
+        <translation>%1 n’a pas de bridge nommé %2.</translation>
+    </message>
+    <message>
+        <source>Without an image, the guest starts with an empty disk. That is enough for the tests.</source>
+        <translation>Sans image, la VM démarre avec un disque vide. Cela suffit pour les tests.</translation>
+    </message>
+    <message>
+        <source>%1 cannot read %2. Copy the file there first.</source>
+        <translation>%1 ne peut pas lire %2. Copiez-y d’abord le fichier.</translation>
+    </message>
+    <message>
+        <source>No guest ID entered</source>
+        <translation>Aucun ID de VM saisi</translation>
+    </message>
+    <message>
+        <source>Guest %1 is not running.</source>
+        <translation>La VM %1 n’est pas démarrée.</translation>
+    </message>
+    <message>
+        <source>Guest %1 under HA</source>
+        <translation>VM %1 en HA</translation>
+    </message>
+    <message>
+        <source>rgmanager to start</source>
+        <translation>rgmanager à démarrer</translation>
+    </message>
+    <message>
+        <source>Requires the storage drbd1</source>
+        <translation>Nécessite le stockage drbd1</translation>
+    </message>
+    <message>
+        <source>Guest %1 has a CD image, which prevents migration. Install its system from the console, then remove the image with “qm set %1 --ide2 none,media=cdrom”.</source>
+        <translation>La VM %1 a une image de CD, ce qui empêche sa migration. Installez son système depuis la console, puis retirez l’image avec « qm set %1 --ide2 none,media=cdrom ».</translation>
+    </message>
+    <message>
+        <source>Guest to put under HA</source>
+        <translation>VM à mettre en HA</translation>
+    </message>
+    <message>
+        <source>Create guest %1 on %2</source>
+        <translation>Créer la VM %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Guest %1 has no disk on drbd1.</source>
+        <translation>La VM %1 n’a pas de disque sur drbd1.</translation>
+    </message>
+    <message>
+        <source>The guest&apos;s disk differs from %1.</source>
+        <translation>Le disque de la VM diffère de %1.</translation>
+    </message>
+    <message>
+        <source>Copy %1 to the guest&apos;s disk</source>
+        <translation>Copier %1 sur le disque de la VM</translation>
+    </message>
+    <message>
+        <source>Start guest %1</source>
+        <translation>Démarrer la VM %1</translation>
+    </message>
+    <message>
+        <source>Record that the guest is complete</source>
+        <translation>Enregistrer la fin de la création de la VM</translation>
+    </message>
+    <message>
+        <source>Wait until rgmanager runs guest %1</source>
+        <translation>Attendre que rgmanager démarre la VM %1</translation>
+    </message>
+    <message>
+        <source>rgmanager may restart guest %1 when it takes over.</source>
+        <translation>rgmanager peut redémarrer la VM %1 en la prenant en charge.</translation>
+    </message>
+    <message>
+        <source>Requires the running guest</source>
+        <translation>Nécessite la VM démarrée</translation>
+    </message>
+    <message>
+        <source>Creates a VM on the replicated storage, and has rgmanager restart it when its node fails.</source>
+        <translation>Crée une VM sur le stockage répliqué et la confie à rgmanager, qui la redémarre si son nœud tombe.</translation>
+    </message>
+    <message>
+        <source>On the training cluster, setup requires simulated machines only, in a folder whose path has no spaces or special characters.</source>
+        <translation>Sur le cluster d’entraînement, l’installation n’accepte que des machines simulées, dans un dossier dont le chemin ne contient ni espace ni caractère spécial.</translation>
     </message>
 </context>
 <context>
@@ -17320,10 +17817,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::Options</name>
     <message>
-        <source>Open the training cluster. With the argument &quot;pacemaker&quot;, play a recorded Pacemaker cluster.</source>
-        <translation>Ouvrir le cluster d’entraînement. Avec l’argument «&#xa0;pacemaker&#xa0;», lire l’enregistrement d’un cluster Pacemaker.</translation>
-    </message>
-    <message>
         <source>Save a screenshot of every page in each language and theme, then exit.</source>
         <translation>Enregistrer une capture de chaque page dans chaque langue et chaque thème, puis quitter.</translation>
     </message>
@@ -17354,6 +17847,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Show the version.</source>
         <translation>Afficher la version.</translation>
+    </message>
+    <message>
+        <source>Open the training cluster. With the argument &quot;pacemaker&quot;, play a recorded Pacemaker cluster. With &quot;setup&quot;, open a training cluster that is not set up yet.</source>
+        <translation>Ouvre le cluster d’entraînement. Avec l’argument « pacemaker », rejoue un cluster Pacemaker enregistré. Avec « setup », ouvre un cluster d’entraînement pas encore installé.</translation>
     </message>
 </context>
 <context>
@@ -19095,6 +19592,10 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>The live training cluster is not installed (binome-lab was not found), so a recording plays instead: node1 loses power, and node2 fences it and restarts its guests.</source>
         <translation>Le cluster d’entraînement interactif n’est pas installé (binome-lab est introuvable). Un enregistrement est lu à la place&#xa0;: node1 perd son alimentation, puis node2 effectue son fencing et relance ses VM.</translation>
+    </message>
+    <message>
+        <source>A training cluster that is already set up is running. Close its window or run “binome-lab down”, then try again.</source>
+        <translation>Un cluster d’entraînement déjà installé est en cours d’exécution. Fermez sa fenêtre ou lancez « binome-lab down », puis réessayez.</translation>
     </message>
 </context>
 <context>

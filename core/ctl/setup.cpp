@@ -93,8 +93,10 @@ struct SetupCall {
         const bool usesPdu = QLatin1StringView(planned.id) == u"second-fencing";
         const Planner planner
             = stagePlanner(planned, direction, spec, usesPdu ? pduPasswords : bmcPasswords);
+        ActionOptions wanted = options;
+        wanted.fencePaths = QLatin1StringView(planned.id) == u"drill"; // its prediction needs them
         return runAction(
-            withoutBmcs(profile), options, [&planner](Session &) { return planner; }, "setup");
+            withoutBmcs(profile), wanted, [&planner](Session &) { return planner; }, "setup");
     }
 
     // A plan that leaves its stage as it was is not run again: it might be a fence test.

@@ -118,10 +118,6 @@ Expected<void> readMachines(const ClusterProfile &profile, SetupSpec &spec)
 {
     for (qsizetype index = 0; index < profile.machines.size(); ++index) {
         const ProfileMachine &machine = profile.machines[index];
-        // Its commands would run on the workstation that hosts the training cluster.
-        if (!machine.rootPrefix.isEmpty())
-            return failure(ErrorKind::Refused,
-                           Message::tr("Setup is not available on the training cluster."));
         JsonObjectReader reader = setupReader(machine.unknown, u"machines[%1]."_s.arg(index));
         if (machine.kind == ProfileMachineKind::Node) {
             spec.nodes << readNode(reader, machine);
@@ -131,6 +127,23 @@ Expected<void> readMachines(const ClusterProfile &profile, SetupSpec &spec)
         }
         if (Expected<void> read = finishReading(reader); !read)
             return read;
+    }
+    return {};
+}
+
+// confinedTo() inserts a root into scripts without quotes.
+Expected<void> readTrainingRoots(const ClusterProfile &profile, SetupSpec &spec)
+{
+    const auto isReal = [](const ProfileMachine &machine) { return machine.rootPrefix.isEmpty(); };
+    if (std::ranges::all_of(profile.machines, isReal))
+        return {};
+    for (const ProfileMachine &machine : profile.machines) {
+        if (!matchesWhole(machine.rootPrefix, u"(/\\w[\\w.-]*)+"_s))
+            return failure(ErrorKind::Refused,
+                           Message::tr("On the training cluster, setup requires simulated machines "
+                                       "only, in a folder whose path has no spaces or special "
+                                       "characters."));
+        spec.trainingRoots.insert(machine.name, machine.rootPrefix);
     }
     return {};
 }
@@ -165,9 +178,13 @@ Expected<SetupSpec> setupSpecOf(const ClusterProfile &profile)
         reader.fail(u"platform"_s, Message::tr("“%1” is not one of the possible values."));
     spec.settings = readSettings(reader, SettingScope::Cluster);
     const Expected<void> read
-        = finishReading(reader).and_then([&] { return readMachines(profile, spec); });
+        = finishReading(reader).and_then([&] { return readMachines(profile, spec); }).and_then([&] {
+              return readTrainingRoots(profile, spec);
+          });
     if (!read)
         return tl::unexpected(read.error());
+    if (spec.isTraining())
+        spec.platform = u"pve3"_s; // the only one that the training cluster simulates
     if (spec.nodes.size() != 2 || profile.machines.size() > 3)
         return failure(ErrorKind::Refused,
                        Message::tr("Setup requires two nodes and at most one quorum server."));

@@ -41,7 +41,9 @@ struct SetupSpec {
     int ipmiCipher = 3;
     QString platform; // for the runbook when no node was surveyed; may be empty
     SettingValues settings;
+    QMap<NodeName, QString> trainingRoots; // the folder of each machine; empty on real machines
 
+    bool isTraining() const { return !trainingRoots.isEmpty(); }
     QList<NodeName> nodeNames() const { return {nodes[0].name, nodes[1].name}; }
     QList<NodeName> machines() const;
     const SetupNode &node(const NodeName &name) const { return nodes[nodes[0].name != name]; }
@@ -49,7 +51,7 @@ struct SetupSpec {
     bool hasReplicationLink() const { return !nodes[0].replicationAddress.isEmpty(); }
 };
 
-// ParseFailed names the wrong key. Refused: the profile is not a pair of real machines.
+// ParseFailed names the wrong key. Refused: the profile is not a pair of nodes.
 Expected<SetupSpec> setupSpecOf(const ClusterProfile &profile);
 
 // A value under "setup" in the `unknown` keys of a profile or a machine. An empty one is removed.

@@ -4,6 +4,7 @@
 
 #include "core/action/steps/steps.h"
 #include "core/setup/surveyscript.h"
+#include "core/setup/trainingroot.h"
 
 #include <algorithm>
 
@@ -96,6 +97,7 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
         stage.undo(request, plan);
     if (plan.steps.empty() && !plan.blocked())
         block(plan, "setup.nothing", Message::tr("There is nothing to undo."));
+    confineSteps(plan.steps, request.state.spec);
     return plan;
 }
 

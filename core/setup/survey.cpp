@@ -3,9 +3,11 @@
 #include "core/setup/survey.h"
 
 #include "core/clusterconf/corosyncfacts.h"
+#include "core/clusterconf/reader.h"
 #include "core/parse/corosync.h"
 #include "core/parse/corosynclinks.h"
 #include "core/parse/pacemaker.h"
+#include "core/setup/trainingroot.h"
 
 #include <algorithm>
 
@@ -41,6 +43,11 @@ bool seesBothNodes(const MachineSurvey &survey)
 bool MachineSurvey::hasProgram(const char *name) const
 {
     return values("program").contains(QLatin1StringView(name));
+}
+
+QByteArray MachineSurvey::decoded(const char *name) const
+{
+    return QByteArray::fromBase64(value(name).toUtf8());
 }
 
 QString MachineSurvey::interfaceWith(const QString &address) const
@@ -91,8 +98,9 @@ Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime
 void SetupState::add(const NodeName &machine, const Expected<CommandOutput> &output,
                      const QDateTime &received)
 {
-    const Expected<MachineSurvey> survey
-        = output ? parseSurvey(*output, received) : tl::unexpected(output.error());
+    const Expected<MachineSurvey> survey = output.and_then([&](const CommandOutput &printed) {
+        return parseSurvey(withoutRoot(spec.trainingRoots.value(machine), printed), received);
+    });
     if (survey)
         surveys.insert(machine, *survey);
     else
@@ -108,6 +116,8 @@ const MachineSurvey &SetupState::of(const NodeName &machine) const
 
 bool SetupState::isConfigured(const NodeName &node) const
 {
+    if (const Expected<ClusterConfig> config = readClusterConfig(of(node).decoded("cluster-conf")))
+        return config->nodes.size() == 2;
     const CorosyncText conf(QString::fromUtf8(of(node).corosyncConf));
     const QList<NodelistEntry> nodelist = nodelistOf(conf);
     return nodelist.size() == 2 && isListed(spec.nodes[0], nodelist)

@@ -27,6 +27,7 @@ struct MachineSurvey {
     QStringList values(const char *name) const { return facts.value(QLatin1StringView(name)); }
     QString value(const char *name) const { return values(name).value(0); }
     bool has(const char *name) const { return !values(name).isEmpty(); }
+    QByteArray decoded(const char *name) const; // of a fact that was printed by "encoded"
     bool hasProgram(const char *name) const;
     QString interfaceWith(const QString &address) const; // empty: none has it
 };
@@ -43,7 +44,7 @@ struct SetupState {
     void add(const NodeName &machine, const Expected<CommandOutput> &output,
              const QDateTime &received);
     const MachineSurvey &of(const NodeName &machine) const; // empty without a survey
-    // Whether the node's corosync.conf lists exactly the two nodes.
+    // Whether the node's corosync.conf or cluster.conf lists exactly the two nodes.
     bool isConfigured(const NodeName &node) const;
     // Whether each node sees both in corosync and online in Pacemaker.
     bool isPairUp() const;

@@ -3,6 +3,7 @@
 #include "core/setup/surveyscript.h"
 
 #include "core/setup/platform.h"
+#include "core/setup/trainingroot.h"
 
 namespace Core
 {
@@ -135,13 +136,15 @@ Command surveyCommand(const SetupSpec &spec, const NodeName &machine)
 {
     QByteArray script = commonSurvey;
     QStringList arguments;
+    const QList<Platform> platforms
+        = spec.isTraining() ? QList<Platform>{platformOf({spec})} : allPlatforms();
     if (machine == spec.quorumServer) {
         script += quorumServerSurvey;
-        for (const Platform &platform : allPlatforms())
+        for (const Platform &platform : platforms)
             script += platform.survey(spec, machine);
     } else {
         script += nodeVariables(spec, machine) + networkSurvey + clusterSurvey + ownGuidScript;
-        for (const Platform &platform : allPlatforms())
+        for (const Platform &platform : platforms)
             script += QByteArray("if ") + platform.test + "; then fact platform " + platform.id
                 + '\n' + platform.survey(spec, machine) + "fi\n";
         const Command guid = bmcGuidCommand(spec, spec.peerOf(machine).name);
@@ -150,6 +153,6 @@ Command surveyCommand(const SetupSpec &spec, const NodeName &machine)
     Command command = scriptCommand(QString::fromUtf8(script + surveyEnd), arguments);
     command.outputCap = 8 * 1024 * 1024;
     command.timeout = std::chrono::minutes(3); // more than the timeouts in the script add up to
-    return command;
+    return confinedTo(spec.trainingRoots.value(machine), command);
 }
 } // namespace Core

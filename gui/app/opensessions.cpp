@@ -102,8 +102,9 @@ void OpenSessions::addSetup(OpenSession &open)
     connect(&session->store(), &Core::SnapshotStore::published, checks, checkFirst);
     connect(&m_window.page(), &ClusterPage::aged, checks, checkFirst);
     connect(&session->actions(), &Core::ActionRunner::began, checks,
-            [session, checks](const Core::ActionRunPtr &run) {
-                if (run->plan().verb)
+            [this, session, checks](const Core::ActionRunPtr &run) {
+                // The migration and drill stages run ordinary actions.
+                if (run->plan().verb && m_window.currentPanel() != u"setup")
                     return;
                 connect(run.get(), &Core::ActionRun::finished, checks, [session, checks] {
                     session->refresh(); // a stage may have installed software to monitor

@@ -19,6 +19,7 @@ struct Room {
 
 inline const QList<Room> toolRooms{
     {u"core/stack/pve3"_s, u"that kind of cluster"_s},
+    {u"core/setup/pve3"_s, u"its setup"_s},
     {u"core/stack/corosync/corosyncprobes"_s, u"where cman is, its corosync is not asked"_s},
     {u"core/parse"_s, u"what those commands print"_s},
     {u"core/clusterconf"_s, u"cluster.conf and its rules"_s},

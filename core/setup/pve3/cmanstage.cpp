@@ -1,0 +1,220 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/cmanstage.h"
+
+#include "core/clusterconf/reader.h"
+#include "core/setup/pve3/pve3survey.h"
+#include "core/setup/pve3/records.h"
+
+namespace Core::Pve3
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr qsizetype longestClusterName = 15; // cman's limit
+
+constexpr auto hasMembersScript = R"sh(status=$(cman_tool status) || exit
+echo "$status" | grep -x "Nodes: $1" && ! echo "$status" | grep 'Activity blocked')sh";
+
+// Appends, because authorized_keys is a link into /etc/pve.
+constexpr auto addKeyScript = R"sh(read -r key && mkdir -p /root/.ssh || exit
+grep -qsxF "$key" "$1" || printf '\n%s\n' "$key" >>"$1"
+grep -qxF "$key" "$1")sh";
+
+ClusterConfig configOn(const SetupState &state, const NodeName &node)
+{
+    return readClusterConfig(state.of(node).decoded("cluster-conf")).value_or(ClusterConfig());
+}
+
+void checkNotForeign(const SetupState &state, const NodeName &node, StageReport &report)
+{
+    if (!state.of(node).has("cluster-conf"))
+        return;
+    const ClusterConfig config = configOn(state, node);
+    QStringList names;
+    for (const ConfiguredNode &one : config.nodes)
+        names << one.name.text();
+    names.sort();
+    QStringList pair{state.spec.nodes[0].name.text(), state.spec.nodes[1].name.text()};
+    pair.sort();
+    const bool awaitsJoin = node == state.spec.nodes[0].name && names == QStringList{node.text()};
+    if (names != pair && !awaitsJoin)
+        report.block(
+            "setup.cluster.foreign",
+            Message::tr("%1 belongs to the cluster “%2”, whose nodes are: %3. Setup does not "
+                        "change it. Correct the node names in the profile, or reinstall %1.",
+                        {node.text(), config.name, names.join(u", ")}));
+}
+
+StageReport checkCman(const SetupState &state)
+{
+    StageReport report;
+    if (isCmanUp(state))
+        return report.concluded(StageState::Done, Message::tr("Both nodes online"));
+    const NodeName first = state.spec.nodes[0].name;
+    const NodeName second = state.spec.nodes[1].name;
+    checkNotForeign(state, first, report);
+    checkNotForeign(state, second, report);
+    if (!state.of(first).has("cluster-conf") && state.spec.clusterName.size() > longestClusterName)
+        report.block("setup.cluster.name",
+                     Message::tr("The cluster name “%1” is too long. cman allows 15 characters.",
+                                 {state.spec.clusterName}));
+    if (!state.of(second).has("cluster-conf")) {
+        if (state.of(second).has("guest"))
+            report.block(
+                "setup.cluster.guests",
+                Message::tr("%1 has guests, whose configuration it would lose by joining: %2. "
+                            "Back them up and remove them first.",
+                            {second.text(), state.of(second).values("guest").join(u", ")}));
+        return report.concluded(StageState::Ready, Message::tr("Cluster to create"));
+    }
+    if (!state.of(first).has("cluster-conf")
+        || (cmanOf(state.of(first)) && cmanOf(state.of(second))))
+        report.block("setup.cluster.apart",
+                     Message::tr("The nodes do not form one cluster. Check that the network passes "
+                                 "multicast, and compare cluster.conf on both."));
+    return report.concluded(StageState::Ready, Message::tr("Cluster services to start"));
+}
+
+Step createStep(const SetupSpec &spec)
+{
+    const NodeName &node = spec.nodes[0].name;
+    return testedStep(
+        {.title = Message::tr("Create the cluster on %1", {node.text()}),
+         .timeout = 3min,
+         .pointOfNoReturn = true},
+        {{node, commandLine({u"pvecm"_s, u"create"_s, spec.clusterName})}},
+        {{node, visibleScript(hasMembersScript, {u"1"_s}),
+          Message::tr("cman did not start on %1. Check its syslog.", {node.text()})}});
+}
+
+struct KeyCopy {
+    NodeName from;
+    QString source;
+    NodeName to;
+    QString target;
+    QByteArray prefix = {};
+};
+
+// With both keys in place, pvecm add asks neither for a password nor about the host key.
+Step copyKeyStep(const KeyCopy &copy)
+{
+    const Command read = commandLine({u"cat"_s, copy.source});
+    const Command add = visibleScript(addKeyScript, {copy.target});
+    const auto carry = [=](Shell &shell) {
+        return ran(shell, copy.from, read).and_then([&](const CommandOutput &key) {
+            Command command = add;
+            command.input = copy.prefix + key.out.trimmed() + '\n';
+            return executed(shell, copy.to, command);
+        });
+    };
+    const auto isThere = [=](Shell &shell) {
+        return ran(shell, copy.from, read).and_then([&](const CommandOutput &key) {
+            const QString line = QString::fromUtf8(copy.prefix + key.out.trimmed());
+            return executed(shell, copy.to,
+                            commandLine({u"grep"_s, u"-qxF"_s, u"--"_s, line, copy.target}));
+        });
+    };
+    return {{.title = Message::tr("Copy the public SSH key of %1 to %2",
+                                  {copy.from.text(), copy.to.text()}),
+             .preview = previewOn(copy.from, read) + u'\n' + copy.to.text()
+                 + u"# echo \"%1$KEY\" >>%2"_s.arg(QString::fromUtf8(copy.prefix), copy.target)},
+            carry,
+            isThere};
+}
+
+std::vector<Step> joinSteps(const SetupState &state)
+{
+    const SetupNode &first = state.spec.nodes[0];
+    const NodeName &second = state.spec.nodes[1].name;
+    QStringList add{u"pvecm"_s, u"add"_s, first.clusterAddress};
+    // An interrupted join leaves the key behind, and pvecm then refuses to try again.
+    if (state.of(second).has("cman-key") && isRecorded(state, u"cluster"_s))
+        add << u"--force"_s << u"1"_s;
+    return {claimStep({second}, u"cluster"_s),
+            copyKeyStep(
+                {second, u"/root/.ssh/id_rsa.pub"_s, first.name, u"/root/.ssh/authorized_keys"_s}),
+            copyKeyStep({first.name, u"/etc/ssh/ssh_host_rsa_key.pub"_s, second,
+                         u"/root/.ssh/known_hosts"_s, first.clusterAddress.toUtf8() + ' '}),
+            testedStep({.title = Message::tr("Add %1 to the cluster", {second.text()}),
+                        .timeout = 5min,
+                        .pointOfNoReturn = true},
+                       {{second, commandLine(add)}},
+                       {seesBothNodes(second), seesBothNodes(first.name)})};
+}
+
+// Alone, a node may have no quorum, and its init script then fails although cman runs.
+Step startStep(const SetupState &state, const QList<NodeName> &nodes)
+{
+    QList<MachineCommand> commands;
+    QList<StateTest> tests;
+    for (const NodeName &node : nodes) {
+        commands.append({node, visibleScript("service cman start || cman_tool status")});
+        if (state.of(state.spec.peerOf(node).name).has("cluster-conf"))
+            tests << seesBothNodes(node);
+    }
+    return testedStep({.title = Message::tr("Start cman on %1", {listOf(nodes, &NodeName::text)}),
+                       .timeout = 5min,
+                       .pointOfNoReturn = true},
+                      commands, tests);
+}
+
+void planCman(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    const NodeName second = state.spec.nodes[1].name;
+    QList<NodeName> stopped = state.spec.nodeNames();
+    stopped.removeIf([&state](const NodeName &node) {
+        return !state.of(node).has("cluster-conf") || cmanOf(state.of(node));
+    });
+    if (stopped.size() == 2 && !configOf(state).fenceDevices.isEmpty())
+        block(plan, "setup.cluster.cold",
+              Message::tr(
+                  "cman is stopped on both nodes, and the first to start would fence the other. "
+                  "Use the “Whole cluster” actions."));
+    plan.title = Message::tr("Start cman on %1", {listOf(stopped, &NodeName::text)});
+    if (!stopped.isEmpty())
+        plan.steps.push_back(startStep(state, stopped));
+    if (state.of(second).has("cluster-conf"))
+        return;
+    plan.title = Message::tr("Create the cluster %1", {state.spec.clusterName});
+    plan.confirmation = {ConfirmationKind::TypeName, second.text(), false};
+    warn(
+        plan, "setup.cluster.join",
+        Message::tr("%1 will lose its own /etc/pve, including users, storage and root's authorized "
+                    "SSH keys, and take those of %2. This cannot be undone.",
+                    {second.text(), state.spec.nodes[0].name.text()}));
+    if (!state.of(state.spec.nodes[0].name).has("cluster-conf"))
+        plan.steps.push_back(createStep(state.spec));
+    append(plan.steps, joinSteps(state));
+}
+
+std::vector<Step> allCmanSteps(const SetupSpec &spec)
+{
+    ActionPlan plan;
+    planCman({{spec}, {}}, plan);
+    return plan.steps;
+}
+} // namespace
+
+StateTest seesBothNodes(const NodeName &node)
+{
+    return {node, visibleScript(hasMembersScript, {u"2"_s}),
+            Message::tr("%1 has no quorum or does not see the other node. Check “pvecm status”.",
+                        {node.text()})};
+}
+
+Stage cmanStage()
+{
+    return {.id = "cluster",
+            .title = Message::tr("Cluster"),
+            .purpose
+            = Message::tr("Creates the Proxmox VE cluster on the first node, and adds the second."),
+            .check = checkCman,
+            .plan = planCman,
+            .undo = nullptr,
+            .allSteps = allCmanSteps};
+}
+} // namespace Core::Pve3

@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/clusterconf/recipes.h"
+#include "core/setup/stage.h"
+
+#include <functional>
+
+namespace Core::Pve3
+{
+using ConfEdit = std::function<Expected<Recipe>(const Document &document)>;
+
+// Activates the edited cluster.conf on both nodes, with the steps of the configuration editor. The
+// plan gets the errors of the new file. The preview shows the changed lines without passwords.
+std::vector<Step> confChangeSteps(const SetupState &state, const ConfEdit &edit, ActionPlan &plan);
+// The state once the edit is active, to plan a second one.
+SetupState stateAfter(const SetupState &state, const ConfEdit &edit);
+// For the runbook: nodes whose cluster.conf is the one that pvecm writes.
+SetupState newCluster(const SetupSpec &spec);
+} // namespace Core::Pve3

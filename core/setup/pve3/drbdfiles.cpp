@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/drbdfiles.h"
+
+#include <QRegularExpression>
+
+namespace Core::Pve3
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr int firstPort = 7788;
+constexpr QStringView handlerPath = u"/usr/local/sbin/binome-fence-peer";
+
+constexpr QStringView resourceText = uR"(resource r%1 {
+    protocol C;
+    startup {
+        wfc-timeout 0;
+        degr-wfc-timeout 60;
+        become-primary-on both;
+    }
+    net {
+        cram-hmac-alg sha1;
+        shared-secret "%2";
+        allow-two-primaries;
+        after-sb-0pri discard-zero-changes;
+        after-sb-1pri discard-secondary;
+        after-sb-2pri disconnect;
+    }
+)";
+
+constexpr QStringView fencedPolicy = uR"(    disk {
+        fencing resource-and-stonith;
+    }
+    handlers {
+        fence-peer "%1";
+    }
+    syncer {
+        rate 30M;
+        c-plan-ahead 20;
+        c-max-rate 100M;
+        verify-alg sha256;
+    }
+)";
+
+constexpr QStringView articlePolicy = uR"(    syncer {
+        rate 30M;
+        verify-alg md5;
+    }
+)";
+
+constexpr QStringView hostText = uR"(    on %1 {
+        device /dev/drbd%2;
+        disk %3;
+        address %4:%5;
+        meta-disk internal;
+    }
+)";
+
+constexpr QStringView handlerText = uR"sh(#!/bin/sh
+# DRBD freezes I/O and calls this when it loses its peer. Exit status 7 means that the peer was
+# fenced, and resumes I/O. r1 and r2 call at the same time; one fence operation serves both.
+PATH=/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin
+called=$(date +%s)
+exec 9>/var/run/binome-fence-peer.lock && flock 9 || exit 1
+[ "$(cat /var/run/binome-fence-peer.done 2>/dev/null || echo 0)" -lt "$called" ] || exit 7
+fence_node PEER || exit 1
+date +%s >/var/run/binome-fence-peer.done
+exit 7
+)sh";
+} // namespace
+
+Setting drbdPolicySetting()
+{
+    return {.key = "drbdFencing",
+            .label = Message::tr("When replication is cut"),
+            .defaultValue = "stonith",
+            .choices = {{"stonith", Message::tr("Fence one node (recommended)")},
+                        {"none", Message::tr("Keep writing on both, as in the article")}}};
+}
+
+bool usesDrbdFencing(const SetupSpec &spec)
+{
+    return spec.settings[drbdPolicySetting()] == u"stonith";
+}
+
+QString partitionOf(const QString &disk, int number)
+{
+    if (disk.startsWith(u"/dev/disk/"))
+        return disk + u"-part"_s + QString::number(number);
+    const bool endsWithDigit = !disk.isEmpty() && disk.back().isDigit();
+    return disk + (endsWithDigit ? u"p"_s : QString()) + QString::number(number);
+}
+
+DrbdResourceFile resourceFile(const SetupSpec &spec, int number,
+                              const QMap<NodeName, QString> &disks)
+{
+    const QString minor = QString::number(number);
+    QString text = resourceText.arg(minor, QLatin1StringView(drbdSecretPlaceholder));
+    text += usesDrbdFencing(spec) ? fencedPolicy.arg(handlerPath) : articlePolicy.toString();
+    for (const SetupNode &node : spec.nodes)
+        text += hostText.arg(node.name.text(), minor, partitionOf(disks.value(node.name), number),
+                             node.replicationAddress, QString::number(firstPort + number - 1));
+    return {u"/etc/drbd.d/r%1.res"_s.arg(number), text.toUtf8() + "}\n"};
+}
+
+NewFile fenceHandler(const SetupSpec &spec, const NodeName &node)
+{
+    return {node, handlerPath.toString(),
+            handlerText.toUtf8().replace("PEER", quoted(spec.peerOf(node).name.text())), u"755"_s};
+}
+
+QByteArray withHiddenPartitions(const QByteArray &lvmConf, const QString &disk)
+{
+    const QString prefix = partitionOf(disk, 1).chopped(1).replace(u'+', u'.');
+    const QString pattern = u"r|^%1[12]$|"_s.arg(prefix);
+    if (lvmConf.contains(pattern.toUtf8()))
+        return lvmConf;
+    // The default pattern would accept the partitions under their other names. LVM accepts a device
+    // that no pattern matches, so nothing else changes without it.
+    static const QRegularExpression acceptAll(uR"(^([ \t]*filter\s*=\s*\[)\s*"a/\.\*/"\s*\])"_s,
+                                              QRegularExpression::MultilineOption);
+    const QByteArray conf = QString::fromUtf8(lvmConf).replace(acceptAll, u"\\1 ]"_s).toUtf8();
+    // Proxmox VE 3.0 has an LVM from before global_filter.
+    return withLvmFilter(conf, {pattern}, u"filter"_s);
+}
+} // namespace Core::Pve3

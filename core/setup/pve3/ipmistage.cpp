@@ -1,0 +1,364 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/ipmistage.h"
+
+#include "core/clusterconf/draft.h"
+#include "core/clusterconf/reader.h"
+#include "core/setup/fencingsteps.h"
+#include "core/setup/pve3/bmcsteps.h"
+#include "core/setup/pve3/cmanstage.h"
+#include "core/setup/pve3/nodesstage.h"
+#include "core/setup/pve3/pve3survey.h"
+#include "core/setup/pve3/records.h"
+
+#include <algorithm>
+
+namespace Core::Pve3
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto joinAtBootScript = R"(file=/etc/default/redhat-cluster-pve
+grep -Eq '^FENCE_JOIN="?yes' $file || printf '\nFENCE_JOIN="yes"\n' >>$file
+fence_tool ls | grep -q '^members' || fence_tool join -w 60)";
+constexpr auto isInDomainScript = R"(fence_tool ls | grep -x 'member count  *2')";
+
+std::optional<FenceDevice> deviceOf(const ClusterConfig &config, const NodeName &node)
+{
+    const auto listed = std::ranges::find(config.nodes, node, &ConfiguredNode::name);
+    if (listed == config.nodes.end() || listed->methods.isEmpty())
+        return std::nullopt;
+    const auto device = std::ranges::find(
+        config.fenceDevices, listed->methods[0].devices.value(0).name, &FenceDevice::name);
+    return device == config.fenceDevices.end() ? std::nullopt : std::optional(*device);
+}
+
+bool hasDevices(const SetupState &state)
+{
+    return !configOf(state).fenceDevices.isEmpty();
+}
+
+bool isInDomain(const SetupState &state)
+{
+    return std::ranges::all_of(state.spec.nodeNames(), [&state](const NodeName &node) {
+        return state.of(node).value("fence-members") == u"2" && state.of(node).has("fence-join");
+    });
+}
+
+// Empty: both are tested.
+NodeName untestedNode(const SetupState &state)
+{
+    for (const SetupNode &node : {state.spec.nodes[1], state.spec.nodes[0]}) {
+        if (recordOn(state, state.spec.peerOf(node.name).name, u"fence-test"_s)
+            != fenceTestRecord(node))
+            return node.name;
+    }
+    return {};
+}
+
+QList<NodeName> nodesWithoutDriver(const SetupState &state)
+{
+    QList<NodeName> nodes = state.spec.nodeNames();
+    nodes.removeIf(
+        [&state](const NodeName &node) { return isBmcKnown(state, state.spec.node(node)); });
+    return nodes;
+}
+
+StageReport checkOtherDevices(const SetupState &state)
+{
+    StageReport report;
+    for (const ConfiguredNode &node : configOf(state).nodes) {
+        if (node.methods.isEmpty())
+            report.block("setup.fence.none",
+                         Message::tr("No device can fence %1. Setup does not change fence devices "
+                                     "that it did not create, so add one by hand.",
+                                     {node.name.text()}));
+    }
+    if (!isInDomain(state))
+        report.warn(
+            "setup.fence.domain",
+            Message::tr("A node is outside the fence domain, or will not join it at boot. Set "
+                        "FENCE_JOIN=\"yes\" in /etc/default/redhat-cluster-pve, and run "
+                        "“fence_tool join”."));
+    report.warn("setup.fence.existing",
+                Message::tr("These fence devices were not created by setup, which has not tested "
+                            "them. Test each one with the Fence action."));
+    return report.concluded(StageState::Done, Message::tr("Existing devices, not tested"));
+}
+
+// The proof of ownership uses the profile's address, and fence_node that of cluster.conf.
+StageReport checkOwnDevices(const SetupState &state)
+{
+    StageReport report;
+    for (const SetupNode &node : state.spec.nodes) {
+        const FenceDevice device = deviceOf(configOf(state), node.name).value_or(FenceDevice());
+        if (device.address != node.bmcHost || device.port.value_or(623) != node.bmcPort)
+            report.block(
+                "setup.fence.differs",
+                Message::tr("The BMC address of %1 differs from the one in cluster.conf. Correct "
+                            "it here or on the Configuration page.",
+                            {node.name.text()}));
+    }
+    if (!isInDomain(state))
+        return report.concluded(StageState::Ready, Message::tr("Fence domain to join"));
+    if (const NodeName victim = untestedNode(state); !victim.isEmpty())
+        return report.concluded(StageState::Ready,
+                                Message::tr("Fence test of %1 to run", {victim.text()}));
+    return report.concluded(StageState::Done, Message::tr("IPMI, tested both ways"));
+}
+
+StageReport checkIpmi(const SetupState &state)
+{
+    if (!isCmanUp(state))
+        return waitingForCluster();
+    if (hasDevices(state))
+        return isRecorded(state, u"fencing"_s) ? checkOwnDevices(state) : checkOtherDevices(state);
+    StageReport report;
+    for (const SetupNode &node : state.spec.nodes) {
+        if (node.bmcHost.isEmpty())
+            report.block("setup.bmc.missing",
+                         Message::tr("Enter the BMC of %1 as user@address.", {node.name.text()}));
+        else
+            checkBmc(state, node, report);
+    }
+    if (!nodesWithoutDriver(state).isEmpty())
+        return report.concluded(StageState::Ready, Message::tr("IPMI driver to load"));
+    report.needsPasswords = true;
+    return report.concluded(StageState::Ready, Message::tr("Fence devices to configure"));
+}
+
+Step joinDomainStep(const SetupSpec &spec)
+{
+    const QList<NodeName> nodes = spec.nodeNames();
+    return testedStep(
+        {.title = Message::tr("Join the fence domain on both nodes"), .timeout = 3min},
+        {{nodes[0], visibleScript(joinAtBootScript)}, {nodes[1], visibleScript(joinAtBootScript)}},
+        {seesDomain(nodes[0]), seesDomain(nodes[1])});
+}
+
+void addDeviceSteps(const SetupState &state, const BmcPasswords &passwords, ActionPlan &plan)
+{
+    const SetupSpec &spec = state.spec;
+    plan.title = Message::tr("Configure the fence devices");
+    append(plan.steps, installSteps(state, {ipmiPackage}));
+    for (const SetupNode &node : spec.nodes) {
+        if (!isUsablePassword(passwords.value(node.name)))
+            block(plan, "setup.bmc.password",
+                  Message::tr("The BMC password of %1 is required: up to 20 letters, digits or "
+                              "characters from %2",
+                              {node.name.text(), u"!%*+,./:=?@^_-"_s}));
+        append(plan.steps, bmcSteps(state, node, passwords.value(node.name)));
+    }
+    plan.steps.push_back(proveBmcsStep(spec, passwords));
+    plan.steps.push_back(claimStep(spec.nodeNames(), u"fencing"_s));
+    append(plan.steps, confChangeSteps(state, fenceDevicesEdit(spec, passwords), plan));
+    plan.steps.push_back(joinDomainStep(spec));
+}
+
+BmcPasswords storedPasswords(const SetupState &state)
+{
+    BmcPasswords passwords;
+    const QList<FenceSecret> secrets
+        = fenceSecrets(state.of(state.spec.nodes[0].name).decoded("cluster-conf"))
+              .value_or(QList<FenceSecret>());
+    for (const NodeName &node : state.spec.nodeNames()) {
+        const QString device = deviceOf(configOf(state), node).value_or(FenceDevice()).name;
+        if (const auto secret = std::ranges::find(secrets, device, &FenceSecret::device);
+            secret != secrets.end())
+            passwords.insert(node, Password(secret->password.toUtf8()));
+    }
+    return passwords;
+}
+
+std::vector<Step> testSteps(const SetupState &state, const NodeName &victim)
+{
+    const NodeName peer = state.spec.peerOf(victim).name;
+    const QString &name = victim.text();
+    const StateTest hasRebooted{
+        victim,
+        visibleScript(R"(! grep -Fx "$1" /proc/sys/kernel/random/boot_id)",
+                      {state.of(victim).value("boot-id")}),
+        Message::tr("%1 has not come back from a reboot. Check its console.", {name})};
+    return {proveBmcsStep(state.spec, storedPasswords(state)),
+            testedStep({.title = Message::tr("Fence %1 and wait for it to rejoin", {name}),
+                        .timeout = 15min,
+                        .pointOfNoReturn = true,
+                        .mayStopWatching = true},
+                       {{peer, commandLine({u"fence_node"_s, name})}},
+                       {hasRebooted, seesBothNodes(victim), seesDomain(victim), seesDomain(peer)}),
+            recordStep(Message::tr("Record the test"), {peer}, u"fence-test"_s,
+                       fenceTestRecord(state.spec.node(victim)))};
+}
+
+void planTest(const SetupState &state, const NodeName &victim, ActionPlan &plan)
+{
+    const QString &name = victim.text();
+    const MachineSurvey &survey = state.of(victim);
+    plan.title = Message::tr("Test fencing of %1", {name});
+    plan.confirmation = {ConfirmationKind::TypeName, name, false};
+    plan.needs = UserRole::Operator; // like any other fence
+    plan.changes.nodes.insert(victim, NodeChange::Joins);
+    warn(plan, "setup.fence.test",
+         Message::tr("%1 will be powered off and on again, without a shutdown.", {name}));
+    if (survey.has("unmanaged-data") || !runningGuests(survey).isEmpty())
+        block(plan, "setup.fence.busy",
+              Message::tr("%1 is running DRBD or a virtual machine. Stop them first.", {name}));
+    const QuorumState votes
+        = cmanOf(state.of(state.spec.peerOf(victim).name)).value_or(QuorumState());
+    if (votes.totalVotes - 1 < votes.quorum)
+        block(
+            plan, "setup.fence.quorum",
+            Message::tr(
+                "The other node would lose quorum. Restore the vote of the quorum server first."));
+    if (!survey.has("boot-id"))
+        block(plan, "setup.fence.boot",
+              Message::tr("%1 reports no boot ID, so a reboot cannot be verified.", {name}));
+    plan.steps = testSteps(state, victim);
+}
+
+void planIpmi(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    if (hasDevices(state) && isInDomain(state))
+        return planTest(state, untestedNode(state), plan);
+    if (hasDevices(state)) {
+        plan.title = Message::tr("Join the fence domain on both nodes");
+        plan.steps.push_back(joinDomainStep(state.spec));
+    } else if (nodesWithoutDriver(state).isEmpty()) {
+        addDeviceSteps(state, request.passwords, plan);
+    } else {
+        plan.title = Message::tr("Load the IPMI driver");
+        plan.steps = installSteps(state, {ipmiPackage});
+        for (const NodeName &node : nodesWithoutDriver(state))
+            plan.steps.push_back(loadIpmiStep(node));
+    }
+}
+
+// two_node goes too: without fencing, both nodes could continue alone.
+Expected<Recipe> withoutFenceDevices(const Document &document)
+{
+    Draft draft(document);
+    for (const QList<QStringView> &path :
+         {QList<QStringView>{u"clusternodes", u"clusternode", u"fence"}, {u"fencedevices"}}) {
+        while (!draft.failed() && !draft.document().all(path).isEmpty())
+            draft.apply({removeElement(draft.document(), draft.document().all(path).first())});
+    }
+    draft.remove(draft.section("cman"), "two_node");
+    draft.remove(draft.section("cman"), "expected_votes");
+    return draft.finished(0, {});
+}
+
+void undoIpmi(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    const ClusterConfig config = configOf(state);
+    plan.title = Message::tr("Remove the fence devices");
+    if (!hasDevices(state) || !isRecorded(state, u"fencing"_s))
+        return;
+    if (!isCmanUp(state))
+        return block(plan, "setup.waiting", waitingForCluster().summary);
+    if (config.quorumDisk || !config.haGuests.isEmpty() || config.fenceDevices.size() > 2
+        || isRecorded(state, u"storage"_s)
+        || state.of(state.spec.nodes[0].name).has("unmanaged-data"))
+        block(plan, "setup.fence.needed",
+              Message::tr("The cluster has resources, and they require fencing."));
+    const QList<NodeName> nodes = state.spec.nodeNames();
+    constexpr auto leave
+        = R"(sed -i '/^FENCE_JOIN=/d' /etc/default/redhat-cluster-pve && fence_tool leave -w 30)";
+    for (const NodeName &node : nodes)
+        plan.steps.push_back(testedStep(
+            {.title = Message::tr("Leave the fence domain on %1", {node.text()}), .timeout = 1min},
+            {{node, visibleScript(leave)}},
+            {{node, visibleScript("! fence_tool ls | grep '^members'"),
+              Message::tr("%1 is still in the fence domain.", {node.text()})}}));
+    plan.steps.push_back(
+        recordStep(Message::tr("Delete the record of the tests"), nodes, u"fence-test"_s, {}));
+    ActionPlan unchecked; // the lint rules object to any cluster without fencing
+    append(plan.steps, confChangeSteps(state, withoutFenceDevices, unchecked));
+}
+
+std::vector<Step> allIpmiSteps(const SetupSpec &spec)
+{
+    SetupState state = newCluster(spec);
+    ActionPlan plan;
+    for (const NodeName &node : spec.nodeNames()) {
+        state.surveys[node].facts[u"bmc-channel"_s] << u"1"_s;
+        state.surveys[node].facts[u"program"_s] << u"ipmitool"_s;
+        plan.steps.push_back(loadIpmiStep(node));
+    }
+    addDeviceSteps(state, {}, plan);
+    append(plan.steps, testSteps(state, spec.nodes[1].name));
+    append(plan.steps, testSteps(state, spec.nodes[0].name));
+    return plan.steps;
+}
+
+Expected<Recipe> withAgentOptions(const SetupSpec &spec, const Document &document, quint32 version)
+{
+    Draft draft(document);
+    const ClusterConfig config = clusterConfigOf(document);
+    for (const SetupNode &node : spec.nodes) {
+        const int device
+            = draft.deviceNamed(deviceOf(config, node.name).value_or(FenceDevice()).name);
+        draft.set(device, "cipher", QString::number(spec.ipmiCipher));
+        draft.set(device, "privlvl", u"operator"_s);
+        if (node.bmcPort != SetupNode().bmcPort)
+            draft.set(device, "ipport", QString::number(node.bmcPort));
+        // If the nodes lose each other, the first one wins the fence race.
+        if (node.name == spec.nodes[0].name)
+            draft.set(device, "delay", u"15"_s);
+    }
+    if (!config.quorumDisk) {
+        draft.set(draft.section("cman"), "two_node", u"1"_s);
+        draft.set(draft.section("cman"), "expected_votes", u"1"_s);
+    }
+    return draft.finished(version, {});
+}
+} // namespace
+
+StateTest seesDomain(const NodeName &node)
+{
+    return {node, visibleScript(isInDomainScript),
+            Message::tr("The fence domain of %1 does not have both nodes. Check “fence_tool ls”.",
+                        {node.text()})};
+}
+
+ConfEdit fenceDevicesEdit(const SetupSpec &spec, const BmcPasswords &passwords)
+{
+    return [spec, passwords](const Document &document) {
+        QList<BmcOfNode> bmcs;
+        for (const SetupNode &node : spec.nodes)
+            bmcs.append({node.name, node.bmcHost, node.bmcUser,
+                         QString::fromUtf8(passwords.value(node.name, Password("***")).view())});
+        const quint32 version = configVersionOf(document).value_or(0);
+        return fencedByBmc(document, bmcs, version)
+            .and_then([](const Recipe &recipe) { return Document::fromBytes(recipe.text); })
+            .and_then(
+                [&](const Document &fenced) { return withAgentOptions(spec, fenced, version); });
+    };
+}
+
+std::optional<StageReport> waitingForFencing(const SetupState &state)
+{
+    if (!isCmanUp(state))
+        return waitingForCluster();
+    if (checkIpmi(state).state == StageState::Done && isInDomain(state))
+        return std::nullopt;
+    return StageReport{.state = StageState::Waiting,
+                       .summary = Message::tr("Requires the Fencing stage")};
+}
+
+Stage ipmiStage()
+{
+    return {.id = "fencing",
+            .title = Message::tr("Fencing"),
+            .purpose = Message::tr("Lets each node power off the other through its BMC. Each node "
+                                   "is then fenced once as a test."),
+            .check = checkIpmi,
+            .plan = planIpmi,
+            .undo = undoIpmi,
+            .allSteps = allIpmiSteps,
+            .settings = bmcSettings()};
+}
+} // namespace Core::Pve3

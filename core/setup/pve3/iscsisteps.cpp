@@ -1,0 +1,126 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/iscsisteps.h"
+
+#include "core/setup/pve3/nodesstage.h"
+#include "core/setup/setupsteps.h"
+
+namespace Core::Pve3
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// SELinux lets tgtd open files in /var/lib/tgtd only. Red Hat's targets.conf includes no folder.
+constexpr auto exportScript = R"sh(mkdir -p /var/lib/tgtd || exit
+[ -s "$2" ] || truncate -s 12M "$2" || exit
+grep -qs '^include .*/tgt/conf.d/' /etc/tgt/targets.conf ||
+  printf '\ninclude %s\n' '/etc/tgt/conf.d/*.conf' >>/etc/tgt/targets.conf
+if command -v chkconfig >/dev/null; then name=tgtd; chkconfig tgtd on; else name=tgt; fi
+tgtadm --mode target --op show >/dev/null 2>&1 || service $name start
+tgtadm --mode target --op show | grep -q ": $1\$" || tgt-admin --update "$1")sh";
+
+constexpr auto isExportedScript = R"sh(tgtadm --mode target --op show |
+  sed -n "/: $1\$/,/ACL information/p" | grep 'Backing store path: .*\.img$')sh";
+
+constexpr auto loginScript = R"sh(iscsiadm -m session 2>/dev/null | grep -q " $1\( \|\$\)" && exit
+service open-iscsi start
+iscsiadm -m node -T "$1" -p "$2" -o new &&
+iscsiadm -m node -T "$1" -p "$2" -o update -n node.startup -v automatic &&
+iscsiadm -m node -T "$1" -p "$2" --login)sh";
+
+// mkqdisk asks before it writes. The name of the device contains that of the target, so it cannot
+// be another disk.
+constexpr auto labelScript
+    = R"sh(mkqdisk -L | grep -q "Label: *$2\$" || echo y | mkqdisk -c "$1" -l "$2")sh";
+constexpr auto hasOneLabelScript = R"sh(disks=$(mkqdisk -L) && echo "$disks" | grep -F "$2" &&
+  [ "$(echo "$disks" | grep -c "Label: *$1\$")" = 1 ])sh";
+
+QString shortName(const SetupSpec &spec)
+{
+    return spec.clusterName.toLower().replace(u'_', u'-');
+}
+
+QString targetOf(const SetupSpec &spec)
+{
+    return u"iqn.2013-10.local.binome:%1-quorum"_s.arg(shortName(spec));
+}
+
+QString deviceOf(const SetupSpec &spec)
+{
+    return u"/dev/disk/by-path/ip-%1:3260-iscsi-%2-lun-1"_s.arg(spec.quorumAddress, targetOf(spec));
+}
+
+Step installTargetStep(const SetupState &state)
+{
+    const NodeName &server = state.spec.quorumServer;
+    const MachineSurvey &survey = state.of(server);
+    if (!survey.hasProgram("yum") || survey.hasProgram("apt-get"))
+        return installStep(server, {{"tgt", "tgtadm"}}, survey);
+    return testedStep(
+        {.title = Message::tr("Install packages on %1", {server.text()}), .timeout = 30min},
+        {{server, visibleScript("yum -y install scsi-target-utils")}},
+        {{server, visibleScript("command -v tgtadm"),
+          Message::tr("The installation on %1 is incomplete. Run this stage again to finish it.",
+                      {server.text()})}});
+}
+
+std::vector<Step> targetSteps(const SetupSpec &spec)
+{
+    const NodeName &server = spec.quorumServer;
+    const QString image = u"/var/lib/tgtd/%1-quorum.img"_s.arg(shortName(spec));
+    const QString conf
+        = u"<target %1>\n    backing-store %2\n    write-cache off\n"
+          "    initiator-address %3\n    initiator-address %4\n</target>\n"_s.arg(
+              targetOf(spec), image, spec.nodes[0].clusterAddress, spec.nodes[1].clusterAddress);
+    return {
+        writeStep({server, u"/etc/tgt/conf.d/%1-quorum.conf"_s.arg(shortName(spec)), conf.toUtf8()},
+                  {}),
+        testedStep({.title = Message::tr("Export the quorum disk from %1", {server.text()})},
+                   {{server, visibleScript(exportScript, {targetOf(spec), image})}},
+                   {{server, visibleScript(isExportedScript, {targetOf(spec)}),
+                     Message::tr("%1 does not export the quorum disk. Check “tgt-admin -s”.",
+                                 {server.text()})}})};
+}
+
+Step loginStep(const SetupSpec &spec, const NodeName &node)
+{
+    return testedStep(
+        {.title = Message::tr("Connect %1 to the quorum disk", {node.text()}), .timeout = 150s},
+        {{node, visibleScript(loginScript, {targetOf(spec), spec.quorumAddress})}},
+        {{node, commandLine({u"blockdev"_s, u"--getsize64"_s, deviceOf(spec)}),
+          Message::tr(
+              "%1 does not see the quorum disk. Check that it can reach TCP port 3260 on %2.",
+              {node.text(), spec.quorumAddress})}});
+}
+
+Step labelStep(const SetupSpec &spec)
+{
+    const QString label = quorumDiskLabel.toString();
+    QList<StateTest> tests;
+    for (const NodeName &node : spec.nodeNames())
+        tests.append(
+            {node, visibleScript(hasOneLabelScript, {label, targetOf(spec)}),
+             Message::tr(
+                 "On %1, the label %2 is missing or also on another disk. Check “mkqdisk -L”.",
+                 {node.text(), label})});
+    return testedStep({.title = Message::tr("Label the quorum disk")},
+                      {{spec.nodes[0].name, visibleScript(labelScript, {deviceOf(spec), label})}},
+                      tests);
+}
+} // namespace
+
+std::vector<Step> quorumDiskSteps(const SetupState &state)
+{
+    const SetupSpec &spec = state.spec;
+    std::vector<Step> steps = installSteps(state, {iscsiPackage});
+    if (!state.of(spec.quorumServer).hasProgram("tgtadm"))
+        steps.push_back(installTargetStep(state));
+    append(steps, targetSteps(spec));
+    for (const NodeName &node : spec.nodeNames())
+        steps.push_back(loginStep(spec, node));
+    steps.push_back(labelStep(spec));
+    return steps;
+}
+} // namespace Core::Pve3

@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/nodesstage.h"
+
+#include <QHostAddress>
+
+namespace Core::Pve3
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+const QList<Package> allPackages{ipmiPackage, iscsiPackage, drbdPackage, partedPackage};
+
+void checkName(const SetupState &state, const SetupNode &node, StageReport &report)
+{
+    const MachineSurvey &survey = state.of(node.name);
+    const QString hostname = survey.value("hostname");
+    const QStringList resolved = survey.value("own-address").split(u' ');
+    if (hostname != node.name.text())
+        report.block(
+            "setup.hostname",
+            Message::tr("The host name of %1 is “%2”. cman and DRBD require the same name. "
+                        "Rename the node in the profile.",
+                        {node.name.text(), hostname}));
+    else if (!QHostAddress(node.clusterAddress).isNull() && !resolved.contains(node.clusterAddress))
+        report.block(
+            "setup.hosts",
+            Message::tr("The name of %1 resolves to “%2” instead of its cluster address %3. "
+                        "cman uses the resolved address, so correct /etc/hosts.",
+                        {node.name.text(), resolved.first(), node.clusterAddress}));
+}
+
+StageReport checkNodes(const SetupState &state)
+{
+    StageReport report;
+    const QList<NodeName> nodes = state.spec.nodeNames();
+    const MachineSurvey &first = state.of(nodes[0]);
+    const MachineSurvey &second = state.of(nodes[1]);
+    const bool isNew = !state.isConfigured(nodes[0]) || !state.isConfigured(nodes[1]);
+    if (first.has("boot-id") && first.value("boot-id") == second.value("boot-id"))
+        report.block("setup.same", Message::tr("Both node addresses lead to the same server."));
+    if (std::chrono::abs(first.clockOffset - second.clockOffset) > 5s)
+        report.block("setup.clock",
+                     Message::tr("The clocks of the nodes are more than 5 s apart. Enable time "
+                                 "synchronization on both."));
+    // On an existing cluster, each stage installs what it needs itself.
+    if (!isNew)
+        return report.concluded(StageState::Done, Message::tr("Names, clocks and packages"));
+    for (const SetupNode &node : state.spec.nodes)
+        checkName(state, node, report);
+    if (installSteps(state, allPackages).empty())
+        return report.concluded(StageState::Done, Message::tr("Names, clocks and packages"));
+    return report.concluded(StageState::Ready, Message::tr("Packages to install"));
+}
+
+void planNodes(const StageRequest &request, ActionPlan &plan)
+{
+    plan.title = Message::tr("Install the cluster packages");
+    plan.steps = installSteps(request.state, allPackages);
+}
+} // namespace
+
+Stage nodesStage()
+{
+    return {.id = "servers",
+            .title = Message::tr("Servers"),
+            .purpose
+            = Message::tr("Checks the host names and clocks of both nodes, and installs the "
+                          "tools for IPMI, iSCSI and DRBD."),
+            .check = checkNodes,
+            .plan = planNodes,
+            .undo = nullptr,
+            .allSteps = [](const SetupSpec &spec) { return installSteps({spec}, allPackages); }};
+}
+} // namespace Core::Pve3

@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/pve3platform.h"
+
+#include "core/setup/pve3/cmanstage.h"
+#include "core/setup/pve3/drbdstage.h"
+#include "core/setup/pve3/ipmistage.h"
+#include "core/setup/pve3/linkstage.h"
+#include "core/setup/pve3/nodesstage.h"
+#include "core/setup/pve3/pve3survey.h"
+#include "core/setup/pve3/quorumdiskstage.h"
+#include "core/setup/pve3/teststages.h"
+#include "core/setup/pve3/vmstage.h"
+
+namespace Core
+{
+namespace
+{
+QByteArray surveyOfPve3(const SetupSpec &spec, const NodeName &machine)
+{
+    if (machine == spec.quorumServer)
+        return Pve3::targetSurvey;
+    return Pve3::nodeSurvey + Pve3::drbdSurvey(spec.node(machine)) + Pve3::vmSurvey(spec);
+}
+} // namespace
+
+Platform pve3Platform()
+{
+    return {.id = "pve3",
+            .test = "[ -d /etc/pve ] && command -v cman_tool >/dev/null",
+            .survey = surveyOfPve3,
+            .stages = {Pve3::nodesStage(), Pve3::linkStage(), Pve3::cmanStage(), Pve3::ipmiStage(),
+                       Pve3::quorumDiskStage(), Pve3::drbdStage(), Pve3::vmStage(),
+                       Pve3::migrationTestStage(), Pve3::failoverTestStage()}};
+}
+} // namespace Core

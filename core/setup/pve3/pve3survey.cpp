@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/pve3survey.h"
+
+#include "core/clusterconf/reader.h"
+#include "core/parse/cmantool.h"
+
+#include <algorithm>
+
+namespace Core::Pve3
+{
+const char *const nodeSurvey = R"sh(for program in drbdadm iscsiadm parted; do
+  ! command -v $program >/dev/null || fact program $program
+done
+fact own-address "$(hostname -i)"
+encoded interfaces cat /etc/network/interfaces
+encoded cluster-conf cat /etc/pve/cluster.conf
+holds cman-key test -e /var/lib/pve-cluster/corosync.authkey
+encoded cman timeout 10 cman_tool status
+timeout 10 fence_tool ls | sed -n 's/^member count */fence-members /p; s/^victim count */fence-victims /p'
+holds fence-join grep -E '^FENCE_JOIN="?yes' /etc/default/redhat-cluster-pve
+holds rgmanager timeout 10 service rgmanager status
+for file in /etc/pve/nodes/*/qemu-server/*.conf /etc/pve/nodes/*/openvz/*.conf; do
+  name=${file##*/}; [ ! -e "$file" ] || fact guest "${name%.conf}"
+done
+for file in /var/run/qemu-server/*.pid; do
+  name=${file##*/}; ! { read -r pid <"$file" && [ -d "/proc/$pid" ]; } || fact running "${name%.pid}"
+done
+timeout 10 vzlist -H -o ctid | sed 's/^ */running /'
+for file in /var/lib/binome/setup/*; do
+  ! read -r value <"$file" || fact "record-${file##*/}" "$value"
+done
+if ! grep -q '<fencedevice ' /etc/pve/cluster.conf && timeout 10 ipmitool raw 6 1 >/dev/null; then
+  for channel in 1 2 3 8; do
+    lan=$(timeout 10 ipmitool lan print $channel)
+    case $lan in *'IP Address'*) ;; *) continue;; esac
+    fact bmc-channel $channel
+    echo "$lan" | sed -n 's/^IP Address  *: /bmc-address /p'
+    timeout 10 ipmitool user list $channel | cut -c 1-21 | sed -n 's/^[0-9]/bmc-user &/p'
+    break
+  done
+fi
+)sh";
+
+const char *const targetSurvey = R"sh(for program in tgtadm yum; do
+  ! command -v $program >/dev/null || fact program $program
+done
+)sh";
+
+ClusterConfig configOf(const SetupState &state)
+{
+    return readClusterConfig(state.of(state.spec.nodes[0].name).decoded("cluster-conf"))
+        .value_or(ClusterConfig());
+}
+
+std::optional<QuorumState> cmanOf(const MachineSurvey &survey)
+{
+    const Expected<QuorumState> status = parseCmanStatus(survey.decoded("cman"));
+    return status ? std::optional(*status) : std::nullopt;
+}
+
+bool isCmanUp(const SetupState &state)
+{
+    return std::ranges::all_of(state.spec.nodeNames(), [&state](const NodeName &node) {
+        const std::optional<QuorumState> cman = cmanOf(state.of(node));
+        return state.isConfigured(node) && cman && cman->quorate && cman->memberCount == 2;
+    });
+}
+
+QStringList runningGuests(const MachineSurvey &survey)
+{
+    return survey.values("running");
+}
+} // namespace Core::Pve3

@@ -1,0 +1,248 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/quorumdiskstage.h"
+
+#include "core/clusterconf/draft.h"
+#include "core/setup/pve3/cmanstage.h"
+#include "core/setup/pve3/confchange.h"
+#include "core/setup/pve3/ipmistage.h"
+#include "core/setup/pve3/iscsisteps.h"
+#include "core/setup/pve3/pve3survey.h"
+#include "core/setup/pve3/records.h"
+
+#include <QHostAddress>
+
+#include <algorithm>
+
+namespace Core::Pve3
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+const Setting voteSetting{.key = "quorumDiskVote",
+                          .label = Message::tr("Vote of the disk"),
+                          .defaultValue = "master",
+                          .choices = {{"master", Message::tr("For one node only (recommended)")},
+                                      {"both", Message::tr("For both nodes, as in the article")}}};
+
+// "cman reload" would lower the expected votes.
+constexpr auto restartScript = "service rgmanager stop; service cman stop && service cman start";
+const std::chrono::milliseconds diskToken = QuorumDiskRequest().token;
+
+bool isTokenShort(const SetupState &state)
+{
+    return configOf(state).totemToken.value_or(0ms) < diskToken;
+}
+
+Expected<Recipe> withLongToken(const Document &document)
+{
+    Draft draft(document);
+    draft.set(draft.section("totem", "cman"), "token", QString::number(diskToken.count()));
+    return draft.finished(0, {});
+}
+
+bool isMasterWins(const SetupSpec &spec)
+{
+    return spec.settings[voteSetting] == u"master";
+}
+
+ConfEdit quorumDiskEdit(const SetupSpec &spec)
+{
+    return [masterWins = isMasterWins(spec)](const Document &document) {
+        return withQuorumDisk(document,
+                              {.label = quorumDiskLabel.toString(), .masterWins = masterWins});
+    };
+}
+
+// With master_wins, the disk is a member on both nodes but votes on one.
+bool isDiskOnline(const SetupState &state)
+{
+    int votes = 0;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        const std::optional<int> own
+            = cmanOf(state.of(node)).value_or(QuorumState()).quorumDeviceVotes;
+        if (!own)
+            return false;
+        votes += *own;
+    }
+    return votes > 0;
+}
+
+// cman reads the token timeout only when it starts.
+QList<NodeName> nodesToRestart(const SetupState &state)
+{
+    QList<NodeName> nodes{state.spec.nodes[1].name, state.spec.nodes[0].name};
+    if (configOf(state).quorumDisk)
+        return {};
+    if (!isTokenShort(state))
+        nodes.removeIf([&state](const NodeName &node) {
+            return recordOn(state, node, u"quorum-disk"_s) != u"restart";
+        });
+    return nodes;
+}
+
+void checkTargetHost(const SetupState &state, StageReport &report)
+{
+    const SetupSpec &spec = state.spec;
+    const MachineSurvey &server = state.of(spec.quorumServer);
+    const QString name = spec.quorumServer.text();
+    if (state.failures.contains(spec.quorumServer))
+        return report.block(
+            "setup.unreachable",
+            Message::tr("%1 could not be checked: %2",
+                        {name, MessageList{state.failures[spec.quorumServer].what}}));
+    for (const SetupNode &node : spec.nodes) {
+        const MachineSurvey &survey = state.of(node.name);
+        if (!survey.interfaceWith(spec.quorumAddress).isEmpty()
+            || survey.value("boot-id") == server.value("boot-id"))
+            report.block(
+                "setup.quorum.node",
+                Message::tr("The quorum server is the same machine as %1. Use a third machine.",
+                            {node.name.text()}));
+    }
+    for (const QString &address :
+         {spec.quorumAddress, spec.nodes[0].clusterAddress, spec.nodes[1].clusterAddress}) {
+        if (QHostAddress(address).protocol() != QAbstractSocket::IPv4Protocol)
+            report.block(
+                "setup.quorum.address",
+                Message::tr("The iSCSI target requires IPv4 addresses. Enter one instead of %1.",
+                            {address}));
+    }
+    if (!server.hasProgram("tgtadm") && !server.hasProgram("apt-get") && !server.hasProgram("yum"))
+        report.block(
+            "setup.apt",
+            Message::tr("%1 has no apt-get. Install these packages by hand: %2", {name, u"tgt"_s}));
+}
+
+StageReport checkQuorumDisk(const SetupState &state)
+{
+    if (!isCmanUp(state))
+        return waitingForCluster();
+    StageReport report;
+    const bool hasDisk = configOf(state).quorumDisk.has_value();
+    const bool hasServer = !state.spec.quorumServer.isEmpty();
+    if (hasDisk && isDiskOnline(state))
+        return report.concluded(StageState::Done, Message::tr("Quorum disk online"));
+    if (hasDisk && (!hasServer || !isRecorded(state, u"quorum-disk"_s)))
+        report.block(
+            "setup.quorum.disk",
+            Message::tr("The quorum disk is offline on at least one node. Check the quorum server, "
+                        "the iSCSI sessions and qdiskd."));
+    if (!hasServer || report.isBlocked())
+        return report.concluded(StageState::Skipped, Message::tr("No address entered"));
+    if (const std::optional<StageReport> waiting = waitingForFencing(state))
+        return *waiting;
+    checkTargetHost(state, report);
+    if (!isMasterWins(state.spec))
+        report.warn(
+            "setup.quorum.race",
+            Message::tr(
+                "If the nodes lose each other but both reach the disk, both keep quorum and "
+                "try to fence each other. A vote for one node only prevents this."));
+    return report.concluded(StageState::Ready,
+                            hasDisk ? Message::tr("Quorum disk to start")
+                                    : Message::tr("Quorum server to add"));
+}
+
+StateTest seesDisk(const NodeName &node)
+{
+    return {node, visibleScript("cman_tool status | grep '^Quorum device votes:'"),
+            Message::tr(
+                "%1 does not get the vote of the quorum disk. Check /var/log/cluster/qdiskd.log.",
+                {node.text()})};
+}
+
+Step startDaemonsStep(const SetupSpec &spec)
+{
+    const QList<NodeName> nodes = spec.nodeNames();
+    return testedStep(
+        {.title = Message::tr("Start qdiskd on both nodes"), .timeout = 2min},
+        {{nodes[0], visibleScript("qdiskd -Q")}, {nodes[1], visibleScript("qdiskd -Q")}},
+        {seesDisk(nodes[0]), seesDisk(nodes[1])});
+}
+
+std::vector<Step> restartSteps(const SetupState &state, const NodeName &node)
+{
+    QList<MachineCommand> restart{{node, visibleScript(restartScript)}};
+    if (state.of(node).has("rgmanager"))
+        restart.append({node, visibleScript("service rgmanager start")});
+    return {testedStep({.title = Message::tr("Restart cman on %1", {node.text()}),
+                        .timeout = 5min,
+                        .pointOfNoReturn = true},
+                       restart, {seesBothNodes(node), seesDomain(node)}),
+            recordStep(Message::tr("Record the restart"), {node}, u"quorum-disk"_s, u"yes"_s)};
+}
+
+void checkRestartIsSafe(const SetupState &state, ActionPlan &plan)
+{
+    QStringList running;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        if (state.of(node).value("fence-victims") != u"0")
+            block(plan, "setup.quorum.fencing",
+                  Message::tr("A fence action is pending. Wait until it has ended."));
+        for (const HaGuest &guest : configOf(state).haGuests) {
+            if (runningGuests(state.of(node)).contains(QString::number(guest.vmid)))
+                running << QString::number(guest.vmid);
+        }
+    }
+    if (!running.isEmpty())
+        block(plan, "setup.quorum.guests",
+              Message::tr(
+                  "cman must restart on each node, which would stop these HA guests: %1. Disable "
+                  "their HA services first.",
+                  {running.join(u", ")}));
+}
+
+void planQuorumDisk(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    const SetupSpec &spec = state.spec;
+    plan.title = Message::tr("Add the quorum server %1", {spec.quorumAddress});
+    plan.touches << spec.quorumServer;
+    warn(plan, "setup.quorum.guest",
+         Message::tr("The quorum server must not be a guest of this cluster."));
+    plan.steps = quorumDiskSteps(state);
+    // The restarts come first: with two_node, the other node keeps quorum alone.
+    SetupState prepared = state;
+    if (!nodesToRestart(state).isEmpty())
+        checkRestartIsSafe(state, plan);
+    if (!configOf(state).quorumDisk && isTokenShort(state)) {
+        plan.steps.push_back(recordStep(Message::tr("Record the start of this stage"),
+                                        spec.nodeNames(), u"quorum-disk"_s, u"restart"_s));
+        append(plan.steps, confChangeSteps(state, withLongToken, plan));
+        prepared = stateAfter(state, withLongToken);
+    } else if (!isRecorded(state, u"quorum-disk"_s)) {
+        plan.steps.push_back(claimStep(spec.nodeNames(), u"quorum-disk"_s));
+    }
+    for (const NodeName &node : nodesToRestart(state))
+        append(plan.steps, restartSteps(state, node));
+    if (!configOf(state).quorumDisk)
+        append(plan.steps, confChangeSteps(prepared, quorumDiskEdit(spec), plan));
+    plan.steps.push_back(startDaemonsStep(spec));
+}
+
+std::vector<Step> allQuorumDiskSteps(const SetupSpec &spec)
+{
+    ActionPlan plan;
+    if (!spec.quorumServer.isEmpty())
+        planQuorumDisk({stateAfter(newCluster(spec), fenceDevicesEdit(spec, {})), {}}, plan);
+    return plan.steps;
+}
+} // namespace
+
+Stage quorumDiskStage()
+{
+    return {.id = "quorum-server",
+            .title = Message::tr("Quorum server"),
+            .purpose
+            = Message::tr("A third machine exports a small iSCSI disk, whose vote decides which "
+                          "node continues when the nodes lose contact."),
+            .check = checkQuorumDisk,
+            .plan = planQuorumDisk,
+            .undo = nullptr,
+            .allSteps = allQuorumDiskSteps,
+            .settings = {voteSetting}};
+}
+} // namespace Core::Pve3

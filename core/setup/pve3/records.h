@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+#include "core/setup/survey.h"
+
+// One-line files in /var/lib/binome/setup for what the cluster itself cannot report: which parts
+// setup created, and which tests passed.
+namespace Core::Pve3
+{
+QString recordOn(const SetupState &state, const NodeName &node, const QString &name);
+bool isRecorded(const SetupState &state, const QString &name); // on either node
+// An empty value deletes the record.
+Step recordStep(Message title, const QList<NodeName> &nodes, const QString &name,
+                const QString &value);
+// Records that setup creates this part, so that a later run may complete it.
+Step claimStep(const QList<NodeName> &nodes, const QString &name);
+} // namespace Core::Pve3

@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/teststages.h"
+
+#include "core/setup/pve3/records.h"
+#include "core/setup/pve3/vmstage.h"
+#include "core/setup/setupsteps.h"
+#include "core/stack/stacks.h"
+
+namespace Core::Pve3
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// The stage's own findings stay, and the record is written only after every step has passed.
+void takePlan(const Verb &verb, const StageRequest &request, Step record, ActionPlan &plan)
+{
+    const QList<Finding> own = plan.findings;
+    plan = planVerb(verb, request.snapshot);
+    for (const Finding &finding : own)
+        addFinding(plan, finding);
+    if (!plan.blocked())
+        plan.steps.push_back(std::move(record));
+}
+
+Step shownStep(Message title, const NodeName &node, const QString &command)
+{
+    return testedStep({.title = std::move(title)},
+                      {{node, visibleScript(command.toUtf8().constData())}}, {});
+}
+
+QString migrationRecord(const SetupSpec &spec)
+{
+    return u"migrated-"_s + guestIdOf(spec);
+}
+
+StageReport checkMigration(const SetupState &state)
+{
+    const QString record = migrationRecord(state.spec);
+    if (!recordOn(state, state.spec.nodes[0].name, record).isEmpty()
+        && !recordOn(state, state.spec.nodes[1].name, record).isEmpty())
+        return StageReport().concluded(StageState::Done, Message::tr("Tested both ways"));
+    if (const std::optional<StageReport> waiting = waitingForGuest(state))
+        return *waiting;
+    return StageReport().concluded(
+        StageState::Ready,
+        Message::tr("Migration to %1 to test", {state.spec.peerOf(guestHost(state)).name.text()}));
+}
+
+void planMigration(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupSpec &spec = request.state.spec;
+    const NodeName host = guestHost(request.state);
+    const NodeName target = spec.peerOf(host).name;
+    takePlan(
+        {.kind = VerbKind::Migrate,
+         .node = host,
+         .target = target,
+         .vmid = guestIdOf(spec).toInt()},
+        request,
+        recordStep(Message::tr("Record the test"), {target}, migrationRecord(spec), u"passed"_s),
+        plan);
+}
+
+std::vector<Step> allMigrationSteps(const SetupSpec &spec)
+{
+    std::vector<Step> steps;
+    const QString id = guestIdOf(spec);
+    for (const NodeName &node : id.isEmpty() ? QList<NodeName>() : spec.nodeNames()) {
+        const QString target = spec.peerOf(node).name.text();
+        steps.push_back(shownStep(Message::tr("Migrate guest %1 to %2", {id, target}), node,
+                                  u"clusvcadm -M pvevm:%1 -m %2"_s.arg(id, target)));
+    }
+    return steps;
+}
+
+bool hasPassedNetworkDrill(const SetupState &state)
+{
+    return isRecorded(state, u"network-drill"_s);
+}
+
+StageReport checkDrill(const SetupState &state)
+{
+    StageReport report;
+    report.warn(
+        "setup.drill.mains",
+        Message::tr(
+            "The article's last test, pulling the power cord, cannot fail over and is not run. "
+            "The BMC loses power too, so fencing fails and no guest restarts until you "
+            "acknowledge the fence by hand. A second power supply or a switched PDU closes this "
+            "gap."));
+    if (hasPassedNetworkDrill(state) && isRecorded(state, u"power-drill"_s))
+        return report.concluded(StageState::Done, Message::tr("Two failovers passed"));
+    if (const std::optional<StageReport> waiting = waitingForGuest(state))
+        return *waiting;
+    return report.concluded(StageState::Ready,
+                            hasPassedNetworkDrill(state) ? Message::tr("Power-off to test")
+                                                         : Message::tr("Network loss to test"));
+}
+
+void planDrills(const StageRequest &request, ActionPlan &plan)
+{
+    const bool isPower = hasPassedNetworkDrill(request.state);
+    const NodeName victim = guestHost(request.state);
+    takePlan(
+        {.kind = isPower ? VerbKind::DrillPowerLoss : VerbKind::DrillNetworkLoss, .node = victim},
+        request,
+        recordStep(Message::tr("Record the test"), {request.state.spec.peerOf(victim).name},
+                   isPower ? u"power-drill"_s : u"network-drill"_s, u"passed"_s),
+        plan);
+}
+
+std::vector<Step> allDrillSteps(const SetupSpec &spec)
+{
+    if (guestIdOf(spec).isEmpty())
+        return {};
+    const SetupNode &first = spec.nodes[0];
+    const SetupNode &second = spec.nodes[1];
+    const auto await = [](const SetupNode &survivor, const SetupNode &victim) {
+        return shownStep(Message::tr("Wait for %1 to fence %2 and recover the HA guests",
+                                     {survivor.name.text(), victim.name.text()}),
+                         survivor.name, u"clustat -i 2"_s);
+    };
+    return {
+        shownStep(Message::tr("Test failover: disconnect the network of %1", {first.name.text()}),
+                  first.name, u"ip link set eth0 down"_s),
+        await(second, first),
+        shownStep(Message::tr("Test failover: power off %1", {second.name.text()}), first.name,
+                  u"ipmitool -I lanplus -L OPERATOR -H %1 -U %2 -a chassis power off"_s.arg(
+                      second.bmcHost, second.bmcUser)),
+        await(first, second)};
+}
+} // namespace
+
+Stage migrationTestStage()
+{
+    return {.id = "migration",
+            .title = Message::tr("Live migration"),
+            .purpose = Message::tr("Moves the running guest to the other node and back."),
+            .check = checkMigration,
+            .plan = planMigration,
+            .undo = nullptr,
+            .allSteps = allMigrationSteps};
+}
+
+Stage failoverTestStage()
+{
+    return {.id = "drill",
+            .title = Message::tr("Failover drill"),
+            .purpose = Message::tr(
+                "Disconnects the network of the guest's node, then powers off its new node "
+                "through the BMC, and measures each failover."),
+            .check = checkDrill,
+            .plan = planDrills,
+            .undo = nullptr,
+            .allSteps = allDrillSteps};
+}
+} // namespace Core::Pve3

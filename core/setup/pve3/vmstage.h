@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+namespace Core::Pve3
+{
+// The part of the survey that reads the first guest's configuration.
+QByteArray vmSurvey(const SetupSpec &spec);
+QString guestIdOf(const SetupSpec &spec); // empty: no guest is wanted
+// The only node that runs the first guest; empty if there is none.
+NodeName guestHost(const SetupState &state);
+// For the tests that need the guest running under HA: why they are skipped or must wait.
+std::optional<StageReport> waitingForGuest(const SetupState &state);
+
+// The First guest stage: creates a VM on the replicated storage and puts it under HA.
+Stage vmStage();
+} // namespace Core::Pve3

@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/trainingroot.h"
+
+#include <QRegularExpression>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// A path starts a word, or follows the $root of the disk probes, which is empty here.
+QString withRootedPaths(QString text, const QString &root)
+{
+    static const QRegularExpression absolutePath(
+        uR"((?:(?<![^\s"'=(<>:;`])|(?<=\$root))(?!/dev/(?:null|stdin|zero|urandom)\b))"
+        uR"((/(?:bin|boot|dev|etc|home|lib|lib64|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var))\b)"_s);
+    return text.replace(absolutePath, root + u"\\1"_s);
+}
+
+class ConfinedShell : public Shell
+{
+public:
+    ConfinedShell(Shell &shell, const SetupSpec &spec) : m_shell(shell), m_spec(spec) { }
+
+    Expected<CommandOutput> run(const NodeName &on, const Command &command) override
+    {
+        return unrooted(on, m_shell.run(on, confinedTo(m_spec.trainingRoots.value(on), command)));
+    }
+    Expected<CommandOutput> follow(const NodeName &on, const Command &command,
+                                   const Heard &heard) override
+    {
+        return unrooted(
+            on, m_shell.follow(on, confinedTo(m_spec.trainingRoots.value(on), command), heard));
+    }
+    bool sent() const override { return m_shell.sent(); }
+    Expected<PowerState> power(const BmcWay &of) override { return m_shell.power(of); }
+    Expected<void> setPower(const BmcWay &of, PowerState wanted) override
+    {
+        return m_shell.setPower(of, wanted);
+    }
+    Expected<void> order(const BmcWay &of, BmcOrder order) override
+    {
+        return m_shell.order(of, order);
+    }
+    SnapshotPtr freshSnapshot() override { return m_shell.freshSnapshot(); }
+    SnapshotPtr latestSnapshot() override { return m_shell.latestSnapshot(); }
+    bool sleepFor(std::chrono::milliseconds time) override { return m_shell.sleepFor(time); }
+    bool recallAsked() const override { return m_shell.recallAsked(); }
+    void letNextBegin() override { m_shell.letNextBegin(); }
+    void tell(const StepProgress &progress) override { m_shell.tell(progress); }
+
+private:
+    Expected<CommandOutput> unrooted(const NodeName &on,
+                                     const Expected<CommandOutput> &output) const
+    {
+        return output ? withoutRoot(m_spec.trainingRoots.value(on), *output) : output;
+    }
+
+    Shell &m_shell;
+    const SetupSpec &m_spec;
+};
+} // namespace
+
+Command confinedTo(const QString &root, Command command)
+{
+    if (root.isEmpty())
+        return command;
+    command.shownAs = QString::fromUtf8(shownLine(command));
+    QStringList words{u"PATH=%1/usr/bin"_s.arg(root), u"TMPDIR="_s + root,
+                      withRootedPaths(command.program, root)};
+    for (const QString &argument : std::as_const(command.arguments))
+        words << withRootedPaths(argument, root);
+    command.program = u"env"_s;
+    command.arguments = words;
+    return command;
+}
+
+CommandOutput withoutRoot(const QString &root, CommandOutput output)
+{
+    if (!root.isEmpty())
+        output.out.replace(root.toUtf8(), QByteArrayView());
+    return output;
+}
+
+void confineSteps(std::vector<Step> &steps, const SetupSpec &spec)
+{
+    if (!spec.isTraining())
+        return;
+    const auto confined = [&spec](const std::function<Expected<void>(Shell &)> &work) {
+        return [spec, work](Shell &shell) {
+            ConfinedShell inside(shell, spec);
+            return work(inside);
+        };
+    };
+    for (Step &step : steps) {
+        step.execute = confined(step.execute);
+        step.verify = confined(step.verify);
+    }
+}
+} // namespace Core

@@ -1,0 +1,145 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/lab/ctlrun.h"
+#include "tests/lab/openlab.h"
+#include "tests/testmain.h"
+
+#include <QDir>
+#include <QFile>
+#include <QJsonArray>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+using namespace Testing;
+
+namespace
+{
+constexpr auto bmcPassword = "Practice-4711";
+
+QStringList setupWords(const OpenLab &lab, const QStringList &words)
+{
+    return QStringList{u"setup"_s, lab.folder() + u"/profile.json"_s} + words
+        + QStringList{u"--lang"_s, u"en"_s};
+}
+
+// Types each confirmation that binomectl asks for, as a person would.
+CtlRun applyAll(const OpenLab &lab, QStringList &confirmations)
+{
+    QFile passwords(lab.folder() + u"/bmc-password"_s);
+    if (!passwords.open(QIODevice::WriteOnly) || passwords.write(bmcPassword) < 0
+        || !passwords.flush())
+        return {};
+    QProcess process;
+    process.start(program("binomectl"),
+                  setupWords(lab,
+                             {u"apply"_s, u"--reason"_s, u"a test"_s, u"--bmc-password-file"_s,
+                              passwords.fileName()}));
+    CtlRun run;
+    QObject::connect(&process, &QProcess::readyReadStandardError, [&] {
+        static const QRegularExpression prompt(u"Type \\W?([\\w ]+)\\W? to confirm: \\z"_s);
+        run.err += process.readAllStandardError();
+        if (const auto asked = prompt.match(QString::fromUtf8(run.err)); asked.hasMatch()) {
+            confirmations << asked.captured(1);
+            process.write(asked.captured(1).toUtf8() + '\n');
+        }
+    });
+    run.exit = process.waitForFinished(900'000) ? process.exitCode() : -1;
+    run.out = process.readAllStandardOutput();
+    return run;
+}
+
+QString statesOf(const CtlRun &check)
+{
+    QStringList states;
+    for (const QJsonValue stage : check.json()[u"stages"_s].toArray())
+        states << stage[u"state"_s].toString();
+    return states.join(u' ');
+}
+
+// Runs a script with the PATH that setup's commands get on node1.
+CtlRun runConfined(const OpenLab &lab, const QString &script)
+{
+    QProcess process;
+    process.setEnvironment({u"PATH=%1/nodes/node1/usr/bin"_s.arg(lab.folder()),
+                            u"BINOME_LAB_DIR="_s + lab.folder(), u"BINOME_LAB_NODE=node1"_s});
+    process.start(u"/bin/sh"_s, {u"-c"_s, script});
+    process.waitForFinished();
+    return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
+}
+} // namespace
+
+class TstLabSetup : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void binomectlCompletesTheArticle();
+    void theBuiltClusterHasNothingToSetUp();
+    void setupCannotReachTheWorkstation();
+};
+
+void TstLabSetup::binomectlCompletesTheArticle()
+{
+    OpenLab lab;
+    QVERIFY2(lab.lab({u"up"_s, u"--bare"_s, u"--speed"_s, u"10"_s}), lab.said().constData());
+    QStringList confirmations;
+    const CtlRun run = applyAll(lab, confirmations);
+    ENDED(run, 0);
+    QVERIFY(confirmations.contains(u"LAB1 LAB2"_s)); // the serial numbers of the disks
+    QVERIFY(run.out.contains("100 vm1 was down for"));
+    QVERIFY(run.out.contains("pulling the power cord, cannot fail over"));
+    QVERIFY(!(run.out + run.err).contains(bmcPassword));
+    QVERIFY(!QFile::exists(lab.folder() + u"/refused"_s));
+
+    // The simulation's own account, which does not depend on setup's checks.
+    QVERIFY(lab.lab({u"status"_s, u"--json"_s}));
+    const QByteArray status = lab.said();
+    QCOMPARE(
+        status.count("\"connection\":\"Connected\",\"role\":\"Primary\",\"disk\":\"UpToDate\""), 4);
+    QVERIFY(status.contains("\"name\":\"pvevm:100\",\"state\":\"started\""));
+    QCOMPARE(status.count("\"quorumDisk\":true"), 1); // master_wins
+    QCOMPARE_GE(status.count("node1: power off"), 2); // its fence test and its drill
+    QCOMPARE_GE(status.count("node2: power off"), 2);
+    QCOMPARE(status.count("quorum lost"), 1); // while node2 joins
+}
+
+void TstLabSetup::theBuiltClusterHasNothingToSetUp()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.said().constData());
+    const CtlRun check = ctl(setupWords(lab, {u"check"_s, u"--json"_s}));
+    ENDED(check, 0);
+    QCOMPARE(statesOf(check), u"done done done done done done skipped skipped skipped"_s);
+    QVERIFY(!QFile::exists(lab.folder() + u"/refused"_s));
+}
+
+void TstLabSetup::setupCannotReachTheWorkstation()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.said().constData());
+    for (const QString &machine : {u"node1"_s, u"node2"_s, u"quorum"_s}) {
+        const QFileInfoList programs
+            = QDir(lab.folder() + u"/nodes/%1/usr/bin"_s.arg(machine)).entryInfoList(QDir::Files);
+        QVERIFY(!programs.isEmpty());
+        for (const QFileInfo &one : programs)
+            QCOMPARE(QFileInfo(one.canonicalFilePath()).fileName(), u"binome-lab-command"_s);
+    }
+    QCOMPARE(
+        runConfined(lab, u"for name in dd sfdisk lvm dpkg mount ssh; do command -v $name; done"_s)
+            .out,
+        "");
+    QVERIFY(runConfined(lab, u"ipmitool raw 6 1"_s).err.contains("Could not open device"));
+
+    const QTemporaryDir outside;
+    const QString folder = outside.path() + u"/made"_s;
+    QCOMPARE(runConfined(lab, u"mkdir "_s + folder).exit, 126);
+    QCOMPARE(runConfined(lab, u"mkdir %1/nodes/node1/../made"_s.arg(lab.folder())).exit, 126);
+    QVERIFY(!QFile::exists(folder));
+    QVERIFY(QFile::exists(lab.folder() + u"/refused"_s));
+    QCOMPARE(runConfined(lab, u"mkdir %1/nodes/node1/made"_s.arg(lab.folder())).exit, 0);
+}
+
+BINOME_TEST(TstLabSetup)
+#include "tst_labsetup.moc"

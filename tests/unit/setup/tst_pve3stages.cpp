@@ -1,0 +1,247 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/drbdfiles.h"
+#include "core/setup/runbook.h"
+#include "tests/testmain.h"
+#include "tests/unit/setup/pve3sample.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+using namespace Pve3Sample;
+
+class TstPve3Stages : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void badInputIsBlocked_data()
+    {
+        QTest::addColumn<QByteArray>("id");
+        QTest::addColumn<QByteArray>("facts"); // of n2
+        QTest::addColumn<QString>("blocker");
+        const auto row = [](const char *id, const QByteArray &facts, const char *blocker) {
+            QTest::addRow("%s: %s", blocker, facts.left(24).constData())
+                << QByteArray(id) << facts << QString::fromLatin1(blocker);
+        };
+        row("servers", "own-address 127.0.1.1", "setup.hosts");
+        row("servers", "hostname other", "setup.hostname");
+        row("network", "interface eth0", "setup.interface.missing");
+        row("network",
+            "interfaces "
+                + QByteArray("iface vmbr1 inet manual\n\tbridge_ports cross\n").toBase64(),
+            "setup.interface.configured");
+        row("cluster", "guest 100", "setup.cluster.guests");
+        row("cluster",
+            "cluster-conf "
+                + QByteArray("<cluster name='x'><clusternodes><clusternode "
+                             "name='n2'/></clusternodes></cluster>")
+                      .toBase64(),
+            "setup.cluster.foreign");
+        row("fencing", "bmc-address 192.0.2.11", "setup.bmc.owner");
+        row("fencing", "bmc-address 10.1.1.1", "setup.bmc.address");
+        row("quorum-server", "fence-victims 1", "setup.quorum.fencing");
+        row("quorum-server", "boot-id boot-qs", "setup.quorum.node");
+        row("storage", "disk-use signature ext4", "setup.disk.used");
+        row("storage",
+            "disk-use partition sdb1\npartition binome-r1\npartition binome-r2\nrecord-storage sdc",
+            "setup.disk.used");
+        row("storage", "disk-sectors 4096", "setup.disk.small");
+        row("storage", "replication-ping", "setup.link.down");
+    }
+
+    void badInputIsBlocked()
+    {
+        QFETCH(QByteArray, id);
+        QFETCH(QByteArray, facts);
+        QFETCH(QString, blocker);
+        SetupState state = installed();
+        if (id == "fencing")
+            state = clustered();
+        else if (id == "storage" || id == "quorum-server")
+            state = fenced();
+        QVERIFY(!blockersOf(planOf(id.constData(), state)).contains(blocker));
+        set(state, n2, facts);
+        QVERIFY2(blockersOf(planOf(id.constData(), state)).contains(blocker),
+                 qPrintable(blockersOf(planOf(id.constData(), state))));
+    }
+
+    void theAddressReplacesThePlaceholderOfItsInterface()
+    {
+        const QString commands = commandsOf("network", installed());
+        QVERIFY(commands.contains(u"- iface cross inet manual"));
+        QVERIFY(commands.contains(u"netmask 255.255.255.0"));
+        QVERIFY(!commands.contains(u"interfaces.d"));
+    }
+
+    void onlyAnInterruptedJoinIsForced()
+    {
+        SetupState state = installed();
+        set(state, n2, "cman-key yes");
+        QVERIFY(commandsOf("cluster", state).contains(u"n2# pvecm add 192.0.2.1\n"));
+        set(state, n2, "record-cluster yes");
+        QVERIFY(commandsOf("cluster", state).contains(u"pvecm add 192.0.2.1 --force"));
+    }
+
+    void theBmcsAreProvedBeforeTheyEnterClusterConf()
+    {
+        const QString commands = commandsOf("fencing", clustered());
+        QVERIFY2(commands.contains(u"user set name 3 fence"), qPrintable(commands));
+        QCOMPARE_LT(commands.lastIndexOf(u"raw 6 0x37"), commands.indexOf(u"<fencedevice "));
+        QVERIFY(commands.contains(u"two_node=\"1\""));
+        QCOMPARE(commands.count(u"delay=\"15\""), 1);
+        QVERIFY(!commands.contains(u"Secret"));
+    }
+
+    void anExistingBmcUserAndAddressAreKept()
+    {
+        SetupState state = clustered();
+        set(state, n1, "bmc-address 192.0.2.11\nbmc-user 4 fence");
+        set(state, n2, "bmc-address 192.0.2.12\nbmc-user 4 fence");
+        const QString commands = commandsOf("fencing", state);
+        QVERIFY(commands.contains(u"<fencedevice "));
+        QVERIFY(!commands.contains(u"user set") && !commands.contains(u"lan set"));
+    }
+
+    void aFenceTestSparesGuestsAndQuorum()
+    {
+        SetupState state = fenced();
+        set(state, n1, "record-fence-test");
+        QVERIFY(commandsOf("fencing", state).contains(u"n1# fence_node n2"));
+        set(state, n2, "running 100");
+        set(state, n1, cmanFact(2));
+        QCOMPARE(commandsOf("fencing", state), u"setup.fence.busy setup.fence.quorum"_s);
+    }
+
+    void undoRemovesOnlyItsOwnUnneededDevices()
+    {
+        SetupState state = fenced();
+        const QString commands = commandsOf("fencing", state, StageDirection::Undo);
+        QVERIFY2(commands.contains(QRegularExpression(u"\n- +<fencedevice "_s)),
+                 qPrintable(commands));
+        QVERIFY(!commands.contains(QRegularExpression(u"\n\\+ .*two_node"_s)));
+        setBoth(state, "record-storage sdb");
+        QCOMPARE(commandsOf("fencing", state, StageDirection::Undo), u"setup.fence.needed"_s);
+        setBoth(state, "record-fencing");
+        QCOMPARE(commandsOf("fencing", state, StageDirection::Undo), u"setup.nothing"_s);
+    }
+
+    void dataWaitsForBothFenceTests()
+    {
+        SetupState state = fenced();
+        QCOMPARE(stateOf("storage", state), StageState::Ready);
+        set(state, n2, "record-fence-test");
+        for (const char *id : {"quorum-server", "storage", "guest"})
+            QCOMPARE(stateOf(id, state), StageState::Waiting);
+    }
+
+    void theVotesChangeLast()
+    {
+        SetupState state = fenced();
+        const QString commands = commandsOf("quorum-server", state);
+        qsizetype at = 0;
+        for (const char *part : {"mkqdisk -c", "token=\"54000\"", "n2# service rgmanager stop",
+                                 "n1# service rgmanager stop", "expected_votes=\"3\"",
+                                 "master_wins=\"1\"", "qdiskd -Q"}) {
+            at = commands.indexOf(QLatin1StringView(part), at);
+            QVERIFY2(at >= 0, part);
+        }
+        state.spec.settings.given[u"quorumDiskVote"_s] = u"both"_s;
+        QVERIFY(!commandsOf("quorum-server", state).contains(u"master_wins"));
+    }
+
+    void cmanIsNotRestartedUnderAnHaGuest()
+    {
+        SetupState state = Pve3::stateAfter(
+            fenced(), [](const Document &conf) { return withGuestUnderHa(conf, 100); });
+        set(state, n1, "running 100");
+        QCOMPARE(commandsOf("quorum-server", state), u"setup.quorum.guests"_s);
+    }
+
+    void thePartitionsFitTheSmallerDisk()
+    {
+        SetupState state = fenced();
+        set(state, n1, "disk-sectors 4194304");
+        QCOMPARE(commandsOf("storage", state).count(u"set -- /dev/sdb 512 1023\n"), 2);
+        QCOMPARE(planOf("storage", state).confirmation.expected, u"S-n1 S-n2"_s);
+    }
+
+    void drbdFencesUnlessTheArticleIsChosen()
+    {
+        SetupState state = fenced();
+        QCOMPARE(commandsOf("storage", state).count(u"fencing resource-and-stonith;"), 2);
+        state.spec.settings.given[u"drbdFencing"_s] = u"none"_s;
+        QVERIFY(commandsOf("storage", state).contains(u"verify-alg md5"));
+        QVERIFY(!commandsOf("storage", state).contains(u"fence-peer"));
+    }
+
+    void aResumedStorageStageOverwritesNothing()
+    {
+        SetupState state = fenced();
+        setBoth(state,
+                "record-storage sdb\ndisk-use partition sdb1\npartition binome-r1\npartition "
+                "binome-r2\nmetadata r1\nresource-file r1\n"
+                "r1-state SyncSource Primary/Secondary UpToDate/Inconsistent");
+        const QString commands = commandsOf("storage", state);
+        QVERIFY(!commands.contains(u"parted") && !commands.contains(u"r1.res"));
+        QCOMPARE(commands.count(u"create-md"), 2); // r2 on both nodes
+        QCOMPARE(commands.count(u"--overwrite-data-of-peer"), 1);
+    }
+
+    void aSplitBrainIsNotRepairedBySetup()
+    {
+        SetupState state = fenced();
+        setBoth(state,
+                "record-storage sdb\nstorage drbd1\nstorage drbd2\nr1-state Connected "
+                "Primary/Primary UpToDate/UpToDate\n"
+                "r2-state SyncSource Primary/Primary UpToDate/Inconsistent");
+        QCOMPARE(stateOf("storage", state), StageState::Done);
+        setBoth(state, "r1-state StandAlone Primary/Unknown UpToDate/DUnknown");
+        QCOMPARE(commandsOf("storage", state), u"setup.drbd.degraded"_s);
+    }
+
+    void theLvmFilterKeepsOtherPatterns()
+    {
+        const QByteArray hidden
+            = Pve3::withHiddenPartitions("devices {\n  filter = [ \"a/.*/\" ]\n}\n", u"/dev/sdb"_s);
+        QCOMPARE(hidden, "devices {\n  filter = [ \"r|^/dev/sdb[12]$|\" ]\n}\n");
+        QCOMPARE(Pve3::withHiddenPartitions(hidden, u"/dev/sdb"_s), hidden);
+        QCOMPARE(
+            Pve3::withHiddenPartitions("devices {\nfilter = [ \"r|zd|\" ]\n}", u"/dev/nvme0n1"_s),
+            "devices {\nfilter = [ \"r|^/dev/nvme0n1p[12]$|\", \"r|zd|\" ]\n}");
+    }
+
+    void anotherGuestIsNeverTouched()
+    {
+        SetupState state = fenced();
+        setBoth(state, "storage drbd1");
+        QVERIFY(commandsOf("guest", state).contains(u"--virtio0 drbd1:32 "));
+        setBoth(state, "guest 100");
+        QCOMPARE(commandsOf("guest", state), u"setup.guest.taken"_s);
+    }
+
+    void haWaitsUntilTheCdIsRemoved()
+    {
+        SetupState state = fenced();
+        setBoth(state,
+                "storage drbd1\nguest 100\nrecord-guest-100 created\nguest-conf ide2: "
+                "local:iso/a.iso,media=cdrom");
+        QCOMPARE(commandsOf("guest", state), u"setup.guest.cdrom"_s);
+        setBoth(state, "guest-conf ide2: none,media=cdrom");
+        QVERIFY(commandsOf("guest", state).contains(u"<pvevm "));
+    }
+
+    void theRunbookHasTheWholeArticle()
+    {
+        const QString runbook = setupRunbook({spec()});
+        for (const char *part : {"drbd8-utils", "iface cross inet static", "pvecm create bare",
+                                 "n2# fence_node n1", "<quorumd ", "resource r2", "pvesm add",
+                                 "qm create 100", "<pvevm ", "clusvcadm -M", "chassis power off"})
+            QVERIFY2(runbook.contains(QLatin1StringView(part)), part);
+    }
+};
+
+BINOME_TEST(TstPve3Stages)
+#include "tst_pve3stages.moc"
