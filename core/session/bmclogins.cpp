@@ -64,7 +64,8 @@ void BmcLogins::recall(ConfHistory &history)
 void BmcLogins::expect(const QList<ProfileMachine> &machines)
 {
     for (const ProfileMachine &machine : machines) {
-        if (machine.bmc.isEmpty())
+        // The training cluster's BMCs are for its setup, and have no user until then.
+        if (machine.bmc.isEmpty() || !machine.rootPrefix.isEmpty())
             continue;
         const WrittenAddress written = writtenAddress(machine.bmc);
         const FenceLogin login{.address

@@ -127,7 +127,8 @@ void Application::openFirst()
     if (!m_options.replay.isEmpty()) {
         m_sessions.openRecording(m_options.replay);
     } else if (m_options.demo) {
-        m_training.start();
+        m_training.start(m_options.profile == Training::setup ? Training::Start::Bare
+                                                              : Training::Start::Built);
     } else if (!m_options.profile.isEmpty()) {
         m_known.open(m_options.profile);
     } else if (m_settings.value<SettingKey::OpenLastCluster>() && m_options.tour.isEmpty()) {
@@ -161,10 +162,14 @@ void Application::openTraining(const QString &profile)
         m_window.setTrainingCluster(m_known.open(profile));
         if (!m_options.demo)
             m_window.showPanel(QStringLiteral("training"));
+        else if (m_options.profile == Training::setup)
+            m_window.showPanel(QStringLiteral("setup"));
     };
     const auto loaded = Core::loadProfile(profile);
     if (!loaded)
         return open(); // reports the error
+    if (m_options.demo && m_options.profile == Training::setup)
+        return open(); // a new cluster has no history
     // The session reports a history file that cannot be used.
     Core::whenDone(Core::writeSampleHistory(Core::historyPath(loaded->profile.name),
                                             QDateTime::currentDateTimeUtc()),

@@ -3,6 +3,7 @@
 #include "gui/training/training.h"
 
 #include "core/base/paths.h"
+#include "core/config/clusterprofile.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -13,6 +14,16 @@
 
 namespace Gui
 {
+namespace
+{
+// Only the profile of a cluster that started bare has any.
+bool hasSetupSettings(const QString &profile)
+{
+    const auto loaded = Core::loadProfile(profile);
+    return loaded && loaded->profile.unknown.contains(u"setup");
+}
+} // namespace
+
 QString profileLine(const QString &report)
 {
     const QString mark = QStringLiteral("profile ");
@@ -62,13 +73,16 @@ bool Training::isOurs(const QString &recording)
     return recording.startsWith(QStringLiteral(":/training/"));
 }
 
-void Training::start()
+void Training::start(Start start)
 {
     if (m_process.state() != QProcess::NotRunning)
         return;
     m_asked = false;
+    m_start = start;
     if (program().isEmpty())
         emit failed(whyNot());
+    else if (start == Start::Bare)
+        run({QStringLiteral("up"), QStringLiteral("--bare")});
     else
         run({QStringLiteral("up")});
 }
@@ -85,7 +99,10 @@ void Training::finished(int exitCode, QProcess::ExitStatus status)
     const bool good = status == QProcess::NormalExit && exitCode == 0;
     const QString path = profileLine(QString::fromUtf8(m_process.readAllStandardOutput()));
     const QString said = QString::fromUtf8(m_process.readAllStandardError()).trimmed();
-    if (good && !path.isEmpty()) {
+    if (good && m_asked && m_start == Start::Bare && !hasSetupSettings(path)) {
+        emit failed(tr("A training cluster that is already set up is running. Close its window or "
+                       "run “binome-lab down”, then try again."));
+    } else if (good && !path.isEmpty()) {
         if (!m_asked)
             m_owner.begin(path);
         m_ours = m_ours || !m_asked || m_owner.takeOver(path);

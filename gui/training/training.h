@@ -24,7 +24,10 @@ public:
     static constexpr QLatin1StringView pacemaker{"pacemaker"};
     static QString recordingOf(QLatin1StringView story);
     static bool isOurs(const QString &recording);
-    void start(); // exactly one of ready() and failed() follows
+    static constexpr QLatin1StringView setup{"setup"}; // the argument of --demo for Start::Bare
+
+    enum class Start : quint8 { Built, Bare }; // Bare: before its setup
+    void start(Start start = Start::Built); // exactly one of ready() and failed() follows
     void stop(); // takes down what start() brought up; does not wait
 
 signals:
@@ -37,6 +40,7 @@ private:
 
     QProcess m_process;
     bool m_asked = false; // `status` was asked after `up` was refused
+    Start m_start = Start::Built;
     bool m_ours = false;
     TrainingOwner m_owner;
 };
