@@ -110,7 +110,7 @@ void SetupForm::addChoice(const Core::Setting &setting, const Store &store)
     box->setObjectName(key);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     for (const Core::SettingChoice &choice : setting.choices)
-        box->addItem({}, QString::fromLatin1(choice.value));
+        box->addItem(QString(), QString::fromLatin1(choice.value));
     const QString given = Core::setupValue(m_profile.unknown, key);
     box->setCurrentIndex(
         box->findData(given.isEmpty() ? QString::fromLatin1(setting.defaultValue) : given));

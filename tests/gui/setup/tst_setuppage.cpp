@@ -9,6 +9,7 @@
 #include "tests/setupsample.h"
 #include "tests/testmain.h"
 
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -69,6 +70,18 @@ private slots:
         desk.machines.moment = "cluster";
         desk.check();
         QVERIFY(desk.part<QListWidget>("stages").currentItem()->text().startsWith(u"Fencing"));
+    }
+
+    void aChoiceShowsItsDefaultAndSavesItsValue()
+    {
+        SetupForm form;
+        Core::ClusterProfile profile = SetupSample::profile();
+        form.load(*Core::stageNamed(u"storage"_s, *Core::platformNamed(u"pve3"_s)), profile);
+        auto *box = form.findChild<QComboBox *>(u"drbdFencing"_s);
+        QCOMPARE(box->currentText(), u"Fence one node (recommended)"_s);
+        box->setCurrentIndex(1);
+        form.applyTo(profile);
+        QCOMPARE(Core::setupValue(profile.unknown, u"drbdFencing"_s), u"none"_s);
     }
 
     void itIsNotListedBeforeANodeHasConnected()
@@ -137,4 +150,5 @@ private slots:
 };
 
 BINOME_TEST(TstSetupPage)
+#include "gui/setup/setupform.h"
 #include "tst_setuppage.moc"
