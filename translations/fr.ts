@@ -12176,15 +12176,15 @@
     </message>
     <message>
         <source>Requires a running guest</source>
-        <translation>Exige une VM en marche</translation>
+        <translation>Prérequis&#xa0;: une VM en marche</translation>
     </message>
     <message>
         <source>Requires fencing</source>
-        <translation>Exige le fencing</translation>
+        <translation>Prérequis&#xa0;: le fencing</translation>
     </message>
     <message>
         <source>Requires the storage</source>
-        <translation>Exige le stockage</translation>
+        <translation>Prérequis&#xa0;: le stockage</translation>
     </message>
     <message>
         <source>Drill to run</source>
@@ -12684,7 +12684,7 @@
     </message>
     <message>
         <source>“%1” must be a netmask, such as 255.255.255.0.</source>
-        <translation>« %1 » doit être un masque réseau, par exemple 255.255.255.0.</translation>
+        <translation>«&#xa0;%1&#xa0;» doit être un masque réseau, par exemple 255.255.255.0.</translation>
     </message>
     <message>
         <source>Existing BMC address</source>
@@ -12704,7 +12704,7 @@
     </message>
     <message>
         <source>The BMC of %1 did not take the new settings. Restart it with “ipmitool mc reset cold”.</source>
-        <translation>La carte IPMI de %1 n’a pas appliqué les nouveaux réglages. Redémarrez-la avec « ipmitool mc reset cold ».</translation>
+        <translation>La carte IPMI de %1 n’a pas appliqué les nouveaux réglages. Redémarrez-la avec «&#xa0;ipmitool mc reset cold&#xa0;».</translation>
     </message>
     <message>
         <source>Create the BMC user %1 on %2</source>
@@ -12732,7 +12732,7 @@
     </message>
     <message>
         <source>The password of the BMC&apos;s root user will be stored in cluster.conf. Enter a new name instead, and setup creates a user that can only control the power.</source>
-        <translation>Le mot de passe root de la carte IPMI sera enregistré dans cluster.conf. Saisissez plutôt un nouveau nom : l’installation créera un utilisateur limité à la gestion de l’alimentation.</translation>
+        <translation>Le mot de passe root de la carte IPMI sera enregistré dans cluster.conf. Saisissez plutôt un nouveau nom&#xa0;: l’installation créera un utilisateur limité à la gestion de l’alimentation.</translation>
     </message>
     <message>
         <source>Record the start of this stage</source>
@@ -12740,7 +12740,7 @@
     </message>
     <message>
         <source>%1 belongs to the cluster “%2”, whose nodes are: %3. Setup does not change it. Correct the node names in the profile, or reinstall %1.</source>
-        <translation>%1 appartient au cluster « %2 », dont les nœuds sont : %3. L’installation ne le modifie pas. Corrigez les noms des nœuds dans le profil, ou réinstallez %1.</translation>
+        <translation>%1 appartient au cluster «&#xa0;%2&#xa0;», dont les nœuds sont&#xa0;: %3. L’installation ne le modifie pas. Corrigez les noms des nœuds dans le profil, ou réinstallez %1.</translation>
     </message>
     <message>
         <source>Both nodes online</source>
@@ -12748,11 +12748,11 @@
     </message>
     <message>
         <source>The cluster name “%1” is too long. cman allows 15 characters.</source>
-        <translation>Le nom de cluster « %1 » est trop long. cman accepte 15 caractères.</translation>
+        <translation>Le nom de cluster «&#xa0;%1&#xa0;» est trop long. cman accepte 15 caractères.</translation>
     </message>
     <message>
         <source>%1 has guests, whose configuration it would lose by joining: %2. Back them up and remove them first.</source>
-        <translation>%1 a des VM dont la configuration serait perdue en rejoignant le cluster : %2. Sauvegardez-les puis supprimez-les.</translation>
+        <translation>%1 a des VM dont la configuration serait perdue en rejoignant le cluster&#xa0;: %2. Sauvegardez-les puis supprimez-les.</translation>
     </message>
     <message>
         <source>The nodes do not form one cluster. Check that the network passes multicast, and compare cluster.conf on both.</source>
@@ -12780,7 +12780,7 @@
     </message>
     <message>
         <source>cman is stopped on both nodes, and the first to start would fence the other. Use the “Whole cluster” actions.</source>
-        <translation>cman est arrêté sur les deux nœuds, et le premier démarré fencerait l’autre. Utilisez les actions « Tout le cluster ».</translation>
+        <translation>cman est arrêté sur les deux nœuds, et le premier démarré fencerait l’autre. Utilisez les actions «&#xa0;Tout le cluster&#xa0;».</translation>
     </message>
     <message>
         <source>Create the cluster %1</source>
@@ -12792,7 +12792,7 @@
     </message>
     <message>
         <source>%1 has no quorum or does not see the other node. Check “pvecm status”.</source>
-        <translation>%1 n’a pas le quorum ou ne voit pas l’autre nœud. Consultez « pvecm status ».</translation>
+        <translation>%1 n’a pas le quorum ou ne voit pas l’autre nœud. Consultez «&#xa0;pvecm status&#xa0;».</translation>
     </message>
     <message>
         <source>Creates the Proxmox VE cluster on the first node, and adds the second.</source>
@@ -12832,11 +12832,11 @@
     </message>
     <message>
         <source>If the replication link fails, one node is fenced. If the lost node cannot be fenced, I/O stays frozen on the other until you run “drbdadm resume-io all”.</source>
-        <translation>Si le lien de réplication tombe, un nœud est fencé. Si le nœud perdu ne peut pas être fencé, les E/S restent gelées sur l’autre jusqu’à ce que vous lanciez « drbdadm resume-io all ».</translation>
+        <translation>Si le lien de réplication tombe, un nœud est fencé. Si le nœud perdu ne peut pas être fencé, les E/S restent gelées sur l’autre jusqu’à ce que vous lanciez «&#xa0;drbdadm resume-io all&#xa0;».</translation>
     </message>
     <message>
         <source>If the replication link fails, both nodes keep writing. The result is a split brain, and a failover or migration then starts guests on old data.</source>
-        <translation>Si le lien de réplication tombe, les deux nœuds continuent d’écrire. Il en résulte un split-brain : une bascule ou une migration lance alors les VM sur des données anciennes.</translation>
+        <translation>Si le lien de réplication tombe, les deux nœuds continuent d’écrire. Il en résulte un split-brain&#xa0;: une bascule ou une migration lance alors les VM sur des données anciennes.</translation>
     </message>
     <message>
         <source>Existing DRBD resources</source>
@@ -12872,7 +12872,7 @@
     </message>
     <message>
         <source>Set “usage-count no” in the global section of DRBD on %1.</source>
-        <translation>Indiquez « usage-count no » dans la section global de DRBD sur %1.</translation>
+        <translation>Indiquez «&#xa0;usage-count no&#xa0;» dans la section global de DRBD sur %1.</translation>
     </message>
     <message>
         <source>%1 does not see %2 through DRBD alone. Check the filter in /etc/lvm/lvm.conf.</source>
@@ -12908,7 +12908,7 @@
     </message>
     <message>
         <source>A node is outside the fence domain, or will not join it at boot. Set FENCE_JOIN=&quot;yes&quot; in /etc/default/redhat-cluster-pve, and run “fence_tool join”.</source>
-        <translation>Un nœud est hors du domaine de fencing ou ne le rejoindra pas au démarrage. Indiquez FENCE_JOIN="yes" dans /etc/default/redhat-cluster-pve et lancez « fence_tool join ».</translation>
+        <translation>Un nœud est hors du domaine de fencing ou ne le rejoindra pas au démarrage. Indiquez FENCE_JOIN=&quot;yes&quot; dans /etc/default/redhat-cluster-pve et lancez «&#xa0;fence_tool join&#xa0;».</translation>
     </message>
     <message>
         <source>The BMC address of %1 differs from the one in cluster.conf. Correct it here or on the Configuration page.</source>
@@ -12928,7 +12928,7 @@
     </message>
     <message>
         <source>The BMC password of %1 is required: up to 20 letters, digits or characters from %2</source>
-        <translation>Le mot de passe IPMI de %1 est requis : au plus 20 lettres, chiffres ou caractères parmi %2</translation>
+        <translation>Le mot de passe IPMI de %1 est requis&#xa0;: au plus 20 lettres, chiffres ou caractères parmi %2</translation>
     </message>
     <message>
         <source>Record the test</source>
@@ -12948,7 +12948,7 @@
     </message>
     <message>
         <source>The fence domain of %1 does not have both nodes. Check “fence_tool ls”.</source>
-        <translation>Le domaine de fencing de %1 ne contient pas les deux nœuds. Consultez « fence_tool ls ».</translation>
+        <translation>Le domaine de fencing de %1 ne contient pas les deux nœuds. Consultez «&#xa0;fence_tool ls&#xa0;».</translation>
     </message>
     <message>
         <source>Requires the Fencing stage</source>
@@ -12960,7 +12960,7 @@
     </message>
     <message>
         <source>%1 does not export the quorum disk. Check “tgt-admin -s”.</source>
-        <translation>%1 n’exporte pas le disque de quorum. Consultez « tgt-admin -s ».</translation>
+        <translation>%1 n’exporte pas le disque de quorum. Consultez «&#xa0;tgt-admin -s&#xa0;».</translation>
     </message>
     <message>
         <source>Connect %1 to the quorum disk</source>
@@ -12972,7 +12972,7 @@
     </message>
     <message>
         <source>On %1, the label %2 is missing or also on another disk. Check “mkqdisk -L”.</source>
-        <translation>Sur %1, le label %2 est absent ou figure aussi sur un autre disque. Consultez « mkqdisk -L ».</translation>
+        <translation>Sur %1, le label %2 est absent ou figure aussi sur un autre disque. Consultez «&#xa0;mkqdisk -L&#xa0;».</translation>
     </message>
     <message>
         <source>Label the quorum disk</source>
@@ -12992,11 +12992,11 @@
     </message>
     <message>
         <source>The host name of %1 is “%2”. cman and DRBD require the same name. Rename the node in the profile.</source>
-        <translation>Le nom d’hôte de %1 est « %2 ». cman et DRBD exigent le même nom. Renommez le nœud dans le profil.</translation>
+        <translation>Le nom d’hôte de %1 est «&#xa0;%2&#xa0;». cman et DRBD exigent le même nom. Renommez le nœud dans le profil.</translation>
     </message>
     <message>
         <source>The name of %1 resolves to “%2” instead of its cluster address %3. cman uses the resolved address, so correct /etc/hosts.</source>
-        <translation>Le nom de %1 est résolu en « %2 » au lieu de son adresse de cluster %3. cman utilise l’adresse résolue : corrigez /etc/hosts.</translation>
+        <translation>Le nom de %1 est résolu en «&#xa0;%2&#xa0;» au lieu de son adresse de cluster %3. cman utilise l’adresse résolue&#xa0;: corrigez /etc/hosts.</translation>
     </message>
     <message>
         <source>Checks the host names and clocks of both nodes, and installs the tools for IPMI, iSCSI and DRBD.</source>
@@ -13048,7 +13048,7 @@
     </message>
     <message>
         <source>cman must restart on each node, which would stop these HA guests: %1. Disable their HA services first.</source>
-        <translation>cman doit redémarrer sur chaque nœud, ce qui arrêterait ces VM en HA : %1. Désactivez d’abord leurs services HA.</translation>
+        <translation>cman doit redémarrer sur chaque nœud, ce qui arrêterait ces VM en HA&#xa0;: %1. Désactivez d’abord leurs services HA.</translation>
     </message>
     <message>
         <source>A third machine exports a small iSCSI disk, whose vote decides which node continues when the nodes lose contact.</source>
@@ -13064,7 +13064,7 @@
     </message>
     <message>
         <source>The article&apos;s last test, pulling the power cord, cannot fail over and is not run. The BMC loses power too, so fencing fails and no guest restarts until you acknowledge the fence by hand. A second power supply or a switched PDU closes this gap.</source>
-        <translation>Le dernier test de l’article, débrancher le câble d’alimentation, ne peut pas aboutir à une bascule et n’est pas exécuté. La carte IPMI s’éteint aussi : le fencing échoue et aucune VM ne redémarre tant que vous ne l’avez pas acquitté à la main. Une seconde alimentation ou un PDU commandé y remédie.</translation>
+        <translation>Le dernier test de l’article, débrancher le câble d’alimentation, ne peut pas aboutir à une bascule et n’est pas exécuté. La carte IPMI s’éteint aussi&#xa0;: le fencing échoue et aucune VM ne redémarre tant que vous ne l’avez pas acquitté à la main. Une seconde alimentation ou un PDU commandé y remédie.</translation>
     </message>
     <message>
         <source>Two failovers passed</source>
@@ -13124,7 +13124,7 @@
     </message>
     <message>
         <source>Guest %1 has a CD image, which prevents migration. Install its system from the console, then remove the image with “qm set %1 --ide2 none,media=cdrom”.</source>
-        <translation>La VM %1 a une image de CD, ce qui empêche sa migration. Installez son système depuis la console, puis retirez l’image avec « qm set %1 --ide2 none,media=cdrom ».</translation>
+        <translation>La VM %1 a une image de CD, ce qui empêche sa migration. Installez son système depuis la console, puis retirez l’image avec «&#xa0;qm set %1 --ide2 none,media=cdrom&#xa0;».</translation>
     </message>
     <message>
         <source>Guest to put under HA</source>
@@ -13173,6 +13173,10 @@
     <message>
         <source>On the training cluster, setup requires simulated machines only, in a folder whose path has no spaces or special characters.</source>
         <translation>Sur le cluster d’entraînement, l’installation n’accepte que des machines simulées, dans un dossier dont le chemin ne contient ni espace ni caractère spécial.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 will be overwritten (serial number %3).</source>
+        <translation>%1 sur %2 va être écrasé (numéro de série %3).</translation>
     </message>
 </context>
 <context>
@@ -17850,7 +17854,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Open the training cluster. With the argument &quot;pacemaker&quot;, play a recorded Pacemaker cluster. With &quot;setup&quot;, open a training cluster that is not set up yet.</source>
-        <translation>Ouvre le cluster d’entraînement. Avec l’argument « pacemaker », rejoue un cluster Pacemaker enregistré. Avec « setup », ouvre un cluster d’entraînement pas encore installé.</translation>
+        <translation>Ouvre le cluster d’entraînement. Avec l’argument «&#xa0;pacemaker&#xa0;», rejoue un cluster Pacemaker enregistré. Avec «&#xa0;setup&#xa0;», ouvre un cluster d’entraînement pas encore installé.</translation>
     </message>
 </context>
 <context>
@@ -19595,7 +19599,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>A training cluster that is already set up is running. Close its window or run “binome-lab down”, then try again.</source>
-        <translation>Un cluster d’entraînement déjà installé est en cours d’exécution. Fermez sa fenêtre ou lancez « binome-lab down », puis réessayez.</translation>
+        <translation>Un cluster d’entraînement déjà installé est en cours d’exécution. Fermez sa fenêtre ou lancez «&#xa0;binome-lab down&#xa0;», puis réessayez.</translation>
     </message>
 </context>
 <context>

@@ -187,6 +187,10 @@ void confirmWithSerials(const SetupState &state, const QList<NodeName> &nodes, A
                  Message::tr("%1 on %2 reports no serial number. Make sure that it is the right "
                              "disk.",
                              {chosenDisk(state, node), node.text()}));
+        else
+            warn(plan, "setup.disk.write",
+                 Message::tr("%1 on %2 will be overwritten (serial number %3).",
+                             {chosenDisk(state, node), node.text(), serial}));
     }
     plan.confirmation = {ConfirmationKind::TypeName, serials.join(u' '), false};
 }

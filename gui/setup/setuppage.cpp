@@ -39,6 +39,20 @@ QFrame *setupCard(QLayout *content)
     card->setLayout(content);
     return card;
 }
+
+// A stage that has something to do comes before an optional one that was left out.
+QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageStatus> &stages)
+{
+    const auto pending = std::ranges::find_if(stages, [](const Core::StageStatus &status) {
+        return status.report.state == Core::StageState::Ready
+            || status.report.state == Core::StageState::Blocked;
+    });
+    if (pending != stages.end())
+        return pending;
+    return std::ranges::find_if(stages, [](const Core::StageStatus &status) {
+        return status.report.state != Core::StageState::Done;
+    });
+}
 } // namespace
 
 SetupPage::SetupPage(const Theme &theme, QWidget *parent)
@@ -64,6 +78,8 @@ QWidget *SetupPage::buildDetails()
     m_purpose = textLabel({}, "muted");
     m_state = new ActionNotice(m_theme);
     m_findings = new ActionFindings(m_theme);
+    m_notes = new ActionFindings(m_theme);
+    m_notes->setObjectName(u"stageNotes"_s);
     m_form = new SetupForm;
     m_error = textLabel();
     m_error->setObjectName(u"errorText"_s);
@@ -72,7 +88,8 @@ QWidget *SetupPage::buildDetails()
     m_steps->setMinimumHeight(120);
     auto *content = new QWidget;
     content->setObjectName(u"panelText"_s);
-    QVBoxLayout *column = inColumn({m_state, m_findings, m_form, m_error, {m_steps, 1}}, 10);
+    QVBoxLayout *column
+        = inColumn({m_state, m_findings, m_notes, m_form, m_error, {m_steps, 1}}, 10);
     column->addStretch();
     content->setLayout(column);
     return setupCard(
@@ -148,9 +165,7 @@ void SetupPage::takeResult()
     const QList<Core::StageStatus> &stages = m_checks->stages();
     if (m_form->stage() != selected().stage || m_list->count() != stages.size())
         loadSettings(); // the survey found another platform
-    const auto open = std::ranges::find_if(stages, [](const Core::StageStatus &status) {
-        return status.report.state != Core::StageState::Done;
-    });
+    const auto open = firstOpenStage(stages);
     const bool isFirst = m_cluster != m_checks->profile().name;
     m_cluster = m_checks->profile().name;
     const bool hasPassed = m_selectedWasReady && selected().report.state == Core::StageState::Done;
@@ -226,8 +241,13 @@ void SetupPage::refreshState()
     else if (m_checks->state())
         when = Core::rendered(Core::Message::tr("Last check: %1", {m_checks->checkedAt()}));
     m_state->show(stageTone(status), Core::rendered(status.report.summary), when);
-    m_findings->showProblems({.findings = status.report.findings}, std::nullopt);
-    m_findings->setVisible(!status.report.findings.isEmpty());
+    const QList<Core::Finding> &findings = status.report.findings;
+    const qsizetype notes
+        = std::ranges::count(findings, Core::Severity::Note, &Core::Finding::severity);
+    m_findings->showProblems({.findings = findings}, std::nullopt);
+    m_findings->setVisible(notes < findings.size());
+    m_notes->showDetails({.findings = findings}, nullptr);
+    m_notes->setVisible(notes > 0);
     m_selectedWasReady = status.report.state == Core::StageState::Ready;
     m_form->setPasswordsVisible(m_selectedWasReady && status.report.needsPasswords);
     m_steps->setPlainText(stepsText());

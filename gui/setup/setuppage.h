@@ -67,6 +67,7 @@ private:
     QLabel *m_title = nullptr;
     QLabel *m_purpose = nullptr;
     ActionNotice *m_state = nullptr;
+    ActionFindings *m_notes = nullptr;
     ActionFindings *m_findings = nullptr;
     SetupForm *m_form = nullptr;
     QLabel *m_error = nullptr;

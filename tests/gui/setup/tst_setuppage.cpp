@@ -139,6 +139,20 @@ private slots:
         QTRY_VERIFY(desk.part<QPushButton>("confirm").isEnabled());
     }
 
+    void theStorageStageListsTheDisksAndOffersItsChoices()
+    {
+        SetupDesk desk("complete");
+        desk.part<QListWidget>("stages").setCurrentRow(6);
+        QVERIFY(desk.part<QWidget>("stageNotes").findChild<QLabel *>());
+        QVERIFY(desk.part<QWidget>("stageNotes").isVisible());
+        auto &mode = desk.part<QComboBox>("drbdPrimaries");
+        QCOMPARE(mode.currentText(), u"Two Primaries: live migration"_s);
+        mode.setCurrentIndex(1);
+        Core::ClusterProfile profile = SetupSample::profile();
+        desk.page.applySettingsTo(profile);
+        QCOMPARE(Core::setupValue(profile.unknown, u"drbdPrimaries"_s), u"one"_s);
+    }
+
     void onlyALostStageIsRed()
     {
         SetupDesk desk("fenced");
