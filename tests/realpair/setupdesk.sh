@@ -15,18 +15,38 @@ start_bare_machines()
 
 fingerprint() { ssh-keygen -l -f "$world/$1/root/etc/ssh/ssh_host_ed25519_key.pub" | cut -d ' ' -f 2; }
 
-# $interface and $bmcs replace the right values.
+# A PDU whose outlets 1 and 2 power the nodes. Nothing is plugged into the others.
+install_pdu_agent()
+{
+    local name
+    for name in n1 n2; do
+        on "$name" install -m 755 /dev/stdin /usr/sbin/fence_outlet <<END
+#!/bin/sh
+input=\$(cat)
+case \$input in
+*action=meta*) echo action=metadata | exec fence_ipmilan ;;
+*plug=[12]*)
+    { echo "\$input" | sed '/^ip=/d; s/^plug=1/ip=${address[bmc-n1]}/; s/^plug=2/ip=${address[bmc-n2]}/'
+      printf 'lanplus=1\\ncipher=3\\n'; } | fence_ipmilan ;;
+esac
+END
+    done
+}
+
+# $interface and $bmcs replace the right values. $outlets adds the PDU.
 write_setup()
 {
-    local name bmc machines=
+    local name bmc outlet pdu machines=
+    read -ra outlet <<<"none ${outlets:-}"
     read -ra bmc <<<"none ${bmcs:-bmc-n1 bmc-n2}"
     for name in n1 n2; do
+        pdu=${outlets:+"\"pdu\": \"fence@pdu\", \"pduOutlet\": \"${outlet[${name#n}]}\", "}
         machines+=${machines:+, }"{\"name\": \"$name\", \"address\": \"${address[$name]}\",
             \"identityFile\": \"$world/key\", \"bmc\": \"fence@${address[${bmc[${name#n}]}]}\",
-            \"setup\": {\"replicationAddress\": \"${crossed[$name]}/24\", \"replicationInterface\": \"${interface:-cross}\"}}"
+            \"setup\": {$pdu\"replicationAddress\": \"${crossed[$name]}/24\", \"replicationInterface\": \"${interface:-cross}\"}}"
     done
-    say "{\"formatVersion\": 1, \"name\": \"bare\", \"role\": \"administrator\", \"machines\": [$machines]}" \
-        >"$world/profile.json"
+    say "{\"formatVersion\": 1, \"name\": \"bare\", \"role\": \"administrator\", \"machines\": [$machines],
+        \"setup\": {\"pduAgent\": \"fence_outlet\"}}" >"$world/profile.json"
 }
 
 # ends_with STATUS PATTERN ARGUMENT...: binomectl exits with that status, and its output matches.

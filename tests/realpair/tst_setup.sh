@@ -59,6 +59,19 @@ ends_with 0 'fencing +done.*quorum-server +skipped' setup apply --yes --bmc-pass
 [ "$(xargs <"$world/fenced")" = "n2 n1" ]
 like 'fence-n1[^*]*Started n2' on n1 crm_mon -1r
 
+behaviour "a PDU becomes a fencing level only after its outlet has rebooted the node"
+install_pdu_agent
+outlets="1 9" write_setup
+ends_with 1 'n2 kept running' setup apply second-fencing --yes --pdu-password-file <(say throw-away)
+like '^$' on n1 sh -c 'cibadmin --query | grep pdu- || true'
+outlets="1 2" write_setup
+ends_with 0 'second-fencing +done' setup apply second-fencing --yes
+like 'target="n1" index="2" devices="pdu-n1"' on n1 cibadmin --query --scope fencing-topology
+ends_with 77 'Remove the fencing levels first' setup undo fencing --yes
+ends_with 0 'Done and verified' setup undo second-fencing --yes
+write_setup
+cp "$world/fenced" "$world/fenced-by-setup"
+
 behaviour "a quorum server that does not vote is removed again"
 on n1 cibadmin --create --scope resources --xml-text '<primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>'
 pacemaker_says 'web[^*]*Started'
@@ -87,7 +100,7 @@ cp -r "$BINOME_DATA" "$world/first-desk"
 export BINOME_DATA=$world/other-desk
 ends_with 0 'quorum: connected' trust "$(fingerprint n1)" "$(fingerprint n2)" "$(fingerprint qs)"
 ends_with 0 '^servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup apply --yes
-[ "$(xargs <"$world/fenced")" = "n2 n1" ]
+cmp "$world/fenced" "$world/fenced-by-setup"
 
 behaviour "a check that no longer holds says since when, and its plan repairs it"
 on n2 systemctl stop corosync-qdevice

@@ -3,6 +3,7 @@
 #include "core/setup/fencingsteps.h"
 #include "core/setup/stages.h"
 #include "tests/setupsample.h"
+#include "tests/stageplans.h"
 #include "tests/testmain.h"
 
 #include <QTest>
@@ -10,6 +11,7 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+using namespace StagePlans;
 using SetupSample::n1;
 using SetupSample::n2;
 using SetupSample::qs;
@@ -33,37 +35,6 @@ QString statesOf(const SetupState &state)
     return states.join(u' ');
 }
 
-ActionPlan planOf(const QString &stage, const SetupState &state,
-                  StageDirection direction = StageDirection::Apply,
-                  const BmcPasswords &passwords = {})
-{
-    const ClusterSnapshot snapshot = SetupSample::snapshot();
-    return planStage(*stageNamed(stage), direction, {state, snapshot, passwords});
-}
-
-QString blockersOf(const ActionPlan &plan)
-{
-    QStringList ids;
-    for (const Finding &finding : plan.findings) {
-        if (finding.severity == Severity::Blocker && !ids.contains(finding.id))
-            ids << finding.id;
-    }
-    return ids.join(u' ');
-}
-
-QString commandsOf(const ActionPlan &plan)
-{
-    QString text;
-    for (const Step &step : plan.steps)
-        text += step.info.preview + u'\n';
-    return text;
-}
-
-void setFact(SetupState &state, const NodeName &machine, const char *name, const QString &value)
-{
-    state.surveys[machine].facts[QLatin1StringView(name)]
-        = value.isEmpty() ? QStringList() : QStringList{value};
-}
 } // namespace
 
 class TstSetupStages : public QObject
