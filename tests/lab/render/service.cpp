@@ -34,8 +34,8 @@ Answer before(const std::string &said, Answer answer)
 }
 
 // Until it is so, the limit at most.
-Answer await(const Call &call, std::function<bool()> so, Time limit,
-             std::function<Answer(bool)> then, std::string said = {})
+Answer await(const Call &call, const std::function<bool()> &so, Time limit,
+             const std::function<Answer(bool)> &then, std::string said = {})
 {
     const Time end = call.now() + limit;
     return goOnWhen([call, so, end] { return so() || call.now() >= end; },
