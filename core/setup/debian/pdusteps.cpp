@@ -70,9 +70,10 @@ Command agentCommand(const SetupSpec &spec, const NodeName &victim, const QStrin
 QString pduDeviceXml(const SetupSpec &spec, const NodeName &victim, const QString &firstDevice)
 {
     const QString id = pduDeviceOf(victim).toHtmlEscaped();
+    const QStringList parameters = pduParameters(spec, victim)
+        << u"pcmk_host_list="_s + victim.text();
     QString pairs;
-    for (const QString &parameter : pduParameters(spec, victim)
-             << u"pcmk_host_list="_s + victim.text())
+    for (const QString &parameter : parameters)
         pairs += u"   <nvpair id=\"%1-%2\" name=\"%2\" value=\"%3\"/>\n"_s.arg(
             id, parameter.section(u'=', 0, 0), parameter.section(u'=', 1).toHtmlEscaped());
     return QString::fromLatin1(pduDeviceTemplate)
