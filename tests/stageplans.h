@@ -11,8 +11,8 @@ namespace StagePlans
 using namespace Core;
 
 inline ActionPlan planOf(const QString &stage, const SetupState &state,
-                  StageDirection direction = StageDirection::Apply,
-                  const BmcPasswords &passwords = {})
+                         StageDirection direction = StageDirection::Apply,
+                         const BmcPasswords &passwords = {})
 {
     const ClusterSnapshot snapshot = SetupSample::snapshot();
     return planStage(*stageNamed(stage), direction, {state, snapshot, passwords});
@@ -36,7 +36,8 @@ inline QString commandsOf(const ActionPlan &plan)
     return text;
 }
 
-inline void setFact(SetupState &state, const NodeName &machine, const char *name, const QString &value)
+inline void setFact(SetupState &state, const NodeName &machine, const char *name,
+                    const QString &value)
 {
     state.surveys[machine].facts[QLatin1StringView(name)]
         = value.isEmpty() ? QStringList() : QStringList{value};
