@@ -95,8 +95,8 @@ Expected<void> allowLogin(Shell &shell, const SetupNode &from, const SetupNode &
 
 Step allowLoginStep(const SetupSpec &spec, const NodeName &from)
 {
-    const SetupNode source = spec.node(from);
-    const SetupNode target = spec.peerOf(from);
+    const SetupNode &source = spec.node(from);
+    const SetupNode &target = spec.peerOf(from);
     QStringList preview{previewOn(from, visibleScript(createKeyScript)),
                         previewOn(target.name, authorizeCommand(source, u"PUBLIC-KEY"_s))};
     for (const NewFile &file :
