@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/setuphistory.h"
 #include "gui/actions/actionsheet.h"
+#include "gui/setup/setupform.h"
 #include "gui/setup/setuppage.h"
 #include "gui/setup/setupstatus.h"
 #include "gui/window/mainwindow.h"
