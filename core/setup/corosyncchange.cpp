@@ -6,7 +6,7 @@
 #include "core/clusterconf/corosynctext.h"
 #include "core/clusterconf/edit.h"
 #include "core/clusterconf/lintfacts.h"
-#include "core/setup/setupsteps.h"
+#include "core/setup/pmxcfsfile.h"
 #include "core/setup/surveyscript.h"
 #include "core/stack/corosync/corosyncactivation.h"
 
@@ -43,12 +43,54 @@ logging {
     to_syslog: yes
 }
 )";
+
+// pmxcfs reloads a second after the write. Until then, corosync does not know the new settings.
+Step awaitReloadStep(const SetupSpec &spec, const QByteArray &conf)
+{
+    const quint32 version = corosyncVersion(CorosyncText(QString::fromUtf8(conf))).value_or(0);
+    const Command loaded = visibleScript(
+        R"(corosync-cmapctl -g totem.config_version | grep " = $1\$")", {QString::number(version)});
+    QList<StateTest> tests;
+    for (const NodeName &node : spec.nodeNames())
+        tests.append({node, loaded,
+                      Message::tr("corosync on %1 did not load the new file. Check “journalctl -u "
+                                  "corosync -u pve-cluster” there.",
+                                  {node.text()})});
+    return watchStep({.title = Message::tr("Wait until both nodes have loaded the file"),
+                      .preview = previewOf(loaded)},
+                     [tests](Shell &shell) { return awaitTests(shell, tests); });
+}
 } // namespace
+
+CorosyncHome corosyncHomeOf(const SetupState &state)
+{
+    const bool hasPmxcfs = state.of(state.spec.nodes[0].name).has("pmxcfs");
+    return hasPmxcfs ? CorosyncHome::Pmxcfs : CorosyncHome::EachNode;
+}
+
+QString corosyncPathIn(CorosyncHome home)
+{
+    return home == CorosyncHome::Pmxcfs ? u"/etc/pve/corosync.conf"_s : corosyncConfPath.toString();
+}
+
+QList<MachineCommand> corosyncReplacement(const SetupSpec &spec, const QByteArray &conf,
+                                          CorosyncHome home)
+{
+    const QString path = corosyncPathIn(home);
+    if (home == CorosyncHome::Pmxcfs)
+        return {{spec.nodes[0].name, pmxcfsWriteCommand(path, conf)}};
+    QList<MachineCommand> commands;
+    for (const NodeName &node : spec.nodeNames())
+        commands.append({node, writeCommand({node, path, conf})});
+    commands.append({spec.nodes[0].name, visibleScript("corosync-cfgtool -R")});
+    return commands;
+}
 
 LintContext runningContext(const StageRequest &request)
 {
     LintContext context = lintFacts(request.snapshot);
-    context.byPacemaker = true;
+    context.byProxmoxVe = corosyncHomeOf(request.state) == CorosyncHome::Pmxcfs;
+    context.byPacemaker = !context.byProxmoxVe;
     context.runningCorosync = runningConf(request.state);
     return context;
 }
@@ -69,10 +111,13 @@ void addCorosyncChange(const StageRequest &request, const Expected<Recipe> &reci
     }
     if (activation.blocked())
         return;
+    const CorosyncHome home = corosyncHomeOf(request.state);
+    if (home == CorosyncHome::Pmxcfs && !afterReload.empty())
+        afterReload.insert(afterReload.begin(), awaitReloadStep(request.state.spec, recipe->text));
     std::vector<Step> &steps = activation.steps;
     const auto commits = [](const Step &step) { return step.info.pointOfNoReturn; };
     std::ranges::find_if(steps, commits)->info.preview
-        += u'\n' + fileDiff(corosyncConfPath.toString(), running, recipe->text);
+        += u'\n' + fileDiff(corosyncPathIn(home), running, recipe->text);
     const auto behindReload = std::find_if(steps.rbegin(), steps.rend(), commits).base();
     steps.insert(behindReload, afterReload.begin(), afterReload.end());
     append(plan.steps, std::move(steps));

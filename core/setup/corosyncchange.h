@@ -4,11 +4,22 @@
 
 #include "core/clusterconf/lint.h"
 #include "core/clusterconf/recipes.h"
+#include "core/setup/setupsteps.h"
 #include "core/setup/stage.h"
 
 // Changes to corosync.conf on a running pair, through the same activation as the editor.
 namespace Core
 {
+enum class CorosyncHome : quint8 {
+    EachNode,
+    Pmxcfs, // Proxmox VE: one file in /etc/pve, which every node copies and reloads by itself
+};
+CorosyncHome corosyncHomeOf(const SetupState &state);
+QString corosyncPathIn(CorosyncHome home);
+// Replaces the file on both nodes and reloads it, without the checks of an activation.
+QList<MachineCommand> corosyncReplacement(const SetupSpec &spec, const QByteArray &conf,
+                                          CorosyncHome home);
+
 LintContext runningContext(const StageRequest &request);
 // Adds the checks and steps of the activation. `afterReload` runs before they verify the result.
 void addCorosyncChange(const StageRequest &request, const Expected<Recipe> &recipe,

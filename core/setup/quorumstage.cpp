@@ -4,10 +4,8 @@
 
 #include "core/clusterconf/corosyncrecipes.h"
 #include "core/clusterconf/corosynctext.h"
-#include "core/setup/corosyncchange.h"
 #include "core/setup/quorumsteps.h"
 #include "core/setup/setupsteps.h"
-#include "core/setup/surveyscript.h"
 
 #include <algorithm>
 
@@ -121,7 +119,7 @@ StageReport checkQuorum(const SetupState &state)
     StageReport report;
     const QString configured = configuredServer(state);
     const NodeName &server = state.spec.quorumServer;
-    if (!configured.isEmpty() && nodesWithoutVote(state).isEmpty()) {
+    if (hasQuorumServerVote(state)) {
         if (!server.isEmpty() && configured != state.spec.quorumAddress)
             report.warn("setup.quorum.other",
                         Message::tr("The cluster uses the quorum server %1, not %2.",
@@ -184,13 +182,14 @@ void planQuorum(const StageRequest &request, ActionPlan &plan)
     warn(plan, "setup.quorum.guest",
          Message::tr("The quorum server must not be a guest of this cluster."));
     const Expected<Recipe> recipe
-        = withQuorumServer(confBytesOf(state), spec.quorumAddress, runningContext(request));
+        = withQuorumDeviceSection(confBytesOf(state), spec.quorumAddress, runningContext(request));
     const Expected<Recipe> fallback = recipe.and_then(
         [&state](const Recipe &next) { return withVersionAbove(confBytesOf(state), next.text); });
     if (!fallback)
         return block(plan, "setup.corosync", fallback.error().what);
-    addCorosyncChange(request, recipe, plan,
-                      {startVoteStep(spec, spec.nodeNames(), fallback->text)});
+    addCorosyncChange(
+        request, recipe, plan,
+        {startVoteStep(spec, spec.nodeNames(), fallback->text, corosyncHomeOf(state))});
 }
 
 void undoQuorum(const StageRequest &request, ActionPlan &plan)
@@ -201,35 +200,46 @@ void undoQuorum(const StageRequest &request, ActionPlan &plan)
         return;
     if (!state.isPairUp())
         return block(plan, "setup.waiting", waitingForCluster().summary);
-    warn(plan, "setup.quorum.race",
-         Message::tr("Without a quorum server, one fence device needs pcmk_delay_base, or the "
-                     "nodes can fence each other. Devices created by setup have it."));
-    addCorosyncChange(request, withoutQuorumServer(confBytesOf(state), runningContext(request)),
-                      plan);
+    const LintContext context = runningContext(request);
+    if (corosyncHomeOf(state) == CorosyncHome::Pmxcfs) {
+        warn(plan, "setup.quorum.needed",
+             Message::tr("Without a quorum server, the failure of one node costs the other its "
+                         "quorum. If HA is active there, its watchdog resets it too."));
+        addCorosyncChange(request, withoutQuorumDeviceSection(confBytesOf(state), context), plan);
+    } else {
+        warn(plan, "setup.quorum.race",
+             Message::tr("Without a quorum server, one fence device needs pcmk_delay_base, or the "
+                         "nodes can fence each other. Devices created by setup have it."));
+        addCorosyncChange(request, withoutQuorumServer(confBytesOf(state), context), plan);
+    }
     // After the read-only checks of the activation, and before its first change.
     const auto firstChange = std::ranges::find_if(
         plan.steps, [](const Step &step) { return step.info.pointOfNoReturn; });
     plan.steps.insert(firstChange, stopVoteStep(state.spec));
 }
+} // namespace
 
-std::vector<Step> allQuorumSteps(const SetupSpec &spec)
+std::vector<Step> allQuorumSteps(const SetupSpec &spec, CorosyncHome home)
 {
-    const QByteArray before = initialCorosyncConf(spec);
-    LintContext context;
-    context.byPacemaker = true;
-    const Expected<Recipe> recipe = withQuorumServer(before, spec.quorumAddress, context);
+    QByteArray before = initialCorosyncConf(spec);
+    if (home == CorosyncHome::Pmxcfs)
+        before.replace("    two_node: 1\n", "");
+    const Expected<Recipe> recipe = withQuorumDeviceSection(before, spec.quorumAddress, {});
     if (!recipe)
         return {};
     std::vector<Step> steps = preparationSteps({spec}, spec.clusterName);
-    for (const NodeName &node : spec.nodeNames())
-        steps.push_back(writeStep({node, corosyncConfPath.toString(), recipe->text}, before));
     steps.push_back(
-        testedStep({.title = Message::tr("Reload the corosync configuration on all nodes")},
-                   {{spec.nodes[0].name, visibleScript("corosync-cfgtool -R")}}, {}));
+        testedStep({.title = Message::tr("Activate %1", {QStringLiteral("corosync.conf")})},
+                   corosyncReplacement(spec, recipe->text, home), {}));
+    steps.back().info.preview += u'\n' + fileDiff(corosyncPathIn(home), before, recipe->text);
     steps.push_back(startVoteStep(spec, spec.nodeNames(), {}));
     return steps;
 }
-} // namespace
+
+bool hasQuorumServerVote(const SetupState &state)
+{
+    return !configuredServer(state).isEmpty() && nodesWithoutVote(state).isEmpty();
+}
 
 Stage quorumStage()
 {
@@ -240,6 +250,7 @@ Stage quorumStage()
             .check = checkQuorum,
             .plan = planQuorum,
             .undo = undoQuorum,
-            .allSteps = allQuorumSteps};
+            .allSteps
+            = [](const SetupSpec &spec) { return allQuorumSteps(spec, CorosyncHome::EachNode); }};
 }
 } // namespace Core

@@ -2,10 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/setup/corosyncchange.h"
 #include "core/setup/stage.h"
 
 namespace Core
 {
 // Adds a QDevice to a running pair, without a restart or a loss of quorum.
 Stage quorumStage();
+// Its steps for the runbook.
+std::vector<Step> allQuorumSteps(const SetupSpec &spec, CorosyncHome home);
+// Whether the quorum server votes for both nodes.
+bool hasQuorumServerVote(const SetupState &state);
 } // namespace Core

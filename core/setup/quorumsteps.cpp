@@ -3,7 +3,6 @@
 #include "core/setup/quorumsteps.h"
 
 #include "core/setup/setupsteps.h"
-#include "core/setup/surveyscript.h"
 
 namespace Core
 {
@@ -80,14 +79,12 @@ QList<StateTest> testsOnBothNodes(const SetupSpec &spec, const Command &command,
 }
 
 // The daemons stop first. They fail if their section disappears, and leave a stale device behind.
-Step fallbackStep(const SetupSpec &spec, const QByteArray &conf)
+Step fallbackStep(const SetupSpec &spec, const QByteArray &conf, CorosyncHome home)
 {
     QList<MachineCommand> commands;
     for (const NodeName &node : spec.nodeNames())
         commands.append({node, visibleScript("systemctl disable --now corosync-qdevice")});
-    for (const NodeName &node : spec.nodeNames())
-        commands.append({node, writeCommand({node, corosyncConfPath.toString(), conf})});
-    commands.append({spec.nodes[0].name, visibleScript("corosync-cfgtool -R")});
+    commands << corosyncReplacement(spec, conf, home);
     return testedStep(
         {.timeout = 60s}, commands,
         testsOnBothNodes(spec,
@@ -171,7 +168,7 @@ Step certificatesStep(const SetupSpec &spec, const QString &clusterName)
 }
 
 Step startVoteStep(const SetupSpec &spec, const QList<NodeName> &nodes,
-                   const QByteArray &fallbackConf)
+                   const QByteArray &fallbackConf, CorosyncHome home)
 {
     QList<MachineCommand> commands;
     for (const NodeName &node : nodes)
@@ -191,7 +188,7 @@ Step startVoteStep(const SetupSpec &spec, const QList<NodeName> &nodes,
     step.verify = [votes](Shell &shell) { return awaitTests(shell, votes, voteTakes); };
     if (fallbackConf.isEmpty())
         return step;
-    const Step fallback = fallbackStep(spec, fallbackConf);
+    const Step fallback = fallbackStep(spec, fallbackConf, home);
     step.info.title = Message::tr("Start corosync-qdevice, and undo if it does not vote");
     step.info.preview += u"\n# undo:\n"_s + fallback.info.preview;
     step.execute = [start = step.execute, voted = step.verify, spec, fallback](Shell &shell) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/plan/plan.h"
+#include "core/setup/corosyncchange.h"
 #include "core/setup/setupspec.h"
 
 namespace Core
@@ -14,6 +15,6 @@ Step certificatesStep(const SetupSpec &spec, const QString &clusterName);
 // Starts corosync-qdevice on these nodes and waits for its vote on both. If the vote does not
 // arrive and `fallbackConf` is not empty, the daemons are stopped and that file is activated.
 Step startVoteStep(const SetupSpec &spec, const QList<NodeName> &nodes,
-                   const QByteArray &fallbackConf);
+                   const QByteArray &fallbackConf, CorosyncHome home = CorosyncHome::EachNode);
 Step stopVoteStep(const SetupSpec &spec);
 } // namespace Core

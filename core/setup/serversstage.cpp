@@ -41,14 +41,9 @@ StageReport checkServers(const SetupState &state)
     StageReport report;
     const MachineSurvey &first = state.of(state.spec.nodes[0].name);
     const MachineSurvey &second = state.of(state.spec.nodes[1].name);
-    if (first.has("boot-id") && first.value("boot-id") == second.value("boot-id"))
-        report.block("setup.same", Message::tr("Both node addresses lead to the same server."));
+    checkServerPair(state, report);
     for (const NodeName &node : state.spec.nodeNames())
         checkServer(state, node, report);
-    if (std::chrono::abs(first.clockOffset - second.clockOffset) > 5s)
-        report.block("setup.clock",
-                     Message::tr("The clocks of the nodes are more than 5 s apart. Enable time "
-                                 "synchronization on both."));
     if (first.value("system") != second.value("system"))
         report.warn("setup.system",
                     Message::tr("The nodes run different systems: %1 and %2.",
@@ -70,6 +65,18 @@ std::vector<Step> allServerSteps(const SetupSpec &spec)
     return installSteps({spec}, clusterPackages);
 }
 } // namespace
+
+void checkServerPair(const SetupState &state, StageReport &report)
+{
+    const MachineSurvey &first = state.of(state.spec.nodes[0].name);
+    const MachineSurvey &second = state.of(state.spec.nodes[1].name);
+    if (first.has("boot-id") && first.value("boot-id") == second.value("boot-id"))
+        report.block("setup.same", Message::tr("Both node addresses lead to the same server."));
+    if (std::chrono::abs(first.clockOffset - second.clockOffset) > 5s)
+        report.block("setup.clock",
+                     Message::tr("The clocks of the nodes are more than 5 s apart. Enable time "
+                                 "synchronization on both."));
+}
 
 Stage serversStage()
 {

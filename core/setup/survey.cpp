@@ -30,8 +30,11 @@ bool isListed(const SetupNode &node, const QList<NodelistEntry> &nodelist)
 
 bool seesBothNodes(const MachineSurvey &survey)
 {
-    return survey.quorum && survey.quorum->quorate && survey.quorum->nodes.size() == 2
-        && survey.crmMon
+    if (!survey.quorum || !survey.quorum->quorate || survey.quorum->nodes.size() != 2)
+        return false;
+    if (survey.has("pmxcfs"))
+        return survey.value("pmxcfs-online") == u"2";
+    return survey.crmMon
         && std::ranges::count_if(survey.crmMon->nodes,
                                  [](const PacemakerNode &node) {
                                      return node.online && !node.unclean && !node.remote;

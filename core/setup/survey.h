@@ -46,7 +46,7 @@ struct SetupState {
     const MachineSurvey &of(const NodeName &machine) const; // empty without a survey
     // Whether the node's corosync.conf or cluster.conf lists exactly the two nodes.
     bool isConfigured(const NodeName &node) const;
-    // Whether each node sees both in corosync and online in Pacemaker.
+    // Whether each node sees both in corosync and online in Pacemaker or pmxcfs.
     bool isPairUp() const;
     // Whether a node runs another version than its file has, as after an interrupted change.
     bool needsReload() const;

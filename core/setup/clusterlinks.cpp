@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/clusterlinks.h"
+
+#include "core/action/steps/steps.h"
+#include "core/clusterconf/corosyncrecipes.h"
+#include "core/setup/corosyncchange.h"
+
+namespace Core
+{
+namespace
+{
+void checkBothConfigured(const SetupState &state, StageReport &report)
+{
+    const MachineSurvey &first = state.of(state.spec.nodes[0].name);
+    const MachineSurvey &second = state.of(state.spec.nodes[1].name);
+    if (first.corosyncConf != second.corosyncConf)
+        report.block("setup.cluster.files",
+                     Message::tr("corosync.conf differs between the nodes. Activate one version on "
+                                 "the Configuration page."));
+    else if (first.value("authkey") != second.value("authkey"))
+        report.block("setup.cluster.keys", Message::tr("The nodes have different corosync keys."));
+    else if (first.quorum && second.quorum && first.quorum->nodes.size() < 2)
+        report.block("setup.cluster.split",
+                     Message::tr("The nodes do not see each other in corosync. Check that UDP "
+                                 "ports 5405 to 5412 are open between them."));
+}
+
+void checkCorosyncLinks(const SetupState &state, StageReport &report)
+{
+    const NodeName &node = state.spec.nodes[0].name;
+    for (const CorosyncPeer &peer : state.of(node).links.value_or(CorosyncLinks()).peers) {
+        for (const CorosyncLink &link : peer.links) {
+            if (!link.connected)
+                report.block("setup.cluster.link",
+                             Message::tr("corosync link %1 is disconnected. Check its cable.",
+                                         {qint64(link.number)}));
+        }
+    }
+}
+
+bool needsSecondLink(const SetupState &state)
+{
+    return state.spec.hasReplicationLink()
+        && linksOfCorosync(state.of(state.spec.nodes[0].name).corosyncConf).size() < 2;
+}
+
+void planSecondLink(const StageRequest &request, ActionPlan &plan)
+{
+    plan.title = Message::tr("Add the second corosync link");
+    const SetupSpec &spec = request.state.spec;
+    const QByteArray &conf = request.state.of(spec.nodes[0].name).corosyncConf;
+    QStringList addresses;
+    for (const QString &name : nodesOfCorosync(conf)) {
+        const bool isFirst
+            = name == spec.nodes[0].name.text() || name == spec.nodes[0].clusterAddress;
+        addresses << spec.nodes[isFirst ? 0 : 1].replicationAddress;
+    }
+    addCorosyncChange(request, withSecondLink(conf, addresses, runningContext(request)), plan);
+}
+
+void planReload(const StageRequest &request, ActionPlan &plan)
+{
+    plan.title = Message::tr("Reload corosync.conf");
+    warn(plan, "setup.cluster.reload",
+         Message::tr("corosync.conf was changed but never loaded. If setup did not make this "
+                     "change, review the file on the Configuration page first."));
+    const QByteArray &conf = request.state.of(request.state.spec.nodes[0].name).corosyncConf;
+    addCorosyncChange(request, withVersionAbove(conf, conf), plan);
+}
+} // namespace
+
+void checkConfiguredPair(const SetupState &state, StageReport &report)
+{
+    if (state.isConfigured(state.spec.nodes[0].name)
+        && state.isConfigured(state.spec.nodes[1].name))
+        checkBothConfigured(state, report);
+    if (state.isPairUp())
+        checkCorosyncLinks(state, report);
+}
+
+std::optional<StageReport> runningPairReport(const SetupState &state, const StageReport &report)
+{
+    if (state.isPairUp() && state.needsReload())
+        return report.concluded(StageState::Ready, Message::tr("Configuration to reload"));
+    if (state.isPairUp() && !needsSecondLink(state))
+        return report.concluded(StageState::Done, Message::tr("Two members"));
+    return std::nullopt;
+}
+
+void planRunningPair(const StageRequest &request, ActionPlan &plan)
+{
+    if (request.state.needsReload())
+        planReload(request, plan);
+    else
+        planSecondLink(request, plan);
+}
+} // namespace Core

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+// The part of the Cluster stage that every pair on corosync shares, once the cluster exists.
+namespace Core
+{
+// Compares the files and keys of the nodes, and checks their links.
+void checkConfiguredPair(const SetupState &state, StageReport &report);
+// The result for a running pair. None if the pair is not running, or still needs its second link.
+std::optional<StageReport> runningPairReport(const SetupState &state, const StageReport &report);
+// Loads a file that was left unloaded, or else adds the second link.
+void planRunningPair(const StageRequest &request, ActionPlan &plan);
+} // namespace Core
