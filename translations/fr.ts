@@ -13178,6 +13178,494 @@
         <source>%1 on %2 will be overwritten (serial number %3).</source>
         <translation>%1 sur %2 va être écrasé (numéro de série %3).</translation>
     </message>
+    <message>
+        <source>corosync on %1 did not load the new file. Check “journalctl -u corosync -u pve-cluster” there.</source>
+        <translation>corosync n’a pas chargé le nouveau fichier sur %1. Consultez «&#xa0;journalctl -u corosync -u pve-cluster&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>Wait until both nodes have loaded the file</source>
+        <translation>Attendre que les deux nœuds aient chargé le fichier</translation>
+    </message>
+    <message>
+        <source>%1 (%2) is on a storage that is not enabled on %3. Move it to the ZFS storage.</source>
+        <translation>%1 (%2) se trouve sur un stockage qui n’est pas activé sur %3. Déplacez-le vers le stockage ZFS.</translation>
+    </message>
+    <message>
+        <source>The CD image in %1 (%2) is not replicated. Finish installing the guest, then eject the image.</source>
+        <translation>L’image de CD dans %1 (%2) n’est pas répliquée. Terminez l’installation de la VM, puis éjectez l’image.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) has replicate=0, so the guest could not start on %3. Enable replication for this disk.</source>
+        <translation>%1 (%2) porte l’option replicate=0&#xa0;: la VM ne pourrait pas démarrer sur %3. Activez la réplication de ce disque.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) cannot be replicated, because it is not a ZFS volume of this guest. Move it to the ZFS storage.</source>
+        <translation>%1 (%2) ne peut pas être répliqué, car ce n’est pas un volume ZFS de cette VM. Déplacez-le vers le stockage ZFS.</translation>
+    </message>
+    <message>
+        <source>%1 has no bridge %2. Create it there, or choose another bridge for the guest.</source>
+        <translation>Le bridge %2 n’existe pas sur %1. Créez-le, ou choisissez un autre bridge pour la VM.</translation>
+    </message>
+    <message>
+        <source>The guest uses devices of its node (%1). It starts on %2 only if they exist there too.</source>
+        <translation>La VM utilise des périphériques de son nœud (%1). Elle ne démarrera sur %2 que s’ils y existent aussi.</translation>
+    </message>
+    <message>
+        <source>The guest needs %1 of memory, and %2 has %3 available.</source>
+        <translation>La VM demande %1 de mémoire, et il ne reste que %3 sur %2.</translation>
+    </message>
+    <message>
+        <source>The last replication failed: %1</source>
+        <translation>La dernière réplication a échoué&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The first replication has not completed.</source>
+        <translation>La première réplication n’est pas terminée.</translation>
+    </message>
+    <message>
+        <source>Replication is overdue. The replica is from %1.</source>
+        <translation>La réplication est en retard. Date du réplica&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>%1 has no replica of %2.</source>
+        <translation>%1 n’a pas de réplica de %2.</translation>
+    </message>
+    <message>
+        <source>No image was entered, so the VM will have no operating system.</source>
+        <translation>Aucune image n’est indiquée&#xa0;: la VM n’aura pas de système d’exploitation.</translation>
+    </message>
+    <message>
+        <source>%1 cannot read the image %2. Enter a path on that node, or a volume such as local:iso/debian.iso.</source>
+        <translation>%1 ne peut pas lire l’image %2. Indiquez un chemin sur ce nœud, ou un volume tel que local:iso/debian.iso.</translation>
+    </message>
+    <message>
+        <source>The image needs a disk of %1. Enter a larger disk size.</source>
+        <translation>L’image demande un disque de %1. Indiquez une taille de disque supérieure.</translation>
+    </message>
+    <message>
+        <source>Create VM %1 on %2</source>
+        <translation>Créer la VM %1 sur %2</translation>
+    </message>
+    <message>
+        <source>VM %1 has no disk on the storage %2.</source>
+        <translation>La VM %1 n’a pas de disque sur le stockage %2.</translation>
+    </message>
+    <message>
+        <source>Start VM %1</source>
+        <translation>Démarrer la VM %1</translation>
+    </message>
+    <message>
+        <source>Guest %1 is not running on %2.</source>
+        <translation>La VM %1 ne tourne pas sur %2.</translation>
+    </message>
+    <message>
+        <source>Proxmox VE does not accept the cluster name “%1”. Use at most 15 letters, digits and hyphens.</source>
+        <translation>Proxmox VE n’accepte pas le nom de cluster «&#xa0;%1&#xa0;». Utilisez au plus 15 lettres, chiffres ou tirets.</translation>
+    </message>
+    <message>
+        <source>The cluster on %1 has two links. Enter the replication address of each node.</source>
+        <translation>Le cluster de %1 a deux liens. Indiquez l’adresse de réplication de chaque nœud.</translation>
+    </message>
+    <message>
+        <source>%1 has guests (%2), and a node loses its guest configurations when it joins. Back them up and remove them first.</source>
+        <translation>%1 héberge des VM/CT (%2), dont la configuration serait perdue à son entrée dans le cluster. Sauvegardez-les, puis supprimez-les.</translation>
+    </message>
+    <message>
+        <source>%1 has a corosync key from an earlier cluster. Remove /etc/corosync/authkey there.</source>
+        <translation>%1 possède la clé corosync d’un ancien cluster. Supprimez /etc/corosync/authkey sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>The cluster exists, but a node is not online in it. Check “systemctl status corosync pve-cluster” on both nodes.</source>
+        <translation>Le cluster existe, mais un nœud n’y est pas en ligne. Consultez «&#xa0;systemctl status corosync pve-cluster&#xa0;» sur les deux nœuds.</translation>
+    </message>
+    <message>
+        <source>Second node to join</source>
+        <translation>Second nœud à ajouter</translation>
+    </message>
+    <message>
+        <source>Form a cluster of %1 and %2</source>
+        <translation>Former un cluster avec %1 et %2</translation>
+    </message>
+    <message>
+        <source>%1 loses its storages, users, firewall rules and root&apos;s authorized SSH keys, and gets those of %2. The only way back is to reinstall %1.</source>
+        <translation>Les stockages, les utilisateurs, les règles de pare-feu et les clés SSH autorisées pour root de %1 seront remplacés par ceux de %2. Pour revenir en arrière, il faudra réinstaller %1.</translation>
+    </message>
+    <message>
+        <source>Creates the cluster on one node and joins the other, which must have no guests. A running cluster gets its second link.</source>
+        <translation>Crée le cluster sur un nœud et y ajoute l’autre, qui ne doit héberger aucune VM. Ajoute le second lien à un cluster en service.</translation>
+    </message>
+    <message>
+        <source>Record this on the cluster</source>
+        <translation>Consigner l’opération sur le cluster</translation>
+    </message>
+    <message>
+        <source>%1 was not written. Check the quorum.</source>
+        <translation>%1 n’a pas été écrit. Vérifiez le quorum.</translation>
+    </message>
+    <message>
+        <source>%1 was not removed. Check the quorum.</source>
+        <translation>%1 n’a pas été supprimé. Vérifiez le quorum.</translation>
+    </message>
+    <message>
+        <source>Remove the record from the cluster</source>
+        <translation>Supprimer l’enregistrement sur le cluster</translation>
+    </message>
+    <message>
+        <source>The drill resets %1, which runs other guests: %2. Migrate them or shut them down first.</source>
+        <translation>Le test redémarre brutalement %1, qui exécute d’autres VM/CT&#xa0;: %2. Migrez-les ou arrêtez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>Measured: %1</source>
+        <translation>Date de la mesure&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Failover in %1 s</source>
+        <translation>Bascule en %1 s</translation>
+    </message>
+    <message>
+        <source>Requires Live migration</source>
+        <translation>Prérequis&#xa0;: Migration à chaud</translation>
+    </message>
+    <message>
+        <source>HA does not report guest %1 as started.</source>
+        <translation>La HA n’indique pas que la VM %1 est démarrée.</translation>
+    </message>
+    <message>
+        <source>Reset %1 and measure the failover</source>
+        <translation>Redémarrer brutalement %1 et mesurer la bascule</translation>
+    </message>
+    <message>
+        <source>%1 is reset without a shutdown. Guest %2 crashes, and loses the changes that were not yet written and replicated.</source>
+        <translation>%1 sera redémarré sans arrêt propre. La VM %2 s’arrêtera net et perdra les modifications qui n’ont pas encore été écrites et répliquées.</translation>
+    </message>
+    <message>
+        <source>Forget the result, to repeat the test</source>
+        <translation>Effacer le résultat pour refaire le test</translation>
+    </message>
+    <message>
+        <source>Resets the node that runs the guest, and measures the time until HA has started the guest on the other node.</source>
+        <translation>Redémarre brutalement le nœud qui exécute la VM, et mesure le temps que met la HA à la relancer sur l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>Reset %1 without a shutdown</source>
+        <translation>Redémarrer %1 sans arrêt propre</translation>
+    </message>
+    <message>
+        <source>HA did not start guest %1 on %2. Check “ha-manager status” and “journalctl -u pve-ha-crm -u pve-ha-lrm” there.</source>
+        <translation>La HA n’a pas démarré la VM %1 sur %2. Consultez «&#xa0;ha-manager status&#xa0;» et «&#xa0;journalctl -u pve-ha-crm -u pve-ha-lrm&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>Wait until guest %1 runs on %2</source>
+        <translation>Attendre que la VM %1 tourne sur %2</translation>
+    </message>
+    <message>
+        <source>%1 has not come back from its reset. Check its console.</source>
+        <translation>%1 n’est pas revenu après son redémarrage. Consultez sa console.</translation>
+    </message>
+    <message>
+        <source>%1 has not rejoined the cluster. Check “systemctl status corosync corosync-qdevice” there.</source>
+        <translation>%1 n’a pas réintégré le cluster. Consultez «&#xa0;systemctl status corosync corosync-qdevice&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>Wait for %1 to boot, and let it rejoin</source>
+        <translation>Attendre le démarrage de %1 et le réintégrer</translation>
+    </message>
+    <message>
+        <source>A command is still running</source>
+        <translation>Commande encore en cours</translation>
+    </message>
+    <message>
+        <source>This stage requires Proxmox VE %1 or later, and %2 has version “%3”. Upgrade the node first.</source>
+        <translation>Cette phase nécessite Proxmox VE %1 ou ultérieur, or %2 est en version «&#xa0;%3&#xa0;». Mettez d’abord ce nœud à niveau.</translation>
+    </message>
+    <message>
+        <source>Guest %1 exists and is named “%2”, not “%3”. Correct the ID or the name.</source>
+        <translation>La VM %1 existe et s’appelle «&#xa0;%2&#xa0;», et non «&#xa0;%3&#xa0;». Corrigez l’identifiant ou le nom.</translation>
+    </message>
+    <message>
+        <source>pvescheduler, which runs the replication jobs, is stopped on %1. Start it with systemctl.</source>
+        <translation>pvescheduler, qui exécute les tâches de réplication, est arrêté sur %1. Démarrez-le avec systemctl.</translation>
+    </message>
+    <message>
+        <source>The replication job %1 is being deleted. Check again in a minute.</source>
+        <translation>La tâche de réplication %1 est en cours de suppression. Vérifiez à nouveau dans une minute.</translation>
+    </message>
+    <message>
+        <source>The replication job %1 is disabled. Run “pvesr enable %1”.</source>
+        <translation>La tâche de réplication %1 est désactivée. Exécutez «&#xa0;pvesr enable %1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>HA requires the vote of a quorum server. With two votes, the failure of one node makes the watchdog reset the other.</source>
+        <translation>La HA nécessite le vote d’un serveur de quorum. Avec deux votes seulement, la panne d’un nœud entraîne le redémarrage de l’autre par son watchdog.</translation>
+    </message>
+    <message>
+        <source>Replication to configure</source>
+        <translation>Réplication à configurer</translation>
+    </message>
+    <message>
+        <source>Replica to update</source>
+        <translation>Réplica à mettre à jour</translation>
+    </message>
+    <message>
+        <source>HA to enable</source>
+        <translation>HA à activer</translation>
+    </message>
+    <message>
+        <source>Requires the ZFS storage</source>
+        <translation>Prérequis&#xa0;: stockage ZFS</translation>
+    </message>
+    <message>
+        <source>VM to create</source>
+        <translation>VM à créer</translation>
+    </message>
+    <message>
+        <source>Replicate guest %1 to %2</source>
+        <translation>Répliquer la VM %1 vers %2</translation>
+    </message>
+    <message>
+        <source>A failover loses the changes since the last replication: about %1 at most.</source>
+        <translation>Une bascule fait perdre les modifications postérieures à la dernière réplication, soit environ %1 au plus.</translation>
+    </message>
+    <message>
+        <source>Setup did not put guest %1 under HA, and HA needs its replica. Remove the guest from HA first.</source>
+        <translation>La VM %1 n’a pas été mise en HA par l’assistant, et la HA a besoin de son réplica. Retirez d’abord la VM de la HA.</translation>
+    </message>
+    <message>
+        <source>Stop protecting guest %1</source>
+        <translation>Ne plus protéger la VM %1</translation>
+    </message>
+    <message>
+        <source>The guest and its own disks are kept.</source>
+        <translation>La VM et ses propres disques sont conservés.</translation>
+    </message>
+    <message>
+        <source>Requires First guest</source>
+        <translation>Prérequis&#xa0;: Première VM</translation>
+    </message>
+    <message>
+        <source>Replicates a guest to the other node, then puts it under HA. Enter the ID of an existing guest, or a free ID to create a VM.</source>
+        <translation>Réplique une VM ou un conteneur vers l’autre nœud, puis active sa HA. Indiquez un identifiant existant, ou un identifiant libre pour créer une VM.</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum. Check “journalctl -u corosync -u pve-cluster” there.</source>
+        <translation>%1 n’a pas le quorum. Consultez «&#xa0;journalctl -u corosync -u pve-cluster&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>Restore quorum on %1 for the join</source>
+        <translation>Rétablir le quorum sur %1 pour ajouter le nœud</translation>
+    </message>
+    <message>
+        <source>%1 cannot log in to %2 as root. Proxmox VE requires SSH between the nodes, on port 22.</source>
+        <translation>%1 ne peut pas se connecter en root à %2. Proxmox VE nécessite SSH entre les nœuds, sur le port 22.</translation>
+    </message>
+    <message>
+        <source>Let %1 log in to %2</source>
+        <translation>Autoriser %1 à se connecter à %2</translation>
+    </message>
+    <message>
+        <source>Join %1 to the cluster</source>
+        <translation>Ajouter %1 au cluster</translation>
+    </message>
+    <message>
+        <source>Migrates the guest to the other node and back. A VM keeps running; a container is restarted.</source>
+        <translation>Migre la VM vers l’autre nœud, puis la ramène. Une VM reste en service&#xa0;; un conteneur est redémarré.</translation>
+    </message>
+    <message>
+        <source>The quorum server is guest %1 of this cluster, so it would fail together with a node. Use a third machine.</source>
+        <translation>Le serveur de quorum est la VM %1 de ce cluster&#xa0;: il tomberait en même temps qu’un nœud. Utilisez une troisième machine.</translation>
+    </message>
+    <message>
+        <source>A third machine provides the vote that lets one node continue alone. HA requires it. Guests keep running while it is added.</source>
+        <translation>Une troisième machine fournit le vote qui permet à un nœud de continuer seul. La HA en a besoin. Les VM restent en service pendant l’ajout.</translation>
+    </message>
+    <message>
+        <source>Proxmox VE calls this node “%2”, but the profile calls it %1. Rename the node in the profile.</source>
+        <translation>Ce nœud s’appelle «&#xa0;%2&#xa0;» dans Proxmox VE, mais %1 dans le profil. Renommez-le dans le profil.</translation>
+    </message>
+    <message>
+        <source>The name %1 resolves to “%2”, which is not an address of its network interfaces. Correct /etc/hosts on %1.</source>
+        <translation>Le nom %1 est résolu en «&#xa0;%2&#xa0;», qui n’est l’adresse d’aucune de ses interfaces réseau. Corrigez /etc/hosts sur %1.</translation>
+    </message>
+    <message>
+        <source>/etc/pve is not mounted on %1. Check “systemctl status pve-cluster” there.</source>
+        <translation>/etc/pve n’est pas monté sur %1. Consultez «&#xa0;systemctl status pve-cluster&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>The nodes run different releases of Proxmox VE: %1 and %2. Upgrade the older one.</source>
+        <translation>Les nœuds n’ont pas la même version de Proxmox VE&#xa0;: %1 et %2. Mettez à niveau le plus ancien.</translation>
+    </message>
+    <message>
+        <source>Names, clocks and releases</source>
+        <translation>Noms, horloges et versions</translation>
+    </message>
+    <message>
+        <source>Checks the host names, clocks and Proxmox VE releases of both nodes.</source>
+        <translation>Vérifie les noms d’hôte, les horloges et les versions de Proxmox VE des deux nœuds.</translation>
+    </message>
+    <message>
+        <source>ZFS pool</source>
+        <translation>Pool ZFS</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid name for a ZFS pool.</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un nom de pool ZFS valide.</translation>
+    </message>
+    <message>
+        <source>Replication interval (min)</source>
+        <translation>Période de réplication (min)</translation>
+    </message>
+    <message>
+        <source>“%1” must be a number of minutes from 1 to 30.</source>
+        <translation>«&#xa0;%1&#xa0;» doit être un nombre de minutes compris entre 1 et 30.</translation>
+    </message>
+    <message>
+        <source>Replicating</source>
+        <translation>Réplication en cours</translation>
+    </message>
+    <message>
+        <source>Waiting for the replication scheduler</source>
+        <translation>En attente du planificateur de réplication</translation>
+    </message>
+    <message>
+        <source>The replication has not finished yet.</source>
+        <translation>La réplication n’est pas encore terminée.</translation>
+    </message>
+    <message>
+        <source>Create the replication job %1</source>
+        <translation>Créer la tâche de réplication %1</translation>
+    </message>
+    <message>
+        <source>The replication job %1 does not exist.</source>
+        <translation>La tâche de réplication %1 n’existe pas.</translation>
+    </message>
+    <message>
+        <source>Replicate guest %1 now</source>
+        <translation>Répliquer la VM %1 maintenant</translation>
+    </message>
+    <message>
+        <source>Delete the replication job %1 and its replica</source>
+        <translation>Supprimer la tâche de réplication %1 et son réplica</translation>
+    </message>
+    <message>
+        <source>The replication job %1 still exists.</source>
+        <translation>La tâche de réplication %1 existe toujours.</translation>
+    </message>
+    <message>
+        <source>HA cannot fence or recover %1, because these services are not running: %2. Start them with systemctl.</source>
+        <translation>La HA ne peut ni fencer %1 ni reprendre ses VM, car ces services sont arrêtés&#xa0;: %2. Démarrez-les avec systemctl.</translation>
+    </message>
+    <message>
+        <source>The watchdog of %1 would not reset it. Remove soft_noboot from /etc/modprobe.d, and reboot the node.</source>
+        <translation>Le watchdog de %1 ne le redémarrerait pas. Retirez soft_noboot de /etc/modprobe.d, puis redémarrez le nœud.</translation>
+    </message>
+    <message>
+        <source>Watchdog on both nodes</source>
+        <translation>Watchdog sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Checks the watchdog, which resets a node that runs HA guests when it loses quorum. No BMC is needed.</source>
+        <translation>Vérifie le watchdog, qui redémarre un nœud hébergeant des VM en HA lorsqu’il perd le quorum. Aucune carte IPMI n’est nécessaire.</translation>
+    </message>
+    <message>
+        <source>The pool %1 on %2 is %3. Check “zpool status” there.</source>
+        <translation>Le pool %1 de %2 est à l’état %3. Consultez «&#xa0;zpool status&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>ZFS does not respond on %1. Check “zpool list” there.</source>
+        <translation>ZFS ne répond pas sur %1. Essayez «&#xa0;zpool list&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>The storage %1 uses this pool, but is not enabled for disk images on %2. Edit it under Datacenter &gt; Storage.</source>
+        <translation>Le stockage %1 utilise ce pool, mais n’accepte pas d’images disque sur %2. Modifiez-le dans Centre de données &gt; Stockage.</translation>
+    </message>
+    <message>
+        <source>The storage %1 uses the dataset %2, which %3 does not have. Create it there with “zfs create”.</source>
+        <translation>Le stockage %1 utilise le dataset %2, qui n’existe pas sur %3. Créez-le avec «&#xa0;zfs create&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Another storage is named %1. Choose another pool name.</source>
+        <translation>Un autre stockage s’appelle déjà %1. Choisissez un autre nom de pool.</translation>
+    </message>
+    <message>
+        <source>Enter a name for the ZFS pool.</source>
+        <translation>Indiquez le nom du pool ZFS.</translation>
+    </message>
+    <message>
+        <source>No pool entered</source>
+        <translation>Aucun pool indiqué</translation>
+    </message>
+    <message>
+        <source>ZFS storage %1</source>
+        <translation>Stockage ZFS %1</translation>
+    </message>
+    <message>
+        <source>Storage to add</source>
+        <translation>Stockage à ajouter</translation>
+    </message>
+    <message>
+        <source>ZFS pool to create</source>
+        <translation>Pool ZFS à créer</translation>
+    </message>
+    <message>
+        <source>Create the pool %1 on %2</source>
+        <translation>Créer le pool %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%2 has no online pool named %1.</source>
+        <translation>%2 n’a pas de pool en ligne nommé %1.</translation>
+    </message>
+    <message>
+        <source>The storage %1 is not active on %2. Check “pvesm status” there.</source>
+        <translation>Le stockage %1 n’est pas actif sur %2. Consultez «&#xa0;pvesm status&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>Add the storage %1</source>
+        <translation>Ajouter le stockage %1</translation>
+    </message>
+    <message>
+        <source>Set up the ZFS storage on %1</source>
+        <translation>Configurer le stockage ZFS sur %1</translation>
+    </message>
+    <message>
+        <source>Remove the storage %1</source>
+        <translation>Supprimer le stockage %1</translation>
+    </message>
+    <message>
+        <source>Guests have disks on this storage. Move or remove them first.</source>
+        <translation>Des VM ont des disques sur ce stockage. Déplacez-les ou supprimez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>The pools and their data are kept. Setup never destroys a pool.</source>
+        <translation>Les pools et leurs données sont conservés. L’assistant ne détruit jamais un pool.</translation>
+    </message>
+    <message>
+        <source>The storage %1 still exists.</source>
+        <translation>Le stockage %1 existe toujours.</translation>
+    </message>
+    <message>
+        <source>Replication requires a ZFS pool of the same name on both nodes. Enter an existing pool, or a new name and an unused disk.</source>
+        <translation>La réplication nécessite un pool ZFS de même nom sur les deux nœuds. Indiquez un pool existant, ou un nouveau nom et un disque inutilisé.</translation>
+    </message>
+    <message>
+        <source>Without a quorum server, the failure of one node costs the other its quorum. If HA is active there, its watchdog resets it too.</source>
+        <translation>Sans serveur de quorum, la panne d’un nœud fait perdre le quorum à l’autre. Si la HA y est active, son watchdog le redémarre à son tour.</translation>
+    </message>
+    <message>
+        <source>%1 has guests under HA. It loses quorum during the join, so its watchdog could reset it. Remove the guests from HA first.</source>
+        <translation>%1 héberge des VM en HA. Il perd le quorum pendant l’ajout du nœud, et son watchdog pourrait le redémarrer. Retirez d’abord les VM de la HA.</translation>
+    </message>
+    <message>
+        <source>%1 Last output: %2</source>
+        <translation>%1 Dernier message&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 is still running a command of an earlier plan. To follow it, run “journalctl -fu binome-setup” there.</source>
+        <translation>%1 exécute encore une commande d’un plan précédent. Pour la suivre, lancez «&#xa0;journalctl -fu binome-setup&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>%1 has not joined the cluster.</source>
+        <translation>%1 n’a pas rejoint le cluster.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

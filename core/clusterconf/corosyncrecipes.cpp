@@ -195,12 +195,9 @@ QList<Message> stepsOfTheServer(const CorosyncFileDraft &draft, const QString &h
                 "start the QDevice daemon on both nodes: systemctl enable --now corosync-qdevice"),
             Message::tr("check with corosync-quorumtool -s that both nodes show 3 of 3 votes")};
 }
-} // namespace
 
-Expected<Recipe> withQuorumServer(const QByteArray &file, const QString &host,
-                                  const LintContext &known)
+void checkNewDevice(CorosyncFileDraft &draft, const QString &host)
 {
-    CorosyncFileDraft draft(file, known);
     checkPair(draft);
     if (draft.conf().has(u"quorum.device"))
         draft.refuse(Message::tr("a quorum server is already configured"));
@@ -208,8 +205,10 @@ Expected<Recipe> withQuorumServer(const QByteArray &file, const QString &host,
     if (draft.conf().value(u"totem.cluster_name").isEmpty())
         draft.refuse(Message::tr(
             "the quorum server identifies a cluster by cluster_name, which is missing from totem"));
-    if (!known.byPacemaker)
-        leaveToProxmoxVe(draft, host);
+}
+
+Expected<Recipe> finishedWithDevice(CorosyncFileDraft &draft, const QString &host)
+{
     if (draft.failed())
         return draft.finished({});
     countByNodes(draft, draft.conf().all(u"quorum").first());
@@ -220,21 +219,54 @@ Expected<Recipe> withQuorumServer(const QByteArray &file, const QString &host,
     return draft.finished(stepsOfTheServer(draft, host));
 }
 
-Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &known)
+void removeDevice(CorosyncFileDraft &draft)
 {
-    CorosyncFileDraft draft(file, known);
     checkPair(draft);
     if (!draft.conf().has(u"quorum.device"))
         draft.refuse(Message::tr("no quorum server is configured"));
+    if (draft.failed())
+        return;
+    draft.removeSection(draft.conf().all(u"quorum.device").first());
+    countByNodes(draft, draft.conf().all(u"quorum").first());
+}
+} // namespace
+
+Expected<Recipe> withQuorumServer(const QByteArray &file, const QString &host,
+                                  const LintContext &known)
+{
+    CorosyncFileDraft draft(file, known);
+    checkNewDevice(draft, host);
+    if (!known.byPacemaker)
+        leaveToProxmoxVe(draft, host);
+    return finishedWithDevice(draft, host);
+}
+
+Expected<Recipe> withQuorumDeviceSection(const QByteArray &file, const QString &host,
+                                         const LintContext &known)
+{
+    CorosyncFileDraft draft(file, known);
+    checkNewDevice(draft, host);
+    return finishedWithDevice(draft, host);
+}
+
+Expected<Recipe> withoutQuorumDeviceSection(const QByteArray &file, const LintContext &known)
+{
+    CorosyncFileDraft draft(file, known);
+    removeDevice(draft);
+    return draft.finished({});
+}
+
+Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &known)
+{
+    CorosyncFileDraft draft(file, known);
+    removeDevice(draft);
     if (!known.byPacemaker)
         draft.refuse(Message::tr("Proxmox VE removes the quorum server and its certificates "
                                  "itself: disarm HA, and run “pvecm qdevice remove” on one node. "
                                  "The cluster will no longer tolerate a node failure"));
     if (draft.failed())
         return draft.finished({});
-    draft.removeSection(draft.conf().all(u"quorum.device").first());
     const int quorum = draft.conf().all(u"quorum").first();
-    countByNodes(draft, quorum);
     draft.set(quorum, u"two_node"_s, u"1"_s);
     if (draft.conf().in(quorum, u"wait_for_all")) // else two_node turns it on
         draft.set(quorum, u"wait_for_all"_s, u"1"_s);

@@ -27,6 +27,11 @@ Expected<Recipe> withoutLink(const QByteArray &file, int link, const LintContext
 Expected<Recipe> withQuorumServer(const QByteArray &file, const QString &host,
                                   const LintContext &known);
 Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &known);
+// The same on Proxmox VE, for a caller that creates the certificates and starts the daemons in
+// place of pvecm. Without the device, such a pair has no two_node.
+Expected<Recipe> withQuorumDeviceSection(const QByteArray &file, const QString &host,
+                                         const LintContext &known);
+Expected<Recipe> withoutQuorumDeviceSection(const QByteArray &file, const LintContext &known);
 // The node that gets the quorum server's vote when only the nodes lose each other.
 Expected<Recipe> withTieBreaker(const QByteArray &file, const QString &node,
                                 const LintContext &known);

@@ -3,6 +3,7 @@
 #include "core/setup/platform.h"
 
 #include "core/setup/debian/debianplatform.h"
+#include "core/setup/pve/pveplatform.h"
 #include "core/setup/pve3/pve3platform.h"
 
 #include <algorithm>
@@ -13,6 +14,7 @@ const QList<Platform> &allPlatforms()
 {
     static const QList<Platform> platforms{
         debianPlatform(),
+        pvePlatform(),
         pve3Platform(),
     };
     return platforms;

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/pve/pvefacts.h"
+
+// Whether a guest could start on the other node. Proxmox VE accepts a replication job that skips
+// some of the guest's disks, and an HA resource that has no replica at all.
+namespace Core
+{
+// Reports the disks, bridges, devices and memory that the other node would lack.
+void checkGuestFitness(const PveSetupGuest &guest, const SetupState &state, StageReport &report);
+// The names of the ZFS volumes that a replication job copies: "vm-100-disk-0".
+QStringList replicableVolumesOf(const PveSetupGuest &guest, const SetupState &state);
+// Why the other node has no current replica of each of them; empty if it has.
+Message replicaFaultOf(const PveSetupGuest &guest, const SetupState &state);
+} // namespace Core

@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve/pveclusterstage.h"
+
+#include "core/action/steps/steps.h"
+#include "core/clusterconf/corosyncrecipes.h"
+#include "core/clusterconf/corosynctext.h"
+#include "core/setup/clusterlinks.h"
+#include "core/setup/networkstage.h"
+#include "core/setup/pve/pvefacts.h"
+#include "core/setup/pve/pvejoinsteps.h"
+#include "core/setup/pve/pveserversstage.h"
+
+#include <QRegularExpression>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+QString clusterNameOn(const MachineSurvey &survey)
+{
+    return CorosyncText(QString::fromUtf8(survey.corosyncConf)).value(u"totem.cluster_name");
+}
+
+// Whether the node has this cluster, with or without the other node.
+bool hasThisCluster(const SetupState &state, const NodeName &node)
+{
+    const MachineSurvey &survey = state.of(node);
+    return state.isConfigured(node)
+        || (nodesOfCorosync(survey.corosyncConf) == QStringList{node.text()}
+            && clusterNameOn(survey) == state.spec.clusterName);
+}
+
+// The node that keeps its /etc/pve.
+NodeName founderOf(const SetupState &state)
+{
+    for (const NodeName &node : state.spec.nodeNames()) {
+        if (hasThisCluster(state, node))
+            return node;
+    }
+    for (const NodeName &node : state.spec.nodeNames()) {
+        if (state.of(node).has("guest"))
+            return node;
+    }
+    return state.spec.nodes[0].name;
+}
+
+void blockOtherCluster(const SetupState &state, const NodeName &node, StageReport &report)
+{
+    report.block(
+        "setup.cluster.other",
+        Message::tr("%1 belongs to another cluster, “%2”. Remove it from that cluster first.",
+                    {node.text(), clusterNameOn(state.of(node))}));
+}
+
+void checkFounder(const SetupState &state, const NodeName &founder, StageReport &report)
+{
+    static const QRegularExpression validName(u"^[A-Za-z0-9]([A-Za-z0-9-]{0,13}[A-Za-z0-9])?$"_s);
+    const SetupSpec &spec = state.spec;
+    const QByteArray &conf = state.of(founder).corosyncConf;
+    if (conf.isEmpty() && !validName.match(spec.clusterName).hasMatch())
+        report.block("setup.pve.name",
+                     Message::tr("Proxmox VE does not accept the cluster name “%1”. Use at most 15 "
+                                 "letters, digits and hyphens.",
+                                 {spec.clusterName}));
+    else if (!conf.isEmpty() && !hasThisCluster(state, founder))
+        blockOtherCluster(state, founder, report);
+    else if (linksOfCorosync(conf).size() > 1 && !spec.hasReplicationLink())
+        report.block("setup.pve.links",
+                     Message::tr("The cluster on %1 has two links. Enter the replication address "
+                                 "of each node.",
+                                 {founder.text()}));
+    else if (state.of(founder).has("ha-resources") && !state.isConfigured(founder))
+        report.block("setup.pve.ha",
+                     Message::tr("%1 has guests under HA. It loses quorum during the join, so its "
+                                 "watchdog could reset it. Remove the guests from HA first.",
+                                 {founder.text()}));
+}
+
+void checkJoiningNode(const SetupState &state, const NodeName &node, StageReport &report)
+{
+    const MachineSurvey &survey = state.of(node);
+    if (!survey.corosyncConf.isEmpty())
+        blockOtherCluster(state, node, report);
+    else if (survey.has("guest"))
+        report.block(
+            "setup.pve.guests",
+            Message::tr("%1 has guests (%2), and a node loses its guest configurations "
+                        "when it joins. Back them up and remove them first.",
+                        {node.text(), listOf(pveGuestsIn(survey), &PveSetupGuest::idText)}));
+    else if (survey.has("authkey"))
+        report.block("setup.pve.authkey",
+                     Message::tr("%1 has a corosync key from an earlier cluster. Remove "
+                                 "/etc/corosync/authkey there.",
+                                 {node.text()}));
+}
+
+StageReport pveClusterReport(const SetupState &state)
+{
+    StageReport report;
+    checkConfiguredPair(state, report);
+    if (const std::optional<StageReport> running = runningPairReport(state, report))
+        return *running;
+    const NodeName founder = founderOf(state);
+    const NodeName joining = state.spec.peerOf(founder).name;
+    if (!state.isConfigured(founder) || !state.isConfigured(joining)) {
+        checkFounder(state, founder, report);
+        checkJoiningNode(state, joining, report);
+    } else if (!state.isPairUp() && !report.isBlocked()) {
+        report.block("setup.pve.offline",
+                     Message::tr("The cluster exists, but a node is not online in it. Check "
+                                 "“systemctl status corosync pve-cluster” on both nodes."));
+    }
+    if (pveServersStage().check(state).state != StageState::Done
+        || networkStage().check(state).state != StageState::Done)
+        return report.concluded(StageState::Waiting, Message::tr("Requires Servers and Network"));
+    if (state.isPairUp())
+        return report.concluded(StageState::Ready, Message::tr("Second link to add"));
+    if (hasThisCluster(state, founder))
+        return report.concluded(StageState::Ready, Message::tr("Second node to join"));
+    return report.concluded(StageState::Ready, Message::tr("Cluster to create"));
+}
+
+void planPveCluster(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    if (state.isPairUp())
+        return planRunningPair(request, plan);
+    const NodeName founder = founderOf(state);
+    const NodeName joining = state.spec.peerOf(founder).name;
+    plan.title = Message::tr("Form a cluster of %1 and %2", {founder.text(), joining.text()});
+    plan.confirmation = {ConfirmationKind::TypeName, joining.text(), false};
+    plan.changes.nodes.insert(joining, NodeChange::Joins);
+    warn(plan, "setup.pve.join",
+         Message::tr("%1 loses its storages, users, firewall rules and root's authorized SSH keys, "
+                     "and gets those of %2. The only way back is to reinstall %1.",
+                     {joining.text(), founder.text()}));
+    plan.steps = pveJoinSteps(state, founder);
+}
+} // namespace
+
+Stage pveClusterStage()
+{
+    return {
+        .id = "cluster",
+        .title = Message::tr("Cluster"),
+        .purpose = Message::tr("Creates the cluster on one node and joins the other, which must "
+                               "have no guests. A running cluster gets its second link."),
+        .check
+        = [](const SetupState &state) { return pveReadiness(state, pveClusterReport(state)); },
+        .plan = planPveCluster,
+        .undo = nullptr,
+        .allSteps = [](const SetupSpec &spec) { return pveJoinSteps({spec}, spec.nodes[0].name); }};
+}
+} // namespace Core

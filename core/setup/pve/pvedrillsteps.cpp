@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve/pvedrillsteps.h"
+
+#include "core/setup/pve/newvm.h"
+#include "core/setup/pve/pvecommands.h"
+
+#include <memory>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+const QString holdPath = u"/etc/systemd/system/corosync.service.d/binome-drill.conf"_s;
+
+// HA restarts the guest in place if its node is back within a minute or two. This drop-in delays
+// corosync at the next boot until the file is removed, and removes itself after five minutes.
+const QString holdUnit = uR"([Service]
+TimeoutStartSec=400
+ExecStartPre=-/usr/bin/timeout 300 /bin/sh -c 'while test -e %1; do sleep 1; done'
+ExecStartPre=-/bin/rm -f %1
+)"_s.arg(holdPath);
+
+// Refuses if this is a later boot than the one that was confirmed, or if another guest has started
+// since. The timer lets the command return before the node dies.
+constexpr auto resetNodeScript = R"sh(hold=$3
+refuse() { rm -f "$hold"; echo "$1" >&2; exit 1; }
+grep -qxF "$1" /proc/sys/kernel/random/boot_id || refuse "the node has rebooted"
+for file in /var/run/qemu-server/*.pid; do
+  [ "${file##*/}" = "$2.pid" ] || [ ! -s "$file" ] || [ ! -d "/proc/$(cat "$file")" ] ||
+    refuse "another guest is running: $file"
+done
+for group in /sys/fs/cgroup/lxc/[0-9]*; do
+  [ "${group##*/}" = "$2" ] || [ ! -d "$group" ] || refuse "another guest is running: $group"
+done
+mkdir -p "${hold%/*}" && printf %s "$4" >"$hold" && sync "$hold" "${hold%/*}" &&
+  systemd-run --quiet --on-active=1 --timer-property=AccuracySec=10ms \
+    sh -c 'echo b >/proc/sysrq-trigger || systemctl reboot --force --force' ||
+  refuse "the reset was not scheduled")sh";
+
+constexpr auto threeVotesScript = "corosync-quorumtool -s | grep -c ' A,V,' | grep -x 2";
+
+struct DrillTimes {
+    std::chrono::steady_clock::time_point reset;
+    std::chrono::seconds failover{0};
+};
+using SharedDrillTimes = std::shared_ptr<DrillTimes>;
+
+Step resetNodeStep(const PveSetupGuest &guest, const NodeName &survivor, const QString &bootId,
+                   const SharedDrillTimes &times)
+{
+    Command reset = shellCommand(resetNodeScript, {bootId, guest.idText(), holdPath, holdUnit});
+    reset.shownAs = u"echo b >/proc/sysrq-trigger"_s;
+    Step step
+        = testedStep({.title = Message::tr("Reset %1 without a shutdown", {guest.node.text()}),
+                      .timeout = 2min,
+                      .pointOfNoReturn = true},
+                     {{guest.node, reset}},
+                     {{survivor, visibleScript("corosync-quorumtool -s | grep '^Nodes: *1$'"),
+                       Message::tr("%1 is still a member", {guest.node.text()})}});
+    step.info.preview.prepend(fileDiff(holdPath, {}, holdUnit.toUtf8()) + u'\n');
+    const StateTest keepsQuorum{survivor, visibleScript(threeVotesScript),
+                                Message::tr("The other node would lose quorum. Restore the vote of "
+                                            "the quorum server first.")};
+    step.execute = [send = step.execute, keepsQuorum, times](Shell &shell) -> Expected<void> {
+        if (!awaitTests(shell, {keepsQuorum}, 3s))
+            return refused(keepsQuorum.otherwise);
+        times->reset = std::chrono::steady_clock::now();
+        return send(shell);
+    };
+    return step;
+}
+
+Step measureStep(const PveSetupGuest &guest, const NodeName &survivor,
+                 const SharedDrillTimes &times)
+{
+    const StateTest runs{survivor, guestRunsCommand(guest),
+                         Message::tr("HA did not start guest %1 on %2. Check “ha-manager status” "
+                                     "and “journalctl -u pve-ha-crm -u pve-ha-lrm” there.",
+                                     {guest.idText(), survivor.text()})};
+    const auto measure = [runs, times](Shell &shell) {
+        return awaitTests(shell, {runs}).map([&] {
+            times->failover = std::chrono::round<std::chrono::seconds>(
+                std::chrono::steady_clock::now() - times->reset);
+            shell.tell({Message::tr("Failover in %1 s", {qint64(times->failover.count())}), {}});
+        });
+    };
+    return watchStep(
+        {.title = Message::tr("Wait until guest %1 runs on %2", {guest.idText(), survivor.text()}),
+         .preview = previewOn(survivor, runs.command),
+         .timeout = 10min},
+        measure);
+}
+
+Step rejoinStep(const NodeName &victim, const NodeName &survivor, const QString &bootId)
+{
+    const StateTest booted{
+        victim, visibleScript(R"(! grep -xF "$1" /proc/sys/kernel/random/boot_id)", {bootId}),
+        Message::tr("%1 has not come back from its reset. Check its console.", {victim.text()})};
+    const Message apart = Message::tr("%1 has not rejoined the cluster. Check “systemctl status "
+                                      "corosync corosync-qdevice” there.",
+                                      {victim.text()});
+    const Command votes = visibleScript(threeVotesScript);
+    Step step = testedStep(
+        {.title = Message::tr("Wait for %1 to boot, and let it rejoin", {victim.text()}),
+         .timeout = 20min,
+         .mayStopWatching = true},
+        {{victim, visibleScript(R"(rm -f "$1" && systemctl daemon-reload)", {holdPath})}},
+        {{survivor, votes, apart},
+         {victim, votes, apart},
+         {victim, visibleScript(R"(grep '"quorate": 1' /etc/pve/.members)"), apart}});
+    step.execute = [booted, release = step.execute](Shell &shell) {
+        return awaitTests(shell, {booted}).and_then([&] { return release(shell); });
+    };
+    return step;
+}
+
+Step recordDrillStep(const SetupSpec &spec, const QString &name, const SharedDrillTimes &times)
+{
+    Step step = pveRecordStep(spec, name, u"SECONDS TIME"_s);
+    step.execute = [node = spec.nodes[0].name, name, times](Shell &shell) {
+        const QString result
+            = u"%1 %2"_s.arg(times->failover.count()).arg(QDateTime::currentSecsSinceEpoch());
+        return executed(shell, node, pveRecordCommand(name, result));
+    };
+    return step;
+}
+} // namespace
+
+std::vector<Step> pveDrillSteps(const SetupSpec &spec, const ReplicatedGuest &replicated,
+                                const QString &bootId)
+{
+    const PveSetupGuest &guest = replicated.guest;
+    const NodeName &survivor = spec.peerOf(guest.node).name;
+    const bool isReplicated = !replicated.volumes.isEmpty();
+    const auto times = std::make_shared<DrillTimes>();
+    std::vector<Step> steps;
+    if (isReplicated)
+        steps.push_back(replicateNowStep(spec, replicated));
+    steps.push_back(resetNodeStep(guest, survivor, bootId, times));
+    steps.push_back(measureStep(guest, survivor, times));
+    steps.push_back(rejoinStep(guest.node, survivor, bootId));
+    if (isReplicated) {
+        ReplicatedGuest reversed = replicated;
+        reversed.guest.node = survivor;
+        steps.push_back(replicateNowStep(spec, reversed));
+        steps.back().info.timeout = 1h; // it cannot be cancelled
+    }
+    steps.push_back(recordDrillStep(spec, guest.record("drill"), times));
+    return steps;
+}
+} // namespace Core

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/proxmoxve.h"
+#include "core/model/storage.h"
+#include "core/parse/pvesections.h"
+#include "core/setup/stage.h"
+
+// The facts of pveSurvey() as values. Pure; any thread.
+namespace Core
+{
+struct PveSetupGuest {
+    int id = 0;
+    QString name;
+    NodeName node; // that owns its configuration
+    bool isContainer = false;
+
+    QString idText() const { return QString::number(id); }
+    QString service() const; // "vm:100"
+    QString record(const char *kind) const; // the name of a record about it: "drill-100"
+};
+// As this node's /etc/pve lists them: in a cluster, the guests of both nodes.
+QList<PveSetupGuest> pveGuestsIn(const MachineSurvey &survey);
+// The guest with the ID in the settings.
+std::optional<PveSetupGuest> chosenPveGuest(const SetupState &state);
+// That guest as setup creates it.
+PveSetupGuest newPveGuest(const SetupSpec &spec);
+QByteArray pveGuestFiles(const MachineSurvey &survey); // as parseGuestStorage() takes them
+QList<PveSection> pveStoragesIn(const MachineSurvey &survey);
+// The replication job and the HA resource of a guest.
+std::optional<PveSection> pveJobOf(const PveSetupGuest &guest, const SetupState &state);
+std::optional<PveSection> pveResourceOf(const PveSetupGuest &guest, const SetupState &state);
+bool hasPveHaResources(const SetupState &state);
+// The last run of the guest's job, from its node to the other.
+std::optional<PveCopy> pveReplicaOf(const PveSetupGuest &guest, const SetupState &state);
+bool isPveGuestRunning(const PveSetupGuest &guest, const SetupState &state);
+// What pveRecordStep() stored; empty if there is no such record.
+QString pveRecord(const SetupState &state, const QString &name);
+
+int pveReleaseOf(const MachineSurvey &survey); // the major version; 0: unknown
+// Holds back a stage that is Ready if a node's release is older than `oldest`, or if a command of
+// an interrupted plan is still running. A stage that is Done stays so on any release.
+StageReport pveReadiness(const SetupState &state, StageReport report, int oldest = 8);
+} // namespace Core

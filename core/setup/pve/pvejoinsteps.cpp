@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve/pvejoinsteps.h"
+
+#include "core/clusterconf/corosyncrecipes.h"
+#include "core/setup/pve/pvecommands.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto quorateScript = R"(grep '"quorate": 1' /etc/pve/.members)";
+
+// The joining node creates its certificate once it has quorum.
+constexpr auto joinedScript = R"sh(grep '"quorate": 1' /etc/pve/.members &&
+[ "$(grep -c '"online": 1' /etc/pve/.members)" = 2 ] && test -s "/etc/pve/nodes/$1/pve-ssl.pem")sh";
+
+// Appends the lines of standard input that the file lacks.
+constexpr auto appendLinesScript = R"sh(while read -r line; do
+  grep -qsxF -- "$line" "$1" || printf '\n%s\n' "$line" >>"$1" || exit
+done)sh";
+
+constexpr auto hostKeysScript = R"sh(for file in /etc/ssh/ssh_host_*_key.pub; do
+  read -r type key _ <"$file" && echo "$1 $type $key" || exit
+done)sh";
+
+QStringList linkOptions(const SetupNode &node, bool withSecondLink)
+{
+    QStringList words{u"--link0"_s, node.clusterAddress};
+    if (withSecondLink)
+        words << u"--link1"_s << node.replicationAddress;
+    return words;
+}
+
+Step createStep(const SetupSpec &spec, const SetupNode &founder)
+{
+    const QStringList words = QStringList{u"pvecm"_s, u"create"_s, spec.clusterName}
+        + linkOptions(founder, spec.hasReplicationLink());
+    return uninterruptedStep(
+        {.title = Message::tr("Create the cluster on %1", {founder.name.text()}),
+         .timeout = 3min,
+         .pointOfNoReturn = true},
+        {founder.name, commandLine(words)},
+        {{founder.name, visibleScript(quorateScript),
+          Message::tr("%1 has no quorum. Check “journalctl -u corosync -u pve-cluster” there.",
+                      {founder.name.text()})}});
+}
+
+// A join that failed after the node was listed leaves the founder with one vote of two.
+Step regainQuorumStep(const NodeName &founder)
+{
+    return testedStep(
+        {.title = Message::tr("Restore quorum on %1 for the join", {founder.text()})},
+        {{founder, commandLine({u"pvecm"_s, u"expected"_s, u"1"_s})}},
+        {{founder, visibleScript(quorateScript),
+          Message::tr("%1 has no quorum. Check “journalctl -u corosync -u pve-cluster” there.",
+                      {founder.text()})}});
+}
+
+// Public keys that the console reads on one node and appends to a file of the other.
+struct KeyTransfer {
+    MachineCommand read;
+    NodeName to;
+    QString file;
+
+    QString preview() const
+    {
+        return previewOn(read.on, read.command) + u'\n' + to.text() + u"# cat >>"_s + file;
+    }
+
+    Expected<void> run(Shell &shell) const
+    {
+        return ran(shell, read.on, read.command).and_then([&](const CommandOutput &keys) {
+            Command write = shellCommand(appendLinesScript, {file}, keys.out);
+            write.shownAs = u"cat >>"_s + file;
+            return executed(shell, to, write);
+        });
+    }
+};
+
+// With the keys in place, "pvecm add --use_ssh" asks for neither a password nor a fingerprint.
+Step exchangeKeysStep(const SetupNode &founder, const NodeName &joining)
+{
+    const KeyTransfer login{{joining, commandLine({u"cat"_s, u"/root/.ssh/id_rsa.pub"_s})},
+                            founder.name,
+                            u"/etc/pve/priv/authorized_keys"_s};
+    const KeyTransfer host{{founder.name, visibleScript(hostKeysScript, {founder.clusterAddress})},
+                           joining,
+                           u"/root/.ssh/known_hosts"_s};
+    const StateTest logsIn{
+        joining,
+        commandLine({u"ssh"_s, u"-o"_s, u"BatchMode=yes"_s, u"-o"_s, u"ConnectTimeout=5"_s,
+                     u"root@"_s + founder.clusterAddress, u"true"_s}),
+        Message::tr("%1 cannot log in to %2 as root. Proxmox VE requires SSH between the nodes, "
+                    "on port 22.",
+                    {joining.text(), founder.clusterAddress})};
+    return {
+        {.title = Message::tr("Let %1 log in to %2", {joining.text(), founder.name.text()}),
+         .preview = login.preview() + u'\n' + host.preview()},
+        [=](Shell &shell) { return login.run(shell).and_then([&] { return host.run(shell); }); },
+        [logsIn](Shell &shell) { return awaitTests(shell, {logsIn}, 10s); }};
+}
+
+Step joinStep(const SetupNode &founder, const SetupNode &joining, bool withSecondLink)
+{
+    const QStringList words
+        = QStringList{u"pvecm"_s, u"add"_s, founder.clusterAddress, u"--use_ssh"_s, u"1"_s}
+        + linkOptions(joining, withSecondLink);
+    const Command joined = visibleScript(joinedScript, {joining.name.text()});
+    const Message apart = Message::tr("%1 has not joined the cluster.", {joining.name.text()});
+    return uninterruptedStep({.title = Message::tr("Join %1 to the cluster", {joining.name.text()}),
+                              .timeout = 5min,
+                              .pointOfNoReturn = true},
+                             {joining.name, commandLine(words)},
+                             {{founder.name, joined, apart}, {joining.name, joined, apart}});
+}
+} // namespace
+
+std::vector<Step> pveJoinSteps(const SetupState &state, const NodeName &founder)
+{
+    const SetupSpec &spec = state.spec;
+    const MachineSurvey &survey = state.of(founder);
+    const bool exists = !survey.corosyncConf.isEmpty();
+    std::vector<Step> steps;
+    if (exists && !survey.has("pmxcfs-online"))
+        steps.push_back(regainQuorumStep(founder));
+    // Before the first change that cannot be undone, because a firewall may make it fail.
+    steps.push_back(exchangeKeysStep(spec.node(founder), spec.peerOf(founder).name));
+    if (!exists)
+        steps.push_back(createStep(spec, spec.node(founder)));
+    // A node must join with the links that the cluster has. A missing one is added afterwards.
+    const bool hasSecondLink
+        = exists ? linksOfCorosync(survey.corosyncConf).size() > 1 : spec.hasReplicationLink();
+    steps.push_back(joinStep(spec.node(founder), spec.peerOf(founder), hasSecondLink));
+    return steps;
+}
+} // namespace Core

@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve/pvequorumstage.h"
+
+#include "core/setup/pve/pvefacts.h"
+#include "core/setup/quorumstage.h"
+
+namespace Core
+{
+namespace
+{
+constexpr int firstReleaseWithCorosync3 = 6;
+
+// The ID of the guest whose network card the quorum server has; empty if there is none.
+QString guestThatIsQuorumServer(const SetupState &state)
+{
+    const QStringList lines
+        = QString::fromUtf8(pveGuestFiles(state.of(state.spec.nodes[0].name))).split(u'\n');
+    for (const QString &address : state.of(state.spec.quorumServer).values("mac")) {
+        const QStringList cards = lines.filter(u'=' + address, Qt::CaseInsensitive);
+        if (!cards.isEmpty()) // nodes/NODE/TYPE/ID.conf:net0: ...
+            return cards.first().section(u'/', 3).section(u'.', 0, 0);
+    }
+    return {};
+}
+
+StageReport checkPveQuorum(const SetupState &state)
+{
+    StageReport report = quorumStage().check(state);
+    if (const QString guest = guestThatIsQuorumServer(state); !guest.isEmpty())
+        report.block("setup.quorum.inside",
+                     Message::tr("The quorum server is guest %1 of this cluster, so it would fail "
+                                 "together with a node. Use a third machine.",
+                                 {guest}));
+    return pveReadiness(state, report, firstReleaseWithCorosync3);
+}
+} // namespace
+
+Stage pveQuorumStage()
+{
+    Stage stage = quorumStage();
+    stage.purpose = Message::tr("A third machine provides the vote that lets one node continue "
+                                "alone. HA requires it. Guests keep running while it is added.");
+    stage.check = checkPveQuorum;
+    stage.allSteps
+        = [](const SetupSpec &spec) { return allQuorumSteps(spec, CorosyncHome::Pmxcfs); };
+    return stage;
+}
+} // namespace Core

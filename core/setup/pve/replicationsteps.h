@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/pve/pvefacts.h"
+
+namespace Core
+{
+// Marks the jobs that setup created, and may delete again.
+inline constexpr QStringView setupJobComment = u"binome-setup";
+
+// A storage replication job of a guest.
+struct ReplicatedGuest {
+    PveSetupGuest guest;
+    QString job; // "100-0"
+    QStringList volumes;
+};
+// Its job is the existing one, or else the one that createJobStep() creates.
+ReplicatedGuest replicatedGuestOf(const PveSetupGuest &guest, const SetupState &state);
+
+Step createJobStep(const SetupSpec &spec, const ReplicatedGuest &replicated);
+// Runs the job once, from whichever node has the guest by then. Verified by the snapshot of each
+// volume on the other node.
+Step replicateNowStep(const SetupSpec &spec, const ReplicatedGuest &replicated);
+// Deletes the job and the replica.
+Step deleteJobStep(const ReplicatedGuest &replicated);
+} // namespace Core

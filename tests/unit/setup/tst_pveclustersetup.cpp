@@ -1,0 +1,220 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/runbook.h"
+#include "tests/testmain.h"
+#include "tests/unit/setup/pvesample.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace PveSample;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// The corosync.conf of the captured cluster, before pve2 was added to it.
+QByteArray founderConf()
+{
+    QByteArray conf = Pair("cluster").of(pve1).corosyncConf;
+    const qsizetype start = conf.lastIndexOf("  node {");
+    return conf.remove(start, conf.indexOf('}', start) + 2 - start);
+}
+
+Pair readyToJoin()
+{
+    Pair pair("bare");
+    const Pair later("cluster");
+    for (const NodeName &node : {pve1, pve2}) {
+        for (const char *name : {"address", "replication-saved", "replication-ping"})
+            pair.fact(node, name, qPrintable(later.of(node).values(name).join(u'\n')));
+    }
+    return pair;
+}
+} // namespace
+
+class TstPveClusterSetup : public QObject
+{
+    Q_OBJECT
+private slots:
+    void progressIsReadFromTheMachines()
+    {
+        QCOMPARE(Pair("bare").states(),
+                 "done ready waiting waiting waiting waiting waiting waiting waiting");
+        QCOMPARE(Pair("cluster").states(),
+                 "done done done done ready ready waiting waiting waiting");
+        QCOMPARE(Pair("storage").states(), "done done done done done done ready waiting waiting");
+        QCOMPARE(Pair("guest").states(), "done done done done done done done ready waiting");
+        QCOMPARE(Pair("complete").states(), "done done done done done done done done done");
+    }
+
+    void aFinishedStageHasNothingToRun()
+    {
+        const Pair pair("complete");
+        for (const Stage &stage : platformOf(pair).stages)
+            QCOMPARE(findings(pair.plan(stage.id)), "setup.done");
+    }
+
+    void anOldClusterBuiltByHandIsNotBlocked()
+    {
+        Pair pair("complete");
+        pair.spec.settings = {};
+        for (SetupNode &node : pair.spec.nodes) {
+            node = {.name = node.name, .clusterAddress = node.clusterAddress};
+            pair.fact(node.name, "pve-version", "5.4-15").fact(node.name, "record", "");
+        }
+        QCOMPARE(pair.states(), "done done done done done skipped skipped skipped skipped");
+    }
+
+    void aReleaseThatIsTooOldIsNamed()
+    {
+        Pair pair("cluster");
+        pair.fact(pve2, "pve-version", "7.4-19");
+        QVERIFY(Testing::PvePair::told(pair.plan("storage"))
+                    .contains("requires Proxmox VE 8 or later, and pve2 has version “7.4-19”"));
+        QCOMPARE(pair.summary("quorum-server"), "Quorum server to add");
+        pair.fact(pve2, "pve-version", "5.4-15");
+        QCOMPARE(findings(pair.plan("quorum-server")), "setup.pve.release");
+    }
+
+    void serversThatDoNotFitAreRefused()
+    {
+        const auto blockersWith = [](const char *name, const char *value) {
+            return findings(Pair("bare").fact(pve2, name, value).plan("servers"));
+        };
+        QCOMPARE(blockersWith("hostname", "pve2.example.org"), "setup.done");
+        QCOMPARE(blockersWith("hostname", "pve"), "setup.hostname");
+        QCOMPARE(blockersWith("own-address", "127.0.1.1"), "setup.pve.hosts");
+        QCOMPARE(blockersWith("pmxcfs", ""), "setup.pve.pmxcfs");
+        QCOMPARE(blockersWith("pve-version", "8.4.1"), "setup.pve.releases");
+    }
+
+    void theJoinIsConfirmedWithTheNodeThatLosesItsConfiguration()
+    {
+        const ActionPlan plan = readyToJoin().plan("cluster");
+        QVERIFY(commands(plan).contains(
+            "pve1# pvecm create duo --link0 192.0.2.1 --link1 198.51.100.1\n"
+            "pve2# pvecm add 192.0.2.1 --use_ssh 1 --link0 192.0.2.2 --link1 198.51.100.2"));
+        QCOMPARE(plan.confirmation, (Confirmation{ConfirmationKind::TypeName, u"pve2"_s, false}));
+    }
+
+    void theNodeWithGuestsFoundsTheCluster()
+    {
+        Pair pair = readyToJoin().fact(pve2, "guest", "nodes/pve2/lxc/200.conf");
+        QVERIFY(commands(pair.plan("cluster")).contains("pve1# pvecm add 192.0.2.2"));
+        pair.fact(pve1, "guest", "nodes/pve1/qemu-server/100.conf");
+        QCOMPARE(findings(pair.plan("cluster")), "setup.pve.guests");
+    }
+
+    void aFounderWhoseWatchdogIsArmedIsRefused()
+    {
+        const Pair pair = readyToJoin().edit("ha-resources", {}, "vm: 100\n");
+        QCOMPARE(findings(pair.plan("cluster")), "setup.pve.ha");
+    }
+
+    void aNodeOfAnotherClusterIsRefused()
+    {
+        for (const NodeName &node : {pve1, pve2}) {
+            Pair pair = readyToJoin();
+            pair.surveys[node].corosyncConf = founderConf().replace("duo", "other");
+            QCOMPARE(findings(pair.plan("cluster")), "setup.cluster.other");
+        }
+        QCOMPARE(findings(readyToJoin().fact(pve2, "authkey", "ab").plan("cluster")),
+                 "setup.pve.authkey");
+    }
+
+    void aNameThatPvecmRejectsIsRefused()
+    {
+        for (const QString &name : {u"sixteen-letters1"_s, u"with_line"_s, u"duo-"_s}) {
+            Pair pair = readyToJoin();
+            pair.spec.clusterName = name;
+            QCOMPARE(findings(pair.plan("cluster")), "setup.pve.name");
+        }
+    }
+
+    void anInterruptedJoinResumes()
+    {
+        Pair pair = readyToJoin().fact(pve1, "pmxcfs-online", "1");
+        pair.surveys[pve1].corosyncConf = founderConf();
+        QCOMPARE(pair.summary("cluster"), "Second node to join");
+        const QByteArray join = commands(pair.plan("cluster"));
+        QVERIFY(join.contains("pvecm add") && !join.contains("pvecm create")
+                && !join.contains("pvecm expected"));
+
+        pair.surveys[pve1].corosyncConf = Pair("cluster").of(pve1).corosyncConf;
+        pair.fact(pve1, "pmxcfs-online", "");
+        QVERIFY(commands(pair.plan("cluster")).startsWith("pve1# pvecm expected 1"));
+
+        pair.fact(pve2, "active", "binome-setup");
+        QCOMPARE(pair.summary("cluster"), "A command is still running");
+    }
+
+    void quorumIsNeverForcedOnAMemberThatIsOffline()
+    {
+        const Pair pair = Pair("cluster").fact(pve1, "pmxcfs-online", "").fact(pve2, "pmxcfs", "");
+        QCOMPARE(findings(pair.plan("cluster")), "setup.pve.offline");
+    }
+
+    void theQuorumServerIsAddedThroughPmxcfs()
+    {
+        const ActionPlan plan = Pair("cluster").plan("quorum-server");
+        QCOMPARE(findings(plan), "");
+        QCOMPARE(plan.confirmation.kind, ConfirmationKind::OneClick);
+        const QByteArray text = commands(plan);
+        QVERIFY(text.contains("+++ /etc/pve/corosync.conf"));
+        QVERIFY(text.indexOf("totem.config_version") > text.indexOf("host: 192.0.2.3"));
+        QVERIFY(text.indexOf("totem.config_version") < text.indexOf("restart corosync-qdevice"));
+        QVERIFY(text.contains("pve1# cp /dev/stdin /etc/pve/corosync.conf"));
+        QVERIFY(!text.contains("corosync-cfgtool -R"));
+    }
+
+    void removingTheQuorumServerDoesNotSetTwoNode()
+    {
+        const ActionPlan plan = Pair("complete").undo("quorum-server");
+        QVERIFY(commands(plan).contains("-   device {"));
+        QVERIFY(!commands(plan).contains("two_node"));
+        QCOMPARE(findings(plan, Severity::Warning), "setup.quorum.needed");
+    }
+
+    void aGuestCannotBeTheQuorumServer()
+    {
+        Pair pair = Pair("guest").withCorosyncOf(Pair("cluster"));
+        QCOMPARE(pair.summary("quorum-server"), "Quorum server to add");
+        pair.fact(qs, "mac", "bc:24:11:00:00:01");
+        QCOMPARE(findings(pair.plan("quorum-server")), "setup.quorum.inside");
+    }
+
+    void aWatchdogThatCannotFenceIsAnErrorOnceHaIsUsed()
+    {
+        QCOMPARE(Pair("cluster").fact(pve2, "active", "").summary("fencing"),
+                 "No guest is under HA");
+        QCOMPARE(findings(Pair("guest").fact(pve2, "active", "pve-ha-lrm").plan("fencing")),
+                 "setup.watchdog.stopped");
+        Pair pair = Pair("guest").fact(pve2, "watchdog-noboot", "yes");
+        QCOMPARE(findings(pair.plan("fencing")), "setup.watchdog.noboot");
+        QCOMPARE(findings(pair.fact(pve2, "watchdog", "iTCO_wdt").plan("fencing")), "setup.done");
+    }
+
+    void invalidSettingsAreRejected()
+    {
+        QVERIFY(specWith("\"zfsPool\": \"fast-1\", \"replicationMinutes\": \"30\""));
+        for (const QByteArray pool : {"-f", "a b", "tank/data", "mirror", "log", "x;reboot"})
+            QVERIFY2(!specWith("\"zfsPool\": \"" + pool + '"'), pool.constData());
+        for (const QByteArray minutes : {"0", "31", "*/5"})
+            QVERIFY2(!specWith("\"replicationMinutes\": \"" + minutes + '"'), minutes.constData());
+    }
+
+    void theRunbookGoesFromTheJoinToTheDrill()
+    {
+        const QString runbook = setupRunbook(Pair("complete"));
+        qsizetype place = 0;
+        for (const char *command : {"pvecm create", "pvecm add", "+++ /etc/pve/corosync.conf",
+                                    "disks/zfs", "pvesm add", "qm create", "pvesr create-local-job",
+                                    "ha-manager add", "ha-manager migrate", "sysrq-trigger"}) {
+            place = runbook.indexOf(QLatin1StringView(command), place);
+            QVERIFY2(place > 0, command);
+        }
+    }
+};
+
+BINOME_TEST(TstPveClusterSetup)
+#include "tst_pveclustersetup.moc"

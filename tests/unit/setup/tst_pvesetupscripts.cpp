@@ -1,0 +1,265 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pmxcfsfile.h"
+#include "core/setup/pve/pvedrillsteps.h"
+#include "core/setup/pve/pvejoinsteps.h"
+#include "core/setup/pve/pvesurvey.h"
+#include "tests/fakecluster/fakeshell.h"
+#include "tests/testmain.h"
+#include "tests/unit/setup/pvesample.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Core;
+using namespace PveSample;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+const QByteArray holdFile = "/etc/systemd/system/corosync.service.d/binome-drill.conf";
+const QByteArray stateFile = "/var/lib/pve-manager/pve-replication-state.json";
+
+// Runs the commands for real. Each node is a folder, to which the system's paths are redirected,
+// and the tools that would change a machine are stand-ins that log their arguments.
+class FolderNodes : public Testing::FakeShell
+{
+public:
+    FolderNodes() : FakeShell({})
+    {
+        for (const char *name : {"systemd-run", "systemctl", "journalctl", "pvesr", "ssh", "zfs",
+                                 "zpool", "qm", "sync"})
+            tool(name, {});
+        tool("corosync-quorumtool", "echo ' A,V,NMW'; echo ' A,V,NMW'; echo 'Nodes: 1'");
+        write(pve1, "/proc/sys/kernel/random/boot_id", "first\n");
+        write(pve1, "/etc/pve/local/qemu-server/100.conf", {});
+        patience = 3;
+    }
+
+    Expected<CommandOutput> run(const NodeName &on, const Command &command) override
+    {
+        static const QRegularExpression paths(
+            u"(?<![\\w/])/(etc|var|root|sys|proc/sys|proc/meminfo)"_s);
+        QStringList arguments = command.arguments;
+        arguments.replaceInStrings(paths, pathOn(on, "/\\1"));
+        QProcess process;
+        process.start(u"env"_s,
+                      QStringList{u"PATH=%1:/usr/bin:/bin"_s.arg(m_folder.filePath(u"bin"_s)),
+                                  u"ROOT="_s + pathOn(on, {}), command.program}
+                          + arguments);
+        process.write(command.input);
+        process.closeWriteChannel();
+        process.waitForFinished();
+        return CommandOutput{process.exitCode(),
+                             process.readAllStandardOutput(),
+                             process.readAllStandardError(),
+                             {}};
+    }
+
+    void tool(const QByteArray &name, const QByteArray &script) const
+    {
+        const NodeName bin(u"bin"_s);
+        write(bin, '/' + name, "#!/bin/sh\necho \"${0##*/} $*\" >>\"$ROOT.log\"\n" + script + '\n');
+        QFile::setPermissions(pathOn(bin, '/' + name),
+                              QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    }
+    void write(const NodeName &node, const QByteArray &path, const QByteArray &content) const
+    {
+        QFile file(pathOn(node, path));
+        QVERIFY(QDir().mkpath(QFileInfo(file).path()) && file.open(QIODevice::WriteOnly));
+        file.write(content);
+    }
+    QByteArray read(const NodeName &node, const QByteArray &path) const
+    {
+        QFile file(pathOn(node, path));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    QByteArray log(const NodeName &node) const { return read(node, ".log"); }
+    QByteArray outcomeOf(const Step &step)
+    {
+        const Expected<void> done
+            = step.execute(*this).and_then([&] { return step.verify(*this); });
+        return done ? "done"_qba : (logText(done.error().what) + done.error().detail).toUtf8();
+    }
+
+private:
+    QString pathOn(const NodeName &node, const QByteArray &path) const
+    {
+        return m_folder.filePath(node.text()) + QString::fromUtf8(path);
+    }
+
+    QTemporaryDir m_folder;
+};
+
+ReplicatedGuest guest100(const QStringList &volumes)
+{
+    return {{.id = 100, .node = pve1}, u"100-0"_s, volumes};
+}
+
+// Without volumes they are: reset, measure, rejoin and record.
+std::vector<Step> drillSteps()
+{
+    return pveDrillSteps(specWith({}).value(), guest100({}), u"first"_s);
+}
+
+QByteArray jobState(const QByteArray &fields)
+{
+    return "{\"100\":{\"local/pve2\":{" + fields + "}}}";
+}
+
+QByteArray replicateWith(FolderNodes &nodes, const QByteArray &result)
+{
+    nodes.write(pve1, stateFile, jobState("\"last_sync\":1000,\"fail_count\":0"));
+    nodes.tool("pvesr", "echo '" + jobState(result) + "' >\"$ROOT\"" + stateFile);
+    return nodes.outcomeOf(
+        replicateNowStep(specWith({}).value(), guest100({u"vm-100-disk-0"_s, u"vm-100-disk-1"_s})));
+}
+} // namespace
+
+class TstPveSetupScripts : public QObject
+{
+    Q_OBJECT
+private slots:
+    void theSurveyLeavesSecretsOnTheNode()
+    {
+        FolderNodes nodes;
+        nodes.write(
+            pve1, "/etc/pve/nodes/pve1/qemu-server/100.conf",
+            "cipassword: hunter2\nname: web\nscsi0: tank:vm-100-disk-0\n[old]\nname: was\n");
+        nodes.write(pve1, "/etc/pve/storage.cfg", "cifs: nas\n\tpassword hunter2\n");
+        nodes.write(pve1, "/etc/pve/binome/drill-100", "131 1798330000\n");
+        const QByteArray helpers = "fact() { echo \"$1 $2\"; }; holds() { :; };\n"
+                                   "encoded() { shift; \"$@\"; }\n";
+        nodes.tool("getent", {});
+        const QByteArray script = helpers + pveSurvey(specWith({}).value(), pve1);
+        const QByteArray out = nodes.run(pve1, scriptCommand(QString::fromUtf8(script)))->out;
+        QVERIFY(out.contains("scsi0: tank:") && out.contains("cifs: nas")
+                && !out.contains("hunter2"));
+        Pair pair("bare");
+        pair.surveys[pve1].facts = parseSurveyFacts(out);
+        QCOMPARE(chosenPveGuest(pair).value_or(PveSetupGuest()).name, u"web"_s);
+        QCOMPARE(pveRecord(pair, u"drill-100"_s), u"131 1798330000"_s);
+    }
+
+    void aLostConnectionLeavesTheOldFileInPmxcfs()
+    {
+        FolderNodes nodes;
+        const QString path = u"/etc/pve/corosync.conf"_s;
+        QVERIFY(executed(nodes, pve1, pmxcfsWriteCommand(path, "old")));
+        Command cut = pmxcfsWriteCommand(path, "a new file");
+        cut.input.chop(3);
+        QVERIFY(!executed(nodes, pve1, cut));
+        QCOMPARE(nodes.read(pve1, "/etc/pve/corosync.conf"), "old");
+        QCOMPARE(nodes.read(pve1, "/etc/pve/corosync.conf.binome"), "");
+    }
+
+    void aJoinThatFailsWithStatusZeroIsReportedInPvecmsWords()
+    {
+        FolderNodes nodes;
+        nodes.tool("journalctl", "echo copy corosync auth key; echo cannot rsync data");
+        const Step join = pveJoinSteps({specWith({}).value()}, pve1).back();
+        QVERIFY(nodes.outcomeOf(join).startsWith(
+            "pve2 has not joined the cluster. Last output: cannot rsync data"));
+        QVERIFY(nodes.log(pve2).contains("--unit=binome-setup pvecm add"));
+        for (const NodeName &node : {pve1, pve2}) {
+            nodes.write(node, "/etc/pve/.members", "\"quorate\": 1\n\"online\": 1\n\"online\": 1");
+            nodes.write(node, "/etc/pve/nodes/pve2/pve-ssl.pem", "certificate");
+        }
+        QCOMPARE(nodes.outcomeOf(join), "done");
+        nodes.tool("systemd-run", "exit 255");
+        QVERIFY(!join.execute(nodes));
+    }
+
+    void keysAreExchangedOnceAndOthersKept()
+    {
+        FolderNodes nodes;
+        nodes.write(pve1, "/etc/pve/priv/authorized_keys", "ssh-rsa ADMIN");
+        nodes.write(pve1, "/etc/ssh/ssh_host_rsa_key.pub", "ssh-rsa HOST root@pve1\n");
+        nodes.write(pve2, "/root/.ssh/id_rsa.pub", "ssh-rsa JOINING root@pve2\n");
+        const Step exchange = pveJoinSteps({specWith({}).value()}, pve1).front();
+        QCOMPARE(nodes.outcomeOf(exchange), "done");
+        QCOMPARE(nodes.outcomeOf(exchange), "done");
+        QCOMPARE(nodes.read(pve1, "/etc/pve/priv/authorized_keys"),
+                 "ssh-rsa ADMIN\nssh-rsa JOINING root@pve2\n");
+        QCOMPARE(nodes.read(pve2, "/root/.ssh/known_hosts"), "\n192.0.2.1 ssh-rsa HOST\n");
+        nodes.tool("ssh", "exit 255");
+        QVERIFY(nodes.outcomeOf(exchange).startsWith("pve2 cannot log in"));
+    }
+
+    void aReplicationIsVerifiedByEachSnapshotOnTheTarget()
+    {
+        const QByteArray snapshot = "echo tank/vm-100-disk-0@__replicate_100-0_2000__";
+        FolderNodes nodes;
+        nodes.tool("zfs", snapshot + "; echo tank/vm-100-disk-1@__replicate_100-0_2000__");
+        QCOMPARE(replicateWith(nodes, "\"last_sync\":2000"), "done");
+        QCOMPARE(nodes.log(pve1), "pvesr schedule-now 100-0\n");
+        FolderNodes partial;
+        partial.tool("zfs", snapshot);
+        QVERIFY(replicateWith(partial, "\"last_sync\":2000").startsWith("pve2 has no replica"));
+    }
+
+    void anOldOrFailedRunIsNoSuccess()
+    {
+        FolderNodes failing;
+        QCOMPARE(
+            replicateWith(failing, "\"last_sync\":1000,\"fail_count\":1,\"error\":\"no space\""),
+            "The last replication failed: no space");
+        FolderNodes idle;
+        QCOMPARE(replicateWith(idle, "\"last_sync\":1000"),
+                 "The replication has not finished yet.");
+    }
+
+    void theResetHoldsTheNodeOutUntilItIsReleased()
+    {
+        FolderNodes nodes;
+        const std::vector<Step> steps = drillSteps();
+        nodes.write(pve1, "/var/run/qemu-server/100.pid", "1\n");
+        QCOMPARE(nodes.outcomeOf(steps[0]), "done");
+        QCOMPARE(nodes.log(pve1).count("sysrq-trigger"), 1);
+        QVERIFY(nodes.outcomeOf(steps[2]).startsWith("pve1 has not come back"));
+        QVERIFY(nodes.read(pve1, holdFile).contains("ExecStartPre"));
+        nodes.write(pve1, "/proc/sys/kernel/random/boot_id", "second\n");
+        nodes.write(pve1, "/etc/pve/.members", "\"quorate\": 1");
+        QCOMPARE(nodes.outcomeOf(steps[2]), "done");
+        QCOMPARE(nodes.read(pve1, holdFile), "");
+    }
+
+    void theResetIsRefusedIfAnythingChangedSinceThePlan()
+    {
+        const QList<std::function<void(FolderNodes &)>> changes{
+            [](FolderNodes &nodes) { nodes.write(pve1, "/var/run/qemu-server/101.pid", "1\n"); },
+            [](FolderNodes &nodes) {
+                nodes.write(pve1, "/sys/fs/cgroup/lxc/200/cgroup.procs", {});
+            },
+            [](FolderNodes &nodes) { nodes.write(pve1, "/proc/sys/kernel/random/boot_id", "new"); },
+            [](FolderNodes &nodes) { nodes.tool("corosync-quorumtool", "echo ' A,NV,NMW'"); }};
+        for (const auto &change : changes) {
+            FolderNodes nodes;
+            change(nodes);
+            QVERIFY(!drillSteps().front().execute(nodes));
+            QVERIFY(!nodes.log(pve1).contains("systemd-run"));
+            QCOMPARE(nodes.read(pve1, holdFile), "");
+        }
+    }
+
+    void theFailoverEndsWhenTheGuestRunsOnTheOtherNode()
+    {
+        FolderNodes nodes;
+        const std::vector<Step> steps = drillSteps();
+        QCOMPARE(nodes.outcomeOf(steps[0]), "done");
+        nodes.tool("qm", "echo status: stopped");
+        QVERIFY(nodes.outcomeOf(steps[1]).startsWith("HA did not start guest 100 on pve2"));
+        nodes.tool("qm", "echo status: running");
+        QCOMPARE(nodes.outcomeOf(steps[1]), "done");
+        QVERIFY(steps[3].execute(nodes));
+        const QByteArrayList record = nodes.read(pve1, "/etc/pve/binome/drill-100").split(' ');
+        QVERIFY(record.first().toInt() < 60);
+        QVERIFY(QDateTime::currentSecsSinceEpoch() - record.last().toLongLong() < 60);
+    }
+};
+
+BINOME_TEST(TstPveSetupScripts)
+#include "tst_pvesetupscripts.moc"
