@@ -64,7 +64,8 @@ QString riskId(const QList<Failure> &failures)
 
 QStringList possibleRiskIds(const QList<NodeName> &nodes)
 {
-    QStringList ids{riskId({{FailureKind::ClusterLink, {}}})};
+    QStringList ids{riskId({{FailureKind::ClusterLink, {}}}),
+                    riskId({{FailureKind::ReplicationLink, {}}})};
     for (const NodeName &node : nodes)
         ids << riskId(powerLossWithBmc(node)) << riskId({{FailureKind::Network, node}});
     return ids;

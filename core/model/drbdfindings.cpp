@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/drbdfindings.h"
 
+#include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/model/health.h"
 
@@ -32,26 +33,16 @@ Finding finding(const char *id, Severity severity, const char *text, const QList
     return found;
 }
 
-// 8.4 has it in "disk", 9 in "net"; 8.3 called the handler outdate-peer.
-bool fences(const DrbdResourceConfig &resource)
-{
-    const QString policy = QStringLiteral("resource-and-stonith");
-    const bool wanted
-        = valueOf(resource, "disk/fencing") == policy || valueOf(resource, "net/fencing") == policy;
-    const bool handler = settingOf(resource, QStringLiteral("handlers/fence-peer"))
-        || settingOf(resource, QStringLiteral("handlers/outdate-peer"));
-    return wanted && handler;
-}
-
+// `isManaged`: the cluster manager starts DRBD, so the node does not wait for its peer at boot.
 void judgeResource(QList<Finding> &findings, const DrbdResourceConfig &resource,
-                   const EvidenceRef &evidence)
+                   const EvidenceRef &evidence, bool isManaged)
 {
     const auto find = [&](const char *id, Severity severity, const char *text,
                           const QList<Argument> &more = {}) {
         findings << finding(id, severity, text, QList<Argument>{resource.name.text()} + more,
                             evidence);
     };
-    if (dualPrimary(resource) && !fences(resource))
+    if (dualPrimary(resource) && !fencesPeer(resource))
         find("C20", Severity::Warning,
              QT_TRANSLATE_NOOP("Core",
                                "%1 allows dual-primary without DRBD fencing, so both nodes keep "
@@ -73,7 +64,7 @@ void judgeResource(QList<Finding> &findings, const DrbdResourceConfig &resource,
              {policy});
     // Never with a finite time as advice: it starts a side alone on what may be the older copy.
     const QString wait = valueOf(resource, "startup/wfc-timeout");
-    if (wait.isEmpty() || wait == QStringLiteral("0"))
+    if (!isManaged && (wait.isEmpty() || wait == QStringLiteral("0")))
         find("C23", Severity::Warning,
              QT_TRANSLATE_NOOP(
                  "Core",
@@ -93,8 +84,9 @@ void judge(QList<Finding> &findings, const Teller<DrbdConfig> &node,
            const ClusterSnapshot &snapshot)
 {
     const QList<DrbdResourceConfig> &resources = node.told.resources;
+    const bool isManaged = !kindOf(snapshot).keepsDrbdRole(node.machine.name, snapshot).isEmpty();
     for (const DrbdResourceConfig &resource : resources)
-        judgeResource(findings, resource, node.evidence);
+        judgeResource(findings, resource, node.evidence, isManaged);
     if (resources.size() == 1 && dualPrimary(resources.first()) && guestsOnBothNodes(snapshot))
         findings << finding(
             "C24", Severity::Warning,

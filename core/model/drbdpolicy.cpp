@@ -171,4 +171,17 @@ std::optional<Rate> minimumRate(const DrbdResourceConfig &resource)
     const std::optional<Rate> rate = rateOf(resource, "disk/c-min-rate");
     return rate ? rate : rateOf(resource, "syncer/c-min-rate");
 }
+
+// 8.4 has the policy in "disk", 9 in "net"; 8.3 called the handler outdate-peer.
+bool fencesPeer(const DrbdResourceConfig &resource)
+{
+    const auto isStonith = [&resource](const QString &key) {
+        const DrbdSetting *setting = settingOf(resource, key);
+        return setting && setting->value == u"resource-and-stonith";
+    };
+    const bool hasHandler = settingOf(resource, QStringLiteral("handlers/fence-peer"))
+        || settingOf(resource, QStringLiteral("handlers/outdate-peer"));
+    return hasHandler
+        && (isStonith(QStringLiteral("disk/fencing")) || isStonith(QStringLiteral("net/fencing")));
+}
 } // namespace Core

@@ -24,4 +24,6 @@ QList<DrbdPolicy> policiesOf(const DrbdResourceConfig &resource);
 std::optional<Rate> configuredRate(const DrbdResourceConfig &resource);
 std::optional<Rate> minimumRate(const DrbdResourceConfig &resource);
 
+// Whether a Primary that loses its peer suspends I/O until a handler has fenced that peer.
+bool fencesPeer(const DrbdResourceConfig &resource);
 } // namespace Core

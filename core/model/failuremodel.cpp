@@ -116,7 +116,7 @@ void FailureModel::keepNodes(Prediction &told, const LostParts &loss) const
     if (!loss.unreached.isEmpty())
         loseUsersNetwork(told, loss.unreached);
     if (loss.link)
-        told.timeline << afterCut(m_guests, m_copies, m_takeover);
+        cutReplicationLink(told, m_guests, m_copies, m_takeover, m_snapshot);
     for (const NodeName &node : loss.bmcs)
         told.timeline << timelineEntry(
             VerdictState::Ok, "rule 9",

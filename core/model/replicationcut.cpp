@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/replicationcut.h"
 
+#include "core/model/drbdpolicy.h"
+#include "core/model/timeline.h"
+
 #include <QSet>
 
 #include <algorithm>
@@ -35,6 +38,17 @@ bool isPrimaryOnBoth(const ReplicationView &copy)
     return std::ranges::all_of(copy.sides, [](const DrbdResource &side) {
         return side.role == Role::Primary && side.peers.value(0).role == Role::Primary;
     });
+}
+
+bool fencesOnCut(const ReplicationView &copy, const ClusterSnapshot &snapshot)
+{
+    const std::vector<Teller<DrbdConfig>> nodes = tellersOf(snapshot, &Machine::drbdConfig);
+    const ResourceName name(copy.name.text().section(u'/', 0, 0)); // without the volume
+    const auto fences = [&name](const Teller<DrbdConfig> &node) {
+        const DrbdResourceConfig *resource = resourceNamed(node.told, name);
+        return resource && fencesPeer(*resource);
+    };
+    return replicates(copy) && isPrimaryOnBoth(copy) && std::ranges::any_of(nodes, fences);
 }
 
 struct Copies {
@@ -103,5 +117,34 @@ QList<Consequence> afterCut(const QList<GuestView> &guests, const QList<Replicat
                 QT_TRANSLATE_NOOP(
                     "Core", "both nodes keep running, and %1 resyncs when the link is restored"));
     return lines;
+}
+
+// Both nodes call their handler, so either may win. The loser may be powered off, which also stops
+// guests on other resources.
+void cutReplicationLink(Prediction &prediction, const QList<GuestView> &guests,
+                        const QList<ReplicationView> &copies, const Takeover &takeover,
+                        const ClusterSnapshot &snapshot)
+{
+    Copies fenced;
+    QList<ReplicationView> unfenced;
+    for (const ReplicationView &copy : copies) {
+        if (fencesOnCut(copy, snapshot))
+            fenced.add(copy);
+        else
+            unfenced << copy;
+    }
+    prediction.timeline << afterCut(guests, unfenced, takeover);
+    if (fenced.names.isEmpty())
+        return;
+    prediction.designRisk = std::ranges::all_of(prediction.timeline, [](const Consequence &line) {
+        return line.state == VerdictState::Ok;
+    });
+    fenced.tell(prediction.timeline, VerdictState::Warning, "rule 14",
+                QT_TRANSLATE_NOOP("Core",
+                                  "DRBD suspends writes to %1 until one node has fenced the other; "
+                                  "the guests of the fenced node are interrupted"));
+    for (GuestFate &fate : prediction.guests)
+        setFate(fate, Fate::Unknown, "rule 14",
+                QT_TRANSLATE_NOOP("Core", "either node could survive"));
 }
 } // namespace Core

@@ -181,6 +181,8 @@ private:
     void fixLinks()
     {
         const bool race = has(GuestImpact::FenceRace);
+        if (race && includes(m_prediction, Core::FailureKind::ReplicationLink))
+            return add({tr("Bond two network interfaces for the replication link")});
         if (race && !hasQuorumServer())
             addQuorumServer();
         if (race && hasResources(m_view))

@@ -4,6 +4,7 @@
 #include "core/ctl/commandtable.h"
 #include "core/model/designrisks.h"
 #include "core/model/patch.h"
+#include "core/parse/drbdconf.h"
 #include "tests/testmain.h"
 #include "tests/unit/provensample.h"
 
@@ -58,6 +59,25 @@ private slots:
         QVERIFY(
             !riskIds(withQuorumDisk({.votes = 1, .masterWins = true})).contains(u"cluster-link"));
         QVERIFY(!riskIds(withQuorumDisk({})).contains(u"cluster-link"));
+    }
+
+    void drbdFencingTurnsACutLinkIntoADesignRisk()
+    {
+        ClusterSnapshot snapshot = proven();
+        snapshot.machines[node(1)].running.value = RunningGuests{{100}};
+        snapshot.machines[node(2)].running.value = RunningGuests{{101, 102}}; // both write to r1
+        QCOMPARE(freshHealthOf(snapshot).nextFailure.state, VerdictState::Warning);
+        QVERIFY(!riskIds(snapshot).contains(u"replication-link"));
+
+        const DrbdConfig fencing = parseDrbdConf("common { disk { fencing resource-and-stonith; }"
+                                                 " handlers { fence-peer /fence; } }"
+                                                 " resource r1 { } resource r2 { }")
+                                       .value_or(DrbdConfig());
+        for (const int id : {1, 2})
+            snapshot.machines[node(id)].drbdConfig = told(node(id), "drbd-config", fencing);
+        QCOMPARE(freshHealthOf(snapshot).nextFailure.state, VerdictState::Ok);
+        QVERIFY(riskIds(snapshot).contains(u"replication-link"));
+        QVERIFY(possibleRiskIds(nodesOf(snapshot)).contains(u"replication-link"));
     }
 
     void anAcceptedRiskIsListedButNotCounted()

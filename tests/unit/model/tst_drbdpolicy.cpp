@@ -112,6 +112,18 @@ private slots:
         QCOMPARE(found.first().evidence.size(), 2);
     }
 
+    void aNodeDoesNotWaitAtBootIfPacemakerStartsDrbd()
+    {
+        ClusterSnapshot snapshot = cluster(resource(""), resource(""));
+        PacemakerStatus status;
+        status.resources << PacemakerResource{.agent = QStringLiteral("ocf:linbit:drbd")};
+        for (Machine &machine : snapshot.machines) {
+            machine.providers = {QStringLiteral("pacemaker")};
+            machine.pacemaker = Sample::told(machine.name, "crm-mon", status);
+        }
+        QVERIFY(drbdFindings(recognised(snapshot)).isEmpty());
+    }
+
     void nodesThatDifferAreTold()
     {
         QCOMPARE(ids(resource(calm), resource(calm + "net { max-buffers 8000; }")),
