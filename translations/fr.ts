@@ -13666,6 +13666,18 @@
         <source>%1 has not joined the cluster.</source>
         <translation>%1 n’a pas rejoint le cluster.</translation>
     </message>
+    <message>
+        <source>DRBD suspends writes to %1 until one node has fenced the other; the guests of the fenced node are interrupted</source>
+        <translation>DRBD suspend les écritures sur %1 jusqu’au fencing d’un des nœuds, dont les VM sont interrompues</translation>
+    </message>
+    <message>
+        <source>Stop Pacemaker on %1</source>
+        <translation>Arrêter Pacemaker sur %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker is still running on %1.</source>
+        <translation>Pacemaker tourne toujours sur %1.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -16453,6 +16465,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Accept</source>
         <translation>Accepter</translation>
+    </message>
+    <message>
+        <source>Bond two network interfaces for the replication link</source>
+        <translation>Agrégez deux interfaces réseau pour le lien de réplication</translation>
     </message>
 </context>
 <context>

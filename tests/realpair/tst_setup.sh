@@ -64,8 +64,10 @@ install_pdu_agent
 outlets="1 9" write_setup
 ends_with 1 'n2 kept running' setup apply second-fencing --yes --pdu-password-file <(say throw-away)
 like '^$' on n1 sh -c 'cibadmin --query | grep pdu- || true'
+pacemaker_says 'Online: \[ n1 n2 \]'
 outlets="1 2" write_setup
 ends_with 0 'second-fencing +done' setup apply second-fencing --yes
+[ "$(xargs <"$world/fenced")" = "n2 n1 n2 n1" ] # the cluster did not fence them as well
 like 'target="n1" index="2" devices="pdu-n1"' on n1 cibadmin --query --scope fencing-topology
 ends_with 77 'Remove the fencing levels first' setup undo fencing --yes
 ends_with 0 'Done and verified' setup undo second-fencing --yes

@@ -80,6 +80,52 @@ QString pduDeviceXml(const SetupSpec &spec, const NodeName &victim, const QStrin
         .arg(id, spec.settings[pduAgentSetting()], pduTestRecord(spec, victim), pairs,
              victim.text().toHtmlEscaped(), firstDevice.toHtmlEscaped());
 }
+
+// Otherwise the peer would also fence the node, and fail to while its BMC has no power.
+Step stopPacemakerStep(const NodeName &victim)
+{
+    return testedStep({.title = Message::tr("Stop Pacemaker on %1", {victim.text()}),
+                       .timeout = 3min,
+                       .pointOfNoReturn = true},
+                      {{victim, visibleScript("systemctl stop pacemaker")}},
+                      {{victim, visibleScript("! pidof pacemakerd"),
+                        Message::tr("Pacemaker is still running on %1.", {victim.text()})}});
+}
+
+// Only a node that still runs the same boot proves that the outlet is wrong.
+bool keptRunning(Shell &shell, const NodeName &victim, const QString &bootId)
+{
+    Command query = commandLine({u"cat"_s, u"/proc/sys/kernel/random/boot_id"_s});
+    query.timeout = 10s;
+    const Expected<CommandOutput> boot = shell.run(victim, query);
+    return boot && boot->out.trimmed() == bootId.toLatin1();
+}
+
+Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QString &bootId)
+{
+    const QString &name = victim.text();
+    Step step
+        = testedStep({.title = Message::tr("Switch the outlet of %1 off and on", {name}),
+                      .timeout = 3min,
+                      .pointOfNoReturn = true},
+                     {{spec.peerOf(victim).name, agentCommand(spec, victim, u"reboot"_s)}}, {});
+    const Message wrongOutlet = Message::tr(
+        "%1 kept running. The outlet is wrong, or the server has a second power supply.", {name});
+    step.execute = [=, cycle = step.execute](Shell &shell) -> Expected<void> {
+        const Expected<void> cycled = cycle(shell);
+        if (!keptRunning(shell, victim, bootId))
+            return cycled;
+        return executed(shell, victim, visibleScript("systemctl start pacemaker"))
+            .and_then([&] { return cycled; })
+            .and_then([&]() -> Expected<void> { return unseen(wrongOutlet); });
+    };
+    step.verify = [=](Shell &shell) -> Expected<void> {
+        if (keptRunning(shell, victim, bootId))
+            return unseen(wrongOutlet);
+        return {};
+    };
+    return step;
+}
 } // namespace
 
 Setting pduSetting()
@@ -163,24 +209,9 @@ std::vector<Step> pduTestSteps(const SetupSpec &spec, const NodeName &victim, co
 {
     const NodeName peer = spec.peerOf(victim).name;
     const QString &name = victim.text();
-    Step cycle = testedStep({.title = Message::tr("Switch the outlet of %1 off and on", {name}),
-                             .timeout = 3min,
-                             .pointOfNoReturn = true},
-                            {{peer, agentCommand(spec, victim, u"reboot"_s)}}, {});
-    // Only a node that still runs the same boot proves that the outlet is wrong.
-    cycle.verify = [=](Shell &shell) -> Expected<void> {
-        Command query = commandLine({u"cat"_s, u"/proc/sys/kernel/random/boot_id"_s});
-        query.timeout = 10s;
-        const Expected<CommandOutput> boot = shell.run(victim, query);
-        if (boot && boot->out.trimmed() == bootId.toLatin1())
-            return unseen(Message::tr("%1 kept running. The outlet is wrong, or the server has a "
-                                      "second power supply.",
-                                      {name}));
-        return {};
-    };
     const Command isRegistered = visibleScript(
         R"(crm_resource --locate --resource "$1" | grep 'running on')", {pduDeviceOf(victim)});
-    return {std::move(cycle),
+    return {stopPacemakerStep(victim), cycleOutletStep(spec, victim, bootId),
             testedStep({.title = Message::tr("Wait for %1 to rejoin", {name}),
                         .timeout = 20min,
                         .mayStopWatching = true},
