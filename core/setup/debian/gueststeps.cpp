@@ -76,7 +76,7 @@ constexpr auto domainResourceTemplate = R"(<configuration><resources>
 </constraints></configuration>)";
 
 constexpr auto copyImageScript = R"sh(lvs --noheadings -o lv_tags "$1" | grep -q binome-copying ||
-  cmp -n 1048576 "$3" /dev/zero || exit
+  dd if="$3" bs=1M count=1 iflag=direct status=none | cmp -n 1048576 - /dev/zero || exit
 lvchange --addtag binome-copying "$1" && qemu-img convert -n -t none -O raw "$2" "$3")sh";
 
 constexpr auto isRunningScript

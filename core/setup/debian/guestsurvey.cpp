@@ -26,7 +26,8 @@ echo "$groupRow" | { read -r free tags; fact group-free "$free"; fact group-tags
 timeout 20 lvs $report -o lv_size,lv_tags "$group/$guest" |
   { read -r size tags; fact volume-size "$size"; fact volume-tags "$tags"; }
 fact volume-type "$(blkid -p -o value -s TYPE "/dev/$group/$guest")"
-holds volume-blank cmp -n 1048576 "/dev/$group/$guest" /dev/zero
+# DRBD writes past the page cache of its backing device, so the read must bypass it too.
+dd if="/dev/$group/$guest" bs=1M count=1 iflag=direct status=none | holds volume-blank cmp -n 1048576 - /dev/zero
 if [ -e "$resourceFile" ]; then
   fact resource-file "$(checksum <"$resourceFile")"
   holds resource-ours grep -F "disk /dev/$group/$guest;" "$resourceFile"

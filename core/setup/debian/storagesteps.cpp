@@ -83,7 +83,8 @@ constexpr auto deleteResourceScript = R"sh(cibadmin --delete-all --force \
 // The guard is repeated on the node, in the same command as the removal.
 constexpr auto removeVolumeScript = R"sh([ ! -e "$2" ] || drbdadm down "${1#*/}" || exit
 if [ -e "/dev/$1" ]; then
-  cmp -n 1048576 "/dev/$1" /dev/zero && lvremove --yes "$1" || exit
+  dd if="/dev/$1" bs=1M count=1 iflag=direct status=none | cmp -n 1048576 - /dev/zero &&
+    lvremove --yes "$1" || exit
 fi
 rm -f "$2")sh";
 } // namespace

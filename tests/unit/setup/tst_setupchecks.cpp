@@ -3,12 +3,15 @@
 #include "core/action/engine/planqueries.h"
 #include "core/setup/setupchecks.h"
 #include "core/setup/setuphistory.h"
+#include "core/setup/stages.h"
 #include "tests/setupsample.h"
 #include "tests/testmain.h"
 
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <algorithm>
 
 using namespace Core;
 using namespace Qt::StringLiterals;
@@ -25,7 +28,11 @@ private slots:
             SetupChecks checks(SetupSample::profile(), machines);
             checks.check();
             QSignalSpy(&checks, &SetupChecks::finished).wait();
-            return checks.stages()[4].failingSince.value_or(QDateTime());
+            const QList<StageStatus> stages = checks.stages();
+            const auto quorum = std::ranges::find(
+                stages, stageNamed(QStringLiteral("quorum-server")), &StageStatus::stage);
+            return quorum == stages.end() ? QDateTime()
+                                          : quorum->failingSince.value_or(QDateTime());
         };
         QVERIFY(!quorumFailingSince().isValid());
         machines.moment = "complete";
