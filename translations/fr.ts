@@ -87,12 +87,8 @@
         <translation>Quorum perdu sur %1</translation>
     </message>
     <message>
-        <source>HA guests are stopped there and /etc/pve is read-only</source>
-        <translation>les VM en HA y sont arrêtées et /etc/pve est en lecture seule</translation>
-    </message>
-    <message>
         <source>%1 remaining at %2, syncing from %3</source>
-        <translation>encore %1 à %2, source&#xa0;: %3</translation>
+        <translation>reste %1, débit de %2, source&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 done</source>
@@ -155,7 +151,7 @@
     </message>
     <message>
         <source>line %1, column %2: expected %3</source>
-        <translation>ligne %1, colonne %2&#xa0;: élément attendu&#xa0;: %3</translation>
+        <translation>ligne %1, colonne %2&#xa0;: attendu&#xa0;: %3</translation>
     </message>
     <message>
         <source>“Quorate” or “Inquorate”</source>
@@ -348,10 +344,6 @@
         <translation>le journal d’une migration</translation>
     </message>
     <message>
-        <source>nothing may follow the end of “&lt;%1&gt;”</source>
-        <translation>rien ne peut suivre la fin de «&#xa0;&lt;%1&gt;&#xa0;»</translation>
-    </message>
-    <message>
         <source>“&amp;” must be written “&amp;amp;” here</source>
         <translation>«&#xa0;&amp;&#xa0;» s’écrit «&#xa0;&amp;amp;&#xa0;» ici</translation>
     </message>
@@ -362,10 +354,6 @@
     <message>
         <source>“&lt;” must be written “&amp;lt;” in a value, or a quote is missing before it</source>
         <translation>«&#xa0;&lt;&#xa0;» s’écrit «&#xa0;&amp;lt;&#xa0;» dans une valeur, ou il manque un guillemet avant ce caractère</translation>
-    </message>
-    <message>
-        <source>this is not well-formed XML</source>
-        <translation>le document XML est mal formé</translation>
     </message>
     <message>
         <source>line %1, column %2: %3</source>
@@ -421,7 +409,7 @@
     </message>
     <message>
         <source>The BMC %1 refused the password.</source>
-        <translation>La carte IPMI %1 refuse le mot de passe.</translation>
+        <translation>La carte IPMI %1 a refusé le mot de passe.</translation>
     </message>
     <message>
         <source>The BMC %1 is busy.</source>
@@ -598,7 +586,7 @@
     </message>
     <message>
         <source>The channel to the machine was closed</source>
-        <translation>Le canal vers la machine a été fermé</translation>
+        <translation>Le canal SSH vers la machine a été fermé</translation>
     </message>
     <message>
         <source>The recording cannot be written: %1</source>
@@ -656,7 +644,7 @@
     </message>
     <message>
         <source>%1, port %2 cannot be reached</source>
-        <translation>%1, port %2, est injoignable</translation>
+        <translation>%1 est injoignable sur le port %2</translation>
     </message>
     <message>
         <source>%1 closed the connection during the key exchange</source>
@@ -700,7 +688,7 @@
     </message>
     <message>
         <source>fencing: writes wait until the handler has fenced the peer</source>
-        <translation>fencing&#xa0;: les écritures sont suspendues jusqu’à ce que le handler ait fencé le pair</translation>
+        <translation>fencing&#xa0;: les écritures sont suspendues jusqu’à la fin du fencing de l’autre nœud</translation>
     </message>
     <message>
         <source>at boot both sides become Primary</source>
@@ -716,7 +704,7 @@
     </message>
     <message>
         <source>at boot the node waits %1 s for its peer</source>
-        <translation>au démarrage, le nœud attend son pair pendant %1 s</translation>
+        <translation>au démarrage, le nœud attend l’autre pendant %1 s</translation>
     </message>
     <message>
         <source>at boot %1 becomes Primary</source>
@@ -732,7 +720,7 @@
     </message>
     <message>
         <source>paused on the other side (pause-sync)</source>
-        <translation>mise en pause sur le pair (pause-sync)</translation>
+        <translation>mise en pause sur l’autre nœud (pause-sync)</translation>
     </message>
     <message>
         <source>the replication link is congested</source>
@@ -868,7 +856,7 @@
     </message>
     <message>
         <source>set %1 to %2</source>
-        <translation>définir %1 sur %2</translation>
+        <translation>régler %1 sur %2</translation>
     </message>
     <message>
         <source>remove %1</source>
@@ -924,27 +912,15 @@
     </message>
     <message>
         <source>the quorum disk has neither label nor device</source>
-        <translation>le disque de quorum n’a ni label ni device</translation>
+        <translation>le disque de quorum n’a ni attribut label ni attribut device</translation>
     </message>
     <message>
         <source>qdiskd does not start</source>
         <translation>qdiskd ne démarre pas</translation>
     </message>
     <message>
-        <source>no node would ever have the disk&apos;s vote</source>
-        <translation>aucun nœud n’aurait jamais le vote du disque</translation>
-    </message>
-    <message>
-        <source>quorum_dev_poll is %1 ms and the token %2 ms: they should be the same</source>
-        <translation>quorum_dev_poll vaut %1&#xa0;ms et le token %2&#xa0;ms&#xa0;: ils devraient être égaux</translation>
-    </message>
-    <message>
         <source>“%1” must be a whole number, not “%2”</source>
         <translation>«&#xa0;%1&#xa0;» doit être un nombre entier, et non «&#xa0;%2&#xa0;»</translation>
-    </message>
-    <message>
-        <source>there is no &lt;rm&gt;: rgmanager does not start, and no guest is highly available</source>
-        <translation>il n’y a pas de &lt;rm&gt;&#xa0;: rgmanager ne démarre pas, et aucune VM n’est en HA</translation>
     </message>
     <message>
         <source>rgmanager is disabled: no service is started or moved</source>
@@ -984,7 +960,7 @@
     </message>
     <message>
         <source>%1: %2 set to %3</source>
-        <translation>%1&#xa0;: %2 défini à %3</translation>
+        <translation>%1&#xa0;: %2 réglé sur %3</translation>
     </message>
     <message>
         <source>%1: %2 removed</source>
@@ -1231,11 +1207,11 @@
     </message>
     <message>
         <source>not known</source>
-        <translation>inconnu</translation>
+        <translation>état inconnu</translation>
     </message>
     <message>
         <source>The last verification ended %1: %2</source>
-        <translation>La dernière vérification s’est terminée %1&#xa0;: %2</translation>
+        <translation>Dernière vérification (%1)&#xa0;: %2</translation>
     </message>
     <message>
         <source>The verification of %1 was interrupted: %2</source>
@@ -1443,7 +1419,7 @@
     </message>
     <message>
         <source>cluster.conf has no fence device for %1: the cluster cannot fence it</source>
-        <translation>cluster.conf n’a pas d’équipement de fencing pour %1&#xa0;: le cluster ne peut pas le fencer</translation>
+        <translation>cluster.conf ne définit aucun équipement de fencing pour %1&#xa0;: son fencing est impossible</translation>
     </message>
     <message>
         <source>stopped</source>
@@ -1459,7 +1435,7 @@
     </message>
     <message>
         <source>committed</source>
-        <translation>enregistrée</translation>
+        <translation>validée</translation>
     </message>
     <message>
         <source>pending</source>
@@ -1509,11 +1485,11 @@
     </message>
     <message>
         <source>the cluster nodes</source>
-        <translation>les nœuds du cluster</translation>
+        <translation>liste des nœuds du cluster</translation>
     </message>
     <message>
         <source>name of the node on a second ring</source>
-        <translation>nom du nœud sur un second anneau</translation>
+        <translation>nom du nœud sur le second anneau (ring)</translation>
     </message>
     <message>
         <source>methods to fence this node, tried in order</source>
@@ -1533,7 +1509,7 @@
     </message>
     <message>
         <source>program on the node that prints the password</source>
-        <translation>programme du nœud qui affiche le mot de passe</translation>
+        <translation>script local qui renvoie le mot de passe</translation>
     </message>
     <message>
         <source>failover domain: the nodes that may run the service, in order of priority</source>
@@ -1581,7 +1557,7 @@
     </message>
     <message>
         <source>Reset %1</source>
-        <translation>Reset matériel de %1</translation>
+        <translation>Réinitialiser %1</translation>
     </message>
     <message>
         <source>Start %1 on %2</source>
@@ -1597,7 +1573,7 @@
     </message>
     <message>
         <source>Relocate %1 to %2, with an outage</source>
-        <translation>Déplacer %1 vers %2 avec arrêt</translation>
+        <translation>Déplacer %1 vers %2 (avec redémarrage)</translation>
     </message>
     <message>
         <source>Freeze the HA service of %1</source>
@@ -1693,7 +1669,7 @@
     </message>
     <message>
         <source>No terminal program was found on this computer. Copy the command line and run it yourself</source>
-        <translation>Aucun terminal n’a été trouvé sur ce poste. Copiez la ligne de commande et exécutez-la manuellement</translation>
+        <translation>Aucun émulateur de terminal n’a été trouvé sur ce poste. Copiez la commande et exécutez-la manuellement</translation>
     </message>
     <message>
         <source>The terminal %1 did not start</source>
@@ -1757,7 +1733,7 @@
     </message>
     <message>
         <source>firmware progress</source>
-        <translation>progression du micrologiciel</translation>
+        <translation>progression du firmware</translation>
     </message>
     <message>
         <source>event log</source>
@@ -1797,63 +1773,63 @@
     </message>
     <message>
         <source>input lost</source>
-        <translation>perte de l’alimentation d’entrée</translation>
+        <translation>perte de la tension d’entrée</translation>
     </message>
     <message>
         <source>input lost or out of range</source>
-        <translation>alimentation d’entrée perdue ou hors limites</translation>
+        <translation>tension d’entrée absente ou hors plage</translation>
     </message>
     <message>
         <source>input out of range</source>
-        <translation>alimentation d’entrée hors limites</translation>
+        <translation>tension d’entrée hors plage</translation>
     </message>
     <message>
         <source>below the lower warning threshold</source>
-        <translation>sous le seuil bas d’avertissement</translation>
+        <translation>sous le seuil d’avertissement bas</translation>
     </message>
     <message>
         <source>above the lower warning threshold again</source>
-        <translation>de nouveau au-dessus du seuil bas d’avertissement</translation>
+        <translation>revenu au-dessus du seuil d’avertissement bas</translation>
     </message>
     <message>
         <source>below the lower critical threshold</source>
-        <translation>sous le seuil bas critique</translation>
+        <translation>sous le seuil critique bas</translation>
     </message>
     <message>
         <source>above the lower critical threshold again</source>
-        <translation>de nouveau au-dessus du seuil bas critique</translation>
+        <translation>revenu au-dessus du seuil critique bas</translation>
     </message>
     <message>
         <source>below the lower unrecoverable threshold</source>
-        <translation>sous le seuil bas irrécupérable</translation>
+        <translation>sous le seuil non récupérable bas</translation>
     </message>
     <message>
         <source>above the lower unrecoverable threshold again</source>
-        <translation>de nouveau au-dessus du seuil bas irrécupérable</translation>
+        <translation>revenu au-dessus du seuil non récupérable bas</translation>
     </message>
     <message>
         <source>below the upper warning threshold again</source>
-        <translation>de nouveau sous le seuil haut d’avertissement</translation>
+        <translation>revenu sous le seuil d’avertissement haut</translation>
     </message>
     <message>
         <source>above the upper warning threshold</source>
-        <translation>au-dessus du seuil haut d’avertissement</translation>
+        <translation>au-dessus du seuil d’avertissement haut</translation>
     </message>
     <message>
         <source>below the upper critical threshold again</source>
-        <translation>de nouveau sous le seuil haut critique</translation>
+        <translation>revenu sous le seuil critique haut</translation>
     </message>
     <message>
         <source>above the upper critical threshold</source>
-        <translation>au-dessus du seuil haut critique</translation>
+        <translation>au-dessus du seuil critique haut</translation>
     </message>
     <message>
         <source>below the upper unrecoverable threshold again</source>
-        <translation>de nouveau sous le seuil haut irrécupérable</translation>
+        <translation>revenu sous le seuil non récupérable haut</translation>
     </message>
     <message>
         <source>above the upper unrecoverable threshold</source>
-        <translation>au-dessus du seuil haut irrécupérable</translation>
+        <translation>au-dessus du seuil non récupérable haut</translation>
     </message>
     <message>
         <source>type %1</source>
@@ -1925,7 +1901,7 @@
     </message>
     <message>
         <source>Press the power button of %1</source>
-        <translation>Appuyer sur le bouton d’alimentation de %1</translation>
+        <translation>Simuler un appui sur le bouton d’alimentation de %1</translation>
     </message>
     <message>
         <source>fence_ack_manual failed on %1</source>
@@ -1961,11 +1937,11 @@
     </message>
     <message>
         <source>Cannot write the viewer file %1</source>
-        <translation>Impossible d’écrire le fichier %1 du client</translation>
+        <translation>Impossible d’écrire le fichier de connexion VNC %1</translation>
     </message>
     <message>
         <source>The viewer %1 did not start</source>
-        <translation>Le client %1 n’a pas démarré</translation>
+        <translation>Le client VNC %1 n’a pas démarré</translation>
     </message>
     <message>
         <source>Console of guest %1</source>
@@ -2014,15 +1990,15 @@
     </message>
     <message>
         <source>guest %1 is frozen</source>
-        <translation>la VM %1 est gelée</translation>
+        <translation>le service HA de la VM %1 est gelé</translation>
     </message>
     <message>
         <source>guest %1 is not frozen</source>
-        <translation>la VM %1 n’est pas gelée</translation>
+        <translation>le service HA de la VM %1 n’est pas gelé</translation>
     </message>
     <message>
         <source>%1 on %2 is %3, %4, %5</source>
-        <translation>%1 sur %2 est %3, %4, %5</translation>
+        <translation>État de %1 sur %2&#xa0;: %3, %4, %5</translation>
     </message>
     <message>
         <source>%1 runs version %2 of %3</source>
@@ -2236,7 +2212,7 @@
     </message>
     <message>
         <source>if %2 fails, nothing starts on %1</source>
-        <translation>en cas de panne de %2, aucune VM ne démarre sur %1</translation>
+        <translation>en cas de panne de %2, rien ne démarrera sur %1</translation>
     </message>
     <message>
         <source>%1 is not in the fence domain</source>
@@ -2298,7 +2274,7 @@
     </message>
     <message>
         <source>%1 accepts only keys (%2), and none was found on this computer: choose a key file</source>
-        <translation>%1 n’accepte que les clés (%2), et ce poste n’en a aucune&#xa0;: choisissez un fichier de clé</translation>
+        <translation>%1 n’accepte que l’authentification par clé (%2), et aucune clé n’a été trouvée sur ce poste. Choisissez un fichier de clé</translation>
     </message>
     <message>
         <source>%1 was busy with other commands for %2: nothing was sent</source>
@@ -2322,7 +2298,7 @@
     </message>
     <message>
         <source>%1 hangs</source>
-        <translation>%1 figé</translation>
+        <translation>blocage de %1</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -2345,7 +2321,7 @@
     </message>
     <message>
         <source>%1 would restart on old data</source>
-        <translation>redémarrage de %1 sur d’anciennes données</translation>
+        <translation>redémarrage de %1 sur des données périmées</translation>
     </message>
     <message>
         <source>%1 would stay down</source>
@@ -2529,11 +2505,11 @@
     </message>
     <message>
         <source>%1 is %2, not stopped</source>
-        <translation>%1 est «&#xa0;%2&#xa0;», et non arrêtée</translation>
+        <translation>%1 est à l’état «&#xa0;%2&#xa0;» au lieu d’être arrêtée</translation>
     </message>
     <message>
         <source>%1 is %2, not started</source>
-        <translation>%1 est «&#xa0;%2&#xa0;», et non démarrée</translation>
+        <translation>%1 est à l’état «&#xa0;%2&#xa0;» au lieu d’être démarrée</translation>
     </message>
     <message>
         <source>No node tells that the HA manager works: without quorum it does nothing</source>
@@ -2542,7 +2518,7 @@
     </message>
     <message>
         <source>%1 is %2</source>
-        <translation>%1 est «&#xa0;%2&#xa0;»</translation>
+        <translation>%1 est à l’état «&#xa0;%2&#xa0;»</translation>
     </message>
     <message>
         <source>still running on %1: %2</source>
@@ -2753,7 +2729,7 @@
     </message>
     <message>
         <source>Manage %1 again</source>
-        <translation>Gérer %1 de nouveau</translation>
+        <translation>Gérer de nouveau %1</translation>
     </message>
     <message>
         <source>Moved to the other node, some with an outage: %1</source>
@@ -2905,7 +2881,7 @@
     </message>
     <message>
         <source>Shut %1 down, move it to %2 and start it there</source>
-        <translation>Arrêter %1, la déplacer sur %2 et l’y démarrer</translation>
+        <translation>Arrêter %1, la déplacer vers %2, puis la redémarrer</translation>
     </message>
     <message>
         <source>An earlier action was interrupted: %1. Current state: %2</source>
@@ -2913,7 +2889,7 @@
     </message>
     <message>
         <source>read by the daemon</source>
-        <translation>lue par le démon</translation>
+        <translation>chargée par le démon</translation>
     </message>
     <message>
         <source>Guest %1 belongs to %2 by its configuration or by %4: on %3 its process is ended, for the guest like a power cut</source>
@@ -2922,7 +2898,7 @@
     </message>
     <message>
         <source>Guest %1 is frozen: unfreeze it first (%2)</source>
-        <translation>La VM %1 est gelée&#xa0;: dégelez-la d’abord (%2)</translation>
+        <translation>Le service HA de la VM %1 est gelé. Dégelez-le d’abord (%2)</translation>
     </message>
     <message>
         <source>%1 (since %2 or earlier)</source>
@@ -3497,19 +3473,19 @@
     </message>
     <message>
         <source>This console stopped the action because no node confirmed its lease after the computer resumed from sleep. Check the cluster before you continue.</source>
-        <translation>Cette console a interrompu l’action, car aucun nœud n’a confirmé son bail après une mise en veille. Vérifiez l’état du cluster avant de continuer.</translation>
+        <translation>Cette console a interrompu l’action, car aucun nœud n’a confirmé son verrou à la sortie de veille du poste. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
         <source>This console stopped the action because another console or an administrator removed its lease on %1. Check the cluster before you continue.</source>
-        <translation>Cette console a interrompu l’action, car une autre console ou un administrateur a supprimé son bail sur %1. Vérifiez l’état du cluster avant de continuer.</translation>
+        <translation>Cette console a interrompu l’action, car une autre console ou un administrateur a supprimé son verrou sur %1. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
         <source>This console stopped the action because %1 took over the lease on %2. Check the cluster before you continue.</source>
-        <translation>Cette console a interrompu l’action, car %1 a repris le bail sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
+        <translation>Cette console a interrompu l’action, car %1 a pris le verrou sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
         <source>%1 has %2 of changes not replicated to %3. Once %1 is Secondary, DRBD may discard these changes on reconnection (%4).</source>
-        <translation>%1 a %2 de modifications non répliquées vers %3. Une fois %1 passé en Secondary, DRBD risque d’écraser ces modifications dès la reconnexion (%4).</translation>
+        <translation>%2 de modifications de %1 ne sont pas répliqués vers %3. Une fois %1 passé en Secondary, DRBD risque de les écraser à la reconnexion (%4).</translation>
     </message>
     <message>
         <source>%1 is Secondary on %2. Make it Primary there first.</source>
@@ -3529,7 +3505,7 @@
     </message>
     <message>
         <source>Guest %1 does not require a saved copy. Finish the repair to restart the guest.</source>
-        <translation>La VM %1 ne nécessite pas de copie de secours. Terminez la réparation pour la redémarrer.</translation>
+        <translation>La VM %1 n’a pas besoin de copie de secours. Terminez la réparation pour la redémarrer.</translation>
     </message>
     <message>
         <source>Check the connection and record the end of the repair</source>
@@ -3581,7 +3557,7 @@
     </message>
     <message>
         <source>%1 was modified on %2 during the repair, and the changes are not in any saved copy. Nothing was discarded. Plan the repair again.</source>
-        <translation>%1 a subi sur %2, pendant la réparation, des modifications qui ne figurent dans aucune copie de secours. Rien n’a été écrasé. Relancez la réparation.</translation>
+        <translation>%1 a été modifié sur %2 pendant la réparation, et aucune copie de secours ne contient ces modifications. Rien n’a été écrasé. Relancez la réparation.</translation>
     </message>
     <message>
         <source>The replication link is down: %1 cannot reach %2. Restore the link first.</source>
@@ -3605,7 +3581,7 @@
     </message>
     <message>
         <source>Record the start of the overwrite</source>
-        <translation>Enregistrer le début de l’écrasement</translation>
+        <translation>Consigner le début de la resynchronisation</translation>
     </message>
     <message>
         <source>Invalidate %1 on %2</source>
@@ -3652,14 +3628,6 @@
         <translation>Abandonner la copie de secours de %1</translation>
     </message>
     <message>
-        <source>Record that the copy is dropped</source>
-        <translation>Enregistrer l’abandon de la copie</translation>
-    </message>
-    <message>
-        <source>Acknowledge the data warnings of %1</source>
-        <translation>Acquitter les alertes sur les données de %1</translation>
-    </message>
-    <message>
         <source>%1 has no warning to acknowledge</source>
         <translation>%1 n’a aucune alerte à acquitter</translation>
     </message>
@@ -3685,7 +3653,7 @@
     </message>
     <message>
         <source>%1 on %2 changed during the repair. Check whether a process wrote to it, then finish the repair.</source>
-        <translation>%1 sur %2 a changé pendant la réparation. Vérifiez si un processus y a écrit, puis terminez la réparation.</translation>
+        <translation>Le contenu de %1 a changé sur %2 pendant la réparation. Vérifiez si un processus y a écrit, puis terminez la réparation.</translation>
     </message>
     <message>
         <source>%2 was the source of the resync of %1. The data is in use, so no checksums were compared.</source>
@@ -3697,7 +3665,7 @@
     </message>
     <message>
         <source>Compute checksums of inactive data on %1</source>
-        <translation>Calculer les sommes de contrôle des données inactives de %1</translation>
+        <translation>Calculer les sommes de contrôle des volumes inactifs de %1</translation>
     </message>
     <message>
         <source>Verify that the data on %1 is unchanged</source>
@@ -3726,10 +3694,6 @@
     <message>
         <source>%1 does not report the backing disk of drbd%2</source>
         <translation>%1 n’indique pas le disque sous-jacent de drbd%2</translation>
-    </message>
-    <message>
-        <source>%1 does not show the updated repair record yet</source>
-        <translation>L’état de la réparation n’est pas encore à jour sur %1</translation>
     </message>
     <message>
         <source>Guest %1 runs on both nodes. It is stopped on %2 and keeps running on %3.</source>
@@ -3850,7 +3814,7 @@
     </message>
     <message>
         <source>%1 is Secondary on both nodes, so LVM cannot list the volumes. Nothing is discarded yet. Plan the repair again afterwards.</source>
-        <translation>%1 est Secondary sur les deux nœuds&#xa0;: LVM ne peut pas lister les volumes. Rien n’est écrasé pour l’instant. Relancez la réparation ensuite.</translation>
+        <translation>%1 est Secondary sur les deux nœuds&#xa0;: LVM ne peut pas lister les volumes. Aucune donnée n’est écrasée à cette étape. Relancez ensuite la réparation.</translation>
     </message>
     <message>
         <source>Repair %1: keep %2, discard %3</source>
@@ -3922,11 +3886,7 @@
     </message>
     <message>
         <source>The current version (%1) will be saved in the same folder as the copy, then replaced</source>
-        <translation>La version actuelle (%1) sera sauvegardée dans le même dossier que la copie, puis remplacée</translation>
-    </message>
-    <message>
-        <source>The older copy from %1 is no longer tracked. Its files are not deleted: %2</source>
-        <translation>L’ancienne copie du %1 n’est plus référencée. Ses fichiers ne sont pas supprimés&#xa0;: %2</translation>
+        <translation>La version actuelle (%1) sera sauvegardée dans le dossier de la copie de secours, puis remplacée</translation>
     </message>
     <message>
         <source>%1 is not UpToDate on %2. Wait for the resync.</source>
@@ -3975,10 +3935,6 @@
     <message>
         <source>%1 has been written to since the repair, so the saved copy is no longer the newest data. Nothing was restored.</source>
         <translation>%1 a été modifié depuis la réparation&#xa0;: la copie de secours n’est plus la version la plus récente. Rien n’a été restauré.</translation>
-    </message>
-    <message>
-        <source>Check for writes since the repair, and record the attempt</source>
-        <translation>Rechercher des écritures depuis la réparation et enregistrer la tentative</translation>
     </message>
     <message>
         <source>Save the current %1 to %2</source>
@@ -4074,7 +4030,7 @@
     </message>
     <message>
         <source>%1 written on %2 since the split brain</source>
-        <translation>%1 écrits sur %2 depuis le split-brain</translation>
+        <translation>%1 de données écrites sur %2 depuis le split-brain</translation>
     </message>
     <message>
         <source>Guest %1 is partly restored. Restore it again first.</source>
@@ -4122,7 +4078,7 @@
     </message>
     <message>
         <source>data lost if this side is discarded: %1</source>
-        <translation>données perdues si la copie de ce nœud est sacrifiée&#xa0;: %1</translation>
+        <translation>données perdues si la copie de ce nœud est écrasée&#xa0;: %1</translation>
     </message>
     <message>
         <source>running guests: %1</source>
@@ -4142,7 +4098,7 @@
     </message>
     <message>
         <source>Recommended side to discard: %1</source>
-        <translation>Copie à sacrifier de préférence&#xa0;: celle de %1</translation>
+        <translation>Copie à écraser (recommandation)&#xa0;: celle de %1</translation>
     </message>
     <message>
         <source>Restore the replication link, then choose the side to keep</source>
@@ -4162,7 +4118,7 @@
     </message>
     <message>
         <source>%1 has unrestored writes</source>
-        <translation>%1&#xa0;: écritures non restaurées</translation>
+        <translation>%1&#xa0;: données à restaurer</translation>
     </message>
     <message>
         <source>The current data does not include the writes saved from %1 on %2. Recover the data you need, then drop the copy.</source>
@@ -4182,7 +4138,7 @@
     </message>
     <message>
         <source>If the repair is not running in any console, finish it.</source>
-        <translation>Si la réparation n’est en cours sur aucune console, terminez-la.</translation>
+        <translation>Si aucune console n’exécute la réparation, terminez-la.</translation>
     </message>
     <message>
         <source>Stopped guests: %1. If no console is running it, finish the repair.</source>
@@ -4191,7 +4147,7 @@
     </message>
     <message>
         <source>Retained copy of %1 changed</source>
-        <translation>Copie conservée de %1 modifiée</translation>
+        <translation>La copie conservée de %1 a changé</translation>
     </message>
     <message>
         <source>The data on %1 is not the same as before the repair. Check the data, then acknowledge this warning.</source>
@@ -4203,11 +4159,11 @@
     </message>
     <message>
         <source>The after-sb policy overwrote up to %1 of %2 on %3, without a backup. Check the guests, then acknowledge this warning.</source>
-        <translation>La politique after-sb a écrasé sans sauvegarde jusqu’à %1 de %2 le %3. Vérifiez les VM, puis acquittez cette alerte.</translation>
+        <translation>Le %3, la politique after-sb a écrasé jusqu’à %1 de données de %2, sans sauvegarde. Vérifiez les VM, puis acquittez cette alerte.</translation>
     </message>
     <message>
         <source>The after-sb policy overwrote up to %1 of %2, without a backup. Check the guests, then acknowledge this warning.</source>
-        <translation>La politique after-sb a écrasé sans sauvegarde jusqu’à %1 de %2. Vérifiez les VM, puis acquittez cette alerte.</translation>
+        <translation>La politique after-sb a écrasé jusqu’à %1 de données de %2, sans sauvegarde. Vérifiez les VM, puis acquittez cette alerte.</translation>
     </message>
     <message>
         <source>DRBD discarded changes on %1</source>
@@ -4275,7 +4231,7 @@
     </message>
     <message>
         <source>a repair record in format 1</source>
-        <translation>un état de réparation au format 1</translation>
+        <translation>un fichier d’état de réparation au format 1</translation>
     </message>
     <message>
         <source>a task ID that starts with “UPID:”</source>
@@ -4450,10 +4406,6 @@
         <translation>Démarrage&#xa0;: %1</translation>
     </message>
     <message>
-        <source>This action will also stop resources that you did not ask to stop, and they will stay down: %1</source>
-        <translation>Cette action arrêtera aussi, de façon durable, des ressources dont vous n’avez pas demandé l’arrêt&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>Remove the location constraint if the move failed</source>
         <translation>Retirer la contrainte de placement si le déplacement a échoué</translation>
     </message>
@@ -4464,10 +4416,6 @@
     <message>
         <source>The effect on other resources is unknown, because the simulation failed: %1</source>
         <translation>L’effet sur les autres ressources est inconnu, car la simulation a échoué&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Pacemaker would not perform this action: %1</source>
-        <translation>Pacemaker n’appliquerait pas cette action&#xa0;: %1</translation>
     </message>
     <message>
         <source>A location constraint stays in place, because %1 would move back without it</source>
@@ -4491,7 +4439,7 @@
     </message>
     <message>
         <source>%1 is %2 instead of %3</source>
-        <translation>%1 est %2 (état prévu&#xa0;: %3)</translation>
+        <translation>%1&#xa0;: %2 (état attendu&#xa0;: %3)</translation>
     </message>
     <message numerus="yes">
         <source>%n more resource(s) differ</source>
@@ -4499,14 +4447,6 @@
             <numerusform>%n autre ressource diffère</numerusform>
             <numerusform>%n autres ressources diffèrent</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Pacemaker has reached a different stable state: %1</source>
-        <translation>Pacemaker s’est stabilisé dans un autre état&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Pacemaker is still busy</source>
-        <translation>Pacemaker est encore occupé</translation>
     </message>
     <message>
         <source>%1 would power itself off: the fence device for %2 (%3) points to the BMC of %1</source>
@@ -4573,28 +4513,12 @@
         <translation>Pacemaker ne déplacera pas %1 vers %2 (%3)</translation>
     </message>
     <message>
-        <source>%1 cannot be moved, because it does not run on exactly one node</source>
-        <translation>Impossible de déplacer %1, qui doit s’exécuter sur exactement un nœud</translation>
-    </message>
-    <message>
         <source>%1 may start, or move back to the node on which it failed</source>
         <translation>%1 peut démarrer, ou revenir sur le nœud où l’échec s’est produit</translation>
     </message>
     <message>
         <source>%1 has no failed action and no fail count</source>
         <translation>%1 n’a ni action en échec ni compteur d’échecs</translation>
-    </message>
-    <message>
-        <source>%1 still has a failure</source>
-        <translation>%1 est toujours en échec</translation>
-    </message>
-    <message>
-        <source>%1 stays managed</source>
-        <translation>Pacemaker continue de gérer %1</translation>
-    </message>
-    <message>
-        <source>%1 stays unmanaged; check the resource defaults, its node and its failures</source>
-        <translation>Pacemaker ne gère toujours pas %1&#xa0;; vérifiez les valeurs par défaut des ressources, son nœud et ses échecs</translation>
     </message>
     <message>
         <source>%1 is still banned from a node</source>
@@ -4677,7 +4601,7 @@
     </message>
     <message>
         <source>If the repair is not running in any console, plan it again or finish it with the same options.</source>
-        <translation>Si la réparation n’est en cours sur aucune console, planifiez-la de nouveau ou terminez-la avec les mêmes options.</translation>
+        <translation>Si aucune console n’exécute la réparation, relancez-la ou terminez-la avec les mêmes options.</translation>
     </message>
     <message>
         <source>Stopped guests: %1. %2</source>
@@ -4857,11 +4781,7 @@
     </message>
     <message>
         <source>the quorum device has no model</source>
-        <translation>le QDevice n’a pas de clé model</translation>
-    </message>
-    <message>
-        <source>the quorum device has no host in net</source>
-        <translation>le QDevice n’a pas de clé host dans net</translation>
+        <translation>le paramètre model du QDevice est absent</translation>
     </message>
     <message>
         <source>the nodes cannot connect to the quorum server</source>
@@ -4929,11 +4849,7 @@
     </message>
     <message>
         <source>replace this no-break space with a plain space</source>
-        <translation>remplacez cette espace insécable par une espace ordinaire</translation>
-    </message>
-    <message>
-        <source>logger_subsys requires subsys</source>
-        <translation>logger_subsys exige subsys</translation>
+        <translation>remplacez cet espace insécable par un espace ordinaire</translation>
     </message>
     <message>
         <source>if this file is for Proxmox VE, pvecm and the web interface cannot read it</source>
@@ -4941,15 +4857,11 @@
     </message>
     <message>
         <source>Proxmox VE requires “%1: VALUE”, with a space after the colon and none in the value</source>
-        <translation>Proxmox VE exige une espace après le deux-points qui suit %1, et aucune dans la valeur</translation>
+        <translation>Proxmox VE exige la syntaxe «&#xa0;%1: VALEUR&#xa0;», avec un espace après le deux-points et aucun dans la valeur</translation>
     </message>
     <message>
         <source>Proxmox VE requires a space before “{”</source>
-        <translation>Proxmox VE exige une espace avant «&#xa0;{&#xa0;»</translation>
-    </message>
-    <message>
-        <source>Proxmox VE allows only one section %1 here</source>
-        <translation>Proxmox VE n’autorise qu’une section %1 ici</translation>
+        <translation>Proxmox VE exige un espace avant «&#xa0;{&#xa0;»</translation>
     </message>
     <message>
         <source>%1 is larger than the limit of %2.</source>
@@ -4977,7 +4889,7 @@
     </message>
     <message>
         <source>binomectl-parse(1) describes the input of %1</source>
-        <translation>binomectl-parse(1) décrit l’entrée de %1</translation>
+        <translation>le format d’entrée de %1 est décrit dans binomectl-parse(1)</translation>
     </message>
     <message>
         <source>at most %1 rows</source>
@@ -5065,7 +4977,7 @@
     </message>
     <message>
         <source>The cluster is split: %1 no longer lists %2 as a member</source>
-        <translation>Le cluster est partitionné&#xa0;: %1 ne compte plus %2 parmi les membres</translation>
+        <translation>Le cluster est partitionné&#xa0;: %2 n’est plus membre selon %1</translation>
     </message>
     <message>
         <source>%1 counts %2 votes instead of %3</source>
@@ -5101,7 +5013,7 @@
     </message>
     <message>
         <source>the replica is %1 old (schedule: %2)</source>
-        <translation>le réplica date de %1 (planification&#xa0;: %2)</translation>
+        <translation>le dernier réplica remonte à %1 (planification&#xa0;: %2)</translation>
     </message>
     <message>
         <source>replication failed</source>
@@ -5113,7 +5025,7 @@
     </message>
     <message>
         <source>the replica is %1 old; %2</source>
-        <translation>le réplica date de %1&#xa0;; %2</translation>
+        <translation>le dernier réplica remonte à %1&#xa0;; %2</translation>
     </message>
     <message>
         <source>the first replication is still running</source>
@@ -5132,11 +5044,11 @@
     </message>
     <message>
         <source>the oldest replica is %1 old</source>
-        <translation>le plus ancien réplica date de %1</translation>
+        <translation>le réplica le plus ancien remonte à %1</translation>
     </message>
     <message>
         <source>the oldest replica is %1 old; local disks without a replica: %2</source>
-        <translation>le plus ancien réplica date de %1&#xa0;; disques locaux sans réplica&#xa0;: %2</translation>
+        <translation>le réplica le plus ancien remonte à %1&#xa0;; disques locaux sans réplica&#xa0;: %2</translation>
     </message>
     <message>
         <source>No replica yet: %1</source>
@@ -5160,7 +5072,7 @@
     </message>
     <message>
         <source>the replica is %1 old, and its job is disabled</source>
-        <translation>le réplica date de %1, et sa tâche est désactivée</translation>
+        <translation>le réplica remonte à %1 et sa tâche est désactivée</translation>
     </message>
     <message>
         <source>its replication job is disabled</source>
@@ -5189,10 +5101,6 @@
     <message>
         <source>pve-ha-lrm on %1 is in mode “%2”</source>
         <translation>pve-ha-lrm sur %1 est en mode «&#xa0;%2&#xa0;»</translation>
-    </message>
-    <message>
-        <source>no pve-ha-crm is active as HA manager</source>
-        <translation>aucun pve-ha-crm n’est actif comme gestionnaire HA</translation>
     </message>
     <message>
         <source>the HA manager is idle: no guest is under HA</source>
@@ -5316,10 +5224,6 @@
         <translation>Le gestionnaire HA n’est pas actif. Il nécessite le quorum et un service pve-ha-crm démarré</translation>
     </message>
     <message>
-        <source>HA would not carry out the command: %1</source>
-        <translation>La HA n’exécuterait pas la commande&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>Containers are shut down and restart on %1: %2</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Les conteneurs sont arrêtés puis redémarrent sur %1&#xa0;: %2</translation>
@@ -5330,7 +5234,7 @@
     </message>
     <message>
         <source>Guests with a disk on %1 may be slower meanwhile</source>
-        <translation>Les VM qui ont un disque sur %1 peuvent ralentir pendant l’opération</translation>
+        <translation>Les VM ayant un disque sur %1 peuvent être ralenties pendant l’opération</translation>
     </message>
     <message>
         <source>No failover to %1</source>
@@ -5354,7 +5258,7 @@
     </message>
     <message>
         <source>the vote count on %1 is %2 instead of %3</source>
-        <translation>le nombre de votes sur %1 est de %2 au lieu de %3</translation>
+        <translation>%1 compte %2 votes au lieu de %3</translation>
     </message>
     <message numerus="yes">
         <source>%n more difference(s)</source>
@@ -5408,7 +5312,7 @@
     </message>
     <message>
         <source>%1 (quorum needs %2)</source>
-        <translation>%1 (quorum à %2)</translation>
+        <translation>%1 (quorum&#xa0;: %2)</translation>
     </message>
     <message>
         <source>Expected end state:</source>
@@ -5416,7 +5320,7 @@
     </message>
     <message>
         <source>fence loop: the fenced node reboots and fences the other; keep one node powered off until the link is repaired</source>
-        <translation>boucle de fencing&#xa0;: le nœud fencé redémarre et fence l’autre&#xa0;; laissez un nœud éteint jusqu’à la réparation du lien</translation>
+        <translation>boucle de fencing&#xa0;: après son redémarrage, chaque nœud lance le fencing de l’autre&#xa0;; laissez un nœud éteint jusqu’à la réparation du lien</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %n more</source>
@@ -5459,11 +5363,11 @@
     </message>
     <message>
         <source>The effect on other resources is not predicted</source>
-        <translation>L’effet sur les autres ressources n’est pas évalué</translation>
+        <translation>L’effet sur les autres ressources ne peut pas être prévu</translation>
     </message>
     <message>
         <source>No running guest is affected</source>
-        <translation>Aucune VM en marche n’est touchée</translation>
+        <translation>Aucun impact sur les VM en marche</translation>
     </message>
     <message>
         <source>HA starts the guests that are down</source>
@@ -5491,7 +5395,7 @@
     </message>
     <message>
         <source>Standby will demote %1, so resources that depend on it cannot migrate live. Move them first to avoid an outage.</source>
-        <translation>Le standby rétrogradera %1&#xa0;: les ressources qui en dépendent ne pourront pas migrer à chaud. Déplacez-les d’abord pour éviter une coupure.</translation>
+        <translation>La mise en standby rétrogradera %1&#xa0;: les ressources qui en dépendent ne pourront pas migrer à chaud. Déplacez-les d’abord pour éviter une coupure.</translation>
     </message>
     <message>
         <source>%1 is already in standby</source>
@@ -5571,7 +5475,7 @@
     </message>
     <message>
         <source>No guests expected to run</source>
-        <translation>Aucune VM censée être en marche</translation>
+        <translation>Aucune VM à exécuter</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %n guest(s) running</source>
@@ -5594,7 +5498,7 @@
     </message>
     <message>
         <source>no node reports its running guests</source>
-        <translation>aucun nœud n’indique ses VM en marche</translation>
+        <translation>aucun nœud ne fournit la liste de ses VM en marche</translation>
     </message>
     <message>
         <source>the resync is stalled</source>
@@ -5618,7 +5522,7 @@
     </message>
     <message>
         <source>connected, but %1 out of sync</source>
-        <translation>connecté, mais %1 désynchronisés</translation>
+        <translation>connecté, mais avec un écart de %1</translation>
     </message>
     <message>
         <source>in sync</source>
@@ -5654,7 +5558,7 @@
     </message>
     <message>
         <source>%1: BMC reports a power cycle</source>
-        <translation>%1&#xa0;: redémarrage électrique en cours selon sa carte IPMI</translation>
+        <translation>%1&#xa0;: cycle d’alimentation en cours selon sa carte IPMI</translation>
     </message>
     <message>
         <source>%1: BMC reports no power state</source>
@@ -5702,7 +5606,7 @@
     </message>
     <message>
         <source>a space</source>
-        <translation>une espace</translation>
+        <translation>un espace</translation>
     </message>
     <message>
         <source>a guest ID</source>
@@ -5719,10 +5623,6 @@
     <message>
         <source>unexpected end of file: “&lt;%1&gt;” in line %2 is not closed</source>
         <translation>fin de fichier inattendue&#xa0;: «&#xa0;&lt;%1&gt;&#xa0;», ligne %2, n’est pas fermé</translation>
-    </message>
-    <message>
-        <source>this is not XML</source>
-        <translation>le contenu n’est pas au format XML</translation>
     </message>
     <message>
         <source>unexpected “&lt;/%1&gt;”: the tag in line %2 already ends with “/&gt;”</source>
@@ -5746,7 +5646,7 @@
     </message>
     <message>
         <source>The command timed out on %1</source>
-        <translation>Le délai d’exécution de la commande a expiré sur %1</translation>
+        <translation>La commande a dépassé le délai imparti sur %1</translation>
     </message>
     <message>
         <source>Cannot read cluster.conf on %1</source>
@@ -5842,11 +5742,11 @@
     </message>
     <message>
         <source>“%1” creates a loop of jump hosts.</source>
-        <translation>«&#xa0;%1&#xa0;» crée une boucle d’hôtes de rebond.</translation>
+        <translation>«&#xa0;%1&#xa0;» crée une boucle entre les hôtes de rebond.</translation>
     </message>
     <message>
         <source>“%1” is longer than 64 characters, or starts or ends with a space.</source>
-        <translation>«&#xa0;%1&#xa0;» dépasse 64 caractères, ou commence ou finit par une espace.</translation>
+        <translation>«&#xa0;%1&#xa0;» dépasse 64 caractères, ou commence ou se termine par un espace.</translation>
     </message>
     <message>
         <source>“%1” must be a single-line string.</source>
@@ -5877,10 +5777,6 @@
         <translation>Le trousseau ne répond pas.</translation>
     </message>
     <message>
-        <source>Command-line interface of the console for two-node clusters.</source>
-        <translation>Interface en ligne de commande de la console pour clusters à deux nœuds.</translation>
-    </message>
-    <message>
         <source>Run binomectl COMMAND --help for details.</source>
         <translation>Lancez binomectl COMMAND --help pour plus de détails.</translation>
     </message>
@@ -5898,7 +5794,7 @@
     </message>
     <message>
         <source>expected one FILE, got %1</source>
-        <translation>un seul FILE attendu, reçu&#xa0;: %1</translation>
+        <translation>un seul argument FILE attendu, %1 reçus</translation>
     </message>
     <message>
         <source>the roles after %1 or %2</source>
@@ -5954,7 +5850,7 @@
     </message>
     <message>
         <source>expected one CLUSTER, got %1</source>
-        <translation>un seul CLUSTER attendu, reçu&#xa0;: %1</translation>
+        <translation>un seul argument CLUSTER attendu, %1 reçus</translation>
     </message>
     <message>
         <source>missing CLUSTER</source>
@@ -6079,7 +5975,7 @@
     </message>
     <message>
         <source>the peer is unreachable over the replication link</source>
-        <translation>le pair est injoignable par le lien de réplication</translation>
+        <translation>l’autre nœud est injoignable par le lien de réplication</translation>
     </message>
     <message>
         <source>%1 allows dual-primary without DRBD fencing, so both nodes keep writing if the replication link fails. Use fencing resource-and-stonith with a tested fence-peer handler</source>
@@ -6095,7 +5991,7 @@
     </message>
     <message>
         <source>A node that boots alone will wait indefinitely for its DRBD peer on resource %1. Keep an out-of-band console available, such as Serial over LAN</source>
-        <translation>Un nœud qui démarre seul attendra indéfiniment son pair DRBD pour la ressource %1. Prévoyez une console hors bande, par exemple Serial over LAN</translation>
+        <translation>Un nœud qui démarre seul attendra indéfiniment l’autre nœud pour la ressource DRBD %1. Prévoyez une console hors bande, par exemple Serial over LAN</translation>
     </message>
     <message>
         <source>%1 is the only resource and guests run on both nodes, so any split-brain recovery loses writes. Use one resource per node</source>
@@ -6167,7 +6063,7 @@
     </message>
     <message>
         <source>at boot the node waits indefinitely for its peer</source>
-        <translation>au démarrage, le nœud attend son pair indéfiniment</translation>
+        <translation>au démarrage, le nœud attend l’autre indéfiniment</translation>
     </message>
     <message>
         <source>split brain, no Primary: %1</source>
@@ -6191,7 +6087,7 @@
     </message>
     <message>
         <source>dynamic resync rate, planned %1 tenths of a second ahead (0: fixed rate)</source>
-        <translation>débit de resynchronisation dynamique, anticipé de %1 dixièmes de seconde (0&#xa0;: débit fixe)</translation>
+        <translation>débit de resynchronisation dynamique, calculé sur un horizon de %1 dixièmes de seconde (0&#xa0;: débit fixe)</translation>
     </message>
     <message>
         <source>resync is throttled to %1 per second while guests write</source>
@@ -6215,7 +6111,7 @@
     </message>
     <message>
         <source>%1 more to sync because of new writes</source>
-        <translation>%1 de plus à synchroniser en raison de nouvelles écritures</translation>
+        <translation>%1 supplémentaires à synchroniser en raison de nouvelles écritures</translation>
     </message>
     <message>
         <source>%1 later than estimated; the rate is now %2</source>
@@ -6271,7 +6167,7 @@
     </message>
     <message>
         <source>split brain: %1 rejected the peer because the copies have diverged</source>
-        <translation>split-brain&#xa0;: %1 a rejeté le pair, car les copies ont divergé</translation>
+        <translation>split-brain&#xa0;: %1 a refusé la connexion, car les copies ont divergé</translation>
     </message>
     <message>
         <source>no process on the reachable nodes</source>
@@ -6325,7 +6221,7 @@
     </message>
     <message>
         <source>The cluster has changed since the plan was shown. No command was sent</source>
-        <translation>Le cluster a changé depuis l’affichage du plan. Aucune commande n’a été envoyée</translation>
+        <translation>L’état du cluster a changé depuis l’affichage du plan. Aucune commande n’a été envoyée</translation>
     </message>
     <message>
         <source>The plan is blocked. No command was sent</source>
@@ -6345,7 +6241,7 @@
     </message>
     <message>
         <source>No node is known to have quorum, so /etc/pve is read-only. Restore quorum first. If the file itself prevents cman from running, use the rescue procedure</source>
-        <translation>Aucun nœud ayant le quorum n’est détecté&#xa0;: /etc/pve est en lecture seule. Rétablissez d’abord le quorum. Si le fichier lui-même empêche cman de fonctionner, utilisez la procédure de secours</translation>
+        <translation>Aucun nœud ne signale de quorum&#xa0;: /etc/pve est en lecture seule. Rétablissez d’abord le quorum. Si le fichier lui-même empêche cman de fonctionner, utilisez la procédure de secours</translation>
     </message>
     <message>
         <source>The currently committed cluster.conf is unknown</source>
@@ -6369,7 +6265,7 @@
     </message>
     <message>
         <source>%1 on %2 has been modified by someone else since it was opened. Nothing was written</source>
-        <translation>%1 a été modifié par un tiers sur %2 depuis son ouverture. Rien n’a été écrit</translation>
+        <translation>Un autre utilisateur a modifié %1 sur %2 depuis que vous l’avez ouvert. Rien n’a été écrit</translation>
     </message>
     <message>
         <source>%1 on %2 does not match the data written</source>
@@ -6421,11 +6317,11 @@
     </message>
     <message>
         <source>Type %1 to confirm:</source>
-        <translation>Tapez %1 pour confirmer&#xa0;:</translation>
+        <translation>Saisissez %1 pour confirmer&#xa0;:</translation>
     </message>
     <message>
         <source>Type “%1” to confirm:</source>
-        <translation>Tapez «&#xa0;%1&#xa0;» pour confirmer&#xa0;:</translation>
+        <translation>Saisissez «&#xa0;%1&#xa0;» pour confirmer&#xa0;:</translation>
     </message>
     <message>
         <source>--reason TEXT is required for the audit log</source>
@@ -6509,7 +6405,7 @@
     </message>
     <message>
         <source>%1 has no fallback fence method: it depends on %2</source>
-        <translation>%1 n’a pas de méthode de fencing de secours&#xa0;: il dépend de %2</translation>
+        <translation>%1 n’a pas de méthode de fencing de secours et dépend uniquement de %2</translation>
     </message>
     <message>
         <source>if the server loses power, so does its BMC: fencing fails and the guests stay down; add a switched PDU as a second method</source>
@@ -6584,10 +6480,6 @@
         <translation>le serveur n’est jamais mis hors tension&#xa0;: coupez toutes les prises, puis rallumez-les toutes, dans une même méthode</translation>
     </message>
     <message>
-        <source>this method only powers on</source>
-        <translation>cette méthode se limite à une mise sous tension</translation>
-    </message>
-    <message>
         <source>“%1” has no effect here: the fence device overrides it</source>
         <translation>«&#xa0;%1&#xa0;» est sans effet ici&#xa0;: la valeur de l’équipement de fencing l’emporte</translation>
     </message>
@@ -6621,7 +6513,7 @@
     </message>
     <message>
         <source>the file size is %1, above the safe pmxcfs limit of %2</source>
-        <translation>la taille du fichier (%1) dépasse la limite garantie par pmxcfs (%2)</translation>
+        <translation>la taille du fichier (%1) dépasse la limite sûre de pmxcfs (%2)</translation>
     </message>
     <message>
         <source>/etc/pve may truncate or reject it</source>
@@ -6646,10 +6538,6 @@
     <message>
         <source>they are preserved; XML parsers accept them</source>
         <translation>elles sont conservées&#xa0;; les analyseurs XML les acceptent</translation>
-    </message>
-    <message>
-        <source>the file declares a document type</source>
-        <translation>le fichier déclare un type de document</translation>
     </message>
     <message>
         <source>cluster.conf does not need one; Binôme never fetches it, but another program might</source>
@@ -6704,12 +6592,8 @@
         <translation>ttl doit être compris entre 0 et 255 (valeur actuelle&#xa0;: %1)</translation>
     </message>
     <message>
-        <source>%1 on %2 carries the cluster network in mode %3</source>
-        <translation>sur %2, le réseau du cluster passe par %1 en mode %3</translation>
-    </message>
-    <message>
         <source>a NIC that drops packets while its link is up can cause inconsistent membership; active-backup avoids this</source>
-        <translation>une carte réseau qui perd des paquets sans perdre le lien peut rendre la liste des membres incohérente&#xa0;; active-backup évite ce problème</translation>
+        <translation>une carte réseau qui perd des paquets alors que son lien est actif peut fausser la liste des membres&#xa0;; le mode active-backup évite ce problème</translation>
     </message>
     <message>
         <source>duplicate node name %1 (also in line %2)</source>
@@ -6725,7 +6609,7 @@
     </message>
     <message>
         <source>cman does not start if the node name resolves to a loopback address</source>
-        <translation>cman ne démarre pas si le nom du nœud correspond à une adresse de bouclage</translation>
+        <translation>cman ne démarre pas si le nom du nœud est résolu en une adresse de loopback</translation>
     </message>
     <message>
         <source>the second node to join is rejected</source>
@@ -6800,19 +6684,15 @@
     </message>
     <message>
         <source>both keep quorum and fence each other; with master_wins, only the qdiskd master keeps quorum</source>
-        <translation>les deux gardent le quorum et se fencent mutuellement&#xa0;; avec master_wins, seul le maître qdiskd le garde</translation>
+        <translation>les deux nœuds gardent le quorum, d’où un fencing mutuel&#xa0;; avec master_wins, seul le maître qdiskd garde le quorum</translation>
     </message>
     <message>
         <source>this ping has no timeout</source>
-        <translation>ce ping n’a pas de délai maximal</translation>
+        <translation>cette commande ping n’a pas de délai d’expiration</translation>
     </message>
     <message>
         <source>without -w 1, it waits longer than the interval if there is no reply</source>
         <translation>sans -w 1, il attend plus longtemps que l’intervalle en l’absence de réponse</translation>
-    </message>
-    <message>
-        <source>a single lost reply makes this heuristic fail</source>
-        <translation>une seule réponse perdue fait échouer cette heuristique</translation>
     </message>
     <message>
         <source>this heuristic times out after %1 s, later than the quorum disk (%2 s)</source>
@@ -6861,10 +6741,6 @@
     <message>
         <source>a node is declared dead after %1 missed intervals: qdiskd warns below 4</source>
         <translation>un nœud est déclaré en panne après %1 intervalles manqués&#xa0;: qdiskd émet un avertissement en dessous de 4</translation>
-    </message>
-    <message>
-        <source>a brief disk delay is enough to evict a node</source>
-        <translation>une brève latence du disque suffit à exclure un nœud</translation>
     </message>
     <message>
         <source>“%1” is not a valid guest ID</source>
@@ -6933,10 +6809,6 @@
     <message>
         <source>cman reads the local copy on each node, so the configurations would differ after the next start</source>
         <translation>cman lit la copie locale de chaque nœud&#xa0;: les configurations différeraient au prochain démarrage</translation>
-    </message>
-    <message>
-        <source>%1 votes for %2: cman accepts 0 to %3</source>
-        <translation>%1 votes pour %2&#xa0;: cman accepte de 0 à %3</translation>
     </message>
     <message numerus="yes">
         <source>two_node requires exactly two nodes, but the cluster has %n node(s)</source>
@@ -7143,7 +7015,7 @@
     </message>
     <message>
         <source>before any restart, check on both nodes that qdiskd is running and cman_tool status shows “Quorum device votes: 1”</source>
-        <translation>avant tout redémarrage, vérifier sur les deux nœuds que qdiskd est actif et que cman_tool status affiche «&#xa0;Quorum device votes&#xa0;» à 1</translation>
+        <translation>avant tout redémarrage, vérifier sur les deux nœuds que qdiskd est actif et que la ligne «&#xa0;Quorum device votes&#xa0;» de cman_tool status vaut 1</translation>
     </message>
     <message>
         <source>on %1, stop rgmanager and cman, start both again (never cman reload), and check that both nodes show 3 of 3 votes before you continue</source>
@@ -7174,10 +7046,6 @@
         <translation>vérifier que la VM %1 est toujours en marche, sinon la démarrer&#xa0;: rgmanager peut arrêter une VM retirée de la HA</translation>
     </message>
     <message>
-        <source>update the delay when the guests move: the delay protects %1 even if they run on the other node</source>
-        <translation>adapter le délai si les VM changent de nœud&#xa0;: le délai protège %1, même si elles s’exécutent sur l’autre nœud</translation>
-    </message>
-    <message>
         <source>from both nodes, query each outlet of each PDU, and check that the outlets feed the right server</source>
         <translation>depuis les deux nœuds, interroger chaque prise de chaque PDU et vérifier qu’elle alimente le bon serveur</translation>
     </message>
@@ -7195,7 +7063,7 @@
     </message>
     <message>
         <source>drbdadm on %1 has not reported its device names yet</source>
-        <translation>drbdadm n’a pas encore indiqué les noms de ses périphériques sur %1</translation>
+        <translation>drbdadm n’a pas encore renvoyé la liste des périphériques de %1</translation>
     </message>
     <message>
         <source>the DRBD version on %1 is unknown, so the command syntax cannot be determined</source>
@@ -7219,7 +7087,7 @@
     </message>
     <message>
         <source>Verify %1 from %2</source>
-        <translation>Vérifier %1 en ligne, depuis %2</translation>
+        <translation>Lancer la vérification en ligne de %1 depuis %2</translation>
     </message>
     <message>
         <source>Invalidate the copy of %1 on %2</source>
@@ -7315,11 +7183,11 @@
     </message>
     <message>
         <source>At %1, the remaining %2 will take %3 instead of %4</source>
-        <translation>À %1, les %2 restants prendront %3 au lieu de %4</translation>
+        <translation>Au débit de %1, il faudra %3 au lieu de %4 pour synchroniser les %2 restants</translation>
     </message>
     <message>
         <source>At %1, the remaining %2 will take %3</source>
-        <translation>À %1, les %2 restants prendront %3</translation>
+        <translation>Au débit de %1, il faudra %3 pour synchroniser les %2 restants</translation>
     </message>
     <message>
         <source>The highest rate observed is %1. The network or a disk may be the bottleneck</source>
@@ -7347,7 +7215,7 @@
     </message>
     <message>
         <source>%1 is Primary on %2 and disconnected, so this would cause a split brain. Connect it first</source>
-        <translation>%1 est Primary sur %2 et déconnectée&#xa0;: cette opération provoquerait un split-brain. Connectez-la d’abord</translation>
+        <translation>%1 est déconnectée et déjà Primary sur %2&#xa0;: cette opération provoquerait un split-brain. Connectez d’abord la ressource</translation>
     </message>
     <message>
         <source>The copy on %1 is newer. Connect first, or the copies will diverge</source>
@@ -7455,7 +7323,7 @@
     </message>
     <message>
         <source>%1 on %2 will be overwritten with data from %3</source>
-        <translation>%1 sur %2 seront écrasés par les données de %3</translation>
+        <translation>Les données de %3 écraseront %1 sur %2</translation>
     </message>
     <message>
         <source>Reconnect and overwrite the differing blocks on %1</source>
@@ -7503,7 +7371,7 @@
     </message>
     <message>
         <source>%1 on %2 is %3, %4, %5; expected: %6</source>
-        <translation>%1 sur %2 est %3, %4, %5&#xa0;; attendu&#xa0;: %6</translation>
+        <translation>État de %1 sur %2&#xa0;: %3, %4, %5 (attendu&#xa0;: %6)</translation>
     </message>
     <message>
         <source>unknown: %1 still reports %2</source>
@@ -7554,7 +7422,7 @@
     </message>
     <message>
         <source>none of these blocks differed in the previous run; buffers modified in flight by guests are a more likely cause than a faulty disk</source>
-        <translation>aucun de ces blocs ne différait à la vérification précédente&#xa0;; des tampons modifiés par les VM pendant l’envoi sont une cause plus probable qu’un disque défectueux</translation>
+        <translation>aucun de ces blocs ne différait à la vérification précédente&#xa0;; il s’agit plus probablement de tampons modifiés par les VM en cours d’écriture que d’un disque défectueux</translation>
     </message>
     <message>
         <source>all of these blocks also differed in the previous run; check the storage on both nodes</source>
@@ -7562,7 +7430,7 @@
     </message>
     <message>
         <source>%1 also differed in the previous run</source>
-        <translation>%1 différaient déjà à la vérification précédente</translation>
+        <translation>dont %1 déjà signalés à la vérification précédente</translation>
     </message>
     <message>
         <source>no completed verification on record</source>
@@ -7574,11 +7442,11 @@
     </message>
     <message>
         <source>%1 does not report whether %2 is a member</source>
-        <translation>%1 n’indique pas si %2 est membre</translation>
+        <translation>%1 n’indique pas si %2 est membre du cluster</translation>
     </message>
     <message>
         <source>Fence %2 from %1</source>
-        <translation>Fencer %2 depuis %1</translation>
+        <translation>Lancer le fencing de %2 depuis %1</translation>
     </message>
     <message>
         <source>%1 did not reach the requested power state according to its BMC</source>
@@ -7590,7 +7458,7 @@
     </message>
     <message>
         <source>Power off %1 via its BMC</source>
-        <translation>Éteindre %1 de force via sa carte IPMI</translation>
+        <translation>Forcer l’extinction de %1 via sa carte IPMI</translation>
     </message>
     <message>
         <source>Check via its BMC that %1 is powered off</source>
@@ -7630,7 +7498,7 @@
     </message>
     <message>
         <source>Power off %1</source>
-        <translation>Éteindre %1 de force</translation>
+        <translation>Forcer l’extinction de %1</translation>
     </message>
     <message>
         <source>%1 is already up and reachable</source>
@@ -7646,15 +7514,11 @@
     </message>
     <message>
         <source>Without %1, the cluster has %2 of the %3 required votes. It would lose quorum and stop all HA guests</source>
-        <translation>Sans %1, le cluster a %2 des %3 votes nécessaires. Il perdrait le quorum et arrêterait toutes les VM en HA</translation>
+        <translation>Sans %1, le cluster n’aurait que %2 des %3 votes nécessaires. Il perdrait le quorum et arrêterait toutes les VM en HA</translation>
     </message>
     <message>
         <source>Cannot determine whether fencing is in progress: %1 does not report its fence domain</source>
         <translation>Impossible de déterminer si un fencing est en cours&#xa0;: %1 n’indique pas son domaine de fencing</translation>
-    </message>
-    <message>
-        <source>%1 is already fencing a node. Only one node can be fenced at a time, never both</source>
-        <translation>%1 effectue déjà le fencing d’un nœud. Le fencing ne peut viser qu’un nœud à la fois, jamais les deux</translation>
     </message>
     <message>
         <source>%1 has the only valid copy of %2. Without this node, the data is unavailable</source>
@@ -7721,10 +7585,6 @@
         <translation>%1 n’a pas encore le quorum</translation>
     </message>
     <message>
-        <source>Lower the expected votes so that %1 has quorum alone and can write</source>
-        <translation>Abaisser les votes attendus pour que %1 atteigne le quorum à lui seul et puisse écrire</translation>
-    </message>
-    <message>
         <source>Validate the new file on %1</source>
         <translation>Valider le nouveau fichier sur %1</translation>
     </message>
@@ -7769,10 +7629,6 @@
         <translation>arguments attendus&#xa0;: CLUSTER et VERSION</translation>
     </message>
     <message>
-        <source>rescue does not apply: a node has quorum, or no node is reachable</source>
-        <translation>procédure de secours sans objet&#xa0;: un nœud a le quorum, ou aucun n’est joignable</translation>
-    </message>
-    <message>
         <source>No version has been recorded yet.</source>
         <translation>Aucune version n’a encore été enregistrée.</translation>
     </message>
@@ -7802,7 +7658,7 @@
     </message>
     <message>
         <source>%1 is currently unable to fence %2: %3</source>
-        <translation>%1 ne peut pas fencer %2 actuellement&#xa0;: %3</translation>
+        <translation>Le fencing de %2 par %1 est actuellement impossible&#xa0;: %3</translation>
     </message>
     <message>
         <source>expected a file size in the output</source>
@@ -7834,7 +7690,7 @@
     </message>
     <message>
         <source>key used to sign cluster traffic</source>
-        <translation>clé de signature du trafic du cluster</translation>
+        <translation>clé utilisée pour signer le trafic du cluster</translation>
     </message>
     <message>
         <source>multicast address of the cluster; overrides the generated address</source>
@@ -7862,7 +7718,7 @@
     </message>
     <message>
         <source>votes of the disk; the number of nodes minus one</source>
-        <translation>votes du disque&#xa0;; nombre de nœuds moins un</translation>
+        <translation>votes du disque de quorum&#xa0;; nombre de nœuds moins un</translation>
     </message>
     <message>
         <source>0: a node that stops writing to the disk is not evicted</source>
@@ -7882,7 +7738,7 @@
     </message>
     <message>
         <source>a node and its fencing configuration</source>
-        <translation>un nœud et sa configuration de fencing</translation>
+        <translation>nœud et sa configuration de fencing</translation>
     </message>
     <message>
         <source>host name of the node; must resolve to its cluster network address</source>
@@ -7930,7 +7786,7 @@
     </message>
     <message>
         <source>device user with power control privileges</source>
-        <translation>utilisateur de l’équipement, autorisé à commander l’alimentation</translation>
+        <translation>compte de l’équipement, autorisé à commander l’alimentation</translation>
     </message>
     <message>
         <source>password of that user, visible to anyone who can read this file</source>
@@ -8114,7 +7970,7 @@
     </message>
     <message>
         <source>Force stop %1</source>
-        <translation>Arrêt forcé de %1</translation>
+        <translation>Forcer l’arrêt de %1</translation>
     </message>
     <message>
         <source>Shut down %1 on %2</source>
@@ -8134,7 +7990,7 @@
     </message>
     <message>
         <source>Reset %1 on %2</source>
-        <translation>Reset matériel de %1 sur %2</translation>
+        <translation>Réinitialiser %1 sur %2</translation>
     </message>
     <message>
         <source>Guest %1 does not exist</source>
@@ -8182,7 +8038,7 @@
     </message>
     <message>
         <source>Relocate %1 to the other node through rgmanager</source>
-        <translation>Déplacer %1 avec arrêt vers l’autre nœud via rgmanager</translation>
+        <translation>Déplacer %1 vers l’autre nœud via rgmanager (avec redémarrage)</translation>
     </message>
     <message>
         <source>%1 is %2. Only a started service can be restarted</source>
@@ -8239,10 +8095,6 @@
     <message>
         <source>%1 is not in sync: it is not Connected, or a resync is running</source>
         <translation>%1 n’est pas synchronisée&#xa0;: elle n’est pas Connected, ou une resynchronisation est en cours</translation>
-    </message>
-    <message>
-        <source>Drive %1 of %2 contains the local medium %3. Eject it first</source>
-        <translation>Le lecteur %1 de %2 contient le média local %3. Éjectez-le d’abord</translation>
     </message>
     <message>
         <source>Disk %1 of %2 is on local storage: %3</source>
@@ -8329,10 +8181,6 @@
         <translation>arguments attendus&#xa0;: CLUSTER, ACTION et un ID de VM</translation>
     </message>
     <message>
-        <source>“%1” is not a packaged fence agent</source>
-        <translation>l’agent «&#xa0;%1&#xa0;» n’est fourni par aucun paquet</translation>
-    </message>
-    <message>
         <source>it must be installed in /usr/sbin on each node, or fencing fails</source>
         <translation>il doit être installé dans /usr/sbin sur chaque nœud, sinon le fencing échoue</translation>
     </message>
@@ -8378,7 +8226,7 @@
     </message>
     <message>
         <source>predictive failure</source>
-        <translation>panne prévisible</translation>
+        <translation>panne prédictive</translation>
     </message>
     <message>
         <source>configuration error</source>
@@ -8460,12 +8308,8 @@
         <translation>Terminer la maintenance de %1</translation>
     </message>
     <message>
-        <source>Make %1 leave the cluster</source>
-        <translation>Faire sortir %1 du cluster</translation>
-    </message>
-    <message>
         <source>Rejoin %1 to the cluster</source>
-        <translation>Réintégrer %1 au cluster</translation>
+        <translation>Réintégrer %1 dans le cluster</translation>
     </message>
     <message>
         <source>%1 is unreachable. It will join the cluster automatically when it boots</source>
@@ -8544,7 +8388,7 @@
     </message>
     <message>
         <source>rgmanager still has services on %1: %2</source>
-        <translation>rgmanager a encore des services sur %1&#xa0;: %2</translation>
+        <translation>rgmanager exécute encore des services sur %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>rgmanager is still running on %1</source>
@@ -8555,16 +8399,12 @@
         <translation>Arrêter %1 et attendre sa mise hors tension</translation>
     </message>
     <message>
-        <source>Reboot %1 from its operating system</source>
-        <translation>Redémarrer %1 depuis son système d’exploitation</translation>
-    </message>
-    <message>
         <source>%1 is a reachable cluster member. Restart it cleanly instead</source>
         <translation>%1 est joignable et membre du cluster. Redémarrez-le plutôt proprement</translation>
     </message>
     <message>
         <source>%1 is still a member. %2 will treat it as failed and may fence it while it boots</source>
-        <translation>%1 est encore membre. %2 le considérera en panne et risque de le fencer pendant son démarrage</translation>
+        <translation>%1 est encore membre. %2 le considérera comme en panne et risque de lancer son fencing pendant le démarrage</translation>
     </message>
     <message>
         <source>The node shuts down only if it handles ACPI power button events. acpid should be disabled on nodes that can be fenced, in which case nothing happens</source>
@@ -8584,11 +8424,11 @@
     </message>
     <message>
         <source>Hard reset %1</source>
-        <translation>Réinitialiser %1 de force</translation>
+        <translation>Réinitialiser %1 (reset matériel)</translation>
     </message>
     <message>
         <source>Reset %1 via its BMC</source>
-        <translation>Reset matériel de %1 via sa carte IPMI</translation>
+        <translation>Réinitialiser %1 via sa carte IPMI</translation>
     </message>
     <message>
         <source>Request a clean shutdown of %1 via its BMC</source>
@@ -8619,12 +8459,8 @@
         <translation>La première étape vérifie les verrous, les périphériques, les processeurs et la mémoire libre de %1. Si un contrôle échoue, rien n’est migré</translation>
     </message>
     <message>
-        <source>Cancelling between two guests skips the remaining ones. Migrated guests are not moved back</source>
-        <translation>En cas d’annulation entre deux VM, les suivantes ne sont pas migrées. Les VM déjà migrées restent sur le nœud cible</translation>
-    </message>
-    <message>
         <source>%1 is still running and responding</source>
-        <translation>%1 est toujours en marche et répond</translation>
+        <translation>%1 est toujours en marche et joignable</translation>
     </message>
     <message>
         <source>The BMC reports that %1 is powered on. Two nodes writing to the same disks would corrupt the data</source>
@@ -8732,7 +8568,7 @@
     </message>
     <message>
         <source>If you cancel a qm migration before its final pass, the guest keeps running on %2. After that point, the migration to %1 can no longer be cancelled</source>
-        <translation>Si vous annulez une migration qm avant sa dernière passe, la VM reste sur %2. Au-delà, la migration vers %1 ne peut plus être annulée</translation>
+        <translation>Si vous annulez une migration qm avant sa phase finale, la VM reste sur %2. Ensuite, la migration vers %1 ne peut plus être annulée</translation>
     </message>
     <message>
         <source>%1 is locked (%2). The lock is released when its task ends. Only if no such task is running on either node, run: qm unlock %3</source>
@@ -8769,10 +8605,6 @@
     <message>
         <source>Migration of %1 cancelled. The guest is running on %2 only and is not locked</source>
         <translation>Migration de %1 annulée. La VM s’exécute uniquement sur %2 et n’est pas verrouillée</translation>
-    </message>
-    <message>
-        <source>Migration of %1 cancelled, but the guest is not confirmed back to normal on %2: %3</source>
-        <translation>Migration de %1 annulée, mais le retour à la normale de la VM sur %2 n’est pas confirmé&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1 is trying to fence %2. Continue only if that attempt fails. A fence device set to “reboot” may power the node back on. %1 will keep waiting for fencing to succeed, so acknowledge the fencing manually once %2 is confirmed off</source>
@@ -8816,7 +8648,7 @@
     </message>
     <message>
         <source>The console of guest %1 on %2 did not respond with the VNC protocol</source>
-        <translation>La console de la VM %1 sur %2 n’a pas renvoyé de réponse VNC valide</translation>
+        <translation>La console de la VM %1 sur %2 n’a pas répondu selon le protocole VNC</translation>
     </message>
     <message>
         <source>The console of guest %1 on %2 does not support one-time passwords: qm predates Proxmox VE 3.3</source>
@@ -8848,7 +8680,7 @@
     </message>
     <message>
         <source>cannot determine whether guest %1 is frozen</source>
-        <translation>impossible de déterminer si la VM %1 est gelée</translation>
+        <translation>impossible de déterminer si le service HA de la VM %1 est gelé</translation>
     </message>
     <message>
         <source>%1 does not report its running version of %2</source>
@@ -8883,10 +8715,6 @@
         <translation>%1 est le dernier nœud en marche&#xa0;: tous les services s’arrêteront. Au redémarrage du cluster, allumez ce nœud en premier</translation>
     </message>
     <message>
-        <source>%1 is already running all the cluster services that it can run alone</source>
-        <translation>%1 exécute déjà tous les services du cluster qu’il peut exécuter seul</translation>
-    </message>
-    <message>
         <source>the rgmanager services on %1 are unknown</source>
         <translation>les services rgmanager de %1 sont inconnus</translation>
     </message>
@@ -8896,7 +8724,7 @@
     </message>
     <message>
         <source>No other node has quorum, so the cluster cannot fence %1; this action fences it manually. Everything still running on %1 will stop. A node that gains quorum later will fence %1 again, which powers it back on if the fence action is “reboot”</source>
-        <translation>Aucun autre nœud n’a le quorum et le cluster ne peut donc pas fencer %1&#xa0;: cette action constitue un fencing manuel. Tout ce qui s’exécute encore sur %1 sera arrêté. Un nœud qui obtiendra ensuite le quorum relancera le fencing de %1, ce qui le rallumera si l’action de fencing est «&#xa0;reboot&#xa0;»</translation>
+        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster ne peut pas effectuer le fencing de %1, et cette action constitue un fencing manuel. Tout ce qui s’exécute encore sur %1 sera arrêté. Un nœud qui obtiendra ensuite le quorum relancera le fencing de %1, ce qui le rallumera si l’action de fencing est «&#xa0;reboot&#xa0;»</translation>
     </message>
     <message>
         <source>No other node is running. With the quorum disk, %1 will gain quorum on its own, fence the other node and start the guests from its own copy of the data, which may be outdated. “Start the whole cluster” powers on both nodes, beginning with the one that stopped last</source>
@@ -8936,7 +8764,7 @@
     </message>
     <message>
         <source>Interrupted. The action will stop as soon as possible and report its result. Interrupt again to exit immediately</source>
-        <translation>Interruption demandée. L’action s’arrêtera dès que possible et affichera son résultat. Interrompez de nouveau pour quitter immédiatement</translation>
+        <translation>Interruption demandée. L’action s’arrêtera dès que possible et affichera son résultat. Appuyez de nouveau sur Ctrl+C pour quitter immédiatement</translation>
     </message>
     <message>
         <source>%1 requires a value</source>
@@ -8988,11 +8816,11 @@
     </message>
     <message>
         <source>this is a no-break space: replace it with a plain space</source>
-        <translation>espace insécable&#xa0;: remplacez-la par une espace ordinaire</translation>
+        <translation>espace insécable&#xa0;: remplacez-le par un espace ordinaire</translation>
     </message>
     <message>
         <source>a regular space, but found a no-break space</source>
-        <translation>une espace ordinaire au lieu d’une espace insécable</translation>
+        <translation>un espace ordinaire au lieu d’un espace insécable</translation>
     </message>
     <message>
         <source>cman can read it, but Proxmox VE cannot and would not distribute it to the nodes: save it as UTF-8</source>
@@ -9004,15 +8832,11 @@
     </message>
     <message>
         <source>XML parsers replace this character with a space, which changes the value</source>
-        <translation>les analyseurs XML remplacent ce caractère par une espace, ce qui modifie la valeur</translation>
+        <translation>les analyseurs XML remplacent ce caractère par un espace, ce qui modifie la valeur</translation>
     </message>
     <message>
         <source>milliseconds allowed to agree on membership; with two nodes, cman uses a fifth of the token timeout, from 200 to 2000</source>
         <translation>délai, en millisecondes, pour établir la liste des membres&#xa0;; à deux nœuds, cman utilise un cinquième du délai du token, entre 200 et 2000</translation>
-    </message>
-    <message>
-        <source>nothing may precede “&lt;?xml”, not even an empty line</source>
-        <translation>rien ne doit précéder «&#xa0;&lt;?xml&#xa0;», pas même une ligne vide</translation>
     </message>
     <message>
         <source>a single output, but a second one starts here</source>
@@ -9097,13 +8921,13 @@
     <message numerus="yes">
         <source>%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off</source>
         <translation>
-            <numerusform>%1 ne peut pas fencer %2&#xa0;: %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
-            <numerusform>%1 ne peut pas fencer %2&#xa0;: %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+            <numerusform>%1 ne peut pas effectuer le fencing de %2&#xa0;: %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+            <numerusform>%1 ne peut pas effectuer le fencing de %2&#xa0;: %n VM à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 cannot fence %2: HA is blocked until %2 is confirmed off</source>
-        <translation>%1 ne peut pas fencer %2&#xa0;: la HA est bloquée tant que l’extinction de %2 n’est pas confirmée</translation>
+        <translation>Fencing de %2 par %1 impossible&#xa0;: la HA est bloquée tant que l’arrêt de %2 n’est pas confirmé</translation>
     </message>
     <message>
         <source>The BMC reports that %2 is powered off. Acknowledge the fencing</source>
@@ -9185,11 +9009,11 @@
     </message>
     <message>
         <source>%1 out of sync, not replicating</source>
-        <translation>%1 désynchronisés, réplication arrêtée</translation>
+        <translation>écart de %1, réplication arrêtée</translation>
     </message>
     <message>
         <source>verifying, %1 out of sync so far</source>
-        <translation>vérification en cours, %1 désynchronisés pour l’instant</translation>
+        <translation>vérification en cours, écart de %1 pour l’instant</translation>
     </message>
     <message>
         <source>%1 is no longer fencing %2</source>
@@ -9209,7 +9033,7 @@
     </message>
     <message>
         <source>%1 is shut down and stays off until its service is enabled again, or the cluster loses and regains quorum</source>
-        <translation>%1 est arrêtée et le reste jusqu’à ce que son service soit réactivé, ou que le cluster perde puis retrouve le quorum</translation>
+        <translation>%1 est arrêtée et le restera jusqu’à la réactivation de son service, ou jusqu’à ce que le cluster perde puis retrouve le quorum</translation>
     </message>
     <message>
         <source>%1 has the local volume %2, unused or held by a snapshot. qm cannot migrate the guest live until that volume is deleted</source>
@@ -9247,7 +9071,7 @@
     </message>
     <message>
         <source>migrated in %1, downtime %2</source>
-        <translation>migrée en %1, temps de gel %2</translation>
+        <translation>migrée en %1, interruption de %2</translation>
     </message>
     <message>
         <source>rgmanager disabled the service but could not stop it completely; a process may remain</source>
@@ -9319,11 +9143,7 @@
     </message>
     <message>
         <source>%1 has not reported its running guests</source>
-        <translation>%1 n’a pas indiqué ses VM en marche</translation>
-    </message>
-    <message>
-        <source>the number of votes %1 would have left is unknown</source>
-        <translation>impossible de déterminer combien de votes il resterait à %1</translation>
+        <translation>%1 n’a pas fourni la liste de ses VM en marche</translation>
     </message>
     <message>
         <source>down until an administrator intervenes</source>
@@ -9347,7 +9167,7 @@
     </message>
     <message>
         <source>%1 loses power</source>
-        <translation>%1 privé d’alimentation</translation>
+        <translation>coupure électrique de %1</translation>
     </message>
     <message>
         <source>replication link down</source>
@@ -9363,7 +9183,7 @@
     </message>
     <message>
         <source>access from %1 to the BMC of %2 was last tested %3 ago</source>
-        <translation>le dernier test d’accès de %1 à la carte IPMI de %2 remonte à %3</translation>
+        <translation>l’accès de %1 à la carte IPMI de %2 a été testé il y a %3</translation>
     </message>
     <message>
         <source>the data from %1 is %2 old</source>
@@ -9402,11 +9222,7 @@
     </message>
     <message>
         <source>%2 is not in the fence domain and will not be fenced</source>
-        <translation>%2 n’est pas dans le domaine de fencing et ne sera pas fencé</translation>
-    </message>
-    <message>
-        <source>the fencing configuration of %2 is not available from cluster.conf</source>
-        <translation>la configuration du fencing de %2 n’a pas pu être lue dans cluster.conf</translation>
+        <translation>%2 n’est pas dans le domaine de fencing&#xa0;: son fencing n’aura pas lieu</translation>
     </message>
     <message>
         <source>not all fence devices of %2 are verified</source>
@@ -9415,10 +9231,6 @@
     <message>
         <source>without quorum, %1 cannot fence and stops its HA guests</source>
         <translation>sans quorum, %1 ne peut pas lancer de fencing et arrête ses VM en HA</translation>
-    </message>
-    <message>
-        <source>%1 fences %2 through the BMC of %2, which is reachable</source>
-        <translation>%1 effectue le fencing de %2 via la carte IPMI de %2, qui est joignable</translation>
     </message>
     <message>
         <source>the second fence method of %2 is not verified</source>
@@ -9435,10 +9247,6 @@
     <message>
         <source>%1 has not reported the status of rgmanager</source>
         <translation>%1 n’a pas indiqué l’état de rgmanager</translation>
-    </message>
-    <message>
-        <source>the DRBD resources used by %1 are not identified</source>
-        <translation>les ressources DRBD utilisées par %1 ne sont pas identifiées</translation>
     </message>
     <message>
         <source>both nodes keep running, but the copies of %1 diverge; the split brain needs a manual repair</source>
@@ -9461,10 +9269,6 @@
         <translation>redémarrage sur %1 avec les données du %2</translation>
     </message>
     <message>
-        <source>the device of volume group %1 is not identified</source>
-        <translation>le périphérique du groupe de volumes %1 n’est pas identifié</translation>
-    </message>
-    <message>
         <source>drive %1 is on local storage: %2</source>
         <translation>le disque %1 est sur un stockage local&#xa0;: %2</translation>
     </message>
@@ -9473,20 +9277,8 @@
         <translation>le groupe de volumes %1 n’est peut-être pas partagé par les deux nœuds</translation>
     </message>
     <message>
-        <source>bridge %2 is not verified on %1</source>
-        <translation>le bridge %2 n’est pas vérifié sur %1</translation>
-    </message>
-    <message>
         <source>storage not identified</source>
         <translation>stockage non identifié</translation>
-    </message>
-    <message>
-        <source>the device for %2 is not verified on %1</source>
-        <translation>le périphérique de %2 n’est pas vérifié sur %1</translation>
-    </message>
-    <message>
-        <source>free memory on %1 is not verified</source>
-        <translation>la mémoire libre de %1 n’est pas vérifiée</translation>
     </message>
     <message>
         <source>%1 has enough memory for these guests</source>
@@ -9518,7 +9310,7 @@
     </message>
     <message>
         <source>either node could survive</source>
-        <translation>le nœud survivant est imprévisible</translation>
+        <translation>impossible de prévoir quel nœud survivra</translation>
     </message>
     <message>
         <source>running, but unreachable without a network</source>
@@ -9526,11 +9318,7 @@
     </message>
     <message>
         <source>%1 loses its network</source>
-        <translation>%1 privé de réseau</translation>
-    </message>
-    <message>
-        <source>checked %1 ago; power and switches not modelled</source>
-        <translation>vérifié il y a %1&#xa0;; alimentations et switchs non pris en compte</translation>
+        <translation>perte du réseau sur %1</translation>
     </message>
     <message>
         <source>No failover if %2 loses its network: %1</source>
@@ -9547,11 +9335,11 @@
     </message>
     <message>
         <source>exclusive: it cannot share a node with %1</source>
-        <translation>exclusive&#xa0;: elle ne peut pas partager un nœud avec %1</translation>
+        <translation>service exclusif&#xa0;: ne peut pas partager un nœud avec %1</translation>
     </message>
     <message>
         <source>depends on start order: it cannot share a node with %1 (exclusive)</source>
-        <translation>dépend de l’ordre de démarrage&#xa0;: elle ne peut pas partager un nœud avec %1 (exclusive)</translation>
+        <translation>dépend de l’ordre de démarrage&#xa0;: ne peut pas partager un nœud avec %1 (service exclusif)</translation>
     </message>
     <message>
         <source>%1 reports that %2 has been a member since %3</source>
@@ -9563,11 +9351,11 @@
     </message>
     <message>
         <source>%2 still lists %1 as a member</source>
-        <translation>%2 compte encore %1 parmi les membres</translation>
+        <translation>%1 est encore membre du cluster selon %2</translation>
     </message>
     <message>
         <source>%2 does not list %1 as a member yet</source>
-        <translation>%2 ne compte pas encore %1 parmi les membres</translation>
+        <translation>%1 n’est pas encore membre du cluster selon %2</translation>
     </message>
     <message>
         <source>The BMC of %1 is not responding</source>
@@ -9626,20 +9414,12 @@
         <translation>Le lien %1 du cluster est coupé de %2 vers %3. Le cluster utilise les autres liens</translation>
     </message>
     <message>
-        <source>Fencing is disabled (stonith-enabled=false). If the nodes lose contact, both may run the same guest</source>
-        <translation>Le fencing est désactivé (stonith-enabled=false). Si les nœuds perdent le contact, la même VM peut s’exécuter sur les deux</translation>
-    </message>
-    <message>
         <source>The fence device %1 failed on %2. Fencing of its target node may fail</source>
         <translation>L’équipement de fencing %1 a échoué sur %2. Le fencing du nœud cible risque d’échouer</translation>
     </message>
     <message>
         <source>Fencing of %1 was confirmed manually, not by a fence device</source>
         <translation>Le fencing de %1 a été confirmé manuellement, et non par un équipement de fencing</translation>
-    </message>
-    <message>
-        <source>%1 is banned from %2 by a command and will not fail over to that node</source>
-        <translation>Une commande a exclu %1 de %2&#xa0;: aucune bascule n’est possible vers ce nœud</translation>
     </message>
     <message>
         <source>%1 is managed by HA, which would undo this action. Enable or disable its HA service instead</source>
@@ -9675,7 +9455,7 @@
     </message>
     <message>
         <source>%1 is frozen because HA is disarmed or its node is rebooting</source>
-        <translation>%1 est gelée, car la HA est désarmée ou son nœud redémarre</translation>
+        <translation>Le service HA de %1 est gelé, car la HA est désarmée ou son nœud redémarre</translation>
     </message>
     <message>
         <source>No redundancy during standby: if %1 fails, nothing starts on %2</source>
@@ -9753,11 +9533,7 @@
     </message>
     <message>
         <source>the guest is frozen, so %1 will not recover it</source>
-        <translation>VM gelée&#xa0;: %1 ne la relancera pas</translation>
-    </message>
-    <message>
-        <source>recovery by %1 cannot be predicted in state %2</source>
-        <translation>la reprise par %1 ne peut pas être prévue dans l’état «&#xa0;%2&#xa0;»</translation>
+        <translation>service HA gelé&#xa0;: %1 ne relancera pas la VM</translation>
     </message>
     <message>
         <source>%1 is in maintenance and cannot start guests</source>
@@ -9801,7 +9577,7 @@
     </message>
     <message>
         <source>%1 is unmanaged, so Pacemaker does not act on it</source>
-        <translation>%1 n’est pas gérée&#xa0;: Pacemaker n’agit pas sur elle</translation>
+        <translation>%1 n’est pas gérée par Pacemaker (unmanaged)&#xa0;: la commande serait sans effet</translation>
     </message>
     <message>
         <source>Move all resources off %1</source>
@@ -9821,7 +9597,7 @@
     </message>
     <message>
         <source>Fence %1 through Pacemaker</source>
-        <translation>Fencer %1 via Pacemaker</translation>
+        <translation>Lancer le fencing de %1 via Pacemaker</translation>
     </message>
     <message>
         <source>This action is not available on clusters managed by %1</source>
@@ -9829,7 +9605,7 @@
     </message>
     <message>
         <source>quorum server lost</source>
-        <translation>serveur de quorum perdu</translation>
+        <translation>perte du serveur de quorum</translation>
     </message>
     <message>
         <source>the quorum server</source>
@@ -9853,12 +9629,8 @@
         <translation>le fencing de %2 par %1 n’est pas vérifié</translation>
     </message>
     <message>
-        <source>fencing is disabled: both nodes may run the same guest</source>
-        <translation>le fencing est désactivé&#xa0;: les deux nœuds peuvent exécuter la même VM</translation>
-    </message>
-    <message>
         <source>%1 cannot fence %2 and waits for manual confirmation that %2 is off</source>
-        <translation>%1 ne peut pas fencer %2 et attend la confirmation manuelle de l’extinction de %2</translation>
+        <translation>%1 ne peut pas effectuer le fencing de %2 et attend la confirmation manuelle de l’extinction de %2</translation>
     </message>
     <message>
         <source>%1 has not reported its state</source>
@@ -9910,7 +9682,7 @@
     </message>
     <message>
         <source>%2 on %1 has been modified by someone else since it was opened</source>
-        <translation>%2 a été modifié par un tiers sur %1 depuis son ouverture</translation>
+        <translation>Un autre utilisateur a modifié %2 sur %1 depuis que vous l’avez ouvert</translation>
     </message>
     <message>
         <source>%2 on %1 differs from the file that was opened and will be overwritten</source>
@@ -10010,7 +9782,7 @@
     </message>
     <message>
         <source>missing key before “:”</source>
-        <translation>clé manquante avant le deux-points</translation>
+        <translation>clé manquante avant «&#xa0;:&#xa0;»</translation>
     </message>
     <message>
         <source>the closing “}” must be on its own line</source>
@@ -10041,10 +9813,6 @@
         <translation>crypto_cipher exige aussi un crypto_hash</translation>
     </message>
     <message>
-        <source>a token timeout of %1 ms is short</source>
-        <translation>un délai de token de %1 ms est court</translation>
-    </message>
-    <message>
         <source>a brief switch outage or a busy node is then treated as a node failure</source>
         <translation>une brève coupure d’un switch ou la surcharge d’un nœud est alors interprétée comme une panne de nœud</translation>
     </message>
@@ -10059,10 +9827,6 @@
     <message>
         <source>this node has different links from the first node: %1 instead of %2</source>
         <translation>les liens de ce nœud diffèrent de ceux du premier&#xa0;: %1 au lieu de %2</translation>
-    </message>
-    <message>
-        <source>the quorum device requires a votes setting here</source>
-        <translation>le paramètre votes du QDevice est obligatoire ici</translation>
     </message>
     <message>
         <source>votes are not counted, so both nodes keep running after a network split</source>
@@ -10193,10 +9957,6 @@
         <translation>Reprendre la surveillance des ressources sur %1</translation>
     </message>
     <message>
-        <source>No resource monitoring, fencing or failover takes place until HA is armed again</source>
-        <translation>La surveillance des ressources, le fencing et la bascule sont suspendus jusqu’au réarmement de la HA</translation>
-    </message>
-    <message>
         <source>Take Pacemaker out of maintenance mode</source>
         <translation>Sortir Pacemaker du mode maintenance</translation>
     </message>
@@ -10210,7 +9970,7 @@
     </message>
     <message>
         <source>Pacemaker is in maintenance mode. Monitoring, failover and fencing are suspended until maintenance mode is turned off</source>
-        <translation>Pacemaker est en mode maintenance. La surveillance, la bascule et le fencing sont suspendus jusqu’au réarmement de la HA</translation>
+        <translation>Pacemaker est en mode maintenance. La surveillance, la bascule et le fencing sont suspendus jusqu’à la sortie de ce mode</translation>
     </message>
     <message>
         <source>%1 is in maintenance mode. Its resources are not monitored and none starts there until maintenance is ended</source>
@@ -10223,14 +9983,6 @@
     <message>
         <source>checked %1 ago</source>
         <translation>vérifié il y a %1</translation>
-    </message>
-    <message>
-        <source>checked %1 ago; switches not modelled</source>
-        <translation>vérifié il y a %1&#xa0;; switchs non pris en compte</translation>
-    </message>
-    <message>
-        <source>checked %1 ago; power not modelled</source>
-        <translation>vérifié il y a %1&#xa0;; alimentations non prises en compte</translation>
     </message>
     <message>
         <source>Failover with this file (%1): %2. Currently: %3</source>
@@ -10266,10 +10018,6 @@
     <message>
         <source>needs qdiskd to be started on each node</source>
         <translation>nécessite le démarrage de qdiskd sur chaque nœud</translation>
-    </message>
-    <message>
-        <source>quorum is calculated from this value; the result is the same here</source>
-        <translation>le quorum est calculé à partir de cette valeur&#xa0;; ici, le résultat est le même</translation>
     </message>
     <message>
         <source>“%1” has no cipher setting: since Proxmox VE 3.3, its agent defaults to suite 0</source>
@@ -10421,7 +10169,7 @@
     </message>
     <message>
         <source>%1 has been unreachable from this computer for %2</source>
-        <translation>%1 est injoignable depuis ce poste, et ce depuis %2</translation>
+        <translation>%1 ne répond plus à ce poste depuis %2</translation>
     </message>
     <message>
         <source>no outage</source>
@@ -10434,10 +10182,6 @@
     <message>
         <source>The test requires %1 to be connected and in sync on both nodes</source>
         <translation>Le test exige que %1 soit connectée et synchronisée sur les deux nœuds</translation>
-    </message>
-    <message>
-        <source>The cluster is not predicted to survive this test: %1</source>
-        <translation>La prévision ne garantit pas que le cluster résistera à ce test&#xa0;: %1</translation>
     </message>
     <message>
         <source>The BMC of %1 is not responding, so you will not be able to power the node back on remotely</source>
@@ -10634,7 +10378,7 @@
     </message>
     <message>
         <source>%1 may still reach the quorum disk while its network is down, so the nodes could fence each other</source>
-        <translation>%1 pourrait garder l’accès au disque de quorum pendant la coupure réseau&#xa0;: les nœuds risqueraient de se fencer mutuellement</translation>
+        <translation>%1 pourrait garder l’accès au disque de quorum pendant la coupure réseau, d’où un risque de fencing mutuel</translation>
     </message>
     <message>
         <source>Schedule the network of %1 to be restored after %2</source>
@@ -10710,7 +10454,7 @@
     </message>
     <message>
         <source>its CD drive contains %1, which is local to %2; eject it</source>
-        <translation>son lecteur de CD contient %1, local à %2&#xa0;; éjectez-le</translation>
+        <translation>son lecteur CD contient %1, stocké localement sur %2&#xa0;; éjectez ce média</translation>
     </message>
     <message>
         <source>its local disks on %1 (%2) will be copied, which can take a long time</source>
@@ -10789,10 +10533,6 @@
         <translation>si %1 tombe en panne maintenant&#xa0;: %2, car %3</translation>
     </message>
     <message>
-        <source>To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). The guest will stay stopped until you start it manually</source>
-        <translation>Pour garder une VM en HA à l’arrêt, arrêtez-la d’abord via Pacemaker (target-role=Stopped). Elle restera arrêtée jusqu’à un démarrage manuel</translation>
-    </message>
-    <message>
         <source>To keep an HA guest off, stop it through ha-manager first (--state stopped). The guest will stay stopped until you start it manually</source>
         <translation>Pour garder une VM en HA à l’arrêt, arrêtez-la d’abord via ha-manager (--state stopped). Elle restera arrêtée jusqu’à un démarrage manuel</translation>
     </message>
@@ -10826,7 +10566,7 @@
     </message>
     <message>
         <source>%1 on %2 is %3, and adjusting the resource would reconnect it. Use Connect first, which checks the cause of the disconnection</source>
-        <translation>%1 est %3 sur %2&#xa0;: l’application de la configuration (adjust) connecterait la ressource. Utilisez d’abord l’action Connecter, qui vérifie la cause de la déconnexion</translation>
+        <translation>%1 est à l’état %3 sur %2, et un adjust la reconnecterait. Utilisez d’abord l’action Connecter, qui vérifie la cause de la déconnexion</translation>
     </message>
     <message>
         <source>This action affects all volumes of %1. Run it on %1</source>
@@ -10834,7 +10574,7 @@
     </message>
     <message>
         <source>%1 has several peers on %2, and the first is not the other node of this cluster</source>
-        <translation>%1 a plusieurs pairs sur %2, et le premier n’est pas l’autre nœud de ce cluster</translation>
+        <translation>%1 a plusieurs pairs DRBD sur %2, et le premier d’entre eux n’est pas l’autre nœud du cluster</translation>
     </message>
     <message>
         <source>Cluster link %1 is flapping: down %2 times in %3</source>
@@ -10850,7 +10590,7 @@
     </message>
     <message>
         <source>%1 does not report the change yet</source>
-        <translation>%1 n’indique pas encore le changement</translation>
+        <translation>La modification n’est pas encore visible sur %1</translation>
     </message>
     <message>
         <source>%1 is a container, and Binôme does not check container migrations. To migrate it anyway, run on %2: pvectl migrate %3 %4 --online</source>
@@ -10887,10 +10627,6 @@
     <message>
         <source>no other decision is pending</source>
         <translation>aucune autre décision n’est en attente</translation>
-    </message>
-    <message>
-        <source>the HA manager of the cluster is not identified</source>
-        <translation>le gestionnaire HA du cluster n’est pas identifié</translation>
     </message>
     <message>
         <source>either node could keep the deciding vote</source>
@@ -10934,7 +10670,7 @@
     </message>
     <message>
         <source>These unmanaged resources will keep running on %1: %2. %1 must rejoin the cluster before Pacemaker manages them again, or the node will be fenced.</source>
-        <translation>Ces ressources non gérées continueront de tourner sur %1&#xa0;: %2. Réintégrez %1 avant que Pacemaker ne les gère de nouveau, sinon il sera fencé.</translation>
+        <translation>Ces ressources non gérées resteront actives sur %1&#xa0;: %2. Réintégrez %1 avant que Pacemaker ne les gère de nouveau, sinon le nœud subira un fencing.</translation>
     </message>
     <message>
         <source>%2 has not reported the status of %1</source>
@@ -10998,19 +10734,19 @@
     </message>
     <message>
         <source>%1 rejected the peer&apos;s shared secret; compare the configuration on both nodes</source>
-        <translation>%1 a rejeté le secret partagé du pair&#xa0;; comparez la configuration des deux nœuds</translation>
+        <translation>%1 a rejeté le secret partagé de l’autre nœud&#xa0;; comparez la configuration des deux nœuds</translation>
     </message>
     <message>
         <source>protocol B: a write completes once it reaches the peer&apos;s memory</source>
-        <translation>protocole B&#xa0;: une écriture est validée une fois reçue en mémoire par le pair</translation>
+        <translation>protocole B&#xa0;: une écriture est validée une fois reçue en mémoire par l’autre nœud</translation>
     </message>
     <message>
         <source>fencing: the handler marks the peer&apos;s copy Outdated while writes continue</source>
-        <translation>fencing&#xa0;: le handler marque la copie du pair Outdated, sans suspendre les écritures</translation>
+        <translation>fencing&#xa0;: le handler marque la copie distante comme Outdated, sans suspendre les écritures</translation>
     </message>
     <message>
         <source>on I/O error: the disk is detached and the node uses the peer&apos;s copy</source>
-        <translation>en cas d’erreur d’E/S&#xa0;: le disque est détaché et le nœud utilise la copie du pair</translation>
+        <translation>en cas d’erreur d’E/S&#xa0;: le disque est détaché et le nœud utilise la copie distante</translation>
     </message>
     <message>
         <source>%1 on %2 contains someone else&apos;s pending change. Nothing was written</source>
@@ -11043,10 +10779,6 @@
     <message>
         <source>1: only the master counts the disk&apos;s votes, which prevents a fence race; do not use with heuristics</source>
         <translation>1&#xa0;: seul le maître compte les votes du disque, ce qui évite un duel de fencing&#xa0;; incompatible avec les heuristiques</translation>
-    </message>
-    <message>
-        <source>a program whose success adds to the node&apos;s score</source>
-        <translation>programme dont la réussite augmente le score du nœud</translation>
     </message>
     <message>
         <source>This action overrides a cluster safeguard, so --yes is not enough. Add --confirm &quot;%1&quot;</source>
@@ -11086,7 +10818,7 @@
     </message>
     <message>
         <source>No other node is known to have quorum. With the quorum server&apos;s vote, %1 will gain quorum alone and start the guests from its own copy of the data, which may be outdated</source>
-        <translation>Aucun autre nœud ayant le quorum n’est détecté. Avec le vote du serveur de quorum, %1 obtiendra seul le quorum et démarrera les VM sur sa propre copie des données, peut-être périmée</translation>
+        <translation>Aucun autre nœud ne signale de quorum. Avec le vote du serveur de quorum, %1 obtiendra seul le quorum et démarrera les VM sur sa propre copie des données, qui est peut-être périmée</translation>
     </message>
     <message>
         <source>the members&apos; configuration versions</source>
@@ -11117,7 +10849,7 @@
     </message>
     <message>
         <source>Dismissed from the task bar</source>
-        <translation>Retirée de la barre des tâches</translation>
+        <translation>Masquée dans la barre des tâches</translation>
     </message>
     <message>
         <source>an open section before “}”</source>
@@ -11169,7 +10901,7 @@
     </message>
     <message>
         <source>At risk if the quorum server fails</source>
-        <translation>Risque si le serveur de quorum tombe</translation>
+        <translation>Risque si le serveur de quorum tombe en panne</translation>
     </message>
     <message>
         <source>At risk if replication fails</source>
@@ -11181,7 +10913,7 @@
     </message>
     <message>
         <source>At risk if the BMC of %1 fails</source>
-        <translation>Risque si le BMC de %1 tombe</translation>
+        <translation>Risque si le BMC de %1 tombe en panne</translation>
     </message>
     <message>
         <source>%1 is not a SHA256 fingerprint as printed by ssh-keygen -l</source>
@@ -11249,7 +10981,7 @@
     </message>
     <message>
         <source>Failing since %1</source>
-        <translation>En échec depuis&#xa0;: %1</translation>
+        <translation>En échec depuis %1</translation>
     </message>
     <message>
         <source>%1 belongs to another cluster, “%2”. Remove it from that cluster first.</source>
@@ -11265,7 +10997,7 @@
     </message>
     <message>
         <source>The nodes have different corosync keys.</source>
-        <translation>Les nœuds ont des clés corosync différentes.</translation>
+        <translation>Les clés corosync des deux nœuds sont différentes.</translation>
     </message>
     <message>
         <source>The nodes do not see each other in corosync. Check that UDP ports 5405 to 5412 are open between them.</source>
@@ -11357,7 +11089,7 @@
     </message>
     <message>
         <source>No device can fence %1. Setup does not change fence devices that it did not create, so add one by hand.</source>
-        <translation>Aucun équipement ne peut fencer %1. L’assistant ne modifie pas les équipements de fencing qu’il n’a pas créés&#xa0;: ajoutez-en un manuellement.</translation>
+        <translation>Aucun équipement n’assure le fencing de %1. L’assistant ne modifie pas les équipements qu’il n’a pas créés&#xa0;: ajoutez-en un manuellement.</translation>
     </message>
     <message>
         <source>Fencing is disabled. Set stonith-enabled to true.</source>
@@ -11377,7 +11109,7 @@
     </message>
     <message>
         <source>The BMC of %1 is unreachable or refuses the stored password, so %1 cannot be fenced.</source>
-        <translation>La carte IPMI de %1 est injoignable ou refuse le mot de passe enregistré&#xa0;: %1 ne peut pas être fencé.</translation>
+        <translation>La carte IPMI de %1 est injoignable ou refuse le mot de passe enregistré&#xa0;: le fencing de %1 est impossible.</translation>
     </message>
     <message>
         <source>Fence devices to configure</source>
@@ -11397,7 +11129,7 @@
     </message>
     <message>
         <source>The BMC password of %1 is required.</source>
-        <translation>Le mot de passe BMC de %1 est requis.</translation>
+        <translation>Le mot de passe de la carte IPMI de %1 est requis.</translation>
     </message>
     <message>
         <source>Test fencing of %1</source>
@@ -11413,7 +11145,7 @@
     </message>
     <message>
         <source>%1 is running DRBD or a virtual machine. Stop them first.</source>
-        <translation>DRBD ou une machine virtuelle est en service sur %1. Arrêtez-les d’abord.</translation>
+        <translation>%1 exécute DRBD ou une VM. Arrêtez-les d’abord.</translation>
     </message>
     <message>
         <source>The other node would lose quorum. Restore the vote of the quorum server first.</source>
@@ -11437,7 +11169,7 @@
     </message>
     <message>
         <source>Lets each node power off the other through its BMC. Each node is then fenced once as a test.</source>
-        <translation>Permet à chaque nœud d’éteindre l’autre par sa carte IPMI. Chaque nœud est ensuite fencé une fois à titre de test.</translation>
+        <translation>Permet à chaque nœud d’éteindre l’autre via sa carte IPMI. Le fencing de chaque nœud est ensuite testé une fois.</translation>
     </message>
     <message>
         <source>%1 cannot log in to the BMC at %2. Check the address, the user, the password and the IPMI cipher suite (3 or 17).</source>
@@ -11465,7 +11197,7 @@
     </message>
     <message>
         <source>Store the BMC password of %1 on %2</source>
-        <translation>Enregistrer le mot de passe BMC de %1 sur %2</translation>
+        <translation>Enregistrer sur %2 le mot de passe de la carte IPMI de %1</translation>
     </message>
     <message>
         <source>Create the fence device for %1</source>
@@ -11493,7 +11225,7 @@
     </message>
     <message>
         <source>Fence %1 and wait for it to rejoin</source>
-        <translation>Fencer %1 et attendre sa réintégration</translation>
+        <translation>Lancer le fencing de %1 et attendre son retour dans le cluster</translation>
     </message>
     <message>
         <source>%1 has not come back from a reboot. Check its console.</source>
@@ -11513,7 +11245,7 @@
     </message>
     <message>
         <source>Enter an IP address as the cluster address of %1. Debian resolves a server&apos;s own name to a loopback address, which would isolate the node.</source>
-        <translation>Saisissez une adresse IP comme adresse de cluster de %1. Debian résout le nom du serveur en adresse de bouclage, ce qui empêcherait le nœud de rejoindre le cluster.</translation>
+        <translation>Saisissez une adresse IP pour %1 sur le réseau du cluster. Debian résout le nom du serveur en une adresse de loopback, ce qui empêcherait le nœud de rejoindre le cluster.</translation>
     </message>
     <message>
         <source>No interface of %1 has the address %2. Correct the address.</source>
@@ -11557,7 +11289,7 @@
     </message>
     <message>
         <source>The nodes have only one link. If it fails, one node is fenced. Enter replication addresses to add a second link.</source>
-        <translation>Les nœuds n’ont qu’un seul lien. S’il tombe, un nœud est fencé. Saisissez des adresses de réplication pour ajouter un second lien.</translation>
+        <translation>Un seul lien relie les nœuds&#xa0;: sa coupure entraîne le fencing de l’un d’eux. Saisissez des adresses de réplication pour ajouter un second lien.</translation>
     </message>
     <message>
         <source>One link</source>
@@ -11577,7 +11309,7 @@
     </message>
     <message>
         <source>corosync, DRBD or a guest on %1 may be using this link.</source>
-        <translation>corosync, DRBD ou une VM de %1 utilise peut-être ce lien.</translation>
+        <translation>Ce lien est peut-être utilisé par corosync, DRBD ou une VM de %1.</translation>
     </message>
     <message>
         <source>Remove the address from %1</source>
@@ -11617,7 +11349,7 @@
     </message>
     <message>
         <source>The cluster uses the quorum server %1. Undo this stage before you add another one.</source>
-        <translation>Le cluster utilise le serveur de quorum %1. Retirez-le avant d’en ajouter un autre.</translation>
+        <translation>Le cluster utilise déjà le serveur de quorum %1. Annulez cette phase avant d’en ajouter un autre.</translation>
     </message>
     <message>
         <source>A fence action is pending. Wait until it has ended.</source>
@@ -11633,11 +11365,11 @@
     </message>
     <message>
         <source>The quorum server %1 does not vote. Enter its address to repair it, or undo this stage.</source>
-        <translation>Le serveur de quorum %1 ne vote pas. Saisissez son adresse pour le réparer, ou retirez-le.</translation>
+        <translation>Le serveur de quorum %1 ne fournit pas son vote. Saisissez son adresse pour le reconfigurer, ou annulez cette phase.</translation>
     </message>
     <message>
         <source>No address entered</source>
-        <translation>Aucune adresse saisie</translation>
+        <translation>Aucune adresse indiquée</translation>
     </message>
     <message>
         <source>%1 could not be checked: %2</source>
@@ -11669,7 +11401,7 @@
     </message>
     <message>
         <source>Without a quorum server, one fence device needs pcmk_delay_base, or the nodes can fence each other. Devices created by setup have it.</source>
-        <translation>Sans serveur de quorum, l’un des équipements de fencing doit avoir un pcmk_delay_base, sinon les nœuds peuvent se fencer mutuellement. C’est le cas des équipements créés par l’assistant.</translation>
+        <translation>Sans serveur de quorum, un équipement de fencing doit définir pcmk_delay_base pour éviter un fencing mutuel. Les équipements créés par l’assistant le définissent déjà.</translation>
     </message>
     <message>
         <source>Quorum server</source>
@@ -11681,7 +11413,7 @@
     </message>
     <message>
         <source>The quorum server did not vote, and the previous configuration could not be restored. Both nodes must stay up. Undo this stage now.</source>
-        <translation>Le serveur de quorum n’a pas voté et la configuration précédente n’a pas pu être restaurée. Les deux nœuds doivent rester en service. Retirez le serveur de quorum sans attendre.</translation>
+        <translation>Le serveur de quorum n’a pas fourni son vote et la configuration précédente n’a pas pu être restaurée. Les deux nœuds doivent rester en service. Annulez cette phase immédiatement.</translation>
     </message>
     <message>
         <source>Start corosync-qnetd on %1</source>
@@ -11693,7 +11425,7 @@
     </message>
     <message>
         <source>Check that both nodes reach the quorum server</source>
-        <translation>Vérifier que les deux nœuds joignent le serveur de quorum</translation>
+        <translation>Vérifier que les deux nœuds accèdent au serveur de quorum</translation>
     </message>
     <message>
         <source>Create the certificates</source>
@@ -11705,7 +11437,7 @@
     </message>
     <message>
         <source>The quorum server does not vote for both nodes. Check “journalctl -u corosync-qdevice” on each node.</source>
-        <translation>Le serveur de quorum ne vote pas pour les deux nœuds. Consultez «&#xa0;journalctl -u corosync-qdevice&#xa0;» sur chaque nœud.</translation>
+        <translation>Le serveur de quorum ne fournit pas son vote aux deux nœuds. Consultez «&#xa0;journalctl -u corosync-qdevice&#xa0;» sur chaque nœud.</translation>
     </message>
     <message>
         <source>Start corosync-qdevice and wait for its vote</source>
@@ -11713,7 +11445,7 @@
     </message>
     <message>
         <source>Start corosync-qdevice, and undo if it does not vote</source>
-        <translation>Démarrer corosync-qdevice, avec retour arrière s’il ne vote pas</translation>
+        <translation>Démarrer corosync-qdevice (retour arrière en l’absence de vote)</translation>
     </message>
     <message>
         <source>The previous configuration was restored. %1</source>
@@ -11737,7 +11469,7 @@
     </message>
     <message>
         <source>The host name of %1 is “%2”. DRBD and Pacemaker require the same name. Rename the server, or the node in the profile.</source>
-        <translation>Le nom d’hôte de %1 est «&#xa0;%2&#xa0;». DRBD et Pacemaker exigent des noms identiques. Renommez le serveur, ou le nœud dans le profil.</translation>
+        <translation>Le nom d’hôte de %1 est «&#xa0;%2&#xa0;». DRBD et Pacemaker exigent qu’il soit identique au nom du nœud. Renommez le serveur, ou modifiez le nom du nœud dans le profil.</translation>
     </message>
     <message>
         <source>%1 does not run systemd, which setup requires.</source>
@@ -11866,10 +11598,6 @@
         <translation>Ce serveur s’appelle lui aussi %1. Le second nœud doit avoir un autre nom d’hôte.</translation>
     </message>
     <message>
-        <source>These servers are not in a cluster yet. The Setup page builds one, and requires the administrator role.</source>
-        <translation>Ces serveurs ne forment pas encore de cluster. La page Installation permet de le créer, avec le rôle administrateur.</translation>
-    </message>
-    <message>
         <source>Last check: %1</source>
         <translation>Dernière vérification&#xa0;: %1</translation>
     </message>
@@ -11936,7 +11664,7 @@
     </message>
     <message>
         <source>Pacemaker has no node named %1. Use Pacemaker&apos;s node names in the profile.</source>
-        <translation>Pacemaker n’a pas de nœud nommé %1. Utilisez dans le profil les noms de nœuds de Pacemaker.</translation>
+        <translation>Pacemaker n’a pas de nœud nommé %1. Dans le profil, utilisez les mêmes noms de nœuds que Pacemaker.</translation>
     </message>
     <message>
         <source>Fencing will be enabled. From then on, Pacemaker reboots a node that fails.</source>
@@ -11964,7 +11692,7 @@
     </message>
     <message>
         <source>This system has no stage named %1.</source>
-        <translation>Ce système n’a pas de phase nommée %1.</translation>
+        <translation>Aucune phase ne s’appelle %1 sur ce système.</translation>
     </message>
     <message>
         <source>“%1” is not one of the possible values.</source>
@@ -11972,7 +11700,7 @@
     </message>
     <message>
         <source>BMC password</source>
-        <translation>Mot de passe BMC</translation>
+        <translation>Mot de passe du BMC</translation>
     </message>
     <message>
         <source>The system on %1 is not supported, or differs from the system on the other node.</source>
@@ -12036,7 +11764,7 @@
     </message>
     <message>
         <source>%1 % synchronized</source>
-        <translation>%1&#xa0;% synchronisés</translation>
+        <translation>Synchronisation&#xa0;: %1&#xa0;%</translation>
     </message>
     <message>
         <source>%1 is not in sync yet.</source>
@@ -12092,7 +11820,7 @@
     </message>
     <message>
         <source>it has a signature of type %1</source>
-        <translation>il porte une signature de type %1</translation>
+        <translation>il contient une signature de type %1</translation>
     </message>
     <message>
         <source>%1 refers to it</source>
@@ -12104,7 +11832,7 @@
     </message>
     <message>
         <source>it cannot be opened exclusively</source>
-        <translation>son ouverture exclusive est impossible</translation>
+        <translation>il ne peut pas être ouvert en mode exclusif</translation>
     </message>
     <message>
         <source>it contains data at byte %1</source>
@@ -12152,7 +11880,7 @@
     </message>
     <message>
         <source>%1 on %2 is no longer the disk that was confirmed.</source>
-        <translation>%1 sur %2 n’est plus le disque qui a été confirmé.</translation>
+        <translation>%1 sur %2 ne correspond plus au disque que vous avez confirmé.</translation>
     </message>
     <message>
         <source>%1 has not started on %2. Check the fencing of %3 with “crm_mon -1r” on %2.</source>
@@ -12160,7 +11888,7 @@
     </message>
     <message>
         <source>Crash %1 and wait for %2 to start on %3</source>
-        <translation>Faire planter %1 et attendre le démarrage de %2 sur %3</translation>
+        <translation>Provoquer un plantage de %1 et attendre le démarrage de %2 sur %3</translation>
     </message>
     <message>
         <source>The failover was not measured. Run the drill again.</source>
@@ -12168,7 +11896,7 @@
     </message>
     <message>
         <source>Last drill: %1. The time does not include the guest&apos;s own boot.</source>
-        <translation>Dernier test&#xa0;: %1. Le délai ne comprend pas le démarrage du système de la VM.</translation>
+        <translation>Dernier test&#xa0;: %1. Cette durée n’inclut pas le démarrage du système de la VM.</translation>
     </message>
     <message>
         <source>Failover in %1</source>
@@ -12208,7 +11936,7 @@
     </message>
     <message>
         <source>The kernel of %1 will be crashed on purpose. %2 loses its unsaved data, as in a power failure.</source>
-        <translation>Le noyau de %1 va être planté volontairement. %2 perdra ses données non enregistrées, comme lors d’une coupure de courant.</translation>
+        <translation>Un plantage du noyau de %1 va être provoqué. %2 perdra ses données non enregistrées, comme lors d’une coupure de courant.</translation>
     </message>
     <message>
         <source>Reset the failover drill</source>
@@ -12220,7 +11948,7 @@
     </message>
     <message>
         <source>Crashes the node that runs the guest, and measures the time until the guest runs on the other node.</source>
-        <translation>Fait planter le nœud qui exécute la VM, et mesure le délai de son redémarrage sur l’autre nœud.</translation>
+        <translation>Provoque un plantage du nœud qui héberge la VM, puis mesure le délai de redémarrage de la VM sur l’autre nœud.</translation>
     </message>
     <message>
         <source>DRBD mode</source>
@@ -12236,7 +11964,7 @@
     </message>
     <message>
         <source>Not requested</source>
-        <translation>Phase non demandée</translation>
+        <translation>Non demandée</translation>
     </message>
     <message>
         <source>%1 was not found on a node where DRBD is Primary. Copy it there.</source>
@@ -12244,11 +11972,11 @@
     </message>
     <message>
         <source>The disk of %1 already contains data. Clear the image setting to start the guest from that data.</source>
-        <translation>Le disque de %1 contient déjà des données. Videz le champ de l’image pour démarrer la VM sur ces données.</translation>
+        <translation>Le disque de %1 contient déjà des données. Laissez le champ de l’image vide pour démarrer la VM sur ces données.</translation>
     </message>
     <message>
         <source>libvirt on %1 already has a guest named %2.</source>
-        <translation>libvirt a déjà une VM nommée %2 sur %1.</translation>
+        <translation>Une VM nommée %2 existe déjà dans libvirt sur %1.</translation>
     </message>
     <message>
         <source>%1 has no bridge named %2. Create it on both nodes.</source>
@@ -12264,11 +11992,11 @@
     </message>
     <message>
         <source>%1 has no hardware virtualization, so the guest will be very slow. Enable it in the firmware.</source>
-        <translation>%1 n’a pas de virtualisation matérielle&#xa0;: la VM sera très lente. Activez-la dans le firmware.</translation>
+        <translation>La virtualisation matérielle n’est pas disponible sur %1&#xa0;: la VM sera très lente. Activez-la dans le BIOS.</translation>
     </message>
     <message>
         <source>Pacemaker already has a resource named %1. Choose another guest name.</source>
-        <translation>Pacemaker a déjà une ressource nommée %1. Choisissez un autre nom de VM.</translation>
+        <translation>Une ressource Pacemaker nommée %1 existe déjà. Choisissez un autre nom de VM.</translation>
     </message>
     <message>
         <source>%1 differs between the nodes. Copy the correct file to the other node.</source>
@@ -12276,7 +12004,7 @@
     </message>
     <message>
         <source>%1 runs on %2</source>
-        <translation>%1 tourne sur %2</translation>
+        <translation>%1 s’exécute sur %2</translation>
     </message>
     <message>
         <source>Enter the full path of the image.</source>
@@ -12324,7 +12052,7 @@
     </message>
     <message>
         <source>Creates a libvirt guest on the replicated disk and puts it under Pacemaker.</source>
-        <translation>Crée une VM libvirt sur le disque répliqué et la confie à Pacemaker.</translation>
+        <translation>Crée une VM libvirt sur le disque répliqué et l’ajoute à Pacemaker.</translation>
     </message>
     <message>
         <source>libvirt does not respond on %1.</source>
@@ -12364,7 +12092,7 @@
     </message>
     <message>
         <source>Both ways, %1 pause</source>
-        <translation>Aller-retour, pause de %1</translation>
+        <translation>Deux sens testés, pause de %1</translation>
     </message>
     <message>
         <source>Migration to %1 to test</source>
@@ -12448,7 +12176,7 @@
     </message>
     <message>
         <source>%1 has a volume group named “binome” that setup did not create. Rename it.</source>
-        <translation>%1 a un groupe de volumes «&#xa0;binome&#xa0;» qui n’a pas été créé par l’installation. Renommez-le.</translation>
+        <translation>%1 a un groupe de volumes «&#xa0;binome&#xa0;» que l’assistant n’a pas créé. Renommez-le.</translation>
     </message>
     <message>
         <source>%1 already has a volume or a DRBD resource named %2. Choose another guest name.</source>
@@ -12488,7 +12216,7 @@
     </message>
     <message>
         <source>DRBD resource to complete</source>
-        <translation>Ressource DRBD à terminer</translation>
+        <translation>Ressource DRBD à finaliser</translation>
     </message>
     <message>
         <source>Initialize the disks</source>
@@ -12508,7 +12236,7 @@
     </message>
     <message>
         <source>The disk of %1 may contain data, so setup does not remove it.</source>
-        <translation>Le disque de %1 peut contenir des données&#xa0;: l’installation ne le supprime pas.</translation>
+        <translation>Le disque de %1 peut contenir des données&#xa0;: l’assistant ne le supprime pas.</translation>
     </message>
     <message>
         <source>Replicated storage</source>
@@ -12540,7 +12268,7 @@
     </message>
     <message>
         <source>Make %1 Secondary</source>
-        <translation>Passer %1 Secondary</translation>
+        <translation>Passer %1 en Secondary</translation>
     </message>
     <message>
         <source>Pacemaker has not promoted %1. Check “crm_mon -1r” on %2.</source>
@@ -12568,7 +12296,7 @@
     </message>
     <message>
         <source>The PDU settings of %1 have changed since its test. Undo this stage, then apply it again.</source>
-        <translation>Les paramètres du PDU de %1 ont changé depuis son test. Défaites cette phase, puis appliquez-la de nouveau.</translation>
+        <translation>Les paramètres du PDU de %1 ont changé depuis le test. Annulez cette phase, puis appliquez-la de nouveau.</translation>
     </message>
     <message>
         <source>%1 already has fencing levels or several fence devices. Add the PDU by hand.</source>
@@ -12576,7 +12304,7 @@
     </message>
     <message>
         <source>Both nodes have the same outlet.</source>
-        <translation>Les deux nœuds ont la même prise.</translation>
+        <translation>La même prise est indiquée pour les deux nœuds.</translation>
     </message>
     <message>
         <source>PDU login to configure</source>
@@ -12600,7 +12328,7 @@
     </message>
     <message>
         <source>Follow the power cable first: if outlet %1 is not the one of %2, another device loses power.</source>
-        <translation>Suivez d’abord le câble d’alimentation&#xa0;: si la prise %1 n’est pas celle de %2, un autre appareil sera coupé.</translation>
+        <translation>Vérifiez d’abord le câblage&#xa0;: si la prise %1 n’alimente pas %2, un autre équipement sera mis hors tension.</translation>
     </message>
     <message>
         <source>Remove the second fencing level</source>
@@ -12612,7 +12340,7 @@
     </message>
     <message>
         <source>Fences a node through a switched PDU when its BMC does not respond, as after a power supply failure.</source>
-        <translation>Permet de fencer un nœud par un PDU commandé quand son BMC ne répond pas, par exemple après une panne d’alimentation.</translation>
+        <translation>Assure le fencing d’un nœud par un PDU commandé quand sa carte IPMI ne répond pas, par exemple après une panne d’alimentation.</translation>
     </message>
     <message>
         <source>PDU password</source>
@@ -12652,7 +12380,7 @@
     </message>
     <message>
         <source>Store the PDU password of %1 on %2</source>
-        <translation>Enregistrer le mot de passe du PDU de %1 sur %2</translation>
+        <translation>Enregistrer sur %2 le mot de passe du PDU de %1</translation>
     </message>
     <message>
         <source>The PDU does not report the outlet of %1 as on. Check the address, the user, the password and the outlet.</source>
@@ -12692,11 +12420,11 @@
     </message>
     <message>
         <source>Never replace it</source>
-        <translation>Ne jamais la remplacer</translation>
+        <translation>Conserver l’adresse</translation>
     </message>
     <message>
         <source>Replace it, as the article does</source>
-        <translation>La remplacer, comme dans l’article</translation>
+        <translation>Remplacer l’adresse (comme dans l’article)</translation>
     </message>
     <message>
         <source>Set the BMC address of %1</source>
@@ -12716,7 +12444,7 @@
     </message>
     <message>
         <source>%1 cannot reach its own BMC. Configure the BMC by hand, and enter its GUID.</source>
-        <translation>%1 n’accède pas à sa propre carte IPMI. Configurez-la à la main et saisissez son GUID.</translation>
+        <translation>%1 n’a pas accès à sa propre carte IPMI. Configurez-la manuellement et saisissez son GUID.</translation>
     </message>
     <message>
         <source>The BMC of %1 already has the address %2, which its web interface also uses. Enter that address, or allow setup to replace it.</source>
@@ -12724,23 +12452,23 @@
     </message>
     <message>
         <source>The address %1 is already in use. Give the BMC of %2 its own address.</source>
-        <translation>L’adresse %1 est déjà utilisée. Donnez une adresse propre à la carte IPMI de %2.</translation>
+        <translation>L’adresse %1 est déjà utilisée. Attribuez une autre adresse à la carte IPMI de %2.</translation>
     </message>
     <message>
         <source>The BMC of %1 has no room for another user. Enter an existing one.</source>
-        <translation>La carte IPMI de %1 ne peut plus recevoir d’utilisateur. Saisissez un utilisateur existant.</translation>
+        <translation>La carte IPMI de %1 a atteint son nombre maximal d’utilisateurs. Indiquez un utilisateur existant.</translation>
     </message>
     <message>
         <source>The password of the BMC&apos;s root user will be stored in cluster.conf. Enter a new name instead, and setup creates a user that can only control the power.</source>
-        <translation>Le mot de passe root de la carte IPMI sera enregistré dans cluster.conf. Saisissez plutôt un nouveau nom&#xa0;: l’installation créera un utilisateur limité à la gestion de l’alimentation.</translation>
+        <translation>Le mot de passe root de la carte IPMI sera enregistré dans cluster.conf. Saisissez plutôt un nouveau nom&#xa0;: l’assistant créera un utilisateur limité à la gestion de l’alimentation.</translation>
     </message>
     <message>
         <source>Record the start of this stage</source>
-        <translation>Enregistrer le début de cette étape</translation>
+        <translation>Consigner le début de cette phase</translation>
     </message>
     <message>
         <source>%1 belongs to the cluster “%2”, whose nodes are: %3. Setup does not change it. Correct the node names in the profile, or reinstall %1.</source>
-        <translation>%1 appartient au cluster «&#xa0;%2&#xa0;», dont les nœuds sont&#xa0;: %3. L’installation ne le modifie pas. Corrigez les noms des nœuds dans le profil, ou réinstallez %1.</translation>
+        <translation>%1 appartient au cluster «&#xa0;%2&#xa0;» (nœuds&#xa0;: %3), que l’assistant ne modifie pas. Corrigez les noms des nœuds dans le profil, ou réinstallez %1.</translation>
     </message>
     <message>
         <source>Both nodes online</source>
@@ -12752,7 +12480,7 @@
     </message>
     <message>
         <source>%1 has guests, whose configuration it would lose by joining: %2. Back them up and remove them first.</source>
-        <translation>%1 a des VM dont la configuration serait perdue en rejoignant le cluster&#xa0;: %2. Sauvegardez-les puis supprimez-les.</translation>
+        <translation>En rejoignant le cluster, %1 perdrait la configuration de ces VM&#xa0;: %2. Sauvegardez-les, puis supprimez-les.</translation>
     </message>
     <message>
         <source>The nodes do not form one cluster. Check that the network passes multicast, and compare cluster.conf on both.</source>
@@ -12780,7 +12508,7 @@
     </message>
     <message>
         <source>cman is stopped on both nodes, and the first to start would fence the other. Use the “Whole cluster” actions.</source>
-        <translation>cman est arrêté sur les deux nœuds, et le premier démarré fencerait l’autre. Utilisez les actions «&#xa0;Tout le cluster&#xa0;».</translation>
+        <translation>cman est arrêté sur les deux nœuds, et le premier à démarrer lancerait le fencing de l’autre. Utilisez les actions «&#xa0;Tout le cluster&#xa0;».</translation>
     </message>
     <message>
         <source>Create the cluster %1</source>
@@ -12788,7 +12516,7 @@
     </message>
     <message>
         <source>%1 will lose its own /etc/pve, including users, storage and root&apos;s authorized SSH keys, and take those of %2. This cannot be undone.</source>
-        <translation>%1 perdra son /etc/pve, y compris les utilisateurs, les stockages et les clés SSH autorisées de root, au profit de ceux de %2. Cette opération est irréversible.</translation>
+        <translation>Le contenu de /etc/pve sur %1 (utilisateurs, stockages, clés SSH autorisées de root) sera remplacé par celui de %2. Cette opération est irréversible.</translation>
     </message>
     <message>
         <source>%1 has no quorum or does not see the other node. Check “pvecm status”.</source>
@@ -12800,15 +12528,15 @@
     </message>
     <message>
         <source>When replication is cut</source>
-        <translation>Si la réplication est coupée</translation>
+        <translation>En cas de coupure de la réplication</translation>
     </message>
     <message>
         <source>Fence one node (recommended)</source>
-        <translation>Fencer un nœud (recommandé)</translation>
+        <translation>Fencing d’un nœud (recommandé)</translation>
     </message>
     <message>
         <source>Keep writing on both, as in the article</source>
-        <translation>Écrire des deux côtés, comme dans l’article</translation>
+        <translation>Poursuivre les écritures des deux côtés (comme dans l’article)</translation>
     </message>
     <message>
         <source>%1 is not replicated between two Primary nodes. Repair it on the Replication page.</source>
@@ -12820,7 +12548,7 @@
     </message>
     <message>
         <source>DRBD requires the replication addresses. Enter them in the Network stage.</source>
-        <translation>DRBD a besoin des adresses de réplication. Saisissez-les à l’étape Réseau.</translation>
+        <translation>DRBD nécessite des adresses de réplication. Saisissez-les dans la phase Réseau.</translation>
     </message>
     <message>
         <source>The disks are too small for two partitions.</source>
@@ -12832,11 +12560,11 @@
     </message>
     <message>
         <source>If the replication link fails, one node is fenced. If the lost node cannot be fenced, I/O stays frozen on the other until you run “drbdadm resume-io all”.</source>
-        <translation>Si le lien de réplication tombe, un nœud est fencé. Si le nœud perdu ne peut pas être fencé, les E/S restent gelées sur l’autre jusqu’à ce que vous lanciez «&#xa0;drbdadm resume-io all&#xa0;».</translation>
+        <translation>Une coupure du lien de réplication entraîne le fencing d’un nœud. Si ce fencing échoue, les E/S restent suspendues sur l’autre nœud jusqu’à l’exécution de «&#xa0;drbdadm resume-io all&#xa0;».</translation>
     </message>
     <message>
         <source>If the replication link fails, both nodes keep writing. The result is a split brain, and a failover or migration then starts guests on old data.</source>
-        <translation>Si le lien de réplication tombe, les deux nœuds continuent d’écrire. Il en résulte un split-brain&#xa0;: une bascule ou une migration lance alors les VM sur des données anciennes.</translation>
+        <translation>Si le lien de réplication est coupé, les deux nœuds continuent d’écrire, ce qui provoque un split-brain. Une bascule ou une migration démarre alors les VM sur des données périmées.</translation>
     </message>
     <message>
         <source>Existing DRBD resources</source>
@@ -12844,7 +12572,7 @@
     </message>
     <message>
         <source>No disk entered</source>
-        <translation>Aucun disque saisi</translation>
+        <translation>Aucun disque indiqué</translation>
     </message>
     <message>
         <source>A storage named drbd1 or drbd2 already exists. Remove it first.</source>
@@ -12852,7 +12580,7 @@
     </message>
     <message>
         <source>Storage to complete</source>
-        <translation>Stockage à terminer</translation>
+        <translation>Stockage à finaliser</translation>
     </message>
     <message>
         <source>Storage to create</source>
@@ -12864,7 +12592,7 @@
     </message>
     <message>
         <source>Create two partitions on %1 of %2</source>
-        <translation>Créer deux partitions sur %1 de %2</translation>
+        <translation>Créer deux partitions sur le disque %1 de %2</translation>
     </message>
     <message>
         <source>Enable DRBD on %1</source>
@@ -12876,11 +12604,11 @@
     </message>
     <message>
         <source>%1 does not see %2 through DRBD alone. Check the filter in /etc/lvm/lvm.conf.</source>
-        <translation>%1 ne voit pas %2 uniquement à travers DRBD. Vérifiez le filtre de /etc/lvm/lvm.conf.</translation>
+        <translation>Sur %1, LVM doit voir %2 uniquement via DRBD. Vérifiez le filtre de /etc/lvm/lvm.conf.</translation>
     </message>
     <message>
         <source>Make %1 Primary on both nodes</source>
-        <translation>Passer %1 Primary sur les deux nœuds</translation>
+        <translation>Passer %1 en Primary sur les deux nœuds</translation>
     </message>
     <message>
         <source>%1 is not Primary on both nodes.</source>
@@ -12904,7 +12632,7 @@
     </message>
     <message>
         <source>Splits an unused disk of each node into two DRBD resources, one for the guests of each node, and shares them as LVM storage.</source>
-        <translation>Découpe un disque inutilisé de chaque nœud en deux ressources DRBD, une pour les VM de chaque nœud, et les partage comme stockage LVM.</translation>
+        <translation>Partitionne un disque inutilisé de chaque nœud en deux ressources DRBD (une par nœud pour ses VM) et les déclare comme stockage LVM partagé.</translation>
     </message>
     <message>
         <source>A node is outside the fence domain, or will not join it at boot. Set FENCE_JOIN=&quot;yes&quot; in /etc/default/redhat-cluster-pve, and run “fence_tool join”.</source>
@@ -12932,7 +12660,7 @@
     </message>
     <message>
         <source>Record the test</source>
-        <translation>Enregistrer le test</translation>
+        <translation>Consigner le résultat du test</translation>
     </message>
     <message>
         <source>Load the IPMI driver</source>
@@ -12944,7 +12672,7 @@
     </message>
     <message>
         <source>Delete the record of the tests</source>
-        <translation>Effacer l’enregistrement des tests</translation>
+        <translation>Effacer les résultats des tests</translation>
     </message>
     <message>
         <source>The fence domain of %1 does not have both nodes. Check “fence_tool ls”.</source>
@@ -12952,7 +12680,7 @@
     </message>
     <message>
         <source>Requires the Fencing stage</source>
-        <translation>Après l’étape Fencing</translation>
+        <translation>Prérequis&#xa0;: phase Fencing</translation>
     </message>
     <message>
         <source>Export the quorum disk from %1</source>
@@ -12984,7 +12712,7 @@
     </message>
     <message>
         <source>/etc/network/interfaces on %1 is unreadable or already uses %2. Choose another interface, or configure it by hand.</source>
-        <translation>Sur %1, /etc/network/interfaces est illisible ou utilise déjà %2. Choisissez une autre interface, ou configurez-la à la main.</translation>
+        <translation>Sur %1, /etc/network/interfaces est illisible ou utilise déjà %2. Choisissez une autre interface, ou configurez-la manuellement.</translation>
     </message>
     <message>
         <source>Checks the cluster link and configures the link for DRBD, usually a direct cable.</source>
@@ -12992,7 +12720,7 @@
     </message>
     <message>
         <source>The host name of %1 is “%2”. cman and DRBD require the same name. Rename the node in the profile.</source>
-        <translation>Le nom d’hôte de %1 est «&#xa0;%2&#xa0;». cman et DRBD exigent le même nom. Renommez le nœud dans le profil.</translation>
+        <translation>Le nom d’hôte de %1 est «&#xa0;%2&#xa0;». cman et DRBD exigent qu’il soit identique au nom du nœud. Renommez le nœud dans le profil.</translation>
     </message>
     <message>
         <source>The name of %1 resolves to “%2” instead of its cluster address %3. cman uses the resolved address, so correct /etc/hosts.</source>
@@ -13004,7 +12732,7 @@
     </message>
     <message>
         <source>Vote of the disk</source>
-        <translation>Vote du disque</translation>
+        <translation>Vote du disque de quorum</translation>
     </message>
     <message>
         <source>For one node only (recommended)</source>
@@ -13028,7 +12756,7 @@
     </message>
     <message>
         <source>If the nodes lose each other but both reach the disk, both keep quorum and try to fence each other. A vote for one node only prevents this.</source>
-        <translation>Si les nœuds ne se voient plus mais accèdent tous deux au disque, chacun garde le quorum et tente de fencer l’autre. Le vote pour un seul nœud évite ce duel.</translation>
+        <translation>Si les nœuds perdent le contact mais accèdent tous deux au disque, chacun garde le quorum et lance le fencing de l’autre. Attribuez le vote à un seul nœud pour l’éviter.</translation>
     </message>
     <message>
         <source>Quorum disk to start</source>
@@ -13052,7 +12780,7 @@
     </message>
     <message>
         <source>A third machine exports a small iSCSI disk, whose vote decides which node continues when the nodes lose contact.</source>
-        <translation>Une troisième machine exporte un petit disque iSCSI, dont le vote désigne le nœud qui continue quand les nœuds ne se voient plus.</translation>
+        <translation>Une troisième machine exporte un petit disque iSCSI, dont le vote départage les nœuds lorsqu’ils perdent le contact.</translation>
     </message>
     <message>
         <source>Tested both ways</source>
@@ -13064,7 +12792,7 @@
     </message>
     <message>
         <source>The article&apos;s last test, pulling the power cord, cannot fail over and is not run. The BMC loses power too, so fencing fails and no guest restarts until you acknowledge the fence by hand. A second power supply or a switched PDU closes this gap.</source>
-        <translation>Le dernier test de l’article, débrancher le câble d’alimentation, ne peut pas aboutir à une bascule et n’est pas exécuté. La carte IPMI s’éteint aussi&#xa0;: le fencing échoue et aucune VM ne redémarre tant que vous ne l’avez pas acquitté à la main. Une seconde alimentation ou un PDU commandé y remédie.</translation>
+        <translation>Le dernier test de l’article (débrancher le câble d’alimentation) n’est pas exécuté, car la bascule échouerait. La carte IPMI s’éteint avec le nœud&#xa0;: le fencing échoue et aucune VM ne redémarre avant son acquittement manuel. Une seconde alimentation ou un PDU commandé résout ce problème.</translation>
     </message>
     <message>
         <source>Two failovers passed</source>
@@ -13072,7 +12800,7 @@
     </message>
     <message>
         <source>Power-off to test</source>
-        <translation>Extinction à tester</translation>
+        <translation>Coupure électrique à tester</translation>
     </message>
     <message>
         <source>Network loss to test</source>
@@ -13080,11 +12808,11 @@
     </message>
     <message>
         <source>Moves the running guest to the other node and back.</source>
-        <translation>Migre la VM en marche vers l’autre nœud, puis la ramène.</translation>
+        <translation>Migre la VM à chaud vers l’autre nœud, puis en sens inverse.</translation>
     </message>
     <message>
         <source>Disconnects the network of the guest&apos;s node, then powers off its new node through the BMC, and measures each failover.</source>
-        <translation>Coupe le réseau du nœud de la VM, puis éteint son nouveau nœud par la carte IPMI, et mesure chaque bascule.</translation>
+        <translation>Coupe le réseau du nœud qui héberge la VM, puis éteint via IPMI le nœud qui l’a reprise, et mesure chaque bascule.</translation>
     </message>
     <message>
         <source>Guest %1 already exists. Enter a free ID.</source>
@@ -13104,7 +12832,7 @@
     </message>
     <message>
         <source>No guest ID entered</source>
-        <translation>Aucun ID de VM saisi</translation>
+        <translation>Aucun ID de VM indiqué</translation>
     </message>
     <message>
         <source>Guest %1 is not running.</source>
@@ -13120,11 +12848,11 @@
     </message>
     <message>
         <source>Requires the storage drbd1</source>
-        <translation>Nécessite le stockage drbd1</translation>
+        <translation>Prérequis&#xa0;: le stockage drbd1</translation>
     </message>
     <message>
         <source>Guest %1 has a CD image, which prevents migration. Install its system from the console, then remove the image with “qm set %1 --ide2 none,media=cdrom”.</source>
-        <translation>La VM %1 a une image de CD, ce qui empêche sa migration. Installez son système depuis la console, puis retirez l’image avec «&#xa0;qm set %1 --ide2 none,media=cdrom&#xa0;».</translation>
+        <translation>Une image ISO est attachée à la VM %1, ce qui empêche sa migration. Installez le système depuis la console, puis retirez l’image avec «&#xa0;qm set %1 --ide2 none,media=cdrom&#xa0;».</translation>
     </message>
     <message>
         <source>Guest to put under HA</source>
@@ -13152,7 +12880,7 @@
     </message>
     <message>
         <source>Record that the guest is complete</source>
-        <translation>Enregistrer la fin de la création de la VM</translation>
+        <translation>Marquer la VM comme créée</translation>
     </message>
     <message>
         <source>Wait until rgmanager runs guest %1</source>
@@ -13164,11 +12892,11 @@
     </message>
     <message>
         <source>Requires the running guest</source>
-        <translation>Nécessite la VM démarrée</translation>
+        <translation>Prérequis&#xa0;: la VM en marche</translation>
     </message>
     <message>
         <source>Creates a VM on the replicated storage, and has rgmanager restart it when its node fails.</source>
-        <translation>Crée une VM sur le stockage répliqué et la confie à rgmanager, qui la redémarre si son nœud tombe.</translation>
+        <translation>Crée une VM sur le stockage répliqué et la met en HA&#xa0;: rgmanager la redémarre si son nœud tombe en panne.</translation>
     </message>
     <message>
         <source>On the training cluster, setup requires simulated machines only, in a folder whose path has no spaces or special characters.</source>
@@ -13678,6 +13406,278 @@
         <source>Pacemaker is still running on %1.</source>
         <translation>Pacemaker tourne toujours sur %1.</translation>
     </message>
+    <message>
+        <source>HA guests on this node are stopped and /etc/pve is read-only</source>
+        <translation>les VM en HA de ce nœud sont arrêtées et /etc/pve est en lecture seule</translation>
+    </message>
+    <message>
+        <source>unexpected content after the end of “&lt;%1&gt;”</source>
+        <translation>contenu inattendu après la fin de «&#xa0;&lt;%1&gt;&#xa0;»</translation>
+    </message>
+    <message>
+        <source>the XML is not well-formed</source>
+        <translation>le document XML est mal formé</translation>
+    </message>
+    <message>
+        <source>no node would ever get the quorum disk&apos;s vote</source>
+        <translation>aucun nœud n’obtiendrait le vote du disque de quorum</translation>
+    </message>
+    <message>
+        <source>quorum_dev_poll (%1 ms) should equal the token timeout (%2 ms)</source>
+        <translation>quorum_dev_poll (%1 ms) devrait être égal au délai du token (%2 ms)</translation>
+    </message>
+    <message>
+        <source>the &lt;rm&gt; section is missing: rgmanager does not start, and no guest is highly available</source>
+        <translation>la section &lt;rm&gt; est absente&#xa0;: rgmanager ne démarre pas et aucune VM n’est en HA</translation>
+    </message>
+    <message>
+        <source>Record the copy as dropped</source>
+        <translation>Consigner l’abandon de la copie</translation>
+    </message>
+    <message>
+        <source>Acknowledge the data warnings for %1</source>
+        <translation>Acquitter les alertes sur les données de %1</translation>
+    </message>
+    <message>
+        <source>The repair record on %1 is not up to date yet</source>
+        <translation>L’état de la réparation n’est pas encore à jour sur %1</translation>
+    </message>
+    <message>
+        <source>Binôme will no longer list the older copy from %1. Its files are kept: %2</source>
+        <translation>Binôme n’affichera plus l’ancienne copie du %1. Ses fichiers sont conservés&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Check for writes since the repair and log the restore attempt</source>
+        <translation>Vérifier l’absence d’écritures depuis la réparation et consigner la tentative de restauration</translation>
+    </message>
+    <message>
+        <source>This action will also stop the following resources, and they will stay stopped: %1</source>
+        <translation>Cette action arrêtera aussi les ressources suivantes, qui resteront arrêtées&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker would not apply this change: %1</source>
+        <translation>Pacemaker n’appliquerait pas cette modification&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker settled in an unexpected state: %1</source>
+        <translation>Pacemaker s’est stabilisé dans un état inattendu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>A Pacemaker transition is still in progress</source>
+        <translation>Une transition Pacemaker est encore en cours</translation>
+    </message>
+    <message>
+        <source>%1 cannot be moved, because it is stopped or runs on several nodes</source>
+        <translation>Impossible de déplacer %1&#xa0;: la ressource est arrêtée ou s’exécute sur plusieurs nœuds</translation>
+    </message>
+    <message>
+        <source>%1 still has a failed action</source>
+        <translation>%1 a toujours une action en échec</translation>
+    </message>
+    <message>
+        <source>%1 is still managed</source>
+        <translation>Pacemaker gère toujours %1</translation>
+    </message>
+    <message>
+        <source>%1 is still unmanaged; check the resource defaults, its node and its failures</source>
+        <translation>Pacemaker ne gère toujours pas %1&#xa0;; vérifiez les valeurs par défaut des ressources, son nœud et ses échecs</translation>
+    </message>
+    <message>
+        <source>the net section of the quorum device has no host</source>
+        <translation>le paramètre host est absent de la section net du QDevice</translation>
+    </message>
+    <message>
+        <source>logger_subsys requires a subsys key</source>
+        <translation>la section logger_subsys doit contenir une clé subsys</translation>
+    </message>
+    <message>
+        <source>Proxmox VE allows only one %1 section here</source>
+        <translation>Proxmox VE n’autorise ici qu’une seule section %1</translation>
+    </message>
+    <message>
+        <source>no pve-ha-crm instance is the HA master</source>
+        <translation>aucune instance de pve-ha-crm n’est maître HA</translation>
+    </message>
+    <message>
+        <source>The HA manager would ignore the command: %1</source>
+        <translation>Le gestionnaire HA ignorerait la commande&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>the file is not XML</source>
+        <translation>le fichier n’est pas au format XML</translation>
+    </message>
+    <message>
+        <source>Command-line interface of Binôme, the console for two-node clusters.</source>
+        <translation>Interface en ligne de commande de Binôme, la console pour clusters à deux nœuds.</translation>
+    </message>
+    <message>
+        <source>this method only powers the node on</source>
+        <translation>cette méthode ne fait qu’allumer le nœud</translation>
+    </message>
+    <message>
+        <source>the file contains a DOCTYPE declaration</source>
+        <translation>le fichier contient une déclaration DOCTYPE</translation>
+    </message>
+    <message>
+        <source>the cluster network on %2 uses %1 in mode %3</source>
+        <translation>sur %2, le réseau du cluster passe par %1 en mode %3</translation>
+    </message>
+    <message>
+        <source>a single lost ping makes this heuristic fail</source>
+        <translation>un seul ping perdu suffit à faire échouer cette heuristique</translation>
+    </message>
+    <message>
+        <source>a brief disk latency spike is enough to evict a node</source>
+        <translation>un bref pic de latence du disque suffit à exclure un nœud</translation>
+    </message>
+    <message>
+        <source>%2 has %1 votes, but cman accepts only 0 to %3</source>
+        <translation>%2 a %1 votes, mais cman n’accepte que des valeurs de 0 à %3</translation>
+    </message>
+    <message>
+        <source>change the delay if the guests move to the other node, because it always protects %1</source>
+        <translation>modifier le délai si les VM changent de nœud, car il protège toujours %1</translation>
+    </message>
+    <message>
+        <source>%1 is already fencing a node. Only one node can be fenced at a time</source>
+        <translation>%1 effectue déjà un fencing. Une seule opération de fencing est possible à la fois</translation>
+    </message>
+    <message>
+        <source>Lower the expected votes so that %1 has quorum on its own</source>
+        <translation>Réduire le nombre de votes attendus pour que %1 ait le quorum à lui seul</translation>
+    </message>
+    <message>
+        <source>rescue is not available: a node has quorum, or no node is reachable</source>
+        <translation>procédure de secours indisponible&#xa0;: un nœud a le quorum, ou aucun n’est joignable</translation>
+    </message>
+    <message>
+        <source>Drive %1 of %2 has local media mounted (%3). Eject it first</source>
+        <translation>Le lecteur %1 de %2 contient un média local (%3). Éjectez-le d’abord</translation>
+    </message>
+    <message>
+        <source>fence agent “%1” is not provided by any package</source>
+        <translation>l’agent de fencing «&#xa0;%1&#xa0;» n’est fourni par aucun paquet</translation>
+    </message>
+    <message>
+        <source>Take %1 out of the cluster</source>
+        <translation>Sortir %1 du cluster</translation>
+    </message>
+    <message>
+        <source>Reboot %1 from the operating system</source>
+        <translation>Redémarrer %1 depuis le système d’exploitation</translation>
+    </message>
+    <message>
+        <source>If you cancel, the remaining guests are not migrated. Guests already migrated stay on the target node</source>
+        <translation>En cas d’annulation, les VM restantes ne sont pas migrées. Les VM déjà migrées restent sur le nœud cible</translation>
+    </message>
+    <message>
+        <source>Migration of %1 cancelled, but the state of the guest on %2 could not be confirmed: %3</source>
+        <translation>Migration de %1 annulée, mais l’état de la VM sur %2 n’a pas pu être confirmé&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>No other cluster service can be started on %1 while it is the only node</source>
+        <translation>Aucun autre service du cluster ne peut être démarré sur %1 tant qu’il est le seul nœud</translation>
+    </message>
+    <message>
+        <source>the XML declaration must be at the very start of the file</source>
+        <translation>la déclaration XML doit se trouver au tout début du fichier</translation>
+    </message>
+    <message>
+        <source>cannot determine how many votes %1 would have left</source>
+        <translation>impossible de déterminer combien de votes il resterait à %1</translation>
+    </message>
+    <message>
+        <source>the fencing configuration of %2 could not be read from cluster.conf</source>
+        <translation>la configuration du fencing de %2 n’a pas pu être lue dans cluster.conf</translation>
+    </message>
+    <message>
+        <source>%1 fences %2 through its BMC, which is reachable</source>
+        <translation>%1 effectue le fencing de %2 via sa carte IPMI, qui est joignable</translation>
+    </message>
+    <message>
+        <source>the DRBD resources used by %1 could not be identified</source>
+        <translation>les ressources DRBD utilisées par %1 n’ont pas pu être identifiées</translation>
+    </message>
+    <message>
+        <source>the device of volume group %1 could not be identified</source>
+        <translation>le périphérique du groupe de volumes %1 n’a pas pu être identifié</translation>
+    </message>
+    <message>
+        <source>bridge %2 could not be checked on %1</source>
+        <translation>le bridge %2 n’a pas pu être vérifié sur %1</translation>
+    </message>
+    <message>
+        <source>the device for %2 could not be checked on %1</source>
+        <translation>le périphérique de %2 n’a pas pu être vérifié sur %1</translation>
+    </message>
+    <message>
+        <source>free memory on %1 could not be checked</source>
+        <translation>la mémoire libre de %1 n’a pas pu être vérifiée</translation>
+    </message>
+    <message>
+        <source>checked %1 ago; power and switch failures not included</source>
+        <translation>vérifié il y a %1&#xa0;; pannes électriques et de switch non prises en compte</translation>
+    </message>
+    <message>
+        <source>Fencing is disabled (stonith-enabled=false). If the nodes lose contact, both may run the same resource</source>
+        <translation>Le fencing est désactivé (stonith-enabled=false). Si les nœuds perdent le contact, la même ressource peut s’exécuter sur les deux</translation>
+    </message>
+    <message>
+        <source>A move or ban command has banned %1 from %2, so it cannot fail over to that node</source>
+        <translation>Une commande move ou ban a exclu %1 de %2&#xa0;: aucune bascule n’est possible vers ce nœud</translation>
+    </message>
+    <message>
+        <source>cannot predict whether %1 will recover a guest in state %2</source>
+        <translation>impossible de prévoir si %1 relancera une VM à l’état «&#xa0;%2&#xa0;»</translation>
+    </message>
+    <message>
+        <source>fencing is disabled: both nodes may run the same resource</source>
+        <translation>le fencing est désactivé&#xa0;: les deux nœuds peuvent exécuter la même ressource</translation>
+    </message>
+    <message>
+        <source>the token timeout (%1 ms) is very short</source>
+        <translation>le délai du token (%1 ms) est très court</translation>
+    </message>
+    <message>
+        <source>the quorum device requires a votes setting</source>
+        <translation>le paramètre votes du QDevice est obligatoire</translation>
+    </message>
+    <message>
+        <source>Resource monitoring, fencing and failover are suspended until maintenance mode is turned off</source>
+        <translation>La surveillance des ressources, le fencing et la bascule sont suspendus jusqu’à la sortie du mode maintenance</translation>
+    </message>
+    <message>
+        <source>checked %1 ago; switch failures not included</source>
+        <translation>vérifié il y a %1&#xa0;; pannes de switch non prises en compte</translation>
+    </message>
+    <message>
+        <source>checked %1 ago; power failures not included</source>
+        <translation>vérifié il y a %1&#xa0;; pannes électriques non prises en compte</translation>
+    </message>
+    <message>
+        <source>quorum is calculated from this value, but the difference has no effect here</source>
+        <translation>le quorum est calculé à partir de cette valeur, mais l’écart est ici sans effet</translation>
+    </message>
+    <message>
+        <source>The cluster may not survive this test: %1</source>
+        <translation>Le cluster risque de ne pas résister à ce test&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>To keep a resource off, stop it through Pacemaker first (target-role=Stopped). It will stay stopped until you start it manually</source>
+        <translation>Pour garder une ressource à l’arrêt, arrêtez-la d’abord via Pacemaker (target-role=Stopped). Elle restera arrêtée jusqu’à un démarrage manuel</translation>
+    </message>
+    <message>
+        <source>the cluster&apos;s HA manager could not be identified</source>
+        <translation>le gestionnaire HA du cluster n’a pas pu être identifié</translation>
+    </message>
+    <message>
+        <source>a test program; its score is added to the node&apos;s score when it succeeds</source>
+        <translation>programme de test&#xa0;; s’il réussit, son score s’ajoute à celui du nœud</translation>
+    </message>
+    <message>
+        <source>These servers are not in a cluster yet. You can create one on the Setup page, with the administrator role.</source>
+        <translation>Ces serveurs ne forment pas encore de cluster. La page Installation permet de le créer, avec le rôle administrateur.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -13786,7 +13786,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Your role is read-only. Choose another role in the Actions menu.</source>
-        <translation>Votre rôle est en lecture seule. Choisissez un autre rôle dans le menu Actions.</translation>
+        <translation>Vous êtes en lecture seule. Choisissez un autre rôle dans le menu Actions.</translation>
     </message>
     <message>
         <source>Commands already sent will keep running, but the remaining steps will not run. The task bar will show the result when you open the cluster again.</source>
@@ -13910,7 +13910,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The cluster has changed since the plan was made.</source>
-        <translation>Le cluster a changé depuis le calcul du plan.</translation>
+        <translation>L’état du cluster a changé depuis le calcul du plan.</translation>
     </message>
     <message>
         <source>The plan changed: nothing was sent</source>
@@ -14020,7 +14020,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Refused: nothing was sent</source>
-        <translation>Refusée&#xa0;: rien n’a été envoyé</translation>
+        <translation>Refusé&#xa0;: rien n’a été envoyé</translation>
     </message>
     <message>
         <source>Done and verified</source>
@@ -14157,7 +14157,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>%1 after BMC startup</source>
-        <translation>%1 après le démarrage de la carte</translation>
+        <translation>%1 après le démarrage de la carte IPMI</translation>
     </message>
     <message>
         <source>Querying the BMC…</source>
@@ -14301,10 +14301,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Sous tension</translation>
     </message>
     <message>
-        <source>No BMC reading</source>
-        <translation>Aucun relevé BMC</translation>
-    </message>
-    <message>
         <source>Power state unknown</source>
         <translation>État d’alimentation inconnu</translation>
     </message>
@@ -14337,8 +14333,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>inconnu&#xa0;: son nœud est injoignable</translation>
     </message>
     <message>
-        <source>BMC readings differ</source>
-        <translation>Relevés BMC divergents</translation>
+        <source>No BMC data</source>
+        <translation>Aucune donnée du BMC</translation>
+    </message>
+    <message>
+        <source>Conflicting BMC readings</source>
+        <translation>États BMC contradictoires</translation>
     </message>
 </context>
 <context>
@@ -14395,7 +14395,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ClusterDialog</name>
     <message>
         <source>Reading the cluster from %1 (port %2)… %3</source>
-        <translation>Lecture du cluster depuis %1 (port %2)… %3</translation>
+        <translation>Lecture de la configuration du cluster sur %1 (port %2)… %3</translation>
     </message>
     <message>
         <source>Add a cluster</source>
@@ -14540,8 +14540,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Saisir une commande, en français ou en anglais</translation>
     </message>
     <message>
-        <source>Commands found</source>
-        <translation>Commandes trouvées</translation>
+        <source>Matching commands</source>
+        <translation>Commandes correspondantes</translation>
     </message>
 </context>
 <context>
@@ -14563,16 +14563,16 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Le fichier a changé sur le cluster depuis son ouverture. Examinez d’abord ces modifications.</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>Rien n’a été modifié.</translation>
-    </message>
-    <message>
         <source>No node is known to have quorum, so /etc/pve is read-only.</source>
         <translation>Aucun nœud ne signale de quorum&#xa0;: /etc/pve est donc en lecture seule.</translation>
     </message>
     <message>
         <source>A node has quorum, or no node is reachable.</source>
         <translation>Un nœud a le quorum, ou aucun nœud n’est joignable.</translation>
+    </message>
+    <message>
+        <source>There are no changes.</source>
+        <translation>Aucune modification.</translation>
     </message>
 </context>
 <context>
@@ -14610,7 +14610,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ConfComparePage</name>
     <message>
         <source>mine</source>
-        <translation>ma version</translation>
+        <translation>mon brouillon</translation>
     </message>
     <message>
         <source>as opened</source>
@@ -14618,7 +14618,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>theirs</source>
-        <translation>leur version</translation>
+        <translation>version du cluster</translation>
     </message>
     <message>
         <source>Nothing to compare yet.</source>
@@ -14691,7 +14691,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Mine and theirs</source>
-        <translation>Ma version et la leur</translation>
+        <translation>Brouillon et version du cluster</translation>
     </message>
     <message>
         <source>Differences by line</source>
@@ -14873,7 +14873,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>None. Use the recipe to add one safely.</source>
-        <translation>Aucun. Utilisez la recette correspondante pour en ajouter un en toute sécurité.</translation>
+        <translation>Aucun. Utilisez le modèle correspondant pour en ajouter un en toute sécurité.</translation>
     </message>
     <message>
         <source>Guests under HA</source>
@@ -14920,7 +14920,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Compare both</source>
-        <translation>Comparer les deux</translation>
+        <translation>Comparer les deux versions</translation>
     </message>
     <message>
         <source>Compare with the draft</source>
@@ -14968,7 +14968,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>read by the daemon</source>
-        <translation>lue par le démon</translation>
+        <translation>chargée par le démon</translation>
     </message>
     <message>
         <source>This version is not well-formed: no node would start with it.</source>
@@ -14994,7 +14994,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ConfNotice</name>
     <message>
         <source>Open theirs</source>
-        <translation>Leur version</translation>
+        <translation>Version du cluster</translation>
     </message>
     <message>
         <source>Replaces your draft. Use Undo to restore the draft</source>
@@ -15065,7 +15065,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>read by the daemon on %1</source>
-        <translation>lu par le démon sur %1</translation>
+        <translation>chargé par le démon sur %1</translation>
     </message>
 </context>
 <context>
@@ -15138,7 +15138,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::ConfRecipeButton</name>
     <message>
         <source>Recipes</source>
-        <translation>Recettes</translation>
+        <translation>Modèles</translation>
     </message>
     <message>
         <source>Common configuration changes, each with a preview</source>
@@ -15176,7 +15176,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Disk label (mkqdisk -l)</source>
-        <translation>Étiquette du disque (mkqdisk -l)</translation>
+        <translation>Label du disque (mkqdisk -l)</translation>
     </message>
     <message>
         <source>Token timeout</source>
@@ -15255,10 +15255,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Ajouter un second lien entre les nœuds…</translation>
     </message>
     <message>
-        <source>Remove or readdress a link…</source>
-        <translation>Retirer un lien ou changer ses adresses…</translation>
-    </message>
-    <message>
         <source>Add a quorum server…</source>
         <translation>Ajouter un serveur de quorum…</translation>
     </message>
@@ -15273,6 +15269,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Increase the token timeout…</source>
         <translation>Augmenter le délai du token…</translation>
+    </message>
+    <message>
+        <source>Remove a link or change its addresses…</source>
+        <translation>Retirer un lien ou changer ses adresses…</translation>
     </message>
 </context>
 <context>
@@ -15305,14 +15305,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>%1 Trop court&#xa0;: qdiskd ne démarre pas en dessous de&#xa0;%2.</translation>
     </message>
     <message>
-        <source>%1 Little margin: it should exceed %2.</source>
-        <translation>%1 Marge faible&#xa0;: il devrait dépasser %2.</translation>
-    </message>
-    <message>
-        <source>%1 This is long enough.</source>
-        <translation>%1 Ce délai est suffisant.</translation>
-    </message>
-    <message>
         <source>dead %1</source>
         <translation>panne %1</translation>
     </message>
@@ -15328,19 +15320,27 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>token %1</source>
         <translation>token&#xa0;%1</translation>
     </message>
+    <message>
+        <source>%1 The margin is small: the timeout should exceed %2.</source>
+        <translation>%1 La marge est faible&#xa0;: le délai devrait dépasser %2.</translation>
+    </message>
+    <message>
+        <source>%1 The timeout is sufficient.</source>
+        <translation>%1 Ce délai est suffisant.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ConnectionBar</name>
-    <message>
-        <source>clocks within %1</source>
-        <translation>écart d’horloge ≤ %1</translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %n machine(s) connected</source>
         <translation>
             <numerusform>Machine connectée&#xa0;: %1 sur %n</numerusform>
             <numerusform>Machines connectées&#xa0;: %1 sur %n</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>clock skew under %1</source>
+        <translation>écart d’horloge ≤ %1</translation>
     </message>
 </context>
 <context>
@@ -15625,7 +15625,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>CSV table (*.csv)</source>
-        <translation>Fichiers CSV (*.csv)</translation>
+        <translation>Tableau CSV (*.csv)</translation>
     </message>
     <message>
         <source>SVG image (*.svg)</source>
@@ -15655,11 +15655,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::DrawnLinks</name>
     <message>
         <source>Fencing paths OK</source>
-        <translation>Accès fencing OK</translation>
+        <translation>Fencing opérationnel</translation>
     </message>
     <message>
         <source>Fencing paths down</source>
-        <translation>Accès fencing coupés</translation>
+        <translation>Fencing impossible</translation>
     </message>
     <message>
         <source>BMCs reachable</source>
@@ -15828,11 +15828,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Both nodes were Primary while disconnected, so both are now StandAlone. For each resource, discard the copy on the node where no guest was running.</source>
-        <translation>Les deux nœuds étaient Primary pendant la déconnexion&#xa0;: ils sont maintenant StandAlone. Pour chaque ressource, sacrifiez la copie du nœud où aucune VM n’était en marche.</translation>
+        <translation>Les deux nœuds étaient Primary pendant la déconnexion&#xa0;: ils sont maintenant StandAlone. Pour chaque ressource, écrasez la copie du nœud où aucune VM n’était en marche.</translation>
     </message>
     <message>
         <source>r1: the guests were on node1, so discard node2&apos;s copy.</source>
-        <translation>r1&#xa0;: les VM étaient sur node1&#xa0;; sacrifiez donc la copie de node2.</translation>
+        <translation>r1&#xa0;: les VM étaient sur node1&#xa0;; écrasez donc la copie de node2.</translation>
     </message>
     <message>
         <source>Reconnect the node whose data is kept.</source>
@@ -15840,7 +15840,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>r2: the guests were on node2, so discard node1&apos;s copy.</source>
-        <translation>r2&#xa0;: les VM étaient sur node2&#xa0;; sacrifiez donc la copie de node1.</translation>
+        <translation>r2&#xa0;: les VM étaient sur node2&#xa0;; écrasez donc la copie de node1.</translation>
     </message>
     <message>
         <source>When both sides report UpToDate/UpToDate, make both Primary again.</source>
@@ -15896,7 +15896,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Which node is node2 waiting to fence?</source>
-        <translation>De quel nœud node2 attend-il le fencing&#xa0;?</translation>
+        <translation>Quel nœud est en attente de fencing sur node2&#xa0;?</translation>
     </message>
     <message>
         <source>Check in person that node1 has no power. If it is still running, both nodes will write to the same disks.</source>
@@ -15928,11 +15928,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each copy contains changes that are missing from the other. You must choose which changes to discard. In this exercise, keep node1&apos;s copy.</source>
-        <translation>La VM 101 s’exécutait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1&#xa0;: chaque copie contient des modifications absentes de l’autre. Vous devez choisir lesquelles sacrifier. Dans cet exercice, conservez la copie de node1.</translation>
+        <translation>La VM 101 s’exécutait sur node2 et la VM 100 sur node1. Toutes deux utilisent r1&#xa0;: chaque copie contient des modifications absentes de l’autre. Vous devez choisir lesquelles abandonner. Dans cet exercice, conservez la copie de node1.</translation>
     </message>
     <message>
         <source>The copy to be discarded must not receive any writes, so disable guest 101 first (after a qm stop, rgmanager would restart it).</source>
-        <translation>Aucune écriture ne doit avoir lieu sur la copie à sacrifier&#xa0;: désactivez d’abord la VM 101 (après un qm stop, rgmanager la redémarrerait).</translation>
+        <translation>Aucune écriture ne doit avoir lieu sur la copie à écraser&#xa0;: désactivez d’abord la VM 101 (après un qm stop, rgmanager la redémarrerait).</translation>
     </message>
     <message>
         <source>Start guest 101 again.</source>
@@ -16032,7 +16032,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>node1 was fenced</source>
-        <translation>node1 a été fencé</translation>
+        <translation>Le fencing de node1 a eu lieu</translation>
     </message>
     <message>
         <source>node1 is a member again</source>
@@ -16059,7 +16059,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Not started.</source>
-        <translation>Pas commencé.</translation>
+        <translation>Non commencé.</translation>
     </message>
     <message numerus="yes">
         <source>%n goal(s) left</source>
@@ -16082,7 +16082,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>not yet</source>
-        <translation>pas encore</translation>
+        <translation>non atteint</translation>
     </message>
     <message>
         <source>%1. %2 — solved</source>
@@ -16175,7 +16175,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>A drill is running. Result expected at %1.</source>
-        <translation>Un test est en cours. Résultat attendu à %1.</translation>
+        <translation>Un test est en cours. Résultat attendu vers %1.</translation>
     </message>
 </context>
 <context>
@@ -16216,11 +16216,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Power and switches…</source>
-        <translation>Alimentations et commutateurs…</translation>
+        <translation>Alimentations et switchs…</translation>
     </message>
     <message>
         <source>Specify shared power supplies and switches to predict the impact of their failure</source>
-        <translation>Déclarer les alimentations et commutateurs partagés pour prévoir l’impact de leur panne</translation>
+        <translation>Déclarer les alimentations et switchs partagés pour prévoir l’impact de leur panne</translation>
     </message>
     <message>
         <source>Predicted outcome of each failure</source>
@@ -16305,11 +16305,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Connect the devices that depend on %1 to a second power supply or switch, then record the change</source>
-        <translation>Raccorder les équipements qui dépendent de %1 à une seconde alimentation ou à un second commutateur, puis déclarer ce raccordement</translation>
+        <translation>Raccorder les équipements qui dépendent de %1 à une seconde alimentation ou à un second switch, puis déclarer ce raccordement</translation>
     </message>
     <message>
         <source>Resolve the warnings in the sequence of events</source>
-        <translation>Traiter les avertissements signalés dans le déroulement</translation>
+        <translation>Traiter les avertissements signalés dans le déroulement de la panne</translation>
     </message>
     <message>
         <source>Find out why data for this prediction is missing or out of date</source>
@@ -16381,7 +16381,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Bond two network interfaces on separate switches</source>
-        <translation>Agréger deux interfaces réseau sur des commutateurs distincts</translation>
+        <translation>Agréger deux interfaces réseau (bonding) reliées à des switchs distincts</translation>
     </message>
     <message>
         <source>Add a ping resource and a location constraint based on it</source>
@@ -16412,16 +16412,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Dégeler…</translation>
     </message>
     <message>
-        <source>Remove the rule or state that prevents a start on %1</source>
-        <translation>Lever la règle ou l’état qui empêche le démarrage sur %1</translation>
-    </message>
-    <message>
         <source>Bond two replication links, and promptly repair any link that fails</source>
-        <translation>Doubler le lien de réplication et le réparer sans attendre en cas de panne</translation>
-    </message>
-    <message>
-        <source>Give %1 an up-to-date copy of every disk</source>
-        <translation>Mettre à jour la copie de chaque disque sur %1</translation>
+        <translation>Doubler le lien de réplication (bonding) et réparer rapidement tout lien en panne</translation>
     </message>
     <message>
         <source>Show replication</source>
@@ -16470,6 +16462,14 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>Bond two network interfaces for the replication link</source>
         <translation>Agrégez deux interfaces réseau pour le lien de réplication</translation>
     </message>
+    <message>
+        <source>Remove the rule or clear the state that prevents starting on %1</source>
+        <translation>Supprimer la règle ou l’état qui empêche le démarrage sur %1</translation>
+    </message>
+    <message>
+        <source>Bring the copy of every disk up to date on %1</source>
+        <translation>Mettre à jour la copie de chaque disque sur %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::GuestImpact</name>
@@ -16479,19 +16479,19 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Restarts, %1</source>
-        <translation>Relancée, %1</translation>
+        <translation>Redémarre, %1</translation>
     </message>
     <message>
         <source>Restarts</source>
-        <translation>Relancée</translation>
+        <translation>Redémarre</translation>
     </message>
     <message>
         <source>Restart at risk</source>
-        <translation>Relance incertaine</translation>
+        <translation>Reprise incertaine</translation>
     </message>
     <message>
         <source>Restart unverified</source>
-        <translation>Relance non vérifiée</translation>
+        <translation>Reprise non vérifiée</translation>
     </message>
     <message>
         <source>Restarts, stale data</source>
@@ -16577,8 +16577,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>État HA depuis</translation>
     </message>
     <message>
-        <source>The node where the guest was first seen, or a node where it later ran for a week</source>
-        <translation>Le nœud sur lequel la VM a été détectée pour la première fois, ou sur lequel elle a ensuite fonctionné pendant une semaine</translation>
+        <source>The node where the guest was first detected, or the last node where it ran for a full week</source>
+        <translation>Nœud sur lequel la VM a été détectée pour la première fois, ou dernier nœud sur lequel elle s’est exécutée pendant une semaine entière</translation>
     </message>
 </context>
 <context>
@@ -16586,10 +16586,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>%1 was down for about %2.</source>
         <translation>%1&#xa0;: coupure d’environ %2.</translation>
-    </message>
-    <message>
-        <source>%1 is not confirmed to be running again.</source>
-        <translation>%1&#xa0;: aucun redémarrage constaté.</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) restarted. Longest outage: about %1.</source>
@@ -16605,16 +16601,16 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
             <numerusform>Aucun redémarrage constaté pour %n VM.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The restart of %1 is not confirmed.</source>
+        <translation>Le redémarrage de %1 n’est pas confirmé.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::HealthBanner</name>
     <message>
         <source>Repair…</source>
         <translation>Réparer…</translation>
-    </message>
-    <message>
-        <source>Give %1 quorum…</source>
-        <translation>Donner le quorum à %1…</translation>
     </message>
     <message>
         <source>Reset %1…</source>
@@ -16655,6 +16651,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Power off %1…</source>
         <translation>Éteindre %1…</translation>
+    </message>
+    <message>
+        <source>Force quorum on %1…</source>
+        <translation>Forcer le quorum sur %1…</translation>
     </message>
 </context>
 <context>
@@ -16746,7 +16746,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Copy the details and the evidence as text</source>
-        <translation>Copier les détails et les données sources sous forme de texte</translation>
+        <translation>Copier les détails et la sortie des commandes sous forme de texte</translation>
     </message>
     <message>
         <source>Details</source>
@@ -16774,7 +16774,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Round trip</source>
-        <translation>Aller-retour</translation>
+        <translation>Latence</translation>
     </message>
     <message>
         <source>Clock</source>
@@ -16817,7 +16817,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Uptime</source>
-        <translation>Allumé depuis</translation>
+        <translation>Uptime</translation>
     </message>
     <message>
         <source>Fence domain</source>
@@ -16832,7 +16832,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Seen by others</source>
-        <translation>Vu des autres nœuds</translation>
+        <translation>Selon les autres nœuds</translation>
     </message>
     <message>
         <source>BMC</source>
@@ -16872,7 +16872,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Done</source>
-        <translation>Effectué</translation>
+        <translation>Avancement</translation>
     </message>
     <message>
         <source>Left to sync</source>
@@ -16932,7 +16932,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>%1, carrier</source>
-        <translation>%1, porteuse</translation>
+        <translation>%1, état du lien</translation>
     </message>
     <message>
         <source>%1, speed</source>
@@ -16965,10 +16965,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>%1, %2</source>
         <translation>%1,&#xa0;%2</translation>
-    </message>
-    <message>
-        <source>Starts with its node</source>
-        <translation>Démarre avec son nœud</translation>
     </message>
     <message>
         <source>Time left</source>
@@ -17024,7 +17020,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Disk timeout</source>
-        <translation>Délai du disque</translation>
+        <translation>Délai du disque de quorum</translation>
+    </message>
+    <message>
+        <source>Start at boot</source>
+        <translation>Démarrage automatique</translation>
     </message>
 </context>
 <context>
@@ -17283,7 +17283,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Nodes disagree</source>
-        <translation>Nœuds en désaccord</translation>
+        <translation>États contradictoires</translation>
     </message>
     <message>
         <source>Cluster link down</source>
@@ -17299,11 +17299,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>%1 resync %2</source>
-        <translation>%1 resync. %2</translation>
+        <translation>%1 en resync, %2</translation>
     </message>
     <message>
         <source>%1 verify %2</source>
-        <translation>%1 vérification %2</translation>
+        <translation>%1 en vérification, %2</translation>
     </message>
     <message>
         <source>%1 unknown</source>
@@ -17347,7 +17347,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Vote counted</source>
-        <translation>Vote compté</translation>
+        <translation>Vote pris en compte</translation>
     </message>
     <message>
         <source>No vote</source>
@@ -17406,14 +17406,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Les phrases secrètes ne correspondent pas.</translation>
     </message>
     <message>
-        <source>Lock the program</source>
-        <translation>Verrouiller le programme</translation>
-    </message>
-    <message>
-        <source>Unlock the program</source>
-        <translation>Déverrouiller le programme</translation>
-    </message>
-    <message>
         <source>Choose a passphrase. While Binôme is locked, all clusters are read-only. Running actions continue.</source>
         <translation>Choisissez une phrase secrète. Tant que Binôme est verrouillé, tous les clusters sont en lecture seule. Les actions en cours se poursuivent.</translation>
     </message>
@@ -17444,6 +17436,14 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Cancel</source>
         <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Lock Binôme</source>
+        <translation>Verrouiller Binôme</translation>
+    </message>
+    <message>
+        <source>Unlock Binôme</source>
+        <translation>Déverrouiller Binôme</translation>
     </message>
 </context>
 <context>
@@ -17532,7 +17532,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>%1 skipped because the log grew too fast</source>
-        <translation>%1 omis, car le débit du journal est trop élevé</translation>
+        <translation>%1 ignorés, car le journal défile trop vite</translation>
     </message>
 </context>
 <context>
@@ -17765,11 +17765,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Switch</source>
-        <translation>Commutateur</translation>
+        <translation>Switch</translation>
     </message>
     <message>
         <source>The switches that the machine and its BMC are connected to, in the same format.</source>
-        <translation>Commutateurs auxquels la machine et sa carte IPMI sont reliées, au même format.</translation>
+        <translation>Switchs auxquels la machine et sa carte IPMI sont reliées, au même format.</translation>
     </message>
     <message>
         <source>The machine&apos;s power feed, such as “UPS A”, or “A, B” for two feeds. Machines that depend on the same single feed fail together, and the Failover status takes this into account.</source>
@@ -17845,7 +17845,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Chapitres</translation>
     </message>
     <message>
-        <source>Page of the manual</source>
+        <source>Manual page</source>
         <translation>Page du manuel</translation>
     </message>
 </context>
@@ -18025,7 +18025,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Recover from failure</source>
-        <translation>Rétablir après un échec</translation>
+        <translation>Réinitialiser après un échec</translation>
     </message>
     <message>
         <source>Acknowledge fencing</source>
@@ -18105,7 +18105,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Clear constraints</source>
-        <translation>Lever les contraintes</translation>
+        <translation>Supprimer les contraintes</translation>
     </message>
     <message>
         <source>Test a power loss</source>
@@ -18223,7 +18223,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Last seen</source>
-        <translation>Vu</translation>
+        <translation>Dernier contact</translation>
     </message>
     <message>
         <source>Votes</source>
@@ -18319,7 +18319,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>same as on %1</source>
-        <translation>identique à %1</translation>
+        <translation>identique sur %1</translation>
     </message>
 </context>
 <context>
@@ -18358,7 +18358,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Open the training cluster. With the argument &quot;pacemaker&quot;, play a recorded Pacemaker cluster. With &quot;setup&quot;, open a training cluster that is not set up yet.</source>
-        <translation>Ouvre le cluster d’entraînement. Avec l’argument «&#xa0;pacemaker&#xa0;», rejoue un cluster Pacemaker enregistré. Avec «&#xa0;setup&#xa0;», ouvre un cluster d’entraînement pas encore installé.</translation>
+        <translation>Ouvrir le cluster d’entraînement. Avec l’argument «&#xa0;pacemaker&#xa0;», rejouer l’enregistrement d’un cluster Pacemaker. Avec «&#xa0;setup&#xa0;», ouvrir un cluster d’entraînement à installer.</translation>
     </message>
 </context>
 <context>
@@ -18510,7 +18510,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>Add a switch</source>
-        <translation>Ajouter un commutateur</translation>
+        <translation>Ajouter un switch</translation>
     </message>
     <message>
         <source>Rename…</source>
@@ -18526,7 +18526,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>Switch %1</source>
-        <translation>Commutateur %1</translation>
+        <translation>Switch %1</translation>
     </message>
     <message>
         <source>Rename %1</source>
@@ -18569,7 +18569,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>HA will no longer use %1.</source>
-        <translation>La HA n’utilisera plus %1.</translation>
+        <translation>%1 ne sera plus utilisé par la HA.</translation>
     </message>
     <message>
         <source>HA can use %1 again.</source>
@@ -18639,7 +18639,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>%1 (worst case)</source>
-        <translation>%1 (au pire)</translation>
+        <translation>%1 (dans le pire des cas)</translation>
     </message>
     <message numerus="yes">
         <source>%n other(s)</source>
@@ -18661,7 +18661,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>Notes and evidence</source>
-        <translation>Remarques et données sources</translation>
+        <translation>Remarques et sorties des commandes</translation>
     </message>
     <message>
         <source>Expected end state</source>
@@ -18967,7 +18967,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>%1 differed</source>
-        <translation>%1 de différence</translation>
+        <translation>écart de %1</translation>
     </message>
     <message>
         <source>no difference</source>
@@ -18982,7 +18982,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <name>Gui::ReplicationPanel</name>
     <message>
         <source>Policies</source>
-        <translation>Règles</translation>
+        <translation>Politiques</translation>
     </message>
     <message>
         <source>No replication data.
@@ -19006,7 +19006,7 @@ C’est normal avec un stockage partagé. Une VM sur disque local doit être ré
     </message>
     <message>
         <source>DRBD policies</source>
-        <translation>Règles DRBD</translation>
+        <translation>Politiques DRBD</translation>
     </message>
     <message>
         <source>Jobs</source>
@@ -19217,7 +19217,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Loss of %1, then %2</source>
-        <translation>Panne&#xa0;: %1, puis %2</translation>
+        <translation>Pannes successives&#xa0;: %1, puis %2</translation>
     </message>
 </context>
 <context>
@@ -19280,10 +19280,6 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Source</translation>
     </message>
     <message>
-        <source>Not verified: the last poll is too old</source>
-        <translation>Non vérifié&#xa0;: la dernière interrogation est trop ancienne</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
     </message>
@@ -19294,6 +19290,10 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>Not met: %1</source>
         <translation>Non satisfait&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Not verified: the data is out of date</source>
+        <translation>Non vérifié&#xa0;: les données sont trop anciennes</translation>
     </message>
 </context>
 <context>
@@ -19323,10 +19323,6 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Authentification sur %1</translation>
     </message>
     <message>
-        <source>The last answer was refused.</source>
-        <translation>La réponse précédente a été refusée.</translation>
-    </message>
-    <message>
         <source>Save in the system keychain</source>
         <translation>Enregistrer dans le trousseau du système</translation>
     </message>
@@ -19350,12 +19346,16 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <source>Binôme needs this password to read the power state of %1 and to power the node on. Login: %2</source>
         <translation>Binôme a besoin de ce mot de passe pour lire l’état d’alimentation de %1 et allumer ce nœud. Compte&#xa0;: %2</translation>
     </message>
+    <message>
+        <source>Authentication failed. Try again.</source>
+        <translation>L’authentification a échoué. Réessayez.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::SequenceView</name>
     <message>
         <source>Requirements for a restart</source>
-        <translation>Prérequis de la relance</translation>
+        <translation>Prérequis du redémarrage</translation>
     </message>
     <message>
         <source>Hide evidence</source>
@@ -19382,11 +19382,11 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Output &amp;font</source>
-        <translation>&amp;Police des sorties</translation>
+        <translation>&amp;Police à chasse fixe</translation>
     </message>
     <message>
         <source>Output font si&amp;ze</source>
-        <translation>&amp;Taille de police des sorties</translation>
+        <translation>&amp;Taille de la police</translation>
     </message>
     <message>
         <source>System default</source>
@@ -19399,14 +19399,6 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>Dark</source>
         <translation>Sombre</translation>
-    </message>
-    <message>
-        <source>No animation</source>
-        <translation>Sans animation</translation>
-    </message>
-    <message>
-        <source>Open the last cluster at start</source>
-        <translation>Ouvrir le dernier cluster au démarrage</translation>
     </message>
     <message>
         <source> pt</source>
@@ -19425,10 +19417,6 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Afficher l’état dans la zone de notification</translation>
     </message>
     <message>
-        <source>This desktop has no tray.</source>
-        <translation>Cet environnement de bureau n’a pas de zone de notification.</translation>
-    </message>
-    <message>
         <source>Binôme queries this address at startup, at most once a day. It sends no data about you or your clusters, and downloads and installs nothing.</source>
         <translation>Binôme interroge cette adresse au démarrage, une fois par jour au plus. Il n’envoie aucune donnée sur vous ou vos clusters, et ne télécharge ni n’installe rien.</translation>
     </message>
@@ -19444,6 +19432,18 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <source>Check for updates at startup</source>
         <translation>Rechercher des mises à jour au démarrage</translation>
     </message>
+    <message>
+        <source>Disable animations</source>
+        <translation>Désactiver les animations</translation>
+    </message>
+    <message>
+        <source>Open the last cluster at startup</source>
+        <translation>Ouvrir le dernier cluster au démarrage</translation>
+    </message>
+    <message>
+        <source>This desktop has no system tray.</source>
+        <translation>Cet environnement de bureau n’a pas de zone de notification.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::SetupForm</name>
@@ -19453,7 +19453,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Cluster address</source>
-        <translation>Adresse de cluster</translation>
+        <translation>Adresse (réseau du cluster)</translation>
     </message>
     <message>
         <source>Replication address</source>
@@ -19512,7 +19512,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Undo…</source>
-        <translation>Défaire…</translation>
+        <translation>Annuler la phase…</translation>
     </message>
     <message>
         <source>Check again</source>
@@ -19536,7 +19536,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Review and apply…</source>
-        <translation>Relire et appliquer…</translation>
+        <translation>Examiner et appliquer…</translation>
     </message>
     <message>
         <source>Setup is available once a node is connected.</source>
@@ -19570,11 +19570,11 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>fenced</source>
-        <translation>fencé</translation>
+        <translation>fencing effectué</translation>
     </message>
     <message>
         <source>not fenced</source>
-        <translation>non fencé</translation>
+        <translation>fencing non effectué</translation>
     </message>
     <message>
         <source>restarted</source>
@@ -19661,7 +19661,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Overwritten if discarded</source>
-        <translation>Écrasé si cette copie est sacrifiée</translation>
+        <translation>Perte en cas d’écrasement</translation>
     </message>
     <message>
         <source>Discarding one copy does not fix this problem.</source>
@@ -19672,7 +19672,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <name>Gui::SplitBrainDialog</name>
     <message>
         <source>Plan the repair of %1…</source>
-        <translation>Établir le plan de réparation de&#xa0;%1…</translation>
+        <translation>Préparer la réparation de %1…</translation>
     </message>
     <message>
         <source>Now: %1</source>
@@ -19695,10 +19695,6 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Comparer les nœuds</translation>
     </message>
     <message>
-        <source>Go to the repair</source>
-        <translation>Passer à la réparation</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Fermer</translation>
     </message>
@@ -19717,10 +19713,6 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>After the split brain</source>
         <translation>Après le split-brain</translation>
-    </message>
-    <message>
-        <source>All resources are connected. Nothing is left to do.</source>
-        <translation>Toutes les ressources sont connectées. Aucune autre action n’est requise.</translation>
     </message>
     <message>
         <source>All resources are connected. These items need a decision.</source>
@@ -19753,6 +19745,14 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>In a split brain, data has changed on both nodes while they were disconnected.</source>
         <translation>Lors d’un split-brain, les données ont été modifiées sur les deux nœuds pendant qu’ils étaient déconnectés.</translation>
+    </message>
+    <message>
+        <source>Continue to the repair</source>
+        <translation>Passer à la réparation</translation>
+    </message>
+    <message>
+        <source>All resources are connected. No further action is required.</source>
+        <translation>Toutes les ressources sont connectées. Aucune autre action n’est requise.</translation>
     </message>
 </context>
 <context>
@@ -19894,7 +19894,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>good</source>
-        <translation>correct</translation>
+        <translation>OK</translation>
     </message>
     <message>
         <source>warning</source>
@@ -20009,7 +20009,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Last: %1 (%2)</source>
-        <translation>Dernière&#xa0;: %1 (%2)</translation>
+        <translation>Dernière tâche&#xa0;: %1 (%2)</translation>
     </message>
     <message>
         <source>%1: not confirmed (%2)</source>
@@ -20102,8 +20102,8 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Le cluster d’entraînement interactif n’est pas installé (binome-lab est introuvable). Un enregistrement est lu à la place&#xa0;: node1 perd son alimentation, puis node2 effectue son fencing et relance ses VM.</translation>
     </message>
     <message>
-        <source>A training cluster that is already set up is running. Close its window or run “binome-lab down”, then try again.</source>
-        <translation>Un cluster d’entraînement déjà installé est en cours d’exécution. Fermez sa fenêtre ou lancez «&#xa0;binome-lab down&#xa0;», puis réessayez.</translation>
+        <source>Another training cluster is already running. Close its window or run “binome-lab down”, then try again.</source>
+        <translation>Un autre cluster d’entraînement est déjà en cours d’exécution. Fermez sa fenêtre ou lancez «&#xa0;binome-lab down&#xa0;», puis réessayez.</translation>
     </message>
 </context>
 <context>
@@ -20145,10 +20145,6 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Débrancher</translation>
     </message>
     <message>
-        <source>Pull the plug of %1</source>
-        <translation>Débrancher %1</translation>
-    </message>
-    <message>
         <source>Plug in</source>
         <translation>Rebrancher</translation>
     </message>
@@ -20163,6 +20159,10 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>Cut</source>
         <translation>Couper</translation>
+    </message>
+    <message>
+        <source>Unplug %1</source>
+        <translation>Débrancher %1</translation>
     </message>
 </context>
 <context>
@@ -20196,7 +20196,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Predicted: restarts</source>
-        <translation>Prévu&#xa0;: relance</translation>
+        <translation>Prévu&#xa0;: redémarrage</translation>
     </message>
     <message>
         <source>Predicted: down until its node rejoins</source>
@@ -20244,7 +20244,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>%1. Result expected at %2.</source>
-        <translation>%1. Résultat attendu à %2.</translation>
+        <translation>%1. Résultat attendu vers %2.</translation>
     </message>
 </context>
 <context>
@@ -20282,16 +20282,16 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>La version %1 est disponible.</translation>
     </message>
     <message>
-        <source>You have %1. Nothing was downloaded: the page explains how to update.</source>
-        <translation>Vous utilisez la version %1. Rien n’a été téléchargé&#xa0;: la page décrit la procédure de mise à jour.</translation>
-    </message>
-    <message>
-        <source>No browser could be opened.</source>
-        <translation>Impossible d’ouvrir un navigateur.</translation>
-    </message>
-    <message>
         <source>You can copy the address from here.</source>
         <translation>Vous pouvez copier l’adresse ci-dessus.</translation>
+    </message>
+    <message>
+        <source>You are using version %1. Nothing was downloaded. See the release page for update instructions.</source>
+        <translation>Vous utilisez la version %1. Rien n’a été téléchargé. La page de la nouvelle version décrit la procédure de mise à jour.</translation>
+    </message>
+    <message>
+        <source>Cannot open a web browser.</source>
+        <translation>Impossible d’ouvrir un navigateur.</translation>
     </message>
 </context>
 <context>
@@ -20316,10 +20316,6 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Ouvrir le cluster d’entraînement</translation>
     </message>
     <message>
-        <source>Two simulated nodes and a quorum server on this computer. Cut a link or pull a plug to see how the cluster reacts, at no risk.</source>
-        <translation>Deux nœuds et un serveur de quorum simulés sur ce poste. Coupez un lien ou une alimentation pour observer sans risque la réaction du cluster.</translation>
-    </message>
-    <message>
         <source>Add cluster…</source>
         <translation>Ajouter un cluster…</translation>
     </message>
@@ -20329,7 +20325,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Known clusters</source>
-        <translation>Clusters connus</translation>
+        <translation>Clusters enregistrés</translation>
     </message>
     <message>
         <source>Open</source>
@@ -20342,6 +20338,10 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>Remove…</source>
         <translation>Retirer…</translation>
+    </message>
+    <message>
+        <source>Two simulated nodes and a quorum server on this computer. Cut a link or power off a node to see how the cluster reacts, at no risk.</source>
+        <translation>Deux nœuds et un serveur de quorum simulés sur ce poste. Coupez un lien ou une alimentation pour observer sans risque la réaction du cluster.</translation>
     </message>
 </context>
 <context>
@@ -20356,7 +20356,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Power supplies and switches</source>
-        <translation>Alimentations et commutateurs</translation>
+        <translation>Alimentations et switchs</translation>
     </message>
     <message>
         <source>Simulation</source>
@@ -20364,7 +20364,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Drag connected devices here</source>
-        <translation>Déposez ici les équipements raccordés</translation>
+        <translation>Faites glisser ici les équipements raccordés</translation>
     </message>
     <message>
         <source>Unknown: a machine is unreachable</source>
@@ -20372,11 +20372,11 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Not a single point of failure</source>
-        <translation>Pas de point de défaillance unique</translation>
+        <translation>Aucun point unique de défaillance</translation>
     </message>
     <message>
         <source>Add a power supply or switch…</source>
-        <translation>Ajouter une alimentation ou un commutateur…</translation>
+        <translation>Ajouter une alimentation ou un switch…</translation>
     </message>
     <message>
         <source>Click a node, a BMC, a link or the quorum server to simulate its failure.</source>
@@ -20483,7 +20483,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Topology as a &amp;tree</source>
-        <translation>Topologie en &amp;arborescence</translation>
+        <translation>Vue en &amp;arborescence</translation>
     </message>
     <message>
         <source>Zoom &amp;in</source>
@@ -20563,11 +20563,11 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Switch &amp;light/dark theme</source>
-        <translation>Thème &amp;clair ou sombre</translation>
+        <translation>Changer de thème (&amp;clair/sombre)</translation>
     </message>
     <message>
         <source>Switch &amp;English/French</source>
-        <translation>&amp;Français ou anglais</translation>
+        <translation>Changer de langue (&amp;français/anglais)</translation>
     </message>
     <message>
         <source>&amp;Simulate a failure…</source>
@@ -20591,11 +20591,11 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>&amp;Keep the overview visible on wide screens</source>
-        <translation>&amp;Garder la vue d’ensemble sur grand écran</translation>
+        <translation>&amp;Garder la vue d’ensemble visible sur grand écran</translation>
     </message>
     <message>
         <source>Copy details and &amp;evidence</source>
-        <translation>Copier les détails et les données sour&amp;ces</translation>
+        <translation>Copier les détails et la sortie des &amp;commandes</translation>
     </message>
     <message>
         <source>Po&amp;wer on the selected node…</source>
@@ -20603,7 +20603,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Power &amp;off the selected node…</source>
-        <translation>É&amp;teindre de force le nœud sélectionné…</translation>
+        <translation>Forcer l’&amp;extinction du nœud sélectionné…</translation>
     </message>
     <message>
         <source>&amp;Legend and shortcuts</source>
@@ -20782,7 +20782,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>joining</source>
-        <translation>rejoint le cluster</translation>
+        <translation>en cours d’intégration</translation>
     </message>
     <message>
         <source>online</source>
@@ -20790,7 +20790,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>leaving</source>
-        <translation>quitte le cluster</translation>
+        <translation>en cours de sortie</translation>
     </message>
     <message>
         <source>not in the cluster</source>
@@ -20818,7 +20818,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>cycling</source>
-        <translation>redémarre</translation>
+        <translation>en redémarrage</translation>
     </message>
     <message>
         <source>stopped</source>

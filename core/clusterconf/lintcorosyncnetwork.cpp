@@ -73,7 +73,7 @@ void checkTiming(CorosyncSheet &sheet)
     if (token < shortToken) {
         sheet.tell(
             "C32", Severity::Warning, sheet.place(u"totem.token"), corosyncManual,
-            Message::tr("a token timeout of %1 ms is short", {token}),
+            Message::tr("the token timeout (%1 ms) is very short", {token}),
             Message::tr("a brief switch outage or a busy node is then treated as a node failure"));
         sheet.fixBy(u"totem.token"_s, QString::number(usualToken));
     }

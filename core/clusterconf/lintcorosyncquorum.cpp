@@ -26,7 +26,7 @@ void checkDeviceVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
     const bool hasVotes = conf.find(u"quorum.device.votes");
     if (!hasVotes && (votes.expected > 0 || votes.nodes != sheet.nodes.size())) {
         stopsVotequorum(sheet, "C34", sheet.head(u"quorum.device"),
-                        Message::tr("the quorum device requires a votes setting here"));
+                        Message::tr("the quorum device requires a votes setting"));
         sheet.fixBy(u"quorum.device.votes"_s,
                     QString::number(isFfsplit ? 1 : std::max<qint64>(1, votes.nodes - 1)));
     } else if (isFfsplit && (!hasVotes || votes.device != 1)) {
@@ -59,7 +59,8 @@ void checkQuorumServer(CorosyncSheet &sheet)
         sheet.fixBy(u"quorum.device.model"_s, u"net"_s);
     }
     if (host.isEmpty())
-        sheet.stopsQdevice("C34", device, Message::tr("the quorum device has no host in net"));
+        sheet.stopsQdevice("C34", device,
+                           Message::tr("the net section of the quorum device has no host"));
     else if (addressKind(host) == AddressKind::Invalid)
         sheet.tell("C34", Severity::Error, hostLine, "corosync-qdevice(8)",
                    Message::tr("“%1” is not an IP address or a host name", {host}),

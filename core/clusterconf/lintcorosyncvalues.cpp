@@ -168,7 +168,7 @@ void checkLogging(CorosyncSheet &sheet)
     for (const int section : sheet.conf.all(u"logging.logger_subsys")) {
         if (!sheet.conf.in(section, u"subsys"))
             sheet.refuse("C30", sheet.conf.sections()[section].head,
-                         Message::tr("logger_subsys requires subsys"));
+                         Message::tr("logger_subsys requires a subsys key"));
     }
 }
 
@@ -200,7 +200,7 @@ void checkProxmoxVeGrammar(CorosyncSheet &sheet, Severity severity)
         if (!fits(opening, section.head))
             report(section.head, Message::tr("Proxmox VE requires a space before “{”"));
         if (seen.contains({section.parent, name}) && name != u"node" && name != u"interface")
-            report(section.head, Message::tr("Proxmox VE allows only one section %1 here", {name}));
+            report(section.head, Message::tr("Proxmox VE allows only one %1 section here", {name}));
         seen.insert({section.parent, name});
     }
 }

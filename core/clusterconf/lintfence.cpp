@@ -90,7 +90,7 @@ void judgeAgentName(LintSheet &sheet, int device)
     const QString agent = sheet.at(device).value(u"agent");
     if (!agent.isEmpty() && !isPackagedAgent(agent))
         sheet.tell("fence.agent", Severity::Note, sheet.place(device, u"agent"), "fence-agents 4.0",
-                   Message::tr("“%1” is not a packaged fence agent", {agent}),
+                   Message::tr("fence agent “%1” is not provided by any package", {agent}),
                    Message::tr("it must be installed in /usr/sbin on each node, or fencing fails"));
 }
 

@@ -96,7 +96,7 @@ void judgeOnlyOn(LintSheet &sheet, int method)
     });
     if (onlyOn)
         sheet.tell("fence.on", Severity::Error, sheet.place(uses.first(), u"action"), "fenced(8)",
-                   Message::tr("this method only powers on"),
+                   Message::tr("this method only powers the node on"),
                    Message::tr("the method reports success while the node keeps running"));
 }
 

@@ -86,7 +86,7 @@ void judgeProlog(LintSheet &sheet)
     const qsizetype doctype = before.indexOf(u"<!DOCTYPE");
     if (doctype >= 0)
         sheet.tell("conf.doctype", Severity::Warning, {doctype, 9}, "XML 1.0",
-                   Message::tr("the file declares a document type"),
+                   Message::tr("the file contains a DOCTYPE declaration"),
                    Message::tr("cluster.conf does not need one; Binôme never fetches it, but "
                                "another program might"));
 }

@@ -116,7 +116,7 @@ void judgeBonds(LintSheet &sheet)
         if (bond.mode == u"active-backup")
             continue;
         sheet.tell("C25", Severity::Warning, sheet.place(0), "pvecm(1)",
-                   Message::tr("%1 on %2 carries the cluster network in mode %3",
+                   Message::tr("the cluster network on %2 uses %1 in mode %3",
                                {bond.interface, bond.node.text(), bond.mode}),
                    Message::tr("a NIC that drops packets while its link is up can cause "
                                "inconsistent membership; active-backup avoids this"));

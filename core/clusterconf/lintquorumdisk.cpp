@@ -98,7 +98,7 @@ void judgeHeuristic(LintSheet &sheet, int heuristic)
     const int tko = sheet.number(heuristic, u"tko").value_or(0);
     if (sheet.at(heuristic).attribute(u"tko") && tko <= 1)
         sheet.tell("C12", Severity::Warning, sheet.place(heuristic, u"tko"), "qdisk(5)",
-                   Message::tr("a single lost reply makes this heuristic fail"), {},
+                   Message::tr("a single lost ping makes this heuristic fail"), {},
                    sheet.setting(heuristic, u"tko"_s, u"3"_s));
     const std::optional<QuorumTiming> timing = quorumTiming(sheet.document);
     const qint64 own = qint64(sheet.number(heuristic, u"interval").value_or(2)) * std::max(tko, 1);
@@ -131,7 +131,7 @@ void judgeHeuristics(LintSheet &sheet, int disk)
         sheet.tell("qdisk.score", Severity::Error, sheet.place(disk, u"min_score"), "qdisk(5)",
                    Message::tr("min_score %1 cannot be reached: the heuristic scores total %2",
                                {QString::number(*least), QString::number(scores)}),
-                   Message::tr("no node would ever have the disk's vote"));
+                   Message::tr("no node would ever get the quorum disk's vote"));
 }
 
 void judgeCount(LintSheet &sheet, int disk)
@@ -222,12 +222,12 @@ void judgePoll(LintSheet &sheet, const QuorumTiming &timing)
     const std::optional<int> poll
         = cman < 0 ? std::nullopt : sheet.number(cman, u"quorum_dev_poll");
     if (poll && std::chrono::milliseconds(*poll) != timing.token)
-        sheet.tell(
-            "qdisk.poll", Severity::Warning, sheet.place(cman, u"quorum_dev_poll"), "cman(5)",
-            Message::tr("quorum_dev_poll is %1 ms and the token %2 ms: they should be the same",
-                        {QString::number(*poll), milliseconds(timing.token)}),
-            Message::tr("if it is not set, cman uses the token timeout"),
-            sheet.removing(cman, u"quorum_dev_poll"_s));
+        sheet.tell("qdisk.poll", Severity::Warning, sheet.place(cman, u"quorum_dev_poll"),
+                   "cman(5)",
+                   Message::tr("quorum_dev_poll (%1 ms) should equal the token timeout (%2 ms)",
+                               {QString::number(*poll), milliseconds(timing.token)}),
+                   Message::tr("if it is not set, cman uses the token timeout"),
+                   sheet.removing(cman, u"quorum_dev_poll"_s));
 }
 
 void judgeNumbers(LintSheet &sheet, int disk, const QuorumTiming &timing)
@@ -249,7 +249,7 @@ void judgeNumbers(LintSheet &sheet, int disk, const QuorumTiming &timing)
             "qdisk.tko", Severity::Warning, sheet.place(disk, u"tko"), "qdisk(5)",
             Message::tr("a node is declared dead after %1 missed intervals: qdiskd warns below 4",
                         {QString::number(timing.tko)}),
-            Message::tr("a brief disk delay is enough to evict a node"));
+            Message::tr("a brief disk latency spike is enough to evict a node"));
 }
 } // namespace
 

@@ -21,10 +21,9 @@ void judgeSection(LintSheet &sheet)
 {
     const QList<int> sections = sheet.all({u"rm"});
     if (sections.isEmpty())
-        sheet.tell(
-            "rm.missing", Severity::Note, sheet.place(0), "rgmanager init script",
-            Message::tr(
-                "there is no <rm>: rgmanager does not start, and no guest is highly available"));
+        sheet.tell("rm.missing", Severity::Note, sheet.place(0), "rgmanager init script",
+                   Message::tr("the <rm> section is missing: rgmanager does not start, and no "
+                               "guest is highly available"));
     for (const int rm : sections) {
         if (sheet.isOn(rm, u"disabled"))
             sheet.tell("rm.disabled", Severity::Warning, sheet.place(rm, u"disabled"),

@@ -81,7 +81,7 @@ void judgeEachVote(LintSheet &sheet)
         if (votes > mostVotes || votes < 0)
             sheet.tell("conf.votes", Severity::Error, sheet.place(node, u"votes"),
                        "cman-preconfig.c",
-                       Message::tr("%1 votes for %2: cman accepts 0 to %3",
+                       Message::tr("%2 has %1 votes, but cman accepts only 0 to %3",
                                    {QString::number(votes), sheet.nameOf(node),
                                     QString::number(mostVotes)}),
                        cmanStaysDown());
@@ -168,10 +168,10 @@ void judgeExpectedWithDisk(LintSheet &sheet, const Votes &votes)
                     "the disk",
                     {QString::number(votes.ballot.total()), QString::number(votes.ballot.ofNodes()),
                      QString::number(votes.ballot.disk.value_or(0))}),
-        missing ? Message::tr("if it is not set, only node votes are counted")
-            : same
-            ? Message::tr("quorum is calculated from this value; the result is the same here")
-            : Message::tr("quorum is calculated from this value"),
+        missing    ? Message::tr("if it is not set, only node votes are counted")
+            : same ? Message::tr(
+                  "quorum is calculated from this value, but the difference has no effect here")
+                   : Message::tr("quorum is calculated from this value"),
         expectedFix(sheet, votes.ballot.total()));
 }
 

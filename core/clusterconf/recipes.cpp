@@ -302,11 +302,12 @@ Expected<Recipe> withProtectedNode(const Document &document, const NodeName &nod
         else
             draft.remove(onDevice ? device : use, "delay");
     }
-    return draft.finished(highestKnown,
-                          {activation(),
-                           Message::tr("update the delay when the guests move: the delay protects "
-                                       "%1 even if they run on the other node",
-                                       {node.text()})});
+    return draft.finished(
+        highestKnown,
+        {activation(),
+         Message::tr(
+             "change the delay if the guests move to the other node, because it always protects %1",
+             {node.text()})});
 }
 
 Expected<Recipe> withSecondMethod(const Document &document, const QList<PowerStrip> &strips,

@@ -50,7 +50,7 @@ MayComplain beforeTheFile(const Progress &p)
                         Message::tr("unexpected text: the file must begin with “%1”", {head})};
     if (!declared)
         return std::nullopt;
-    return XmlFault{0, Message::tr("nothing may precede “<?xml”, not even an empty line")};
+    return XmlFault{0, Message::tr("the XML declaration must be at the very start of the file")};
 }
 
 Message lookAlike(QChar c)
@@ -109,13 +109,13 @@ MayComplain outsideOfTheRoot(const Progress &p)
         const qsizetype first = firstNonBlank(p.text, 0);
         if (first < p.text.size() && p.text[first] == u'<')
             return std::nullopt;
-        return XmlFault{first, Message::tr("this is not XML")};
+        return XmlFault{first, Message::tr("the file is not XML")};
     }
     if (!p.open.isEmpty())
         return std::nullopt;
     const ConfElement &root = p.elements.front();
     return XmlFault{firstNonBlank(p.text, root.whole.end()),
-                    Message::tr("nothing may follow the end of “<%1>”", {root.name})};
+                    Message::tr("unexpected content after the end of “<%1>”", {root.name})};
 }
 
 // The slip of more than one how-to: nodeid="2"/> and then <fence> ... </clusternode>.
@@ -228,7 +228,6 @@ XmlFault xmlFaultOf(const Progress &progress)
             complaint && complaint->at < progress.behind)
             return *complaint;
     }
-    return {std::max<qsizetype>(0, progress.behind - 1),
-            Message::tr("this is not well-formed XML")};
+    return {std::max<qsizetype>(0, progress.behind - 1), Message::tr("the XML is not well-formed")};
 }
 } // namespace Core

@@ -108,7 +108,7 @@ MakePlanner rescue(const ConfCall &call)
         if (!planner)
             return ended(
                 NotAllowed,
-                Message::tr("rescue does not apply: a node has quorum, or no node is reachable"));
+                Message::tr("rescue is not available: a node has quorum, or no node is reachable"));
         return *planner;
     };
 }

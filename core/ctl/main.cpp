@@ -49,7 +49,7 @@ QString programHelp()
     QString text = rendered(Core::Message::tr("Usage:"))
         + QStringLiteral(" binomectl [--lang fr|en] COMMAND ...\n")
         + rendered(Core::Message::tr(
-            "Command-line interface of the console for two-node clusters."))
+            "Command-line interface of Binôme, the console for two-node clusters."))
         + QStringLiteral("\n\n");
     for (const Subcommand &command : subcommands())
         text += QStringLiteral("  %1  %2\n")

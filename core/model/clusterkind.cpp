@@ -43,7 +43,7 @@ public:
 private:
     static Message missing()
     {
-        return Message::tr("the HA manager of the cluster is not identified");
+        return Message::tr("the cluster's HA manager could not be identified");
     }
     static GuestFate unchecked() { return {.fate = Fate::Unknown, .why = missing()}; }
 };

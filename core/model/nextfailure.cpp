@@ -158,9 +158,10 @@ Message oldestProof(const QList<Prediction> &failures, std::chrono::milliseconds
     const bool supplies = looked(FailureKind::PowerLoss);
     const bool switches = looked(FailureKind::Network);
     const char *text = supplies && switches ? QT_TRANSLATE_NOOP("Core", "checked %1 ago")
-        : supplies ? QT_TRANSLATE_NOOP("Core", "checked %1 ago; switches not modelled")
-        : switches ? QT_TRANSLATE_NOOP("Core", "checked %1 ago; power not modelled")
-                   : QT_TRANSLATE_NOOP("Core", "checked %1 ago; power and switches not modelled");
+        : supplies ? QT_TRANSLATE_NOOP("Core", "checked %1 ago; switch failures not included")
+        : switches
+        ? QT_TRANSLATE_NOOP("Core", "checked %1 ago; power failures not included")
+        : QT_TRANSLATE_NOOP("Core", "checked %1 ago; power and switch failures not included");
     return message(text, {oldest});
 }
 

@@ -23,7 +23,7 @@ Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
     if (!votes)
         return timelineEntry(
             VerdictState::Unknown, "rule 2",
-            QT_TRANSLATE_NOOP("Core", "the number of votes %1 would have left is unknown"),
+            QT_TRANSLATE_NOOP("Core", "cannot determine how many votes %1 would have left"),
             {observer.text()}, evidence);
     // With wait_for_all, a node can have enough votes and still no quorum.
     if (!machine.quorum.value->quorate && votes->left >= votes->needed) {

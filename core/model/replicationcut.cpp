@@ -107,7 +107,7 @@ QList<Consequence> afterCut(const QList<GuestView> &guests, const QList<Replicat
         Copies unplaced{writers.unplaced, diverging.evidence};
         unplaced.tell(
             lines, VerdictState::Unknown, "rule 18",
-            QT_TRANSLATE_NOOP("Core", "the DRBD resources used by %1 are not identified"));
+            QT_TRANSLATE_NOOP("Core", "the DRBD resources used by %1 could not be identified"));
     }
     diverging.tell(lines, VerdictState::Ok, "rule 14",
                    QT_TRANSLATE_NOOP("Core",

@@ -216,9 +216,10 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
                       QT_TRANSLATE_NOOP("Core", "%2 has not reported the state of %1"),
                       {own.text(), to.text()});
     if (!storage.volumeGroup.isEmpty() && !m_groups.contains(storage.volumeGroup))
-        return worsen(fate, Fate::Unknown, "rule 20",
-                      QT_TRANSLATE_NOOP("Core", "the device of volume group %1 is not identified"),
-                      {storage.volumeGroup});
+        return worsen(
+            fate, Fate::Unknown, "rule 20",
+            QT_TRANSLATE_NOOP("Core", "the device of volume group %1 could not be identified"),
+            {storage.volumeGroup});
     if (isLocal(disk, storage) && isReplicable(disk, storage) && isCopied(disk.guest, to))
         return seeReplicated(fate, to);
     if (isLocal(disk, storage))
@@ -248,7 +249,7 @@ void Takeover::seeBridges(GuestFate &fate, const NodeName &to) const
                    QT_TRANSLATE_NOOP("Core", "%1 has no bridge %2"), {to.text(), bridge});
         else
             worsen(fate, Fate::Unknown, "rule 20",
-                   QT_TRANSLATE_NOOP("Core", "bridge %2 is not verified on %1"),
+                   QT_TRANSLATE_NOOP("Core", "bridge %2 could not be checked on %1"),
                    {to.text(), bridge});
     }
 }
@@ -286,7 +287,7 @@ GuestFate Takeover::networksOn(const NodeName &to, const GuestView &guest) const
     for (const QString &device : m_files->settings.value(guest.id).devices) {
         if (device.startsWith(QStringLiteral("hostpci")))
             worsen(fate, Fate::Unknown, "rule 20",
-                   QT_TRANSLATE_NOOP("Core", "the device for %2 is not verified on %1"),
+                   QT_TRANSLATE_NOOP("Core", "the device for %2 could not be checked on %1"),
                    {to.text(), device});
     }
     return fate;
@@ -320,7 +321,7 @@ Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &
     const auto line = [&](VerdictState state, const char *text, const QList<Argument> &words) {
         return Consequence{state, message(text, words), QStringLiteral("rule 20"), evidence};
     };
-    const char *const unknown = QT_TRANSLATE_NOOP("Core", "free memory on %1 is not verified");
+    const char *const unknown = QT_TRANSLATE_NOOP("Core", "free memory on %1 could not be checked");
     if (!there)
         return line(VerdictState::Unknown, unknown, {to.text()});
     if (m_files) {

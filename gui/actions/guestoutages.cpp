@@ -63,7 +63,7 @@ QStringList GuestOutages::lines() const
                          .arg(outage.name, Core::durationText(*outage.duration));
         } else if (outage.since) {
             ++open;
-            lines << OutageText::tr("%1 is not confirmed to be running again.").arg(outage.name);
+            lines << OutageText::tr("The restart of %1 is not confirmed.").arg(outage.name);
         }
     }
     if (lines.size() <= outagesListed)

@@ -48,7 +48,7 @@ QString ConfActivation::whyNotWritten() const
     if (m_conf.theirs())
         return tr(
             "The file changed on the cluster after it was opened. Review those changes first.");
-    return m_conf.isChanged() ? QString() : tr("Nothing was changed.");
+    return m_conf.isChanged() ? QString() : tr("There are no changes.");
 }
 
 QString ConfActivation::whyNotActivated() const

@@ -252,7 +252,7 @@ constexpr struct {
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a fence delay…"), protectNode},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a second fence level…"), secondMethod},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a second link between the nodes…"), secondLink},
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove or readdress a link…"), linkAway},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove a link or change its addresses…"), linkAway},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a quorum server…"), quorumServer},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove the quorum server…"), quorumServerAway},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Choose the tie-breaker node…"), tieBreaker},

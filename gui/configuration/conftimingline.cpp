@@ -67,14 +67,14 @@ QString ConfTimingLine::sentence() const
                  seconds(std::max(m_timing->leastToken(),
                                   std::chrono::milliseconds(std::chrono::seconds(10)))));
     case Tone::Warning:
-        return tr("%1 Little margin: it should exceed %2.")
+        return tr("%1 The margin is small: the timeout should exceed %2.")
             .arg(times, seconds(m_timing->carefulToken()));
     case Tone::Ok:
     case Tone::Neutral:
     case Tone::Unknown:
         break;
     }
-    return tr("%1 This is long enough.").arg(times);
+    return tr("%1 The timeout is sufficient.").arg(times);
 }
 
 QList<ConfTimingLine::Mark> ConfTimingLine::marks() const

@@ -225,8 +225,8 @@ private:
                         {.kind = Core::VerbKind::ThawService, .vmid = fate.id});
         }
         if (restricted)
-            addGuests(
-                tr("Remove the rule or state that prevents a start on %1").arg(m_survivor.text()));
+            addGuests(tr("Remove the rule or clear the state that prevents starting on %1")
+                          .arg(m_survivor.text()));
     }
 
     void fixCapacity()
@@ -237,7 +237,7 @@ private:
             if (includes(m_prediction, Core::FailureKind::ReplicationLink))
                 add({tr("Bond two replication links, and promptly repair any link that fails")});
             else if (replicated)
-                addPage(tr("Give %1 an up-to-date copy of every disk").arg(node),
+                addPage(tr("Bring the copy of every disk up to date on %1").arg(node),
                         tr("Show replication"), QStringLiteral("replication"));
             else
                 add({tr("Put every disk on shared storage, or replicate it to %1").arg(node)});

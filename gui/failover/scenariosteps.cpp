@@ -142,7 +142,7 @@ QList<ScenarioStep> openRequirementsOf(const Scenario &scenario, const QString &
     if (scenario.staleEvidence)
         steps << ScenarioStep{StepText::tr("Evidence"),
                               Tone::Unknown,
-                              StepText::tr("Not verified: the last poll is too old"),
+                              StepText::tr("Not verified: the data is out of date"),
                               {*scenario.staleEvidence}};
     for (const auto &[requirement, guests] : groupRequirements(scenario, filter)) {
         const bool unchecked = requirement.state == Core::RequirementState::Unchecked;

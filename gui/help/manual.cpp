@@ -129,7 +129,7 @@ Manual::Manual(QWidget *parent)
         m_search->setPlaceholderText(tr("Search the manual"));
         m_search->setAccessibleName(tr("Search the manual"));
         m_list->setAccessibleName(tr("Chapters"));
-        m_page->setAccessibleName(tr("Page of the manual"));
+        m_page->setAccessibleName(tr("Manual page"));
         fillList();
     });
     m_list->setCurrentRow(0);

@@ -174,7 +174,7 @@ void setPower(CardFacts &facts, const Core::Machine &machine, const Core::Cluste
     if (machine.bmc.isEmpty())
         return;
     if (powerReadingsDiffer(machine, snapshot)) {
-        facts.bmc = CardText::tr("BMC readings differ");
+        facts.bmc = CardText::tr("Conflicting BMC readings");
         facts.bmcTone = Tone::Warning;
         return;
     }
@@ -188,7 +188,7 @@ void setPower(CardFacts &facts, const Core::Machine &machine, const Core::Cluste
         facts.bmcTone = Tone::Bad;
         break;
     case Core::PowerProof::NotTold:
-        facts.bmc = Core::answers(machine) ? CardText::tr("No BMC reading")
+        facts.bmc = Core::answers(machine) ? CardText::tr("No BMC data")
                                            : CardText::tr("Power state unknown");
         break;
     }

@@ -172,7 +172,7 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
             guest.highlyAvailable ? InspectorText::tr("in %1, not reported by %2")
                                         .arg(kind.configuration, kind.haManager)
                                   : InspectorText::tr("not managed"));
-        add(facts, InspectorText::tr("Starts with its node"),
+        add(facts, InspectorText::tr("Start at boot"),
             guest.startsAtBoot ? InspectorText::tr("yes") : InspectorText::tr("no"));
     }
     if (const Core::EvidenceRef line = lineAbout(guest, view, source); !line.machine.isEmpty())

@@ -303,7 +303,7 @@ void SplitBrainDialog::retranslate()
     if (page() == Evidence && m_splits.isEmpty()) {
         m_title->setText(tr("After the split brain"));
         m_intro->setText(m_followUp.isEmpty()
-                             ? tr("All resources are connected. Nothing is left to do.")
+                             ? tr("All resources are connected. No further action is required.")
                              : tr("All resources are connected. These items need a decision."));
     } else if (page() == Evidence) {
         m_title->setText(tr("1. Diagnose the split brain"));
@@ -317,7 +317,7 @@ void SplitBrainDialog::retranslate()
         m_title->setText(tr("3. Repair and restore"));
         m_intro->setText(tr("Repair each resource. The saved copies will then appear here."));
     }
-    m_next->setText(page() == Evidence ? tr("Compare the nodes") : tr("Go to the repair"));
+    m_next->setText(page() == Evidence ? tr("Compare the nodes") : tr("Continue to the repair"));
     updateButtons();
 }
 } // namespace Gui

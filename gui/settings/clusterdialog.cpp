@@ -125,8 +125,8 @@ void ClusterDialog::addBareServer(const Core::ProfileMachine &server)
         showPage(First);
         return m_form->askForAnotherAddress();
     }
-    m_noteList = {Core::Message::tr("These servers are not in a cluster yet. The Setup page builds "
-                                    "one, and requires the administrator role.")};
+    m_noteList = {Core::Message::tr("These servers are not in a cluster yet. You can create one on "
+                                    "the Setup page, with the administrator role.")};
     showProfile({.name = QStringLiteral("cluster"),
                  .machines = m_bareServers,
                  .role = Core::UserRole::Administrator});

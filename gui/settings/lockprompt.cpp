@@ -79,7 +79,7 @@ LockPrompt::LockPrompt(Purpose purpose, QWidget *parent) : QDialog(parent)
             connect(field, &QLineEdit::textChanged, this, &LockPrompt::check);
     }
     whenLanguageChanges(this, [this, choose] {
-        setWindowTitle(choose ? tr("Lock the program") : tr("Unlock the program"));
+        setWindowTitle(choose ? tr("Lock Binôme") : tr("Unlock Binôme"));
         check();
     });
 }

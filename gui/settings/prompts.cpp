@@ -151,7 +151,7 @@ SecretPrompt::SecretPrompt(const Core::SecretQuestion &question, QWidget *parent
     layout->addWidget(secret);
     if (question.attempt > 1)
         worded(wrappedLabel(layout), [] {
-            return tr("The last answer was refused.");
+            return tr("Authentication failed. Try again.");
         })->setObjectName(QStringLiteral("errorText"));
     auto *remember = worded(new QCheckBox, [] { return tr("Save in the system keychain"); });
     layout->addWidget(remember);

@@ -50,9 +50,9 @@ SettingsDialog::SettingsDialog(Core::Settings &settings, QWidget *parent)
         [] {
             return QStringList{tr("System default"), tr("Light"), tr("Dark")};
         });
-    addSwitch<SettingKey::ReduceMotion>([] { return tr("No animation"); });
+    addSwitch<SettingKey::ReduceMotion>([] { return tr("Disable animations"); });
     addOutputs();
-    addSwitch<SettingKey::OpenLastCluster>([] { return tr("Open the last cluster at start"); });
+    addSwitch<SettingKey::OpenLastCluster>([] { return tr("Open the last cluster at startup"); });
     QCheckBox *tray
         = addSwitch<SettingKey::TrayIcon>([] { return tr("Show the status in the system tray"); });
     tray->setEnabled(QSystemTrayIcon::isSystemTrayAvailable());
@@ -68,7 +68,7 @@ SettingsDialog::SettingsDialog(Core::Settings &settings, QWidget *parent)
     });
     whenLanguageChanges(this, [this, tray, whole] {
         setWindowTitle(tr("Settings"));
-        tray->setToolTip(tray->isEnabled() ? QString() : tr("This desktop has no tray."));
+        tray->setToolTip(tray->isEnabled() ? QString() : tr("This desktop has no system tray."));
         showAddress();
         whole->setText(m_settings.trouble() ? Core::rendered(m_settings.trouble()->what, locale())
                                             : tr("Changes take effect immediately. Saved passwords "

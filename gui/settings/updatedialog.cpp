@@ -31,7 +31,7 @@ UpdateDialog::UpdateDialog(const Theme &theme, QWidget *parent)
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_open, &QPushButton::clicked, this, [this] {
         if (!QDesktopServices::openUrl(page()))
-            m_notice->show(Tone::Warning, tr("No browser could be opened."),
+            m_notice->show(Tone::Warning, tr("Cannot open a web browser."),
                            tr("You can copy the address from here."));
     });
     whenLanguageChanges(this, [this] { retranslate(); });
@@ -81,8 +81,9 @@ void UpdateDialog::showVersion(const Core::ReleaseNotice &offered)
         m_notice->show(Tone::Ok, tr("There is no newer version."),
                        tr("The latest version is %1. You have %2.").arg(version, own));
     else
-        m_notice->show(
-            Tone::Neutral, tr("Version %1 is available.").arg(version),
-            tr("You have %1. Nothing was downloaded: the page explains how to update.").arg(own));
+        m_notice->show(Tone::Neutral, tr("Version %1 is available.").arg(version),
+                       tr("You are using version %1. Nothing was downloaded. See the release page "
+                          "for update instructions.")
+                           .arg(own));
 }
 } // namespace Gui

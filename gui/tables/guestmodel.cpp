@@ -61,8 +61,8 @@ QStringList GuestModel::headings() const
 QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (section == UsualNode && orientation == Qt::Horizontal && role == Qt::ToolTipRole)
-        return tr(
-            "The node where the guest was first seen, or a node where it later ran for a week");
+        return tr("The node where the guest was first detected, or the last node where it ran for "
+                  "a full week");
     return RowModel::headerData(section, orientation, role);
 }
 

@@ -100,8 +100,8 @@ void Training::finished(int exitCode, QProcess::ExitStatus status)
     const QString path = profileLine(QString::fromUtf8(m_process.readAllStandardOutput()));
     const QString said = QString::fromUtf8(m_process.readAllStandardError()).trimmed();
     if (good && m_asked && m_start == Start::Bare && !hasSetupSettings(path)) {
-        emit failed(tr("A training cluster that is already set up is running. Close its window or "
-                       "run “binome-lab down”, then try again."));
+        emit failed(tr("Another training cluster is already running. Close its window or run "
+                       "“binome-lab down”, then try again."));
     } else if (good && !path.isEmpty()) {
         if (!m_asked)
             m_owner.begin(path);

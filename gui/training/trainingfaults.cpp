@@ -58,7 +58,7 @@ FaultOffer plugOffer(const Core::NodeName &machine, bool plugged)
     if (plugged)
         return {machineSubject(machine),
                 TrainingFaults::tr("Pull the plug"),
-                TrainingFaults::tr("Pull the plug of %1").arg(name),
+                TrainingFaults::tr("Unplug %1").arg(name),
                 {LabStep{{u"power-cut"_s, name}}}};
     return {machineSubject(machine),
             TrainingFaults::tr("Plug in"),

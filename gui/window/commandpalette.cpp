@@ -33,7 +33,7 @@ CommandPalette::CommandPalette(QList<PaletteEntry> entries, QWidget *parent)
     m_input->setPlaceholderText(tr("Type a command, in either language"));
     m_input->setAccessibleName(m_input->placeholderText());
     m_list = new QListWidget;
-    m_list->setAccessibleName(tr("Commands found"));
+    m_list->setAccessibleName(tr("Matching commands"));
     m_list->setMinimumSize(480, 320);
     new SearchKeys(*m_input, *m_list);
     m_whyNot = textLabel();

@@ -42,7 +42,7 @@ QString clockText(const Core::ClusterSnapshot &snapshot, const ClusterSource &so
     }
     if (!worst)
         return {};
-    return ConnectionBar::tr("clocks within %1")
+    return ConnectionBar::tr("clock skew under %1")
         .arg(Core::durationText(std::chrono::milliseconds(*worst)));
 }
 } // namespace

@@ -25,7 +25,7 @@ QString remedyText(const Core::Incident &incident)
     case Core::Remedy::AckFence:
         return HealthBanner::tr("Confirm %1 is off…").arg(incident.node.text());
     case Core::Remedy::LowerVotes:
-        return HealthBanner::tr("Give %1 quorum…").arg(incident.node.text());
+        return HealthBanner::tr("Force quorum on %1…").arg(incident.node.text());
     case Core::Remedy::PowerOn:
         return HealthBanner::tr("Power on %1…").arg(incident.node.text());
     case Core::Remedy::PowerOff:

@@ -121,10 +121,11 @@ void WelcomePage::setTrainingInstead(const QString &instead)
 void WelcomePage::retranslate()
 {
     m_training->setText(tr("Open the training cluster"));
-    m_trainingText->setText(m_trainingInstead.isEmpty() ? tr(
-                                "Two simulated nodes and a quorum server on this computer. Cut a "
-                                "link or pull a plug to see how the cluster reacts, at no risk.")
-                                                        : m_trainingInstead);
+    m_trainingText->setText(
+        m_trainingInstead.isEmpty()
+            ? tr("Two simulated nodes and a quorum server on this computer. Cut a link or power "
+                 "off a node to see how the cluster reacts, at no risk.")
+            : m_trainingInstead);
     m_add->setText(tr("Add cluster…"));
     m_addText->setText(tr("Enter the address of one node. Binôme discovers the rest of the cluster "
                           "and shows the result before connecting to the other machines."));

@@ -120,7 +120,7 @@ void blockLocal(const Draft &draft, const GuestDisk &disk)
 {
     const bool image = disk.volume.endsWith(QStringLiteral(".iso"), Qt::CaseInsensitive);
     block(draft.plan, "migrate.local",
-          image ? Message::tr("Drive %1 of %2 contains the local medium %3. Eject it first",
+          image ? Message::tr("Drive %1 of %2 has local media mounted (%3). Eject it first",
                               {disk.slot, draft.move.name, nameOf(disk)})
                 : Message::tr("Disk %1 of %2 is on local storage: %3",
                               {disk.slot, draft.move.name, nameOf(disk)}),

@@ -67,8 +67,8 @@ void addSteps(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot 
         return;
     if (moves.size() > 1)
         note(plan, "migrate.between",
-             Message::tr("Cancelling between two guests skips the remaining ones. Migrated guests "
-                         "are not moved back"));
+             Message::tr("If you cancel, the remaining guests are not migrated. Guests already "
+                         "migrated stay on the target node"));
     reportRecall(plan, moves, snapshot);
     plan.steps.push_back(roomStep(moves));
     for (const Move &move : moves)

@@ -115,11 +115,10 @@ Expected<void> afterRecall(Shell &shell, const Move &move)
         reportTooLate(shell, move);
         return {};
     }
-    return failure(
-        ErrorKind::Timeout,
-        Message::tr(
-            "Migration of %1 cancelled, but the guest is not confirmed back to normal on %2: %3",
-            {move.name, move.source.text(), MessageList{back.error().what}}));
+    return failure(ErrorKind::Timeout,
+                   Message::tr("Migration of %1 cancelled, but the state of the guest on %2 could "
+                               "not be confirmed: %3",
+                               {move.name, move.source.text(), MessageList{back.error().what}}));
 }
 
 Expected<void> migrate(Shell &shell, const Move &move)

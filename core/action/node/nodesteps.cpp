@@ -44,7 +44,7 @@ Step rebootStep(const NodeName &node)
         return !answers(now.machines.value(node)) || (up && *before && up->up < (*before)->up);
     };
     Step step
-        = commandStep({.title = Message::tr("Reboot %1 from its operating system", {node.text()}),
+        = commandStep({.title = Message::tr("Reboot %1 from the operating system", {node.text()}),
                        .timeout = haltTakes,
                        .pointOfNoReturn = true,
                        .mayStopWatching = true},

@@ -69,8 +69,7 @@ ActionPlan planDrop(const CopyRequest &request, const ClusterSnapshot &snapshot)
         describeDrop(plan, version, request, snapshot);
     if (!hasSplitBrain(request.owner.guest, snapshot))
         chooseRestart(plan, decision, {}, snapshot);
-    plan.steps
-        = concludingSteps(decision, Message::tr("Record that the copy is dropped"), noUpdate);
+    plan.steps = concludingSteps(decision, Message::tr("Record the copy as dropped"), noUpdate);
     plan.steps.front().info.pointOfNoReturn = true;
     return plan;
 }
@@ -79,7 +78,7 @@ ActionPlan planAcknowledgeLoss(const ResourceName &resource, const ClusterSnapsh
 {
     ActionPlan plan
         = planFor({.kind = VerbKind::AcknowledgeLoss, .resource = resource}, snapshot,
-                  Message::tr("Acknowledge the data warnings of %1", {resource.text()}));
+                  Message::tr("Acknowledge the data warnings for %1", {resource.text()}));
     for (const NodeName &node : nodesOf(snapshot)) {
         if (answers(machineOf(snapshot, node)))
             plan.touches << node;

@@ -41,7 +41,7 @@ Expected<void> showsRecord(const ClusterSnapshot &now, const NodeName &node,
                 && one.revision == record.revision;
         }))
         return {};
-    return unseen(Message::tr("%1 does not show the updated repair record yet", {node.text()}));
+    return unseen(Message::tr("The repair record on %1 is not up to date yet", {node.text()}));
 }
 } // namespace
 

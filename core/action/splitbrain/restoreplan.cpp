@@ -140,7 +140,7 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
         addOwnerFinding(
             plan, Severity::Warning, "restore.older", version.owner,
             Message::tr(
-                "The older copy from %1 is no longer tracked. Its files are not deleted: %2",
+                "Binôme will no longer list the older copy from %1. Its files are kept: %2",
                 {datedTime(older.record.savedAt), listOf(older.copy.volumes, &SavedVolume::file)}));
 }
 

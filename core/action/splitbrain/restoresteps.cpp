@@ -169,7 +169,7 @@ Expected<void> checkBaselines(Shell &shell, const Restore &restore, const Findin
 Step baselineStep(const Restore &restore, const SharedFindings &found)
 {
     Step step = recordStep(
-        Message::tr("Check for writes since the repair, and record the attempt"),
+        Message::tr("Check for writes since the repair and log the restore attempt"),
         restore.decision.nodes, restore.decision.records,
         [restore, found](Shell &shell) { return checkBaselines(shell, restore, *found); });
     step.info.timeout = copyTimeout;

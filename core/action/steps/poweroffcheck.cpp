@@ -50,8 +50,8 @@ Step lowerVotesStep(const NodeName &node, bool hasPvecm)
         return machine.quorum.known() && machine.quorum.value->quorate;
     };
     return commandStep(
-        {.title = Message::tr("Lower the expected votes so that %1 has quorum alone and can write",
-                              {node.text()}),
+        {.title
+         = Message::tr("Lower the expected votes so that %1 has quorum on its own", {node.text()}),
          .timeout = quorumTakes,
          .pointOfNoReturn = true},
         node, command,

@@ -111,9 +111,8 @@ void checkVotes(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
              "rule 7", {observer.fenceDomain.evidence});
     else if (domain.victimCount > 0 || domain.victimNow != 0)
         block(plan, "fencing.now",
-              Message::tr(
-                  "%1 is already fencing a node. Only one node can be fenced at a time, never both",
-                  {survivor.text()}),
+              Message::tr("%1 is already fencing a node. Only one node can be fenced at a time",
+                          {survivor.text()}),
               "rule 7", {observer.fenceDomain.evidence});
 }
 

@@ -74,7 +74,7 @@ ActionPlan completed(ActionPlan plan, const PacemakerChange &change,
     if (const Message missed = change.goal(trial->change.after);
         !missed.isEmpty() && change.standIn.isEmpty()) {
         block(plan, "impact.impossible",
-              Message::tr("Pacemaker would not perform this action: %1", {MessageList{missed}}));
+              Message::tr("Pacemaker would not apply this change: %1", {MessageList{missed}}));
         return plan;
     }
     expectSimulatedChanges(plan, *trial, change.meantToStop);

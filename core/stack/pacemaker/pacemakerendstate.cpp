@@ -129,11 +129,12 @@ Expected<void> awaitEndState(Shell &shell, const ExpectedState &expected)
         if (status && idlePolls >= idlePollsUntilFailed)
             return failure(
                 ErrorKind::CommandFailed,
-                Message::tr("Pacemaker has reached a different stable state: %1",
+                Message::tr("Pacemaker settled in an unexpected state: %1",
                             {MessageList{withFailedActions(difference, *status, expected)}}));
         if (!shell.sleepFor(pollInterval))
-            return untold(difference.isEmpty() ? Message::tr("Pacemaker is still busy")
-                                               : difference);
+            return untold(difference.isEmpty()
+                              ? Message::tr("A Pacemaker transition is still in progress")
+                              : difference);
     }
 }
 } // namespace Core

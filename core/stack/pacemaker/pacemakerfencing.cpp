@@ -242,7 +242,7 @@ FencingAnswer judgePacemakerFencing(const NodeName &victim, bool bmcDied, const 
     if (!*status.options.fencing)
         return {
             VerdictState::Warning,
-            QT_TRANSLATE_NOOP("Core", "fencing is disabled: both nodes may run the same guest")};
+            QT_TRANSLATE_NOOP("Core", "fencing is disabled: both nodes may run the same resource")};
     if (status.options.maintenance.value_or(false))
         return {VerdictState::Warning,
                 QT_TRANSLATE_NOOP("Core", "HA is disarmed: guests will not fail over")};

@@ -36,7 +36,7 @@ void judgeFencing(AnswerFindings &findings, const PacemakerStatus &status)
         findings.add("pacemaker.fencing", Severity::Error,
                      QT_TRANSLATE_NOOP("Core",
                                        "Fencing is disabled (stonith-enabled=false). If the nodes "
-                                       "lose contact, both may run the same guest"));
+                                       "lose contact, both may run the same resource"));
     for (const PacemakerFailure &failure : status.failures) {
         const QList<PacemakerResource> devices = resourcesNamed(failure.resource, status);
         if (devices.isEmpty() || !isFenceDevice(devices.first()))
@@ -183,7 +183,8 @@ QList<Finding> pacemakerFindings(const PacemakerStatus &status, const EvidenceRe
         Finding &finding = findings.add(
             "pacemaker.ban", Severity::Warning,
             QT_TRANSLATE_NOOP(
-                "Core", "%1 is banned from %2 by a command and will not fail over to that node"),
+                "Core",
+                "A move or ban command has banned %1 from %2, so it cannot fail over to that node"),
             {ban.resource, ban.node.text()});
         finding.since = setSince(ban.id, versions);
         const PacemakerResource *guest

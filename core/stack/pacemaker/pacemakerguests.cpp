@@ -174,7 +174,7 @@ void planMoved(ResourceDraft &draft)
     if (guests.isEmpty())
         return draft.block(
             "service.state",
-            Message::tr("%1 cannot be moved, because it does not run on exactly one node",
+            Message::tr("%1 cannot be moved, because it is stopped or runs on several nodes",
                         {draft.name}),
             "P22");
     const GuestView &guest = guests.first();
@@ -230,7 +230,7 @@ void planCleaned(ResourceDraft &draft)
                            Message::tr("%1 has no failed action and no fail count", {draft.name}),
                            "P22");
     const auto goal = [name = draft.name](const PacemakerStatus &status) {
-        return hasFailureRecord(name, status) ? Message::tr("%1 still has a failure", {name})
+        return hasFailureRecord(name, status) ? Message::tr("%1 still has a failed action", {name})
                                               : Message();
     };
     draft.add(changeStep(draft.by,
@@ -245,10 +245,10 @@ void planLeftAlone(ResourceDraft &draft)
         "service.unprotected",
         Message::tr("While unmanaged, %1 will not be recovered if its node fails", {draft.name}),
         "rule 19");
-    draft.change(
-        QT_TRANSLATE_NOOP("Core", "Set %1 to unmanaged"),
-        setMeta(draft.name, u"is-managed"_s, u"false"_s),
-        someMember(draft.name, isUnmanaged, true, QT_TRANSLATE_NOOP("Core", "%1 stays managed")));
+    draft.change(QT_TRANSLATE_NOOP("Core", "Set %1 to unmanaged"),
+                 setMeta(draft.name, u"is-managed"_s, u"false"_s),
+                 someMember(draft.name, isUnmanaged, true,
+                            QT_TRANSLATE_NOOP("Core", "%1 is still managed")));
 }
 
 // Either attribute may be set, on the resource or around it. Deleting an absent one is an error.
@@ -279,7 +279,7 @@ void planManagedAgain(ResourceDraft &draft)
             draft.name, isUnmanaged, false,
             QT_TRANSLATE_NOOP(
                 "Core",
-                "%1 stays unmanaged; check the resource defaults, its node and its failures")));
+                "%1 is still unmanaged; check the resource defaults, its node and its failures")));
 }
 
 // Those of `names` for which crm_resource has left a constraint.

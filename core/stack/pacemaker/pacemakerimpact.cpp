@@ -110,11 +110,12 @@ void describeSimulatedChanges(ActionPlan &plan, const QString &subject)
     report(Severity::Warning, "impact.moved",
            QT_TRANSLATE_NOOP("Core", "Restarted, with an outage: %1"),
            names.value(GuestChangeKind::Restarts));
-    report(Severity::Error, "impact.unasked",
-           QT_TRANSLATE_NOOP("Core",
-                             "This action will also stop resources that you did not ask to stop, "
-                             "and they will stay down: %1"),
-           unasked);
+    report(
+        Severity::Error, "impact.unasked",
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "This action will also stop the following resources, and they will stay stopped: %1"),
+        unasked);
     if (!unasked.isEmpty())
         plan.confirmation = {ConfirmationKind::TypeName, subject, true};
 }

@@ -131,11 +131,11 @@ void planUsedAgain(NodeDraft &draft)
 ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool arms = verb.kind == VerbKind::ArmHa;
-    ActionPlan plan = planArmed(
-        verb, snapshot,
-        QT_TRANSLATE_NOOP(
-            "Core",
-            "No resource monitoring, fencing or failover takes place until HA is armed again"));
+    ActionPlan plan
+        = planArmed(verb, snapshot,
+                    QT_TRANSLATE_NOOP("Core",
+                                      "Resource monitoring, fencing and failover are suspended "
+                                      "until maintenance mode is turned off"));
     const NodeName by = pacemakerNode(snapshot);
     const PacemakerStatus *told = pacemakerOn(by, snapshot);
     if (!told)

@@ -220,7 +220,7 @@ constexpr VerbRow<NodeDraft> nodeVerbs[] = {
     {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "Manually acknowledge the fencing of %1"),
      planConfirmed},
     {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Rejoin %1 to the cluster"), planJoined},
-    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Make %1 leave the cluster"), planLeft},
+    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Take %1 out of the cluster"), planLeft},
     {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into standby"), planEmptied},
     {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End standby or maintenance on %1"),
      planUsedAgain},

@@ -143,9 +143,8 @@ PacemakerStack::PacemakerStack()
           QStringLiteral("/etc/corosync/corosync.conf")},
          true,
          false,
-         Message::tr(
-             "To keep an HA guest off, stop it through Pacemaker first (target-role=Stopped). The "
-             "guest will stay stopped until you start it manually"),
+         Message::tr("To keep a resource off, stop it through Pacemaker first "
+                     "(target-role=Stopped). It will stay stopped until you start it manually"),
          QT_TRANSLATE_NOOP("Core", "without quorum, %1 cannot fence or start resources")})
 {
 }

@@ -87,7 +87,7 @@ Message haDaemonFaultOf(const NodeName &node, const ClusterSnapshot &snapshot)
     if (!status->stoppedUnits.isEmpty())
         return unitStopped(status->stoppedUnits.first(), node);
     if (!currentHaStatus(snapshot))
-        return Message::tr("no pve-ha-crm is active as HA manager");
+        return Message::tr("no pve-ha-crm instance is the HA master");
     return {};
 }
 

@@ -223,7 +223,7 @@ Message HaWatch::daemonFault(const ClusterSnapshot &now) const
 {
     const PveHaStatus *status = currentHaStatus(now);
     if (status ? status->idle : !tellersOf(now, &Machine::pveHa).empty())
-        return Message::tr("no pve-ha-crm is active as HA manager");
+        return Message::tr("no pve-ha-crm instance is the HA master");
     for (const NodeName &node : m_goal.workers) {
         if (Message fault = lrmFaultOf(node, now); !fault.isEmpty())
             return fault;

@@ -228,9 +228,10 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
                   QT_TRANSLATE_NOOP("Core", "the guest is frozen, so %1 will not recover it"),
                   {words().haManager});
     if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
-        return is(Fate::Unknown,
-                  QT_TRANSLATE_NOOP("Core", "recovery by %1 cannot be predicted in state %2"),
-                  {words().haManager, word(*guest.service)});
+        return is(
+            Fate::Unknown,
+            QT_TRANSLATE_NOOP("Core", "cannot predict whether %1 will recover a guest in state %2"),
+            {words().haManager, word(*guest.service)});
     if (const PveHaRule *rule = ruleAgainst(guest.service->name, to, *told))
         return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "a rule bans it from %1: %2"),
                   {to.text(), rule->name});

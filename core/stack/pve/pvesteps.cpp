@@ -43,7 +43,7 @@ bool checkLrm(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sna
     const Message fault = lrmFaultOf(node, snapshot);
     if (!fault.isEmpty())
         block(plan, "service.lrm",
-              Message::tr("HA would not carry out the command: %1", {MessageList{fault}}),
+              Message::tr("The HA manager would ignore the command: %1", {MessageList{fault}}),
               "rule 19", {machineOf(snapshot, node).pveHa.evidence});
     return !fault.isEmpty();
 }

@@ -43,7 +43,7 @@ void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &
     const Consequence *cause = causeOf(told);
     if (told.state != VerdictState::Ok && cause)
         block(plan, "drill.foretold",
-              Message::tr("The cluster is not predicted to survive this test: %1",
+              Message::tr("The cluster may not survive this test: %1",
                           {MessageList{sentenceOf(*cause)}}),
               "rule 20", cause->evidence);
 }

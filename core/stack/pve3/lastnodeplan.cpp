@@ -105,7 +105,7 @@ void planLastUp(NodeDraft &draft)
     if (runsCman(draft) && inDomain && !(whole && lacksRgmanager(draft.node(), draft.snapshot)))
         draft.block(
             "node.member",
-            Message::tr("%1 is already running all the cluster services that it can run alone",
+            Message::tr("No other cluster service can be started on %1 while it is the only node",
                         {draft.node().text()}),
             "rule 6");
     if (!runsCman(draft))

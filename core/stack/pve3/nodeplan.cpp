@@ -252,7 +252,7 @@ constexpr VerbRow<ServicesDraft> nodeVerbs[] = {
      planEndMaintenance},
     {VerbKind::StopHa, QT_TRANSLATE_NOOP("Core", "Stop rgmanager on %1"), planStopRgmanager},
     {VerbKind::StartHa, QT_TRANSLATE_NOOP("Core", "Start rgmanager on %1"), planStartRgmanager},
-    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Make %1 leave the cluster"), planStopCman},
+    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Take %1 out of the cluster"), planStopCman},
     {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Rejoin %1 to the cluster"), planStartCman},
     {VerbKind::RebootNode, QT_TRANSLATE_NOOP("Core", "Restart %1 cleanly"), planDown},
     {VerbKind::ShutDownNode, QT_TRANSLATE_NOOP("Core", "Shut down %1 cleanly"), planDown},

@@ -65,8 +65,8 @@ std::optional<Consequence> fencingTrouble(const Machine &victim, const Machine &
     if (!configured)
         return line(
             VerdictState::Unknown,
-            QT_TRANSLATE_NOOP("Core",
-                              "the fencing configuration of %2 is not available from cluster.conf"),
+            QT_TRANSLATE_NOOP(
+                "Core", "the fencing configuration of %2 could not be read from cluster.conf"),
             fileSeen);
     if (configured->methods.isEmpty() || configured->methods.first().devices.isEmpty())
         return line(VerdictState::Warning,
@@ -183,7 +183,7 @@ public:
 Pve3Stack::Pve3Stack()
     : Stack(
         {{QStringLiteral("rgmanager"), QStringLiteral("cluster.conf"), QStringLiteral("cman"),
-          Message::tr("HA guests are stopped there and /etc/pve is read-only")},
+          Message::tr("HA guests on this node are stopped and /etc/pve is read-only")},
          {QStringLiteral("/etc/pve/cluster.conf"), QStringLiteral("/etc/pve/cluster.conf.new"),
           QStringLiteral("/etc/cluster/cluster.conf")},
          true,
@@ -228,9 +228,8 @@ Consequence Pve3Stack::fencing(const NodeName &victim, bool bmcDied, const NodeN
         return fencingIs(state, text, {by.text(), victim.text()}, path.evidence);
     };
     if (!bmcDied && path.known() && path.value->power != PowerState::Unknown)
-        return line(
-            VerdictState::Ok,
-            QT_TRANSLATE_NOOP("Core", "%1 fences %2 through the BMC of %2, which is reachable"));
+        return line(VerdictState::Ok,
+                    QT_TRANSLATE_NOOP("Core", "%1 fences %2 through its BMC, which is reachable"));
     if (!bmcDied && !path.error)
         return line(VerdictState::Unknown,
                     QT_TRANSLATE_NOOP("Core", "access from %1 to the BMC of %2 is not verified"));
@@ -292,9 +291,10 @@ GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
                   QT_TRANSLATE_NOOP("Core", "the guest is frozen, so %1 will not recover it"),
                   {manager});
     if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
-        return is(Fate::Unknown,
-                  QT_TRANSLATE_NOOP("Core", "recovery by %1 cannot be predicted in state %2"),
-                  {manager, word(*guest.service)});
+        return is(
+            Fate::Unknown,
+            QT_TRANSLATE_NOOP("Core", "cannot predict whether %1 will recover a guest in state %2"),
+            {manager, word(*guest.service)});
     const HaStatus *ha = freshFact(snapshot, to, &Machine::ha);
     if (!ha)
         return is(Fate::Unknown,

@@ -161,7 +161,7 @@ void TstActionCenter::theOutcomeShowsTheMeasuredOutage()
     facts.publish(down);
     actions.feed->end(OutcomeKind::Done);
     const auto *notice = sheet->findChild<ActionNotice *>();
-    QVERIFY(notice->sentence().contains(u"103 build is not confirmed to be running again"_s));
+    QVERIFY(notice->sentence().contains(u"The restart of 103 build is not confirmed"_s));
     clock.advance(std::chrono::seconds(40));
     facts.publish(SampleCluster::splitBrain());
     QVERIFY2(notice->sentence().contains(u"103 build was down for about 40"_s),

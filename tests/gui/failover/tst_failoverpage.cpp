@@ -313,8 +313,8 @@ private slots:
         QVERIFY(desk.cells(u"n1 crashes or loses power"_s).contains(u"Stays down"_s));
         desk.select(u"n1 crashes or loses power"_s);
         QVERIFY(desk.sequence().toPlainText().contains(u"Placement"_s));
-        QVERIFY(desk.fix(u"prevents a start on n2"_s));
-        QCOMPARE(desk.fix(u"prevents a start on n2"_s)->text(), u"Show resources"_s);
+        QVERIFY(desk.fix(u"prevents starting on n2"_s));
+        QCOMPARE(desk.fix(u"prevents starting on n2"_s)->text(), u"Show resources"_s);
     }
 
     void manyGuestsAreGroupedAndFiltered()

@@ -114,7 +114,7 @@ void TstRepairFollowUp::removesTheCardWhenAnotherConsoleHasDecided()
     record.copies.clear();
     open.facts.publish(clusterWith(record));
     QTRY_VERIFY(!open.button(u"restore/150"_s));
-    QVERIFY(open.text().contains(u"Nothing is left to do"_s));
+    QVERIFY(open.text().contains(u"No further action is required"_s));
 }
 
 BINOME_TEST(TstRepairFollowUp)

@@ -255,7 +255,7 @@ private slots:
         for (const PaletteEntry &entry : overview.window.menus().paletteEntries(&owner))
             names << entry.action->text();
         QVERIFY(names.contains(u"Fence node2…"_s));
-        QVERIFY(names.contains(u"Pull the plug of node2"_s));
+        QVERIFY(names.contains(u"Unplug node2"_s));
         QCOMPARE(names.count(u"Cut the replication link"_s), 1);
     }
 };

@@ -127,7 +127,7 @@ private slots:
         QCOMPARE(desk.node(2)->facts().bmc, QStringLiteral("Powered on"));
         snapshot.machines[two].bmc[one].value->power = Core::PowerState::Off;
         desk.source.publish(snapshot);
-        QCOMPARE(desk.node(2)->facts().bmc, QStringLiteral("BMC readings differ"));
+        QCOMPARE(desk.node(2)->facts().bmc, QStringLiteral("Conflicting BMC readings"));
         QCOMPARE(desk.node(2)->facts().bmcTone, Tone::Warning);
         const QStringList readings = powerReadings(snapshot.machines[two], desk.source);
         QCOMPARE(readings.size(), 2);

@@ -134,7 +134,7 @@ void TstConfDocument::badTextNamesItsPlace_data()
     row("quote never closed", "<a x=\"1\" b=\"2 c>\n", "2, 1", "unexpected end of file");
     row("wrong end", "<a>\n <b>\n </c>\n</a>", "3, 2", "expected “</b>” (opened in line 2)");
     row("open at the end", "<a>\n<b>\n</b>\n", "4, 1", "“<a>” in line 1 is not closed");
-    row("two roots", "<a/>\n<b/>\n", "2, 1", "nothing may follow the end of “<a>”");
+    row("two roots", "<a/>\n<b/>\n", "2, 1", "unexpected content after the end of “<a>”");
     row("control character", "<a>\n\x01</a>", "2, 1", "not well-formed");
     row("not UTF-8", "<a>\n<b x=\"\xE9\"/></a>", "2, 7", "not UTF-8");
     row("entities", "<!DOCTYPE a [<!ENTITY e \"e\">]><a>&e;</a>", "1, 1",

@@ -32,7 +32,7 @@ void TstUnreadableConf::whatWasCopiedAlongIsNamed_data()
     const QByteArray oneLine
         = "<cluster name=\"pair\" config_version=\"2\"><cman "
           "expected_votes=\"1\" two_node=\"1\" transport=\"udpu\"/></cluster>\n";
-    row("an empty line first", "\n" + good, 1, "not even an empty line");
+    row("an empty line first", "\n" + good, 1, "at the very start of the file");
     row("a prompt first", "root@alpha:~# cat cluster.conf\n" + good, 1, "unexpected text");
     row("a prompt behind", good + "root@alpha:~# ", int(good.count('\n')) + 1,
         "nothing may follow");
