@@ -57,6 +57,7 @@ private:
     WalkIncidents m_incidents;
     WalkTruth m_truth;
     QProcess m_look;
+    QMap<QString, int> m_stepsByPage;
     QStringList m_done; // what was done, the newest last
 };
 
@@ -199,11 +200,15 @@ void TstWander::nothingBreaks()
     for (; m_chance.step() < steps; m_chance.next()) {
         lookAtLab();
         m_done << QString::number(m_chance.step()) + u' ' + oneStep();
+        if (!m_window->currentCluster().isEmpty())
+            ++m_stepsByPage[m_window->currentPanel()];
         QTest::qWait(m_chance.number(u"pause"_s, 40));
         const QString trouble = wrong();
         QVERIFY2(trouble.isEmpty(), qPrintable(story(trouble)));
     }
     qInfo("longest standstill: %lld ms", qint64(m_glow->longest().count()));
+    for (const QString &page : MainWindow::panelIds())
+        qInfo("%d steps on the page %s", m_stepsByPage.value(page), qPrintable(page));
 }
 
 void TstWander::cleanup()

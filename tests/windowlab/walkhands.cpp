@@ -6,6 +6,7 @@
 #include "gui/settings/clusterdialog.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/settings/updatedialog.h"
+#include "gui/setup/setupform.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/commandpalette.h"
 #include "gui/window/welcomepage.h"
@@ -219,7 +220,10 @@ QString WalkHands::typeText()
         return {};
     QList<QLineEdit *> fields;
     QStringList names;
+    const SetupForm *setup = window->findChild<SetupForm *>();
     for (QLineEdit *field : usable<QLineEdit>(*window)) {
+        if (setup && setup->isAncestorOf(field))
+            continue;
         fields << field;
         names << describe(*field) + QString::number(names.size());
     }
