@@ -5,6 +5,7 @@
 #include <QCursor>
 #include <QFontMetrics>
 #include <QGraphicsSceneMouseEvent>
+#include <QKeyEvent>
 #include <QPainter>
 #include <QStyleOptionGraphicsItem>
 
@@ -17,6 +18,7 @@ ButtonItem::ButtonItem(const Theme &theme, ButtonRole role, QGraphicsItem *paren
 {
     setAcceptedMouseButtons(Qt::LeftButton);
     setAcceptHoverEvents(true);
+    setFlag(ItemIsFocusable);
     hide();
 }
 
@@ -41,6 +43,15 @@ void ButtonItem::setFacts(const ButtonFacts &facts)
     setToolTip(facts.toolTip);
     setCursor(facts.enabled ? Qt::PointingHandCursor : Qt::ForbiddenCursor);
     update();
+}
+
+void ButtonItem::keyPressEvent(QKeyEvent *event)
+{
+    const int key = event->key();
+    if (key != Qt::Key_Space && key != Qt::Key_Return && key != Qt::Key_Enter)
+        return event->ignore();
+    if (!event->isAutoRepeat()) // a held key would cause a fault and undo it in turn
+        emit clicked();
 }
 
 void ButtonItem::mousePressEvent(QGraphicsSceneMouseEvent *)
@@ -70,6 +81,10 @@ void ButtonItem::paint(QPainter *painter, const QStyleOptionGraphicsItem *option
     painter->setPen(hovered ? c.focus : c.border);
     painter->setBrush(hovered ? c.linkFill : idleFill);
     painter->drawRoundedRect(boundingRect().adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
+    if (hasFocus()) {
+        painter->setPen(QPen(c.focus, 2));
+        painter->drawRoundedRect(boundingRect().adjusted(1, 1, -1, -1), radius, radius);
+    }
     const QColor enabledColor = isAction ? c.text : c.link;
     painter->setPen(m_facts.enabled ? enabledColor : c.muted);
     painter->setFont(font());

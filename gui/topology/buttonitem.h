@@ -28,6 +28,7 @@ signals:
     void clicked(); // also while disabled, so that the window can show the reason
 
 protected:
+    void keyPressEvent(QKeyEvent *event) override;
     void mousePressEvent(QGraphicsSceneMouseEvent *event) override;
     void mouseReleaseEvent(QGraphicsSceneMouseEvent *event) override;
     void mouseDoubleClickEvent(QGraphicsSceneMouseEvent *event) override;

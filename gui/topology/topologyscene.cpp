@@ -172,6 +172,19 @@ QList<LinkItem *> TopologyScene::linkItems() const
     return items;
 }
 
+QList<ButtonItem *> TopologyScene::visibleButtons() const
+{
+    QList<ButtonItem *> items;
+    for (const CardFacts &card : m_cards) {
+        const NodeItem *item = nodeItem(card.name);
+        items << &item->button(ButtonRole::Action) << &item->button(ButtonRole::Fault);
+    }
+    for (const LinkItem *link : linkItems())
+        items << &link->faultButton();
+    items.removeIf([](const ButtonItem *item) { return !item->isVisible(); });
+    return items;
+}
+
 void TopologyScene::mousePressEvent(QGraphicsSceneMouseEvent *event)
 {
     QGraphicsScene::mousePressEvent(event);

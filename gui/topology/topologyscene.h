@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "gui/topology/buttonitem.h"
 #include "gui/topology/linkitem.h"
 #include "gui/topology/nodegauges.h"
 #include "gui/topology/nodeitem.h"
@@ -46,6 +47,7 @@ public:
     const QList<LinkFacts> &links() const { return m_links; } // before drawnLinks() merges some
     NodeItem *nodeItem(const Core::NodeName &name) const { return m_nodeItems.value(name); }
     QList<LinkItem *> linkItems() const; // in the order of drawnLinks()
+    QList<ButtonItem *> visibleButtons() const; // in tab order: cards, then links
     bool hasParts() const { return m_partItems.size() > 1; } // besides the item that adds one
     PartItem *partItem(const Core::Part &part) const; // null: it is not shown
     // A text that follows the pointer during a drag.

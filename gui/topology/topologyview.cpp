@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/topologyview.h"
 
+#include <QFocusEvent>
 #include <QWheelEvent>
 
 #include <algorithm>
@@ -33,6 +34,34 @@ void TopologyView::setZoom(qreal zoom)
 {
     setTransform(QTransform::fromScale(zoom, zoom));
     emit zoomChanged(zoom);
+}
+
+void TopologyView::focusButton(ButtonItem *button)
+{
+    m_scene.setFocusItem(button, Qt::TabFocusReason);
+    if (button)
+        ensureVisible(button);
+}
+
+bool TopologyView::focusNextPrevChild(bool next)
+{
+    const QList<ButtonItem *> buttons = m_scene.visibleButtons();
+    const qsizetype current = buttons.indexOf(m_scene.focusItem()); // -1: the view itself
+    const qsizetype target = current + (next ? 1 : -1);
+    if (!hasFocus() || target < -1 || target >= buttons.size())
+        return QGraphicsView::focusNextPrevChild(next);
+    focusButton(buttons.value(target));
+    return true;
+}
+
+void TopologyView::focusInEvent(QFocusEvent *event)
+{
+    QGraphicsView::focusInEvent(event);
+    const QList<ButtonItem *> buttons = m_scene.visibleButtons();
+    if (event->reason() == Qt::TabFocusReason)
+        focusButton(nullptr);
+    else if (event->reason() == Qt::BacktabFocusReason)
+        focusButton(buttons.value(buttons.size() - 1));
 }
 
 // Scroll bars do not count: they would change the layout that made them appear.

@@ -10,6 +10,7 @@ namespace Gui
 {
 // Shows the topology at 100 % and lets the layout adapt to the viewport. Only the user changes the
 // scale, with Ctrl and the wheel or with the zoom actions. Dragging the background pans.
+// Tab visits the view, then each button on its cards and links.
 class TopologyView : public QGraphicsView
 {
     Q_OBJECT
@@ -24,11 +25,14 @@ signals:
     void zoomChanged(qreal zoom);
 
 protected:
+    bool focusNextPrevChild(bool next) override;
+    void focusInEvent(QFocusEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void wheelEvent(QWheelEvent *event) override;
 
 private:
     void setZoom(qreal zoom);
+    void focusButton(ButtonItem *button); // null: the view itself
 
     TopologyScene &m_scene;
 };

@@ -62,6 +62,13 @@ struct Overview {
         QTest::mouseClick(view().viewport(), Qt::LeftButton, {}, view().mapFromScene(position));
     }
     void click(const QGraphicsItem &item) { click(item.sceneBoundingRect().center()); }
+    bool focusTopology()
+    {
+        window.activateWindow();
+        view().setFocus();
+        return QTest::qWaitForWindowActive(&window);
+    }
+    void press(Qt::Key key) { QTest::keyClick(window.focusWidget(), key); }
     void train(const LabTruth &status)
     {
         window.setTrainingCluster(u"pve-ha"_s);
@@ -114,6 +121,45 @@ private slots:
         QCOMPARE(overview.plannedVerb().value_or(Core::Verb()).node, node2);
         QCOMPARE(overview.plannedVerb().value_or(Core::Verb()).kind, Core::VerbKind::Fence);
         QVERIFY(overview.actions.plans.isEmpty()); // nothing runs before the confirmation
+    }
+
+    void tabVisitsEveryButtonAndLeavesTheTopology()
+    {
+        Overview overview;
+        overview.train(intactLab());
+        QVERIFY(overview.focusTopology());
+        const QList<ButtonItem *> buttons = overview.scene().visibleButtons();
+        QVERIFY(buttons.contains(&overview.button(node2)));
+        QVERIFY(buttons.contains(&overview.button(node2, ButtonRole::Fault)));
+        QVERIFY(buttons.contains(&overview.scene().linkItems().first()->faultButton()));
+        for (const ButtonItem *button : buttons) {
+            overview.press(Qt::Key_Tab);
+            QVERIFY2(button->hasFocus(), qPrintable(button->facts().text));
+        }
+        overview.press(Qt::Key_Tab);
+        QVERIFY(!overview.view().hasFocus());
+        for (const ButtonItem *button : QList(buttons.crbegin(), buttons.crend())) {
+            overview.press(Qt::Key_Backtab);
+            QVERIFY2(button->hasFocus(), qPrintable(button->facts().text));
+        }
+        overview.press(Qt::Key_Backtab); // the view itself
+        overview.press(Qt::Key_Backtab);
+        QVERIFY(!overview.view().hasFocus());
+    }
+
+    void spaceAndEnterActivateTheFocusedButton()
+    {
+        for (const Qt::Key key : {Qt::Key_Space, Qt::Key_Return}) {
+            Overview overview;
+            QVERIFY(overview.focusTopology());
+            overview.press(key);
+            QVERIFY(!overview.plannedVerb());
+            overview.press(Qt::Key_Tab);
+            overview.press(Qt::Key_Tab);
+            overview.press(key);
+            QCOMPARE(overview.plannedVerb().value_or(Core::Verb()).node, node2);
+            QVERIFY(overview.actions.plans.isEmpty());
+        }
     }
 
     void aPoweredOffNodeOffersPowerOn()
