@@ -307,6 +307,41 @@
             <numerusform>%1 of %n resources running</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n other resource(s)</source>
+        <translation>
+            <numerusform>%n other resource</numerusform>
+            <numerusform>%n other resources</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 cannot fence %2: %n resource(s) down (%3) until %2 is confirmed off</source>
+        <translation>
+            <numerusform>%1 cannot fence %2: %n resource down (%3) until %2 is confirmed off</numerusform>
+            <numerusform>%1 cannot fence %2: %n resources down (%3) until %2 is confirmed off</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 unreachable, %1 is fencing it; %n resource(s) down (%3)</source>
+        <translation>
+            <numerusform>%2 unreachable, %1 is fencing it; %n resource down (%3)</numerusform>
+            <numerusform>%2 unreachable, %1 is fencing it; %n resources down (%3)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 was fenced; %n resource(s) starting on %1 (%3)</source>
+        <translation>
+            <numerusform>%2 was fenced; %n resource starting on %1 (%3)</numerusform>
+            <numerusform>%2 was fenced; %n resources starting on %1 (%3)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Pacemaker failed to recover %n resource(s) (%1): down until the failures are cleaned up</source>
+        <translation>
+            <numerusform>Pacemaker failed to recover %n resource (%1): down until the failures are cleaned up</numerusform>
+            <numerusform>Pacemaker failed to recover %n resources (%1): down until the failures are cleaned up</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::CardFacts</name>
@@ -487,17 +522,17 @@
 <context>
     <name>Gui::GuestOutages</name>
     <message numerus="yes">
-        <source>%n guest(s) restarted. Longest outage: about %1.</source>
+        <source>%n restart(s) completed. Longest outage: about %1.</source>
         <translation>
-            <numerusform>%n guest restarted. Longest outage: about %1.</numerusform>
-            <numerusform>%n guests restarted. Longest outage: about %1.</numerusform>
+            <numerusform>%n restart completed. Longest outage: about %1.</numerusform>
+            <numerusform>%n restarts completed. Longest outage: about %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n guest(s) not seen running again.</source>
+        <source>%n restart(s) not confirmed.</source>
         <translation>
-            <numerusform>%n guest not seen running again.</numerusform>
-            <numerusform>%n guests not seen running again.</numerusform>
+            <numerusform>%n restart not confirmed.</numerusform>
+            <numerusform>%n restarts not confirmed.</numerusform>
         </translation>
     </message>
 </context>
@@ -603,6 +638,20 @@
         <translation>
             <numerusform>%n other</numerusform>
             <numerusform>%n others</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n resource(s) will be interrupted.</source>
+        <translation>
+            <numerusform>%n resource will be interrupted.</numerusform>
+            <numerusform>%n resources will be interrupted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n resource(s)</source>
+        <translation>
+            <numerusform>%n resource</numerusform>
+            <numerusform>%n resources</numerusform>
         </translation>
     </message>
 </context>

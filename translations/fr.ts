@@ -5366,14 +5366,6 @@
         <translation>L’effet sur les autres ressources ne peut pas être prévu</translation>
     </message>
     <message>
-        <source>No running guest is affected</source>
-        <translation>Aucun impact sur les VM en marche</translation>
-    </message>
-    <message>
-        <source>HA starts the guests that are down</source>
-        <translation>Le gestionnaire HA démarre les VM arrêtées</translation>
-    </message>
-    <message>
         <source>This user is not allowed to read the cluster configuration. Log in as root, or enable sudo.</source>
         <translation>Cet utilisateur n’est pas autorisé à lire la configuration du cluster. Connectez-vous en tant que root ou activez sudo.</translation>
     </message>
@@ -5436,14 +5428,6 @@
     <message>
         <source>From %1 to %2 (%3)</source>
         <translation>Du %1 au %2 (%3)</translation>
-    </message>
-    <message>
-        <source>No guest was down.</source>
-        <translation>Aucune VM n’a été arrêtée.</translation>
-    </message>
-    <message>
-        <source>Guests down:</source>
-        <translation>VM à l’arrêt&#xa0;:</translation>
     </message>
     <message>
         <source>Events:</source>
@@ -8984,20 +8968,8 @@
         <translation>Sur l’un des nœuds, arrêtez les VM qui utilisent cette ressource. Les nouvelles écritures de ce nœud seront perdues lors de la réparation</translation>
     </message>
     <message>
-        <source>Resolved (%1 to %2): %3. No guest was down</source>
-        <translation>Résolu (de %1 à %2)&#xa0;: %3. Aucune VM n’a été arrêtée</translation>
-    </message>
-    <message>
-        <source>Resolved (%1 to %2): %3. Guests down: %4</source>
-        <translation>Résolu (de %1 à %2)&#xa0;: %3. VM arrêtées&#xa0;: %4</translation>
-    </message>
-    <message>
         <source>No redundancy: %1 down, only %2 up</source>
         <translation>Mode dégradé&#xa0;: %1 en panne, seul %2 en service</translation>
-    </message>
-    <message>
-        <source>if %2 also fails, all guests stop</source>
-        <translation>si %2 tombe aussi en panne, toutes les VM s’arrêtent</translation>
     </message>
     <message>
         <source>%1 is almost in sync</source>
@@ -13678,6 +13650,73 @@
         <source>These servers are not in a cluster yet. You can create one on the Setup page, with the administrator role.</source>
         <translation>Ces serveurs ne forment pas encore de cluster. La page Installation permet de le créer, avec le rôle administrateur.</translation>
     </message>
+    <message>
+        <source>no change for %1, not predicted for %2</source>
+        <translation>sans changement pour %1, pas de prévision pour %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other resource(s)</source>
+        <translation>
+            <numerusform>%n autre ressource</numerusform>
+            <numerusform>%n autres ressources</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 cannot fence %2: %n resource(s) down (%3) until %2 is confirmed off</source>
+        <translation>
+            <numerusform>Fencing de %2 par %1 impossible : %n ressource à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+            <numerusform>Fencing de %2 par %1 impossible : %n ressources à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 unreachable, %1 is fencing it; %n resource(s) down (%3)</source>
+        <translation>
+            <numerusform>%2 injoignable, fencing en cours par %1 ; %n ressource à l’arrêt (%3)</numerusform>
+            <numerusform>%2 injoignable, fencing en cours par %1 ; %n ressources à l’arrêt (%3)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 was fenced; %n resource(s) starting on %1 (%3)</source>
+        <translation>
+            <numerusform>Fencing de %2 effectué : %n ressource démarre sur %1 (%3)</numerusform>
+            <numerusform>Fencing de %2 effectué : %n ressources démarrent sur %1 (%3)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Pacemaker failed to recover %n resource(s) (%1): down until the failures are cleaned up</source>
+        <translation>
+            <numerusform>Pacemaker n’a pas pu relancer %n ressource (%1) : arrêt jusqu’à l’effacement des échecs (cleanup)</numerusform>
+            <numerusform>Pacemaker n’a pas pu relancer %n ressources (%1) : arrêt jusqu’à l’effacement des échecs (cleanup)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resolved (%1 to %2): %3. No downtime</source>
+        <translation>Résolu (de %1 à %2) : %3. Aucune interruption de service</translation>
+    </message>
+    <message>
+        <source>Resolved (%1 to %2): %3. Downtime: %4</source>
+        <translation>Résolu (de %1 à %2) : %3. Interruption : %4</translation>
+    </message>
+    <message>
+        <source>if %2 also fails, all services stop</source>
+        <translation>si %2 tombe aussi en panne, tous les services s’arrêtent</translation>
+    </message>
+    <message>
+        <source>No downtime.</source>
+        <translation>Aucune interruption de service.</translation>
+    </message>
+    <message>
+        <source>Downtime:</source>
+        <translation>Interruptions de service :</translation>
+    </message>
+    <message>
+        <source>No service interruption is expected</source>
+        <translation>Aucune interruption de service n’est prévue</translation>
+    </message>
+    <message>
+        <source>HA starts the services that are down</source>
+        <translation>Le gestionnaire HA démarre les services arrêtés</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -13921,10 +13960,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Relisez les changements signalés, puis confirmez à nouveau.</translation>
     </message>
     <message>
-        <source>Guests still stopped after this action: %1.</source>
-        <translation>VM toujours à l’arrêt après cette action&#xa0;: %1.</translation>
-    </message>
-    <message>
         <source>Plan again</source>
         <translation>Recalculer</translation>
     </message>
@@ -13935,6 +13970,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Checking the machines…</source>
         <translation>Vérification des machines…</translation>
+    </message>
+    <message>
+        <source>Still stopped after this action: %1.</source>
+        <translation>Toujours à l’arrêt après cette action : %1.</translation>
     </message>
 </context>
 <context>
@@ -16587,23 +16626,23 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>%1 was down for about %2.</source>
         <translation>%1&#xa0;: coupure d’environ %2.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n guest(s) restarted. Longest outage: about %1.</source>
-        <translation>
-            <numerusform>%n VM a redémarré. Coupure la plus longue&#xa0;: environ %1.</numerusform>
-            <numerusform>%n VM ont redémarré. Coupure la plus longue&#xa0;: environ %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n guest(s) not seen running again.</source>
-        <translation>
-            <numerusform>Aucun redémarrage constaté pour %n VM.</numerusform>
-            <numerusform>Aucun redémarrage constaté pour %n VM.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The restart of %1 is not confirmed.</source>
         <translation>Le redémarrage de %1 n’est pas confirmé.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restart(s) completed. Longest outage: about %1.</source>
+        <translation>
+            <numerusform>%n redémarrage effectué. Coupure la plus longue : environ %1.</numerusform>
+            <numerusform>%n redémarrages effectués. Coupure la plus longue : environ %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restart(s) not confirmed.</source>
+        <translation>
+            <numerusform>%n redémarrage non confirmé.</numerusform>
+            <numerusform>%n redémarrages non confirmés.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16732,6 +16771,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Impact</source>
         <translation>Impact</translation>
+    </message>
+    <message>
+        <source>Resource</source>
+        <translation>Ressource</translation>
     </message>
 </context>
 <context>
@@ -18651,6 +18694,20 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <message>
         <source>Not predicted</source>
         <translation>Pas de prévision</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n resource(s) will be interrupted.</source>
+        <translation>
+            <numerusform>%n ressource sera interrompue.</numerusform>
+            <numerusform>%n ressources seront interrompues.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n resource(s)</source>
+        <translation>
+            <numerusform>%n ressource</numerusform>
+            <numerusform>%n ressources</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 #include "core/model/firstof.h"
 #include "core/model/nextfailure.h"
 #include "core/model/repairnotices.h"
+#include "core/model/resourceterms.h"
 #include "core/model/verdicts.h"
 
 #include <algorithm>
@@ -67,34 +68,24 @@ bool missed(const GuestView &guest)
     return guest.hosts.isEmpty() && (!wished || shouldRun(guest));
 }
 
-// Pacemaker calls what it runs resources, not guests.
-const char *guestsOrResources(const ClusterSnapshot &snapshot, const char *ofGuests,
-                              const char *ofResources)
-{
-    const bool hasResources = std::ranges::any_of(snapshot.machines, [](const Machine &machine) {
-        return machine.pacemaker.value.has_value();
-    });
-    return hasResources ? ofResources : ofGuests;
-}
-
 Verdict absence(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     if (guest.state == GuestState::Stopped)
         return {guest.byOrder ? VerdictState::Warning : VerdictState::Bad,
-                message(guestsOrResources(snapshot,
-                                          QT_TRANSLATE_NOOP("Core", "Guest %1 is not running"),
-                                          QT_TRANSLATE_NOOP("Core", "Resource %1 is not running")),
+                message(usesResourceTerms(snapshot)
+                            ? QT_TRANSLATE_NOOP("Core", "Resource %1 is not running")
+                            : QT_TRANSLATE_NOOP("Core", "Guest %1 is not running"),
                         {label(guest)}),
                 serviceWord(guest, snapshot), guest.evidence};
-    return {
-        VerdictState::Unknown,
-        message(guestsOrResources(snapshot, QT_TRANSLATE_NOOP("Core", "Guest %1: state unknown"),
-                                  QT_TRANSLATE_NOOP("Core", "Resource %1: state unknown")),
-                {label(guest)}),
-        guest.ownerLost ? Message::tr("its node %1 is unreachable",
-                                      {guest.service->owner.value_or(NodeName()).text()})
-                        : serviceWord(guest, snapshot),
-        guest.evidence};
+    return {VerdictState::Unknown,
+            message(usesResourceTerms(snapshot)
+                        ? QT_TRANSLATE_NOOP("Core", "Resource %1: state unknown")
+                        : QT_TRANSLATE_NOOP("Core", "Guest %1: state unknown"),
+                    {label(guest)}),
+            guest.ownerLost ? Message::tr("its node %1 is unreachable",
+                                          {guest.service->owner.value_or(NodeName()).text()})
+                            : serviceWord(guest, snapshot),
+            guest.evidence};
 }
 
 // It has a process, and nobody looks into it.
@@ -127,14 +118,14 @@ Verdict together(const QList<GuestView> &guests, const auto &ofOne, const char *
 
 Verdict absences(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
 {
+    const bool resources = usesResourceTerms(snapshot);
+    const char *stopped = resources ? QT_TRANSLATE_N_NOOP("Core", "%n resource(s) not running")
+                                    : QT_TRANSLATE_N_NOOP("Core", "%n guest(s) not running");
+    const char *unknown = resources ? QT_TRANSLATE_N_NOOP("Core", "State of %n resource(s) unknown")
+                                    : QT_TRANSLATE_N_NOOP("Core", "State of %n guest(s) unknown");
     return together(
         guests, [&snapshot](const GuestView &guest) { return absence(guest, snapshot); },
-        guests.first().state == GuestState::Stopped
-            ? guestsOrResources(snapshot, QT_TRANSLATE_N_NOOP("Core", "%n guest(s) not running"),
-                                QT_TRANSLATE_N_NOOP("Core", "%n resource(s) not running"))
-            : guestsOrResources(snapshot,
-                                QT_TRANSLATE_N_NOOP("Core", "State of %n guest(s) unknown"),
-                                QT_TRANSLATE_N_NOOP("Core", "State of %n resource(s) unknown")));
+        guests.first().state == GuestState::Stopped ? stopped : unknown);
 }
 
 Verdict frozen(const GuestView &guest)
@@ -156,17 +147,17 @@ Verdict countVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snap
     }
     if (expected == 0)
         return {VerdictState::Ok,
-                message(guestsOrResources(
-                    snapshot, QT_TRANSLATE_NOOP("Core", "No guests expected to run"),
-                    QT_TRANSLATE_NOOP("Core", "No resources expected to run"))),
+                message(usesResourceTerms(snapshot)
+                            ? QT_TRANSLATE_NOOP("Core", "No resources expected to run")
+                            : QT_TRANSLATE_NOOP("Core", "No guests expected to run")),
                 {},
                 evidence};
     const GuestView *moving
         = firstOf(guests, [](const GuestView &guest) { return !guest.movingTo.isEmpty(); });
     return {VerdictState::Ok,
-            message(guestsOrResources(snapshot,
-                                      QT_TRANSLATE_N_NOOP("Core", "%1 of %n guest(s) running"),
-                                      QT_TRANSLATE_N_NOOP("Core", "%1 of %n resource(s) running")),
+            message(usesResourceTerms(snapshot)
+                        ? QT_TRANSLATE_N_NOOP("Core", "%1 of %n resource(s) running")
+                        : QT_TRANSLATE_N_NOOP("Core", "%1 of %n guest(s) running"),
                     {qint64(running)}, expected),
             moving ? Message::tr("%1 is moving to %2", {label(*moving), moving->movingTo.text()})
                    : Message::tr("each running on a single node"),

@@ -8,6 +8,7 @@
 #include "core/model/membership.h"
 #include "core/model/powerproof.h"
 #include "core/model/repairnotices.h"
+#include "core/model/resourceterms.h"
 #include "core/model/savedcopies.h"
 
 #include <algorithm>
@@ -144,8 +145,13 @@ Incident fencingFails(const Scene &scene, const Machine &dead, const Machine &ob
         .kind = IncidentKind::FencingFails,
         .what = down.count > 0
             ? message(
-                QT_TRANSLATE_N_NOOP(
-                    "Core", "%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off"),
+                usesResourceTerms(scene.snapshot)
+                    ? QT_TRANSLATE_N_NOOP(
+                        "Core",
+                        "%1 cannot fence %2: %n resource(s) down (%3) until %2 is confirmed off")
+                    : QT_TRANSLATE_N_NOOP(
+                        "Core",
+                        "%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off"),
                 names, down.count)
             : Message::tr("%1 cannot fence %2: HA is blocked until %2 is confirmed off", names),
         .next
@@ -176,9 +182,13 @@ Incident fencing(const Scene &scene, const Machine &dead, const Machine &observe
                 .what = Message::tr("%2 unreachable, %1 is fencing it", names),
                 .node = dead.name};
     return {.kind = IncidentKind::Fencing,
-            .what = message(QT_TRANSLATE_N_NOOP(
-                                "Core", "%2 unreachable, %1 is fencing it; %n guest(s) down (%3)"),
-                            names, down.count),
+            .what
+            = message(usesResourceTerms(scene.snapshot)
+                          ? QT_TRANSLATE_N_NOOP(
+                              "Core", "%2 unreachable, %1 is fencing it; %n resource(s) down (%3)")
+                          : QT_TRANSLATE_N_NOOP(
+                              "Core", "%2 unreachable, %1 is fencing it; %n guest(s) down (%3)"),
+                      names, down.count),
             .next = startsAgainAt(dead, observer, scene.token() + agentTakes + startTakes),
             .node = dead.name};
 }
@@ -214,9 +224,12 @@ Incident afterwards(const Scene &scene, const Machine &dead, const Machine &obse
     const QList<Argument> names{observer.name.text(), dead.name.text(), down.ids};
     if (down.count > 0)
         return {.kind = IncidentKind::Starting,
-                .what = message(
-                    QT_TRANSLATE_N_NOOP("Core", "%2 was fenced; %n guest(s) starting on %1 (%3)"),
-                    names, down.count)};
+                .what = message(usesResourceTerms(scene.snapshot)
+                                    ? QT_TRANSLATE_N_NOOP(
+                                        "Core", "%2 was fenced; %n resource(s) starting on %1 (%3)")
+                                    : QT_TRANSLATE_N_NOOP(
+                                        "Core", "%2 was fenced; %n guest(s) starting on %1 (%3)"),
+                                names, down.count)};
     const bool off = isProvenOff(dead, scene.snapshot);
     return {.kind = IncidentKind::NodeLost,
             .state = VerdictState::Warning,
@@ -362,8 +375,13 @@ MaybeIncident guestFailed(const Scene &scene)
     return Incident{
         .kind = IncidentKind::GuestFailed,
         .what = message(
-            QT_TRANSLATE_N_NOOP(
-                "Core", "HA failed to recover %n guest(s) (%1): down until the HA state is reset"),
+            usesResourceTerms(scene.snapshot)
+                ? QT_TRANSLATE_N_NOOP("Core",
+                                      "Pacemaker failed to recover %n resource(s) (%1): down until "
+                                      "the failures are cleaned up")
+                : QT_TRANSLATE_N_NOOP(
+                    "Core",
+                    "HA failed to recover %n guest(s) (%1): down until the HA state is reset"),
             {failed.ids}, failed.count),
         .remedy = Remedy::ResetService,
         .guest = failed.first};

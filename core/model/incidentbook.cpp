@@ -107,8 +107,8 @@ Message summaryOf(const PastIncident &incident)
     const QList<Argument> words{incident.from, incident.until, MessageList{incident.gravest.what},
                                 down};
     return message(down.isEmpty()
-                       ? QT_TRANSLATE_NOOP("Core", "Resolved (%1 to %2): %3. No guest was down")
-                       : QT_TRANSLATE_NOOP("Core", "Resolved (%1 to %2): %3. Guests down: %4"),
+                       ? QT_TRANSLATE_NOOP("Core", "Resolved (%1 to %2): %3. No downtime")
+                       : QT_TRANSLATE_NOOP("Core", "Resolved (%1 to %2): %3. Downtime: %4"),
                    words);
 }
 } // namespace Core

@@ -43,7 +43,7 @@ void addWeakness(QList<Verdict> &found, const Machine &node, const ClusterSnapsh
              node.ha.evidence);
     else if (!answers(node) && isDeniedByPeer(node, snapshot))
         weak(QT_TRANSLATE_NOOP("Core", "No redundancy: %1 down, only %2 up"),
-             QT_TRANSLATE_NOOP("Core", "if %2 also fails, all guests stop"),
+             QT_TRANSLATE_NOOP("Core", "if %2 also fails, all services stop"),
              machineOf(snapshot, peer).members.evidence);
 }
 

@@ -42,8 +42,8 @@ QString incidentReport(const QString &cluster, const PastIncident &incident,
                                            {dated(incident.from), dated(incident.until),
                                             lasted(incident.from, incident.until)})),
                       rendered(incident.gravest.what), QString(),
-                      rendered(incident.outages.isEmpty() ? Message::tr("No guest was down.")
-                                                          : Message::tr("Guests down:"))};
+                      rendered(incident.outages.isEmpty() ? Message::tr("No downtime.")
+                                                          : Message::tr("Downtime:"))};
     for (const GuestOutage &one : incident.outages)
         lines << outageLine(one);
     lines << QString() << rendered(Message::tr("Events:"));

@@ -105,9 +105,9 @@ Impact impactOf(const PlannedChanges &changes)
     if (changes.othersUnpredicted)
         append(Message::tr("The effect on other resources is not predicted"));
     else if (groups.empty())
-        append(Message::tr("No running guest is affected"));
+        append(Message::tr("No service interruption is expected"));
     if (changes.recovers)
-        append(Message::tr("HA starts the guests that are down"));
+        append(Message::tr("HA starts the services that are down"));
     return impact;
 }
 } // namespace Core

@@ -307,8 +307,7 @@ void ActionSheet::refreshEnded()
     QStringList lines{ActionText::explanation(outcome, m_plan, m_record->notes())};
     lines << m_aftermath.outages;
     if (!m_aftermath.stopped.isEmpty())
-        lines << tr("Guests still stopped after this action: %1.")
-                     .arg(m_aftermath.stopped.join(u", "));
+        lines << tr("Still stopped after this action: %1.").arg(m_aftermath.stopped.join(u", "));
     m_notice->show(ActionText::judged(outcome).tone, ActionText::headline(outcome, m_plan),
                    lines.join(u'\n').trimmed());
     if (m_aftermath.next) {

@@ -70,10 +70,11 @@ QStringList GuestOutages::lines() const
         return lines;
     QStringList summary;
     if (const int back = int(lines.size()) - open; back > 0)
-        summary << OutageText::tr("%n guest(s) restarted. Longest outage: about %1.", nullptr, back)
+        summary << OutageText::tr("%n restart(s) completed. Longest outage: about %1.", nullptr,
+                                  back)
                        .arg(Core::durationText(longest));
     if (open > 0)
-        summary << OutageText::tr("%n guest(s) not seen running again.", nullptr, open);
+        summary << OutageText::tr("%n restart(s) not confirmed.", nullptr, open);
     return summary;
 }
 } // namespace Gui

@@ -13,7 +13,7 @@ ImpactView::ImpactView(const Theme &theme, QWidget *parent) : QLabel(parent), m_
     setWordWrap(true);
 }
 
-void ImpactView::show(const QList<PlanText::ImpactRow> &rows)
+void ImpactView::show(const QList<PlanText::ImpactRow> &rows, bool resources)
 {
     const Tokens &colors = m_theme.colors();
     const QString rule = QStringLiteral("border-bottom: 1px solid %1").arg(colors.border.name());
@@ -22,7 +22,8 @@ void ImpactView::show(const QList<PlanText::ImpactRow> &rows)
     html += QStringLiteral("<tr style='color: %1; font-size: 12px; font-weight: 600'>"
                            "<td width='30%' style='%2'>%3</td>"
                            "<td colspan='2' style='%2'>%4</td></tr>")
-                .arg(colors.muted.name(), rule, tr("Guest"), tr("Impact"));
+                .arg(colors.muted.name(), rule, resources ? tr("Resource") : tr("Guest"),
+                     tr("Impact"));
     for (const PlanText::ImpactRow &row : rows) {
         // Names come from the nodes, so they are escaped.
         html += QStringLiteral("<tr><td style='%1'>%2</td>"

@@ -15,7 +15,7 @@ class ImpactView : public QLabel
     Q_OBJECT
 public:
     explicit ImpactView(const Theme &theme, QWidget *parent = nullptr);
-    void show(const QList<PlanText::ImpactRow> &rows);
+    void show(const QList<PlanText::ImpactRow> &rows, bool resources); // see EndState
 
 private:
     const Theme &m_theme;

@@ -3,6 +3,7 @@
 #include "gui/actions/plantext.h"
 
 #include "core/model/firstof.h"
+#include "core/model/resourceterms.h"
 
 #include <QCoreApplication>
 
@@ -40,7 +41,7 @@ QString nodeSentence(const Core::NodeName &node, Core::NodeChange change,
     return {};
 }
 
-QString guestSentence(const Core::ActionPlan &plan)
+QString guestSentence(const Core::ActionPlan &plan, bool resources)
 {
     const Core::Impact impact = plan.impact();
     if (impact.harm == Core::Harm::None)
@@ -52,6 +53,8 @@ QString guestSentence(const Core::ActionPlan &plan)
               return change.kind == Core::GuestChangeKind::Stops
                   || change.kind == Core::GuestChangeKind::Restarts;
           });
+    if (resources)
+        return Text::tr("%n resource(s) will be interrupted.", nullptr, int(interrupted));
     return Text::tr("%n guest(s) will be interrupted.", nullptr, int(interrupted));
 }
 
@@ -101,7 +104,13 @@ ImpactRow guestRow(const QString &name, const Core::GuestChange &change,
     return {name, Text::tr("HA may start or move it"), Tone::Unknown};
 }
 
-QList<ImpactRow> groupedByImpact(const QList<ImpactRow> &rows)
+QString countText(qsizetype count, bool resources)
+{
+    return resources ? Text::tr("%n resource(s)", nullptr, int(count))
+                     : Text::tr("%n guest(s)", nullptr, int(count));
+}
+
+QList<ImpactRow> groupedByImpact(const QList<ImpactRow> &rows, bool resources)
 {
     QList<ImpactRow> groups;
     for (const ImpactRow &row : rows) {
@@ -109,7 +118,7 @@ QList<ImpactRow> groupedByImpact(const QList<ImpactRow> &rows)
             continue;
         groups << row;
         if (const auto count = std::ranges::count(rows, row.impact, &ImpactRow::impact); count > 1)
-            groups.last().guests = Text::tr("%n guest(s)", nullptr, int(count));
+            groups.last().guests = countText(count, resources);
     }
     return groups;
 }
@@ -122,7 +131,7 @@ QString summary(const Core::ActionPlan &plan, const Core::ClusterSnapshot &snaps
     QStringList sentences;
     for (auto node = plan.changes.nodes.cbegin(); node != plan.changes.nodes.cend(); ++node)
         sentences << nodeSentence(node.key(), node.value(), snapshot);
-    sentences << guestSentence(plan);
+    sentences << guestSentence(plan, Core::usesResourceTerms(snapshot));
     return sentences.join(u' ');
 }
 
@@ -141,12 +150,12 @@ QList<ImpactRow> impactRows(const Core::ActionPlan &plan, const Core::EndState &
             rows.last().impact = Text::tr("%1 (worst case)").arg(rows.last().impact);
     }
     if (rows.size() > mostRows)
-        rows = groupedByImpact(rows);
+        rows = groupedByImpact(rows, end.resources);
     const auto unpredicted = std::ranges::count_if(end.guests, [](const auto &guest) {
         return !guest.change && guest.runs == Core::Presence::Unpredicted;
     });
     if (unpredicted > 0)
-        rows.append({rows.isEmpty() ? Text::tr("%n guest(s)", nullptr, int(unpredicted))
+        rows.append({rows.isEmpty() ? countText(unpredicted, end.resources)
                                     : Text::tr("%n other(s)", nullptr, int(unpredicted)),
                      Text::tr("Not predicted"), Tone::Unknown});
     return rows;

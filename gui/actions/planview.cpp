@@ -59,7 +59,7 @@ void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::Acti
         const Core::EndState end = Core::predictEndState(plan, *facts->snapshot());
         const QList<PlanText::ImpactRow> rows = PlanText::impactRows(plan, end);
         m_hasImpact = !rows.isEmpty();
-        m_impact->show(rows);
+        m_impact->show(rows, end.resources);
         m_failover->show(end.failover);
         m_endState->show(end);
     }

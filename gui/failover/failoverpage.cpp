@@ -3,6 +3,7 @@
 #include "gui/failover/failoverpage.h"
 
 #include "core/model/designrisks.h"
+#include "core/model/resourceterms.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/sourceages.h"
 #include "gui/base/switcher.h"
@@ -135,7 +136,7 @@ void FailoverPage::showScenarios()
 {
     MatrixContent content{.scenarios = m_scenarios.value_or(QList<Scenario>()),
                           .filter = m_filter->text(),
-                          .resources = hasResources(m_view),
+                          .resources = Core::usesResourceTerms(*m_view.snapshot),
                           .checking = m_source->awaitsFirstPoll(),
                           .sortColumn = m_matrix->horizontalHeader()->sortIndicatorSection(),
                           .sortOrder = m_matrix->horizontalHeader()->sortIndicatorOrder()};

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/failover/failuredetails.h"
 
+#include "core/model/resourceterms.h"
 #include "gui/base/widgets.h"
 #include "gui/failover/sequenceview.h"
 
@@ -60,7 +61,7 @@ void FailureDetails::show(const Scenario &scenario, const QString &filter, const
         m_title->setText(title);
         m_sequence->reset();
     }
-    const bool resources = hasResources(view);
+    const bool resources = Core::usesResourceTerms(*view.snapshot);
     m_sequence->setSteps(sequenceOf(scenario, filter, resources),
                          openRequirementsOf(scenario, filter, resources), source);
     const QList<GapFix> fixes = gapFixes(scenario, filter, view, source);

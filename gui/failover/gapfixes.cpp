@@ -5,6 +5,7 @@
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
 #include "core/model/membership.h"
+#include "core/model/resourceterms.h"
 #include "core/stack/stacks.h"
 
 #include <QCoreApplication>
@@ -115,7 +116,9 @@ private:
     }
     void addGuests(const QString &text)
     {
-        addPage(text, hasResources(m_view) ? tr("Show resources") : tr("Show guests"),
+        addPage(text,
+                Core::usesResourceTerms(*m_view.snapshot) ? tr("Show resources")
+                                                          : tr("Show guests"),
                 QStringLiteral("guests"));
     }
     void addParts(const QString &text)
@@ -185,7 +188,7 @@ private:
             return add({tr("Bond two network interfaces for the replication link")});
         if (race && !hasQuorumServer())
             addQuorumServer();
-        if (race && hasResources(m_view))
+        if (race && Core::usesResourceTerms(*m_view.snapshot))
             add({tr("Delay the fencing of one node (pcmk_delay_base)")});
         const bool loop = includes(m_prediction, Core::FailureKind::ClusterLink);
         if (loop || (race && usesClusterConf() && hasQuorumServer()))
@@ -194,7 +197,7 @@ private:
                     tr("Edit…"), QStringLiteral("configuration"));
         if (loop || has(GuestImpact::Unreachable))
             add({tr("Bond two network interfaces on separate switches")});
-        if (has(GuestImpact::Unreachable) && hasResources(m_view))
+        if (has(GuestImpact::Unreachable) && Core::usesResourceTerms(*m_view.snapshot))
             add({tr("Add a ping resource and a location constraint based on it")});
         if (has(GuestImpact::SplitBrainRisk))
             addGuests(tr("Run all guests that share a DRBD resource on the same node"));

@@ -11,7 +11,7 @@ namespace Gui
 struct MatrixContent {
     QList<Scenario> scenarios;
     QString filter = {}; // part of a guest's number or name
-    bool resources = false; // see hasResources()
+    bool resources = false; // see Core::usesResourceTerms()
     bool checking = false; // the first poll has not ended
     int sortColumn = -1; // none: the order of `scenarios`
     Qt::SortOrder sortOrder = Qt::AscendingOrder; // ascending: the worst outcome first

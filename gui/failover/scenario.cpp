@@ -172,11 +172,6 @@ void checkEvidenceAge(Scenario &scenario, const Core::AgeOf &age)
         scenario.staleEvidence = verdict.evidence.value(0);
 }
 
-bool hasResources(const ClusterView &view)
-{
-    return Core::kindOf(*view.snapshot).words().haManager == u"Pacemaker";
-}
-
 bool matchesFilter(const Core::GuestFate &guest, const QString &filter)
 {
     return guest.name.contains(filter.trimmed(), Qt::CaseInsensitive);

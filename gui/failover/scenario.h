@@ -26,6 +26,5 @@ struct Scenario {
 QList<Scenario> scenariosOf(const ClusterView &view, FailureDepth depth);
 // Sets staleEvidence by the same limits as the Failover verdict.
 void checkEvidenceAge(Scenario &scenario, const Core::AgeOf &age);
-bool hasResources(const ClusterView &view); // Pacemaker's word for guests
 bool matchesFilter(const Core::GuestFate &guest, const QString &filter);
 } // namespace Gui

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/panel.h"
 
+#include "core/model/resourceterms.h"
+#include "gui/base/clusterview.h"
 #include "gui/base/words.h"
-#include "gui/failover/scenario.h"
 #include "gui/setup/setupstatus.h"
 #include "gui/tables/eventmodel.h"
 #include "gui/tables/findingmodel.h"
@@ -167,7 +168,7 @@ QList<Panel> PanelList::toolPages()
 
 QString Panel::titleOn(const ClusterView &view) const
 {
-    return id == u"guests" && hasResources(view) ? tr("Resources") : tr(title);
+    return id == u"guests" && Core::usesResourceTerms(*view.snapshot) ? tr("Resources") : tr(title);
 }
 
 const QList<Panel> &Panel::all()

@@ -8,6 +8,7 @@
 #include "core/model/membership.h"
 #include "core/model/nextfailure.h"
 #include "core/model/replicationjob.h"
+#include "core/model/resourceterms.h"
 
 #include <algorithm>
 
@@ -298,7 +299,9 @@ std::optional<Verdict> EndStatePredictor::failover(const EndState &end, const Ve
 
 EndState predictEndState(const ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
-    return EndStatePredictor(plan, snapshot).predict();
+    EndState end = EndStatePredictor(plan, snapshot).predict();
+    end.resources = usesResourceTerms(snapshot);
+    return end;
 }
 
 bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot)

@@ -39,6 +39,7 @@ struct EndState {
     VerdictEndState service;
     VerdictEndState data;
     VerdictEndState failover;
+    bool resources = false; // see usesResourceTerms()
 };
 
 // `snapshot` is the one from which the plan was made.

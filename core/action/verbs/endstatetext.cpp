@@ -13,6 +13,15 @@ Message notPredicted()
     return Message::tr("not predicted");
 }
 
+Message othersText(int unchanged, int open)
+{
+    if (open == 0)
+        return Message::tr("neither stopped nor started");
+    if (unchanged == 0)
+        return notPredicted();
+    return Message::tr("no change for %1, not predicted for %2", {qint64(unchanged), qint64(open)});
+}
+
 void appendGuestRows(QList<EndStateRow> &rows, const EndState &end)
 {
     int unchanged = 0;
@@ -27,14 +36,11 @@ void appendGuestRows(QList<EndStateRow> &rows, const EndState &end)
             : Message::tr("on %1", {listOf(guest.before, &NodeName::text)});
         rows.append({message("%1", {guest.name}), before, locationText(guest)});
     }
-    if (unchanged > 0)
-        rows.append({message(QT_TRANSLATE_N_NOOP("Core", "%n other guest(s)"), {}, unchanged),
-                     {},
-                     Message::tr("neither stopped nor started")});
-    if (open > 0)
-        rows.append({message(QT_TRANSLATE_N_NOOP("Core", "%n other guest(s)"), {}, open),
-                     {},
-                     notPredicted()});
+    if (unchanged + open == 0)
+        return;
+    const char *others = end.resources ? QT_TRANSLATE_N_NOOP("Core", "%n other resource(s)")
+                                       : QT_TRANSLATE_N_NOOP("Core", "%n other guest(s)");
+    rows.append({message(others, {}, unchanged + open), {}, othersText(unchanged, open)});
 }
 
 Message membersText(const EndState &end)

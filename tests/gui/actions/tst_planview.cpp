@@ -72,6 +72,11 @@ private slots:
         QCOMPARE(texts.mid(texts.indexOf(u"nfs-ip"_s), 3),
                  (QStringList{u"nfs-ip"_s, u"on n1"_s, u"on n2"_s}));
         QVERIFY(!texts.contains(u"not predicted"_s));
+        QStringList labels;
+        for (const QLabel *label : sheet->findChildren<QLabel *>())
+            labels << label->text();
+        QCOMPARE(labels.filter(u"guest"_s, Qt::CaseInsensitive), QStringList());
+        QCOMPARE(labels.filter(u"resources will be interrupted"_s).size(), 1);
         sheet->confirm();
         QCOMPARE(actions.plans.size(), 1);
         QVERIFY(sheet->findChild<QWidget *>(u"impact"_s)->isHidden());
@@ -106,7 +111,7 @@ private slots:
     {
         const Gui::Theme theme;
         ImpactView view(theme);
-        view.show({{u"<b>db</b>"_s, u"Restarts"_s, Tone::Warning}});
+        view.show({{u"<b>db</b>"_s, u"Restarts"_s, Tone::Warning}}, false);
         QVERIFY(
             QTextDocumentFragment::fromHtml(view.text()).toPlainText().contains(u"<b>db</b>"_s));
     }

@@ -89,7 +89,7 @@ private slots:
         QVERIFY(fenced);
         QCOMPARE(book.incidents().size(), 1);
         const QString told = Core::logText(Core::summaryOf(book.incidents().first()));
-        QVERIFY2(told.contains(u"Guests down: vm-101 for"_s), qPrintable(told));
+        QVERIFY2(told.contains(u"Downtime: vm-101 for"_s), qPrintable(told));
         const Core::ClusterSnapshot last = *replay.store().current();
         QCOMPARE(last.machines.value(n2).contact.state, Core::ContactState::Connected);
         QCOMPARE(Core::healthOf(last).service.state, Core::VerdictState::Ok);

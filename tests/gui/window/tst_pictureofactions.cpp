@@ -157,7 +157,7 @@ private slots:
         const Core::PastIncident past = over();
         banner.showIncident(std::nullopt, &past);
         QVERIFY(banner.incident().isVisible());
-        QVERIFY(banner.incident().sentence().contains(u"No guest was down"_s));
+        QVERIFY(banner.incident().sentence().contains(u"No downtime"_s));
         const QSignalSpy wanted(&banner, &HealthBanner::reportWanted);
         banner.findChildren<QPushButton *>().first()->click();
         QCOMPARE(wanted.size(), 1);

@@ -117,6 +117,16 @@ private slots:
         QCOMPARE(differenceAfter(moveOf102, afterMoveOf102()), QString());
     }
 
+    void theOtherGuestsShareOneRow()
+    {
+        EndState end;
+        end.guests = {{.runs = Presence::Present},
+                      {.runs = Presence::Absent},
+                      {.runs = Presence::Unpredicted}};
+        QCOMPARE(afterwards(end, u"3 other guests"_s), u"no change for 2, not predicted for 1"_s);
+        QCOMPARE(logText(rowsOf(end).at(1).subject), u"Members"_s);
+    }
+
     // 100 and 101 share r1, so afterwards both nodes write to it.
     void aMigrationThatWeakensTheFailoverSaysSo()
     {

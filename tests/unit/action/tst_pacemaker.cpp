@@ -260,6 +260,9 @@ void TstPacemaker::whatWaitsForAFenceIsTold()
     QVERIFY(stuck);
     QCOMPARE(stuck->kind, IncidentKind::FencingFails);
     QCOMPARE(stuck->remedy, Remedy::AckFence);
+    QVERIFY2(logText(fenced->what).contains(u"1 resource down"_s),
+             qPrintable(logText(fenced->what)));
+    QVERIFY2(logText(stuck->what).contains(u"1 resource down"_s), qPrintable(logText(stuck->what)));
 }
 
 // After a fence it starts again; where nobody fences it is cut off, and may be so for long.

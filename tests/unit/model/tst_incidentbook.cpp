@@ -56,7 +56,7 @@ private slots:
                                         {101, lostAt, lostAt.addSecs(180)}};
         QCOMPARE(incident.outages, wanted);
         QVERIFY(rendered(summaryOf(incident), QLocale::c())
-                    .endsWith(QStringLiteral("Guests down: 100 for 3 min, 101 for 3 min")));
+                    .endsWith(QStringLiteral("Downtime: 100 for 3 min, 101 for 3 min")));
         QVERIFY(!book.record(recovered(), lostAt.addSecs(240)));
         QCOMPARE(book.incidents().size(), 1);
     }
