@@ -12892,11 +12892,11 @@
     </message>
     <message>
         <source>The CD image in %1 (%2) is not replicated. Finish installing the guest, then eject the image.</source>
-        <translation>L’image de CD dans %1 (%2) n’est pas répliquée. Terminez l’installation de la VM, puis éjectez l’image.</translation>
+        <translation>L’image ISO attachée à %1 (%2) n’est pas répliquée. Terminez l’installation de la VM, puis éjectez l’image.</translation>
     </message>
     <message>
         <source>%1 (%2) has replicate=0, so the guest could not start on %3. Enable replication for this disk.</source>
-        <translation>%1 (%2) porte l’option replicate=0&#xa0;: la VM ne pourrait pas démarrer sur %3. Activez la réplication de ce disque.</translation>
+        <translation>%1 (%2) a l’option replicate=0 : la VM ne pourrait pas démarrer sur %3. Activez la réplication de ce disque.</translation>
     </message>
     <message>
         <source>%1 (%2) cannot be replicated, because it is not a ZFS volume of this guest. Move it to the ZFS storage.</source>
@@ -12912,7 +12912,7 @@
     </message>
     <message>
         <source>The guest needs %1 of memory, and %2 has %3 available.</source>
-        <translation>La VM demande %1 de mémoire, et il ne reste que %3 sur %2.</translation>
+        <translation>La VM nécessite %1 de mémoire, mais il ne reste que %3 sur %2.</translation>
     </message>
     <message>
         <source>The last replication failed: %1</source>
@@ -12940,7 +12940,7 @@
     </message>
     <message>
         <source>The image needs a disk of %1. Enter a larger disk size.</source>
-        <translation>L’image demande un disque de %1. Indiquez une taille de disque supérieure.</translation>
+        <translation>L’image nécessite un disque de %1. Indiquez une taille de disque supérieure.</translation>
     </message>
     <message>
         <source>Create VM %1 on %2</source>
@@ -12956,7 +12956,7 @@
     </message>
     <message>
         <source>Guest %1 is not running on %2.</source>
-        <translation>La VM %1 ne tourne pas sur %2.</translation>
+        <translation>La VM %1 n’est pas en cours d’exécution sur %2.</translation>
     </message>
     <message>
         <source>Proxmox VE does not accept the cluster name “%1”. Use at most 15 letters, digits and hyphens.</source>
@@ -13008,11 +13008,11 @@
     </message>
     <message>
         <source>Remove the record from the cluster</source>
-        <translation>Supprimer l’enregistrement sur le cluster</translation>
+        <translation>Supprimer cette information du cluster</translation>
     </message>
     <message>
         <source>The drill resets %1, which runs other guests: %2. Migrate them or shut them down first.</source>
-        <translation>Le test redémarre brutalement %1, qui exécute d’autres VM/CT&#xa0;: %2. Migrez-les ou arrêtez-les d’abord.</translation>
+        <translation>Le test réinitialise %1, qui héberge d’autres VM/CT : %2. Migrez-les ou arrêtez-les d’abord.</translation>
     </message>
     <message>
         <source>Measured: %1</source>
@@ -13032,11 +13032,11 @@
     </message>
     <message>
         <source>Reset %1 and measure the failover</source>
-        <translation>Redémarrer brutalement %1 et mesurer la bascule</translation>
+        <translation>Réinitialiser %1 et mesurer la bascule</translation>
     </message>
     <message>
         <source>%1 is reset without a shutdown. Guest %2 crashes, and loses the changes that were not yet written and replicated.</source>
-        <translation>%1 sera redémarré sans arrêt propre. La VM %2 s’arrêtera net et perdra les modifications qui n’ont pas encore été écrites et répliquées.</translation>
+        <translation>%1 sera réinitialisé sans arrêt propre. La VM %2 s’arrêtera brutalement et perdra les modifications qui n’ont pas encore été écrites et répliquées.</translation>
     </message>
     <message>
         <source>Forget the result, to repeat the test</source>
@@ -13044,7 +13044,7 @@
     </message>
     <message>
         <source>Resets the node that runs the guest, and measures the time until HA has started the guest on the other node.</source>
-        <translation>Redémarre brutalement le nœud qui exécute la VM, et mesure le temps que met la HA à la relancer sur l’autre nœud.</translation>
+        <translation>Réinitialise le nœud qui héberge la VM, puis mesure le délai de redémarrage de la VM par la HA sur l’autre nœud.</translation>
     </message>
     <message>
         <source>Reset %1 without a shutdown</source>
@@ -13056,11 +13056,11 @@
     </message>
     <message>
         <source>Wait until guest %1 runs on %2</source>
-        <translation>Attendre que la VM %1 tourne sur %2</translation>
+        <translation>Attendre le démarrage de la VM %1 sur %2</translation>
     </message>
     <message>
         <source>%1 has not come back from its reset. Check its console.</source>
-        <translation>%1 n’est pas revenu après son redémarrage. Consultez sa console.</translation>
+        <translation>%1 ne répond toujours pas après sa réinitialisation. Consultez sa console.</translation>
     </message>
     <message>
         <source>%1 has not rejoined the cluster. Check “systemctl status corosync corosync-qdevice” there.</source>
@@ -13076,7 +13076,7 @@
     </message>
     <message>
         <source>This stage requires Proxmox VE %1 or later, and %2 has version “%3”. Upgrade the node first.</source>
-        <translation>Cette phase nécessite Proxmox VE %1 ou ultérieur, or %2 est en version «&#xa0;%3&#xa0;». Mettez d’abord ce nœud à niveau.</translation>
+        <translation>Cette phase nécessite Proxmox VE %1 ou ultérieur, mais %2 est en version « %3 ». Mettez d’abord ce nœud à niveau.</translation>
     </message>
     <message>
         <source>Guest %1 exists and is named “%2”, not “%3”. Correct the ID or the name.</source>
@@ -13124,7 +13124,7 @@
     </message>
     <message>
         <source>A failover loses the changes since the last replication: about %1 at most.</source>
-        <translation>Une bascule fait perdre les modifications postérieures à la dernière réplication, soit environ %1 au plus.</translation>
+        <translation>En cas de bascule, les modifications postérieures à la dernière réplication sont perdues (environ %1 au maximum).</translation>
     </message>
     <message>
         <source>Setup did not put guest %1 under HA, and HA needs its replica. Remove the guest from HA first.</source>
@@ -13136,7 +13136,7 @@
     </message>
     <message>
         <source>The guest and its own disks are kept.</source>
-        <translation>La VM et ses propres disques sont conservés.</translation>
+        <translation>La VM et ses disques d’origine sont conservés.</translation>
     </message>
     <message>
         <source>Requires First guest</source>
@@ -13144,7 +13144,7 @@
     </message>
     <message>
         <source>Replicates a guest to the other node, then puts it under HA. Enter the ID of an existing guest, or a free ID to create a VM.</source>
-        <translation>Réplique une VM ou un conteneur vers l’autre nœud, puis active sa HA. Indiquez un identifiant existant, ou un identifiant libre pour créer une VM.</translation>
+        <translation>Réplique une VM ou un conteneur vers l’autre nœud, puis l’ajoute à la HA. Indiquez un identifiant existant, ou un identifiant libre pour créer une VM.</translation>
     </message>
     <message>
         <source>%1 has no quorum. Check “journalctl -u corosync -u pve-cluster” there.</source>
@@ -13168,7 +13168,7 @@
     </message>
     <message>
         <source>Migrates the guest to the other node and back. A VM keeps running; a container is restarted.</source>
-        <translation>Migre la VM vers l’autre nœud, puis la ramène. Une VM reste en service&#xa0;; un conteneur est redémarré.</translation>
+        <translation>Migre la VM vers l’autre nœud, puis en sens inverse. Une VM reste en service ; un conteneur est redémarré.</translation>
     </message>
     <message>
         <source>The quorum server is guest %1 of this cluster, so it would fail together with a node. Use a third machine.</source>
@@ -13212,7 +13212,7 @@
     </message>
     <message>
         <source>Replication interval (min)</source>
-        <translation>Période de réplication (min)</translation>
+        <translation>Intervalle de réplication (min)</translation>
     </message>
     <message>
         <source>“%1” must be a number of minutes from 1 to 30.</source>
@@ -13252,11 +13252,11 @@
     </message>
     <message>
         <source>HA cannot fence or recover %1, because these services are not running: %2. Start them with systemctl.</source>
-        <translation>La HA ne peut ni fencer %1 ni reprendre ses VM, car ces services sont arrêtés&#xa0;: %2. Démarrez-les avec systemctl.</translation>
+        <translation>La HA ne peut ni effectuer le fencing de %1 ni reprendre ses VM, car ces services sont arrêtés : %2. Démarrez-les avec systemctl.</translation>
     </message>
     <message>
         <source>The watchdog of %1 would not reset it. Remove soft_noboot from /etc/modprobe.d, and reboot the node.</source>
-        <translation>Le watchdog de %1 ne le redémarrerait pas. Retirez soft_noboot de /etc/modprobe.d, puis redémarrez le nœud.</translation>
+        <translation>Le watchdog de %1 ne peut pas réinitialiser le nœud. Retirez soft_noboot de /etc/modprobe.d, puis redémarrez le nœud.</translation>
     </message>
     <message>
         <source>Watchdog on both nodes</source>
@@ -13376,7 +13376,7 @@
     </message>
     <message>
         <source>Pacemaker is still running on %1.</source>
-        <translation>Pacemaker tourne toujours sur %1.</translation>
+        <translation>Pacemaker est toujours actif sur %1.</translation>
     </message>
     <message>
         <source>HA guests on this node are stopped and /etc/pve is read-only</source>
