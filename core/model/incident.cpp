@@ -141,28 +141,24 @@ Incident fencingFails(const Scene &scene, const Machine &dead, const Machine &ob
 {
     const Missing down = missingOf(scene, dead.name);
     const QList<Argument> names{observer.name.text(), dead.name.text(), down.ids};
-    return {
-        .kind = IncidentKind::FencingFails,
-        .what = down.count > 0
-            ? message(
-                usesResourceTerms(scene.snapshot)
-                    ? QT_TRANSLATE_N_NOOP(
-                        "Core",
-                        "%1 cannot fence %2: %n resource(s) down (%3) until %2 is confirmed off")
-                    : QT_TRANSLATE_N_NOOP(
-                        "Core",
-                        "%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off"),
-                names, down.count)
-            : Message::tr("%1 cannot fence %2: HA is blocked until %2 is confirmed off", names),
-        .next
-        = message(isProvenOff(dead, scene.snapshot)
-                      ? QT_TRANSLATE_NOOP(
-                          "Core", "The BMC reports that %2 is powered off. Acknowledge the fencing")
-                      : QT_TRANSLATE_NOOP(
-                          "Core", "Make sure that %2 is powered off, then acknowledge the fencing"),
-                  names),
-        .remedy = Remedy::AckFence,
-        .node = dead.name};
+    const char *text = usesResourceTerms(scene.snapshot)
+        ? QT_TRANSLATE_N_NOOP(
+            "Core", "%1 cannot fence %2: %n resource(s) down (%3) until %2 is confirmed off")
+        : QT_TRANSLATE_N_NOOP(
+            "Core", "%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off");
+    return {.kind = IncidentKind::FencingFails,
+            .what = down.count > 0
+                ? message(text, names, down.count)
+                : Message::tr("%1 cannot fence %2: HA is blocked until %2 is confirmed off", names),
+            .next = message(
+                isProvenOff(dead, scene.snapshot)
+                    ? QT_TRANSLATE_NOOP(
+                        "Core", "The BMC reports that %2 is powered off. Acknowledge the fencing")
+                    : QT_TRANSLATE_NOOP(
+                        "Core", "Make sure that %2 is powered off, then acknowledge the fencing"),
+                names),
+            .remedy = Remedy::AckFence,
+            .node = dead.name};
 }
 
 Message startsAgainAt(const Machine &dead, const Machine &observer, std::chrono::milliseconds takes)
@@ -181,14 +177,11 @@ Incident fencing(const Scene &scene, const Machine &dead, const Machine &observe
         return {.kind = IncidentKind::Fencing,
                 .what = Message::tr("%2 unreachable, %1 is fencing it", names),
                 .node = dead.name};
+    const char *text = usesResourceTerms(scene.snapshot)
+        ? QT_TRANSLATE_N_NOOP("Core", "%2 unreachable, %1 is fencing it; %n resource(s) down (%3)")
+        : QT_TRANSLATE_N_NOOP("Core", "%2 unreachable, %1 is fencing it; %n guest(s) down (%3)");
     return {.kind = IncidentKind::Fencing,
-            .what
-            = message(usesResourceTerms(scene.snapshot)
-                          ? QT_TRANSLATE_N_NOOP(
-                              "Core", "%2 unreachable, %1 is fencing it; %n resource(s) down (%3)")
-                          : QT_TRANSLATE_N_NOOP(
-                              "Core", "%2 unreachable, %1 is fencing it; %n guest(s) down (%3)"),
-                      names, down.count),
+            .what = message(text, names, down.count),
             .next = startsAgainAt(dead, observer, scene.token() + agentTakes + startTakes),
             .node = dead.name};
 }
@@ -222,14 +215,11 @@ Incident afterwards(const Scene &scene, const Machine &dead, const Machine &obse
                 || guest.service->state == ServiceState::Recoverable);
     });
     const QList<Argument> names{observer.name.text(), dead.name.text(), down.ids};
+    const char *text = usesResourceTerms(scene.snapshot)
+        ? QT_TRANSLATE_N_NOOP("Core", "%2 was fenced; %n resource(s) starting on %1 (%3)")
+        : QT_TRANSLATE_N_NOOP("Core", "%2 was fenced; %n guest(s) starting on %1 (%3)");
     if (down.count > 0)
-        return {.kind = IncidentKind::Starting,
-                .what = message(usesResourceTerms(scene.snapshot)
-                                    ? QT_TRANSLATE_N_NOOP(
-                                        "Core", "%2 was fenced; %n resource(s) starting on %1 (%3)")
-                                    : QT_TRANSLATE_N_NOOP(
-                                        "Core", "%2 was fenced; %n guest(s) starting on %1 (%3)"),
-                                names, down.count)};
+        return {.kind = IncidentKind::Starting, .what = message(text, names, down.count)};
     const bool off = isProvenOff(dead, scene.snapshot);
     return {.kind = IncidentKind::NodeLost,
             .state = VerdictState::Warning,
@@ -372,19 +362,16 @@ MaybeIncident guestFailed(const Scene &scene)
     });
     if (failed.count == 0)
         return std::nullopt;
-    return Incident{
-        .kind = IncidentKind::GuestFailed,
-        .what = message(
-            usesResourceTerms(scene.snapshot)
-                ? QT_TRANSLATE_N_NOOP("Core",
-                                      "Pacemaker failed to recover %n resource(s) (%1): down until "
-                                      "the failures are cleaned up")
-                : QT_TRANSLATE_N_NOOP(
-                    "Core",
-                    "HA failed to recover %n guest(s) (%1): down until the HA state is reset"),
-            {failed.ids}, failed.count),
-        .remedy = Remedy::ResetService,
-        .guest = failed.first};
+    const char *text = usesResourceTerms(scene.snapshot)
+        ? QT_TRANSLATE_N_NOOP("Core",
+                              "Pacemaker failed to recover %n resource(s) (%1): down until "
+                              "the failures are cleaned up")
+        : QT_TRANSLATE_N_NOOP(
+            "Core", "HA failed to recover %n guest(s) (%1): down until the HA state is reset");
+    return Incident{.kind = IncidentKind::GuestFailed,
+                    .what = message(text, {failed.ids}, failed.count),
+                    .remedy = Remedy::ResetService,
+                    .guest = failed.first};
 }
 } // namespace
 
