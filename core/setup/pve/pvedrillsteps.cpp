@@ -41,6 +41,10 @@ mkdir -p "${hold%/*}" && printf %s "$4" >"$hold" && sync "$hold" "${hold%/*}" &&
     sh -c 'echo b >/proc/sysrq-trigger || systemctl reboot --force --force' ||
   refuse "the reset was not scheduled")sh";
 
+// A reload would abort the pending start of corosync, so it waits for that start to end.
+constexpr auto releaseScript
+    = R"(rm -f "$1" && systemctl start corosync && systemctl daemon-reload)";
+
 constexpr auto threeVotesScript = "corosync-quorumtool -s | grep -c ' A,V,' | grep -x 2";
 
 struct DrillTimes {
@@ -108,7 +112,7 @@ Step rejoinStep(const NodeName &victim, const NodeName &survivor, const QString 
         {.title = Message::tr("Wait for %1 to boot, and let it rejoin", {victim.text()}),
          .timeout = 20min,
          .mayStopWatching = true},
-        {{victim, visibleScript(R"(rm -f "$1" && systemctl daemon-reload)", {holdPath})}},
+        {{victim, visibleScript(releaseScript, {holdPath})}},
         {{survivor, votes, apart},
          {victim, votes, apart},
          {victim, visibleScript(R"(grep '"quorate": 1' /etc/pve/.members)"), apart}});

@@ -225,6 +225,8 @@ private slots:
         nodes.write(pve1, "/etc/pve/.members", "\"quorate\": 1");
         QCOMPARE(nodes.outcomeOf(steps[2]), "done");
         QCOMPARE(nodes.read(pve1, holdFile), "");
+        // systemd fails a start that is still pending when its drop-in is unloaded.
+        QVERIFY(nodes.log(pve1).contains("systemctl start corosync\nsystemctl daemon-reload"));
     }
 
     void theResetIsRefusedIfAnythingChangedSinceThePlan()
