@@ -33,8 +33,15 @@ add_resources()
     patience=300 binomectl_says 'Service +good +100 of 100 .*Failover +good'
 }
 
-# await_failover PATTERN: reads the console's documents until its Failover verdict matches.
-await_failover() { grep -q -m 1 -E "\"nextFailure\": ?\{[^}]*$1" <&"${console[0]}"; }
+# await_failover PATTERN: reads the console's Failover verdicts until one matches.
+await_failover()
+{
+    local verdict
+    while read -r -t 30 verdict; do
+        if [[ $verdict =~ $1 ]]; then return 0; fi
+    done <&"${console[0]}"
+    return 1
+}
 
 start_cluster unpack_packages
 write_profile
@@ -44,14 +51,15 @@ began=$(milliseconds)
 on n1 crm_simulate --live-check --simulate --node-fail n2 >/dev/null
 simulation=$(($(milliseconds) - began))
 
-coproc console { ctl status --watch; }
+# Whole documents would fill the pipe between two changes, and block the console.
+coproc console { ctl status --watch | grep --line-buffered -oE '"nextFailure": ?\{[^}]*'; }
 await_failover Ready
 delays=()
 for _ in 1 2 3 4 5; do
     sleep 5 # the console is idle again, as it is before a real change
     on n1 crm_resource --resource web --ban --node n2 >/dev/null 2>&1
     began=$(milliseconds)
-    await_failover 'r1'
+    await_failover 'No failover.*r1'
     delays+=($(($(milliseconds) - began)))
     sleep 5
     on n1 crm_resource --resource web --clear >/dev/null
