@@ -110,6 +110,14 @@ private:
     {
         add({.text = text, .button = button, .action = Action::ShowPage, .page = page});
     }
+    void addSetup(const QString &text)
+    {
+        add({.text = text,
+             .button = tr("Set up…"),
+             .action = Action::ShowPage,
+             .page = QStringLiteral("setup")},
+            isLive());
+    }
     void addChecks(const QString &text)
     {
         addPage(text, tr("Health checks"), QStringLiteral("diagnosis"));
@@ -144,7 +152,7 @@ private:
         if (usesClusterConf())
             addRecipe(tr("Add a quorum disk"), ConfRecipeId::QuorumDisk);
         else
-            addRecipe(tr("Add a quorum server (QDevice)"), ConfRecipeId::QuorumServer);
+            addSetup(tr("Add a quorum server (QDevice)"));
     }
 
     void fixQuorum()
@@ -166,8 +174,11 @@ private:
             return;
         const QString node = m_lost.text();
         if (m_prediction.failures.contains(Core::Failure{Core::FailureKind::Bmc, m_lost})) {
-            addRecipe(tr("Add a switched PDU as a second fencing level"),
-                      ConfRecipeId::SecondMethod);
+            const QString pdu = tr("Add a switched PDU as a second fencing level");
+            if (usesClusterConf())
+                addRecipe(pdu, ConfRecipeId::SecondMethod);
+            else
+                addSetup(pdu);
             if (m_prediction.designRisk)
                 addParts(tr("If %1 has two power supplies on separate feeds, record both feeds")
                              .arg(node));

@@ -169,8 +169,11 @@ void SetupPage::takeResult()
     const bool isFirst = m_cluster != m_checks->profile().name;
     m_cluster = m_checks->profile().name;
     const bool hasPassed = m_selectedWasReady && selected().report.state == Core::StageState::Done;
-    if ((isFirst || hasPassed) && open != stages.end() && !m_form->isModified())
-        m_list->setCurrentRow(int(open - stages.begin()));
+    const int openRow = int(open - stages.begin());
+    // Never backwards, so that the result of the last stage stays in view.
+    const bool advances = hasPassed && openRow > m_list->currentRow();
+    if ((isFirst || advances) && open != stages.end() && !m_form->isModified())
+        m_list->setCurrentRow(openRow);
     refresh();
 }
 

@@ -8,11 +8,13 @@ namespace Gui
 {
 Tone stageTone(const Core::StageStatus &status)
 {
+    const auto isNote
+        = [](const Core::Finding &finding) { return finding.severity == Core::Severity::Note; };
     switch (status.report.state) {
     case Core::StageState::Unknown:
         return Tone::Unknown;
     case Core::StageState::Done:
-        return status.report.findings.isEmpty() ? Tone::Ok : Tone::Warning;
+        return std::ranges::all_of(status.report.findings, isNote) ? Tone::Ok : Tone::Warning;
     case Core::StageState::Blocked:
         return status.failingSince ? Tone::Bad : Tone::Warning;
     case Core::StageState::Ready:

@@ -154,6 +154,15 @@ private slots:
         QCOMPARE(Core::setupValue(profile.unknown, u"drbdPrimaries"_s), u"one"_s);
     }
 
+    void aNoteLeavesAFinishedStageGreen()
+    {
+        Core::StageStatus status{.report = {.state = Core::StageState::Done}};
+        status.report.note("setup.drill.time", {});
+        QCOMPARE(stageTone(status), Tone::Ok);
+        status.report.warn("setup.quorum.other", {});
+        QCOMPARE(stageTone(status), Tone::Warning);
+    }
+
     void onlyALostStageIsRed()
     {
         SetupDesk desk("fenced");
@@ -165,5 +174,4 @@ private slots:
 };
 
 BINOME_TEST(TstSetupPage)
-#include "gui/setup/setupform.h"
 #include "tst_setuppage.moc"
