@@ -16,6 +16,8 @@
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
+#include <iostream>
+#include <iterator>
 
 using namespace Lab;
 
@@ -113,6 +115,10 @@ int main(int argc, char **argv)
         return routedIpmitool(place, words);
     if (program == "fence_ipmilan")
         return fenceAgent(place);
+    if (program == "fence_apc")
+        return show(ask(place.folder,
+                        {"pdu", place.machine, {std::istreambuf_iterator<char>(std::cin), {}}}),
+                    program);
     if (program == "qm" && words.size() == 2 && words[0] == "vncproxy")
         return vncProxy(place, words[1]);
     return call(place, program, withDeviceNames(place, words));

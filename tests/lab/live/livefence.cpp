@@ -15,6 +15,12 @@ namespace Lab
 
 void LiveFence::fence(int observer, const FenceJob &job, std::function<void(int)> done)
 {
+    if (job.agent == "fence_apc") {
+        m_simulation->queue().after(Time{0}, [this, observer, input = job.input, done] {
+            done(m_pdu.operate(*m_simulation, observer, input));
+        });
+        return;
+    }
     if (job.agent != "fence_ipmilan") {
         m_simulation->queue().after(Time{0}, [done] { done(1); });
         return;

@@ -19,6 +19,8 @@ bool linkSetupPath(const std::string &root, bool onNode, const std::string &comm
     for (const auto &[name, run] : setupCommands(onNode))
         names.insert(name);
     names.insert("date");
+    if (onNode)
+        names.insert("fence_apc");
     names.erase("dd"); // it passes what it does not simulate to the real program
     const std::filesystem::path folder = root + "/usr/bin";
     bool good = makeFolders(folder, false);

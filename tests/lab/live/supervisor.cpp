@@ -290,6 +290,8 @@ Reply Supervisor::handle(const Control::Words &words)
         return {0, statusReport(m_simulation, m_site, has(rest, "--json")), {}};
     if (verb == "chassis")
         return chassis(rest);
+    if (verb == "pdu")
+        return pdu(rest);
     if (verb == "route")
         return route(rest);
     if (verb == "facts" && rest.size() == 1)
@@ -330,6 +332,16 @@ Reply Supervisor::chassis(const Control::Words &words)
     follow();
     writeFiles();
     return {};
+}
+
+// "NODE INPUT", from fence_apc.
+Reply Supervisor::pdu(const Control::Words &words)
+{
+    const Node *node = words.size() == 2 ? m_simulation.changeWorld().nodeNamed(words[0]) : nullptr;
+    const int exit = node ? m_fence.pdu().operate(m_simulation, node->id, words[1]) : 1;
+    follow();
+    writeFiles();
+    return {exit, {}, exit == 1 ? "Unable to connect/login to fencing device\n" : ""};
 }
 
 // The same address leads a node over its own wires, which are cut apart from the workstation's.

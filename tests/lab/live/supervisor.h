@@ -83,6 +83,7 @@ private:
     void endEverything();
 
     Reply handle(const Control::Words &words);
+    Reply pdu(const Control::Words &words);
     Reply chassis(const Control::Words &words);
     Reply route(const Control::Words &words) const;
 

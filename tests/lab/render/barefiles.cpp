@@ -24,6 +24,7 @@ void addBareFiles(Files &files, const Node &self)
     files["etc/ssh/ssh_host_rsa_key.pub"] = publicKey(self, "host") + "\n";
     files["root/.ssh/id_rsa.pub"] = publicKey(self, "root") + "\n";
     if (!self.installed.missingPrograms.contains("drbdadm")) {
+        files["etc/rc2.d/S20drbd"] = "#!/bin/sh\n";
         files["etc/drbd.conf"] = drbdMainFile();
         files["etc/drbd.d/global_common.conf"] = "global {\n\tusage-count yes;\n}\n";
     }

@@ -132,8 +132,12 @@ Answer nodes(const Call &call)
     if (valueOf(call.arguments, "-n") == "node.startup")
         call.simulation.changeWorld().node(call.node).installed.iscsiAtBoot
             = valueOf(call.arguments, "-v") == "automatic";
+    if (valueOf(call.arguments, "-o") == "delete")
+        call.simulation.changeWorld().node(call.node).installed.iscsiAtBoot = false;
     if (call.has("-o"))
         return {};
+    if (!call.has("-T") && !call.self().installed.iscsiAtBoot)
+        return {21, {}, "iscsiadm: No records found\n"};
     if (call.has("-T") && valueOf(call.arguments, "-T") != call.world().quorum.target)
         return {19,
                 {},

@@ -224,6 +224,18 @@ Answer exportTarget(const Call &call)
     return {};
 }
 
+// Without --force, a target that has a session is kept.
+Answer deleteTarget(const Call &call)
+{
+    World &world = call.simulation.changeWorld();
+    const bool isInUse = world.node(1).iscsi.loggedIn || world.node(2).iscsi.loggedIn;
+    if (call.at(1) == world.quorum.target && (!isInUse || call.has("--force"))) {
+        world.quorum.target.clear();
+        world.diskLabels.clear();
+    }
+    return {};
+}
+
 bool isQuorumLun(const Call &call, const std::string &path)
 {
     const QuorumServer &server = call.world().quorum;

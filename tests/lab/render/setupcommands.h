@@ -18,6 +18,7 @@ Answer createCluster(const Call &call); // pvecm create
 Answer joinCluster(const Call &call); // pvecm add
 Answer createGuest(const Call &call); // qm create
 Answer targetService(const Call &call); // service tgtd
+Answer deleteTarget(const Call &call);
 Answer exportTarget(const Call &call); // tgt-admin --update
 Answer labelQuorumDisk(const Call &call); // mkqdisk -c
 bool isQuorumLun(const Call &call, const std::string &path);

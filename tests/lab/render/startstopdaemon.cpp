@@ -15,9 +15,14 @@ constexpr Time exitTakes{500}; // QEMU writes its caches back
 } // namespace
 
 // "--stop --pidfile /var/run/qemu-server/ID.pid": the process ends, and nobody puts away what it
-// used. Source: dpkg 1.16, start-stop-daemon.c.
+// used. "--stop --name qdiskd" ends that daemon. Source: dpkg 1.16, start-stop-daemon.c.
 Answer startStopDaemon(const Call &call)
 {
+    if (call.has("--stop") && valueOf(call.arguments, "--name") == "qdiskd") {
+        call.simulation.changeWorld().node(call.node).qdiskd = false;
+        call.simulation.settle();
+        return {};
+    }
     const std::string file = valueOf(call.arguments, "--pidfile");
     const std::string folder = "/var/run/qemu-server/";
     const Guest *guest = file.starts_with(folder)

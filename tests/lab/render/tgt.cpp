@@ -80,8 +80,10 @@ Answer tgtAdmin(const Call &call)
 {
     if (call.first() == "--update")
         return exportTarget(call);
+    if (call.first() == "--delete")
+        return deleteTarget(call);
     if (!call.has("-s") && !call.has("--show"))
-        return {1, {}, "tgt-admin: only --show and --update are known here\n"};
+        return {1, {}, "tgt-admin: only --show, --update and --delete are known here\n"};
     return tgtadm(
         {call.simulation, call.node, {"--lld", "iscsi", "--mode", "target", "--op", "show"}});
 }
