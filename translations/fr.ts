@@ -13717,6 +13717,166 @@
         <source>HA starts the services that are down</source>
         <translation>Le gestionnaire HA démarre les services arrêtés</translation>
     </message>
+    <message>
+        <source>cman on %1 runs version %2 of cluster.conf instead of %3. Check the Configuration page.</source>
+        <translation>Sur %1, cman utilise la version %2 de cluster.conf au lieu de la version %3. Consultez la page Configuration.</translation>
+    </message>
+    <message>
+        <source>%1 is not connected and UpToDate on both nodes. Repair it on the Replication page.</source>
+        <translation>%1 n’est pas connectée et UpToDate sur les deux nœuds. Réparez-la depuis la page Réplication.</translation>
+    </message>
+    <message>
+        <source>Resync of %1 in progress</source>
+        <translation>Resynchronisation de %1 en cours</translation>
+    </message>
+    <message>
+        <source>/etc/drbd.d contains resources, but drbdadm lists none. Check “drbdadm dump”.</source>
+        <translation>/etc/drbd.d contient des ressources, mais drbdadm n’en liste aucune. Vérifiez avec «&#xa0;drbdadm dump&#xa0;».</translation>
+    </message>
+    <message>
+        <source>DRBD resources to connect</source>
+        <translation>Ressources DRBD à connecter</translation>
+    </message>
+    <message>
+        <source>cluster.conf has other fence devices. Remove them first.</source>
+        <translation>cluster.conf contient d’autres équipements de fencing. Retirez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>Disconnect %1 from the quorum disk</source>
+        <translation>Déconnecter %1 du disque de quorum</translation>
+    </message>
+    <message>
+        <source>%1 is still connected to the quorum disk.</source>
+        <translation>%1 est toujours connecté au disque de quorum.</translation>
+    </message>
+    <message>
+        <source>Delete the quorum disk on %1</source>
+        <translation>Supprimer le disque de quorum sur %1</translation>
+    </message>
+    <message>
+        <source>%1 still has the quorum disk.</source>
+        <translation>Le disque de quorum existe toujours sur %1.</translation>
+    </message>
+    <message>
+        <source>%1 has pending network changes, which would replace the address at the next boot. Apply or revert them in Proxmox VE first.</source>
+        <translation>%1 a des modifications réseau en attente, qui effaceraient l’adresse au prochain démarrage. Appliquez-les ou annulez-les d’abord dans Proxmox VE.</translation>
+    </message>
+    <message>
+        <source>The settings of %2 on %1 were edited after setup. Remove them by hand.</source>
+        <translation>La configuration de %2 sur %1 a été modifiée après l’installation. Retirez-la à la main.</translation>
+    </message>
+    <message>
+        <source>The agent options must not contain agent, name or option.</source>
+        <translation>Les options de l’agent ne doivent contenir ni agent, ni name, ni option.</translation>
+    </message>
+    <message>
+        <source>Both nodes already have a second fence method, which setup has not tested.</source>
+        <translation>Les deux nœuds ont déjà une seconde méthode de fencing, que l’installation n’a pas testée.</translation>
+    </message>
+    <message>
+        <source>A node cannot log in to the PDU. Check the PDU, or enter its new password.</source>
+        <translation>Un nœud ne peut pas se connecter au PDU. Vérifiez le PDU ou saisissez son nouveau mot de passe.</translation>
+    </message>
+    <message>
+        <source>Second fence method to add</source>
+        <translation>Seconde méthode de fencing à ajouter</translation>
+    </message>
+    <message>
+        <source>Stop DRBD on %1</source>
+        <translation>Arrêter DRBD sur %1</translation>
+    </message>
+    <message>
+        <source>DRBD is still running on %1.</source>
+        <translation>DRBD est toujours actif sur %1.</translation>
+    </message>
+    <message>
+        <source>%1 has not booted. Power it on, and set its firmware to start when power returns.</source>
+        <translation>%1 n’a pas démarré. Allumez-le, et réglez son firmware pour qu’il démarre au retour du courant.</translation>
+    </message>
+    <message>
+        <source>%1 is running guests: %2. Migrate them first.</source>
+        <translation>Des VM tournent sur %1&#xa0;: %2. Migrez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>If the outlets are swapped, %1 loses power with these guests: %2</source>
+        <translation>Si les prises sont inversées, %1 s’éteindra avec ces VM&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Add the PDU as a second fence method</source>
+        <translation>Ajouter le PDU comme seconde méthode de fencing</translation>
+    </message>
+    <message>
+        <source>Delete the PDU passwords on %1</source>
+        <translation>Supprimer les mots de passe du PDU sur %1</translation>
+    </message>
+    <message>
+        <source>%1 still has a PDU password.</source>
+        <translation>Un mot de passe du PDU existe toujours sur %1.</translation>
+    </message>
+    <message>
+        <source>%1 did not complete the power cycle, and the outlet is on again. If %1 rebooted, swap the outlets. Then reboot %2.</source>
+        <translation>%1 n’a pas terminé le cycle d’alimentation, et la prise a été rallumée. Si %1 a redémarré, inversez les prises. Redémarrez ensuite %2.</translation>
+    </message>
+    <message>
+        <source>%1 kept running: the outlet is wrong, or the server has a second power supply. Reboot %1 so that it rejoins the cluster.</source>
+        <translation>%1 ne s’est pas éteint&#xa0;: la prise n’est pas la bonne, ou le serveur a une seconde alimentation. Redémarrez %1 pour qu’il rejoigne le cluster.</translation>
+    </message>
+    <message>
+        <source>Both nodes have the iSCSI initiator name %1, so their sessions can replace each other. Change it in /etc/iscsi/initiatorname.iscsi on one node, and restart open-iscsi.</source>
+        <translation>Les deux nœuds ont le même nom d’initiateur iSCSI, %1&#xa0;: la session de l’un peut fermer celle de l’autre. Changez-le dans /etc/iscsi/initiatorname.iscsi sur un nœud, puis redémarrez open-iscsi.</translation>
+    </message>
+    <message>
+        <source>Record that cman must restart</source>
+        <translation>Noter que cman doit redémarrer</translation>
+    </message>
+    <message>
+        <source>Stop qdiskd on %1</source>
+        <translation>Arrêter qdiskd sur %1</translation>
+    </message>
+    <message>
+        <source>%1 still counts the quorum disk.</source>
+        <translation>%1 compte toujours le disque de quorum.</translation>
+    </message>
+    <message>
+        <source>Remove the quorum disk</source>
+        <translation>Retirer le disque de quorum</translation>
+    </message>
+    <message>
+        <source>Without the quorum disk, nodes that lose contact try to fence each other.</source>
+        <translation>Sans disque de quorum, deux nœuds qui ne se voient plus tentent de se fencer l’un l’autre.</translation>
+    </message>
+    <message>
+        <source>The quorum server is unreachable, so its iSCSI target is not removed.</source>
+        <translation>Le serveur de quorum est injoignable&#xa0;: sa cible iSCSI ne sera pas supprimée.</translation>
+    </message>
+    <message>
+        <source>Delete the record of this stage</source>
+        <translation>Effacer la trace de cette étape</translation>
+    </message>
+    <message>
+        <source>DRBD will not start when %1 boots. Check “update-rc.d drbd enable”.</source>
+        <translation>DRBD ne sera pas lancé au démarrage de %1. Vérifiez avec «&#xa0;update-rc.d drbd enable&#xa0;».</translation>
+    </message>
+    <message>
+        <source>qemu-img on %1 is too old to verify a copy. Use an ISO, or update Proxmox VE.</source>
+        <translation>Sur %1, qemu-img est trop ancien pour vérifier une copie. Utilisez une image ISO ou mettez Proxmox VE à jour.</translation>
+    </message>
+    <message>
+        <source>Guest %1 is stopped</source>
+        <translation>VM %1 arrêtée</translation>
+    </message>
+    <message>
+        <source>The disk of guest %1 will be overwritten with %2.</source>
+        <translation>Le disque de la VM %1 sera écrasé par %2.</translation>
+    </message>
+    <message>
+        <source>Guest %1 and its disk are kept.</source>
+        <translation>La VM %1 et son disque sont conservés.</translation>
+    </message>
+    <message>
+        <source>Guest %1 will be shut down and started again.</source>
+        <translation>La VM %1 sera arrêtée puis redémarrée.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

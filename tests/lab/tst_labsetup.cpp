@@ -24,18 +24,36 @@ QStringList setupWords(const OpenLab &lab, const QStringList &words)
         + QStringList{u"--lang"_s, u"en"_s};
 }
 
-// Types each confirmation that binomectl asks for, as a person would.
-CtlRun applyAll(const OpenLab &lab, QStringList &confirmations)
+QString fileWith(const OpenLab &lab, const QString &name, const QByteArray &content)
 {
-    QFile passwords(lab.folder() + u"/bmc-password"_s);
-    if (!passwords.open(QIODevice::WriteOnly) || passwords.write(bmcPassword) < 0
-        || !passwords.flush())
-        return {};
+    QFile file(lab.folder() + u'/' + name);
+    return file.open(QIODevice::WriteOnly) && file.write(content) >= 0 ? file.fileName()
+                                                                       : QString();
+}
+
+bool enterOutlets(const OpenLab &lab, const QStringList &outlets)
+{
+    QFile file(lab.folder() + u"/profile.json"_s);
+    if (!file.open(QIODevice::ReadOnly))
+        return false;
+    QJsonObject profile = QJsonDocument::fromJson(file.readAll()).object();
+    QJsonArray machines = profile[u"machines"_s].toArray();
+    for (qsizetype node = 0; node < outlets.size(); ++node) {
+        QJsonObject machine = machines[node].toObject();
+        machine[u"setup"_s]
+            = QJsonObject{{u"pdu"_s, u"apc@pdu"_s}, {u"pduOutlet"_s, outlets[node]}};
+        machines[node] = machine;
+    }
+    profile[u"machines"_s] = machines;
+    return !fileWith(lab, u"profile.json"_s, QJsonDocument(profile).toJson()).isEmpty();
+}
+
+// Types each confirmation that binomectl asks for, as a person would.
+CtlRun runSetup(const OpenLab &lab, const QStringList &words, QStringList &confirmations)
+{
     QProcess process;
     process.start(program("binomectl"),
-                  setupWords(lab,
-                             {u"apply"_s, u"--reason"_s, u"a test"_s, u"--bmc-password-file"_s,
-                              passwords.fileName()}));
+                  setupWords(lab, words + QStringList{u"--reason"_s, u"a test"_s}));
     CtlRun run;
     QObject::connect(&process, &QProcess::readyReadStandardError, [&] {
         static const QRegularExpression prompt(u"Type \\W?([\\w ]+)\\W? to confirm: \\z"_s);
@@ -77,6 +95,7 @@ class TstLabSetup : public QObject
 private slots:
     void binomectlCompletesTheArticle();
     void theBuiltClusterHasNothingToSetUp();
+    void aProvedOutletFencesANodeWithoutPower();
     void setupCannotReachTheWorkstation();
 };
 
@@ -85,7 +104,9 @@ void TstLabSetup::binomectlCompletesTheArticle()
     OpenLab lab;
     QVERIFY2(lab.lab({u"up"_s, u"--bare"_s, u"--speed"_s, u"10"_s}), lab.said().constData());
     QStringList confirmations;
-    const CtlRun run = applyAll(lab, confirmations);
+    const CtlRun run = runSetup(
+        lab, {u"apply"_s, u"--bmc-password-file"_s, fileWith(lab, u"password"_s, bmcPassword)},
+        confirmations);
     ENDED(run, 0);
     QVERIFY(confirmations.contains(u"LAB1 LAB2"_s)); // the serial numbers of the disks
     QVERIFY(run.out.contains("100 vm1 was down for"));
@@ -103,6 +124,15 @@ void TstLabSetup::binomectlCompletesTheArticle()
     QCOMPARE_GE(status.count("node1: power off"), 2); // its fence test and its drill
     QCOMPARE_GE(status.count("node2: power off"), 2);
     QCOMPARE(status.count("quorum lost"), 1); // while node2 joins
+
+    for (const QString &stage : {u"guest"_s, u"quorum-server"_s})
+        ENDED(runSetup(lab, {u"undo"_s, stage}, confirmations), 0);
+    QVERIFY(lab.lab({u"status"_s, u"--json"_s}));
+    QVERIFY(!lab.said().contains("\"name\":\"pvevm:100\""));
+    QVERIFY(!lab.said().contains("\"quorumDisk\":true"));
+    QCOMPARE(lab.said().count("quorum lost"), 1);
+    QCOMPARE(statesOf(ctl(setupWords(lab, {u"check"_s, u"--json"_s}))),
+             u"done done done done skipped ready done ready done done"_s);
 }
 
 void TstLabSetup::theBuiltClusterHasNothingToSetUp()
@@ -111,8 +141,33 @@ void TstLabSetup::theBuiltClusterHasNothingToSetUp()
     QVERIFY2(lab.started(), lab.said().constData());
     const CtlRun check = ctl(setupWords(lab, {u"check"_s, u"--json"_s}));
     ENDED(check, 0);
-    QCOMPARE(statesOf(check), u"done done done done done done skipped skipped skipped"_s);
+    QCOMPARE(statesOf(check), u"done done done done skipped done done skipped skipped skipped"_s);
     QVERIFY(!QFile::exists(lab.folder() + u"/refused"_s));
+}
+
+void TstLabSetup::aProvedOutletFencesANodeWithoutPower()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.said().constData());
+    QVERIFY(enterOutlets(lab, {u"1"_s, u"2"_s}));
+    const QStringList apply{u"apply"_s, u"second-fencing"_s, u"--pdu-password-file"_s,
+                            fileWith(lab, u"password"_s, "apc")};
+    QStringList confirmations;
+    for (const QString &node : {u"node2"_s, u"node1"_s}) {
+        const CtlRun busy = runSetup(lab, apply, confirmations);
+        QVERIFY2(busy.out.contains(node.toUtf8() + " is running guests"), busy.told().constData());
+        ENDED(act(lab, {u"migrate"_s, u"--empty"_s, node}), 0);
+    }
+    ENDED(runSetup(lab, apply, confirmations), 0);
+    QCOMPARE(confirmations, (QStringList{u"node2"_s, u"node1"_s}));
+
+    // The test that the article ends on. Every guest runs on node2 by now.
+    QVERIFY2(lab.lab({u"event"_s, u"power-cut"_s, u"node2"_s, u"--with-bmc"_s}),
+             lab.said().constData());
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab.lab({u"status"_s, u"--json"_s})
+            && lab.said().contains(R"("name":"pvevm:102","state":"started","owner":"node1")"),
+        120'000);
 }
 
 void TstLabSetup::setupCannotReachTheWorkstation()

@@ -48,11 +48,27 @@ void checkNotForeign(const SetupState &state, const NodeName &node, StageReport 
                         {node.text(), config.name, names.join(u", ")}));
 }
 
+// The later stages read the file, which proves nothing until cman has loaded it.
+StageReport checkRunningVersions(const SetupState &state)
+{
+    StageReport report;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        const qint64 running = cmanOf(state.of(node)).value_or(QuorumState()).configVersion;
+        const qint64 written = configOn(state, node).version.value_or(0);
+        if (running < written)
+            report.block("setup.cluster.version",
+                         Message::tr("cman on %1 runs version %2 of cluster.conf instead of %3. "
+                                     "Check the Configuration page.",
+                                     {node.text(), running, written}));
+    }
+    return report.concluded(StageState::Done, Message::tr("Both nodes online"));
+}
+
 StageReport checkCman(const SetupState &state)
 {
     StageReport report;
     if (isCmanUp(state))
-        return report.concluded(StageState::Done, Message::tr("Both nodes online"));
+        return checkRunningVersions(state);
     const NodeName first = state.spec.nodes[0].name;
     const NodeName second = state.spec.nodes[1].name;
     checkNotForeign(state, first, report);

@@ -6,9 +6,6 @@
 
 namespace Core::Pve3
 {
-// The part of the survey that reads the disk, DRBD and the storage configuration.
-QByteArray drbdSurvey(const SetupNode &node);
-
 // The Replicated storage stage: r1 and r2 as dual-primary, each with a shared volume group.
 Stage drbdStage();
 } // namespace Core::Pve3

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/ipmistage.h"
 
-#include "core/clusterconf/draft.h"
-#include "core/clusterconf/reader.h"
 #include "core/setup/fencingsteps.h"
 #include "core/setup/pve3/bmcsteps.h"
 #include "core/setup/pve3/cmanstage.h"
+#include "core/setup/pve3/confchange.h"
+#include "core/setup/pve3/fenceconf.h"
 #include "core/setup/pve3/nodesstage.h"
 #include "core/setup/pve3/pve3survey.h"
 #include "core/setup/pve3/records.h"
@@ -24,16 +24,6 @@ constexpr auto joinAtBootScript = R"(file=/etc/default/redhat-cluster-pve
 grep -Eq '^FENCE_JOIN="?yes' $file || printf '\nFENCE_JOIN="yes"\n' >>$file
 fence_tool ls | grep -q '^members' || fence_tool join -w 60)";
 constexpr auto isInDomainScript = R"(fence_tool ls | grep -x 'member count  *2')";
-
-std::optional<FenceDevice> deviceOf(const ClusterConfig &config, const NodeName &node)
-{
-    const auto listed = std::ranges::find(config.nodes, node, &ConfiguredNode::name);
-    if (listed == config.nodes.end() || listed->methods.isEmpty())
-        return std::nullopt;
-    const auto device = std::ranges::find(
-        config.fenceDevices, listed->methods[0].devices.value(0).name, &FenceDevice::name);
-    return device == config.fenceDevices.end() ? std::nullopt : std::optional(*device);
-}
 
 bool hasDevices(const SetupState &state)
 {
@@ -69,23 +59,41 @@ QList<NodeName> nodesWithoutDriver(const SetupState &state)
 StageReport checkOtherDevices(const SetupState &state)
 {
     StageReport report;
-    for (const ConfiguredNode &node : configOf(state).nodes) {
-        if (node.methods.isEmpty())
+    const ClusterConfig config = configOf(state);
+    for (const ConfiguredNode &node : config.nodes) {
+        if (!firstFenceDevice(config, node.name))
             report.block("setup.fence.none",
                          Message::tr("No device can fence %1. Setup does not change fence devices "
                                      "that it did not create, so add one by hand.",
                                      {node.name.text()}));
     }
-    if (!isInDomain(state))
-        report.warn(
-            "setup.fence.domain",
-            Message::tr("A node is outside the fence domain, or will not join it at boot. Set "
-                        "FENCE_JOIN=\"yes\" in /etc/default/redhat-cluster-pve, and run "
-                        "“fence_tool join”."));
+    const Message outside
+        = Message::tr("A node is outside the fence domain, or will not join it at boot. Set "
+                      "FENCE_JOIN=\"yes\" in /etc/default/redhat-cluster-pve, and run "
+                      "“fence_tool join”.");
+    if (state.of(state.spec.nodes[0].name).value("fence-members") != u"2")
+        report.block("setup.fence.domain", outside);
+    else if (!isInDomain(state))
+        report.warn("setup.fence.domain", outside);
     report.warn("setup.fence.existing",
                 Message::tr("These fence devices were not created by setup, which has not tested "
                             "them. Test each one with the Fence action."));
     return report.concluded(StageState::Done, Message::tr("Existing devices, not tested"));
+}
+
+// Another workstation's profile may lack the BMCs that cluster.conf already has.
+SetupState withConfiguredBmcs(SetupState state)
+{
+    const ClusterConfig config = configOf(state);
+    for (SetupNode &node : state.spec.nodes) {
+        const std::optional<FenceDevice> device = firstFenceDevice(config, node.name);
+        if (!device || !node.bmcHost.isEmpty())
+            continue;
+        node.bmcHost = device->address;
+        node.bmcPort = device->port.value_or(node.bmcPort);
+        node.bmcUser = device->login;
+    }
+    return state;
 }
 
 // The proof of ownership uses the profile's address, and fence_node that of cluster.conf.
@@ -93,7 +101,8 @@ StageReport checkOwnDevices(const SetupState &state)
 {
     StageReport report;
     for (const SetupNode &node : state.spec.nodes) {
-        const FenceDevice device = deviceOf(configOf(state), node.name).value_or(FenceDevice());
+        const FenceDevice device
+            = firstFenceDevice(configOf(state), node.name).value_or(FenceDevice());
         if (device.address != node.bmcHost || device.port.value_or(623) != node.bmcPort)
             report.block(
                 "setup.fence.differs",
@@ -114,7 +123,8 @@ StageReport checkIpmi(const SetupState &state)
     if (!isCmanUp(state))
         return waitingForCluster();
     if (hasDevices(state))
-        return isRecorded(state, u"fencing"_s) ? checkOwnDevices(state) : checkOtherDevices(state);
+        return isRecorded(state, u"fencing"_s) ? checkOwnDevices(withConfiguredBmcs(state))
+                                               : checkOtherDevices(state);
     StageReport report;
     for (const SetupNode &node : state.spec.nodes) {
         if (node.bmcHost.isEmpty())
@@ -138,6 +148,12 @@ Step joinDomainStep(const SetupSpec &spec)
         {seesDomain(nodes[0]), seesDomain(nodes[1])});
 }
 
+Step forgetTestsStep(const SetupSpec &spec)
+{
+    return recordStep(Message::tr("Delete the record of the tests"), spec.nodeNames(),
+                      u"fence-test"_s, {});
+}
+
 void addDeviceSteps(const SetupState &state, const BmcPasswords &passwords, ActionPlan &plan)
 {
     const SetupSpec &spec = state.spec;
@@ -152,24 +168,11 @@ void addDeviceSteps(const SetupState &state, const BmcPasswords &passwords, Acti
         append(plan.steps, bmcSteps(state, node, passwords.value(node.name)));
     }
     plan.steps.push_back(proveBmcsStep(spec, passwords));
+    if (isRecorded(state, u"fence-test"_s))
+        plan.steps.push_back(forgetTestsStep(spec));
     plan.steps.push_back(claimStep(spec.nodeNames(), u"fencing"_s));
     append(plan.steps, confChangeSteps(state, fenceDevicesEdit(spec, passwords), plan));
     plan.steps.push_back(joinDomainStep(spec));
-}
-
-BmcPasswords storedPasswords(const SetupState &state)
-{
-    BmcPasswords passwords;
-    const QList<FenceSecret> secrets
-        = fenceSecrets(state.of(state.spec.nodes[0].name).decoded("cluster-conf"))
-              .value_or(QList<FenceSecret>());
-    for (const NodeName &node : state.spec.nodeNames()) {
-        const QString device = deviceOf(configOf(state), node).value_or(FenceDevice()).name;
-        if (const auto secret = std::ranges::find(secrets, device, &FenceSecret::device);
-            secret != secrets.end())
-            passwords.insert(node, Password(secret->password.toUtf8()));
-    }
-    return passwords;
 }
 
 std::vector<Step> testSteps(const SetupState &state, const NodeName &victim)
@@ -220,7 +223,7 @@ void planTest(const SetupState &state, const NodeName &victim, ActionPlan &plan)
 
 void planIpmi(const StageRequest &request, ActionPlan &plan)
 {
-    const SetupState &state = request.state;
+    const SetupState state = withConfiguredBmcs(request.state);
     if (hasDevices(state) && isInDomain(state))
         return planTest(state, untestedNode(state), plan);
     if (hasDevices(state)) {
@@ -236,20 +239,6 @@ void planIpmi(const StageRequest &request, ActionPlan &plan)
     }
 }
 
-// two_node goes too: without fencing, both nodes could continue alone.
-Expected<Recipe> withoutFenceDevices(const Document &document)
-{
-    Draft draft(document);
-    for (const QList<QStringView> &path :
-         {QList<QStringView>{u"clusternodes", u"clusternode", u"fence"}, {u"fencedevices"}}) {
-        while (!draft.failed() && !draft.document().all(path).isEmpty())
-            draft.apply({removeElement(draft.document(), draft.document().all(path).first())});
-    }
-    draft.remove(draft.section("cman"), "two_node");
-    draft.remove(draft.section("cman"), "expected_votes");
-    return draft.finished(0, {});
-}
-
 void undoIpmi(const StageRequest &request, ActionPlan &plan)
 {
     const SetupState &state = request.state;
@@ -259,24 +248,29 @@ void undoIpmi(const StageRequest &request, ActionPlan &plan)
         return;
     if (!isCmanUp(state))
         return block(plan, "setup.waiting", waitingForCluster().summary);
-    if (config.quorumDisk || !config.haGuests.isEmpty() || config.fenceDevices.size() > 2
-        || isRecorded(state, u"storage"_s)
+    if (config.fenceDevices.size() > 2)
+        block(plan, "setup.fence.others",
+              Message::tr("cluster.conf has other fence devices. Remove them first."));
+    if (config.quorumDisk || !config.haGuests.isEmpty() || isRecorded(state, u"storage"_s)
         || state.of(state.spec.nodes[0].name).has("unmanaged-data"))
         block(plan, "setup.fence.needed",
               Message::tr("The cluster has resources, and they require fencing."));
     const QList<NodeName> nodes = state.spec.nodeNames();
-    constexpr auto leave
-        = R"(sed -i '/^FENCE_JOIN=/d' /etc/default/redhat-cluster-pve && fence_tool leave -w 30)";
+    constexpr auto leave = R"(sed -i '/^FENCE_JOIN=/d' /etc/default/redhat-cluster-pve || exit
+! fence_tool ls | grep -q '^members' || fence_tool leave -w 30)";
     for (const NodeName &node : nodes)
         plan.steps.push_back(testedStep(
             {.title = Message::tr("Leave the fence domain on %1", {node.text()}), .timeout = 1min},
             {{node, visibleScript(leave)}},
             {{node, visibleScript("! fence_tool ls | grep '^members'"),
               Message::tr("%1 is still in the fence domain.", {node.text()})}}));
-    plan.steps.push_back(
-        recordStep(Message::tr("Delete the record of the tests"), nodes, u"fence-test"_s, {}));
+    plan.steps.push_back(forgetTestsStep(state.spec));
     ActionPlan unchecked; // the lint rules object to any cluster without fencing
-    append(plan.steps, confChangeSteps(state, withoutFenceDevices, unchecked));
+    const std::vector<Step> removal = confChangeSteps(state, withoutFenceDevices, unchecked);
+    if (removal.empty())
+        plan.findings += unchecked.findings;
+    append(plan.steps, removal);
+    plan.steps.push_back(forgetStep(nodes, u"fencing"_s));
 }
 
 std::vector<Step> allIpmiSteps(const SetupSpec &spec)
@@ -294,27 +288,6 @@ std::vector<Step> allIpmiSteps(const SetupSpec &spec)
     return plan.steps;
 }
 
-Expected<Recipe> withAgentOptions(const SetupSpec &spec, const Document &document, quint32 version)
-{
-    Draft draft(document);
-    const ClusterConfig config = clusterConfigOf(document);
-    for (const SetupNode &node : spec.nodes) {
-        const int device
-            = draft.deviceNamed(deviceOf(config, node.name).value_or(FenceDevice()).name);
-        draft.set(device, "cipher", QString::number(spec.ipmiCipher));
-        draft.set(device, "privlvl", u"operator"_s);
-        if (node.bmcPort != SetupNode().bmcPort)
-            draft.set(device, "ipport", QString::number(node.bmcPort));
-        // If the nodes lose each other, the first one wins the fence race.
-        if (node.name == spec.nodes[0].name)
-            draft.set(device, "delay", u"15"_s);
-    }
-    if (!config.quorumDisk) {
-        draft.set(draft.section("cman"), "two_node", u"1"_s);
-        draft.set(draft.section("cman"), "expected_votes", u"1"_s);
-    }
-    return draft.finished(version, {});
-}
 } // namespace
 
 StateTest seesDomain(const NodeName &node)
@@ -322,21 +295,6 @@ StateTest seesDomain(const NodeName &node)
     return {node, visibleScript(isInDomainScript),
             Message::tr("The fence domain of %1 does not have both nodes. Check “fence_tool ls”.",
                         {node.text()})};
-}
-
-ConfEdit fenceDevicesEdit(const SetupSpec &spec, const BmcPasswords &passwords)
-{
-    return [spec, passwords](const Document &document) {
-        QList<BmcOfNode> bmcs;
-        for (const SetupNode &node : spec.nodes)
-            bmcs.append({node.name, node.bmcHost, node.bmcUser,
-                         QString::fromUtf8(passwords.value(node.name, Password("***")).view())});
-        const quint32 version = configVersionOf(document).value_or(0);
-        return fencedByBmc(document, bmcs, version)
-            .and_then([](const Recipe &recipe) { return Document::fromBytes(recipe.text); })
-            .and_then(
-                [&](const Document &fenced) { return withAgentOptions(spec, fenced, version); });
-    };
 }
 
 std::optional<StageReport> waitingForFencing(const SetupState &state)

@@ -17,15 +17,19 @@ constexpr auto exportScript = R"sh(mkdir -p /var/lib/tgtd || exit
 [ -s "$2" ] || truncate -s 12M "$2" || exit
 grep -qs '^include .*/tgt/conf.d/' /etc/tgt/targets.conf ||
   printf '\ninclude %s\n' '/etc/tgt/conf.d/*.conf' >>/etc/tgt/targets.conf
-if command -v chkconfig >/dev/null; then name=tgtd; chkconfig tgtd on; else name=tgt; fi
+if command -v chkconfig >/dev/null; then name=tgtd; chkconfig tgtd on; else name=tgt; update-rc.d tgt enable; fi
 tgtadm --mode target --op show >/dev/null 2>&1 || service $name start
 tgtadm --mode target --op show | grep -q ": $1\$" || tgt-admin --update "$1")sh";
 
 constexpr auto isExportedScript = R"sh(tgtadm --mode target --op show |
   sed -n "/: $1\$/,/ACL information/p" | grep 'Backing store path: .*\.img$')sh";
 
-constexpr auto loginScript = R"sh(iscsiadm -m session 2>/dev/null | grep -q " $1\( \|\$\)" && exit
-service open-iscsi start
+// The service logs in by itself to a target that an earlier run has recorded.
+constexpr auto loginScript
+    = R"sh(connected() { iscsiadm -m session 2>/dev/null | grep -q " $1\( \|\$\)"; }
+update-rc.d open-iscsi enable || exit
+connected "$1" || service open-iscsi start
+connected "$1" && exit
 iscsiadm -m node -T "$1" -p "$2" -o new &&
 iscsiadm -m node -T "$1" -p "$2" -o update -n node.startup -v automatic &&
 iscsiadm -m node -T "$1" -p "$2" --login)sh";
@@ -37,6 +41,18 @@ constexpr auto labelScript
 constexpr auto hasOneLabelScript = R"sh(disks=$(mkqdisk -L) && echo "$disks" | grep -F "$2" &&
   [ "$(echo "$disks" | grep -c "Label: *$1\$")" = 1 ])sh";
 
+constexpr auto logoutScript = R"sh(! iscsiadm -m session 2>/dev/null | grep -q " $1\( \|\$\)" ||
+  iscsiadm -m node -T "$1" --logout || exit
+! iscsiadm -m node 2>/dev/null | grep -q " $1\$" || iscsiadm -m node -T "$1" -o delete)sh";
+constexpr auto isLoggedOutScript
+    = R"sh(! { iscsiadm -m session; iscsiadm -m node; } 2>/dev/null | grep " $1\( \|\$\)")sh";
+
+// Both nodes have logged out, but tgtd keeps the old session of a node that was once fenced.
+constexpr auto unexportScript
+    = R"sh(exported() { tgtadm --mode target --op show | grep -q ": $1\$"; }
+! exported "$1" || tgt-admin --delete "$1" --force
+! exported "$1" && rm -f "$2" "$3")sh";
+
 QString shortName(const SetupSpec &spec)
 {
     return spec.clusterName.toLower().replace(u'_', u'-');
@@ -45,6 +61,16 @@ QString shortName(const SetupSpec &spec)
 QString targetOf(const SetupSpec &spec)
 {
     return u"iqn.2013-10.local.binome:%1-quorum"_s.arg(shortName(spec));
+}
+
+QString targetImageOf(const SetupSpec &spec)
+{
+    return u"/var/lib/tgtd/%1-quorum.img"_s.arg(shortName(spec));
+}
+
+QString targetFileOf(const SetupSpec &spec)
+{
+    return u"/etc/tgt/conf.d/%1-quorum.conf"_s.arg(shortName(spec));
 }
 
 QString deviceOf(const SetupSpec &spec)
@@ -69,19 +95,17 @@ Step installTargetStep(const SetupState &state)
 std::vector<Step> targetSteps(const SetupSpec &spec)
 {
     const NodeName &server = spec.quorumServer;
-    const QString image = u"/var/lib/tgtd/%1-quorum.img"_s.arg(shortName(spec));
+    const QString image = targetImageOf(spec);
     const QString conf
         = u"<target %1>\n    backing-store %2\n    write-cache off\n"
           "    initiator-address %3\n    initiator-address %4\n</target>\n"_s.arg(
               targetOf(spec), image, spec.nodes[0].clusterAddress, spec.nodes[1].clusterAddress);
-    return {
-        writeStep({server, u"/etc/tgt/conf.d/%1-quorum.conf"_s.arg(shortName(spec)), conf.toUtf8()},
-                  {}),
-        testedStep({.title = Message::tr("Export the quorum disk from %1", {server.text()})},
-                   {{server, visibleScript(exportScript, {targetOf(spec), image})}},
-                   {{server, visibleScript(isExportedScript, {targetOf(spec)}),
-                     Message::tr("%1 does not export the quorum disk. Check “tgt-admin -s”.",
-                                 {server.text()})}})};
+    return {writeStep({server, targetFileOf(spec), conf.toUtf8()}, {}),
+            testedStep({.title = Message::tr("Export the quorum disk from %1", {server.text()})},
+                       {{server, visibleScript(exportScript, {targetOf(spec), image})}},
+                       {{server, visibleScript(isExportedScript, {targetOf(spec)}),
+                         Message::tr("%1 does not export the quorum disk. Check “tgt-admin -s”.",
+                                     {server.text()})}})};
 }
 
 Step loginStep(const SetupSpec &spec, const NodeName &node)
@@ -121,6 +145,29 @@ std::vector<Step> quorumDiskSteps(const SetupState &state)
     for (const NodeName &node : spec.nodeNames())
         steps.push_back(loginStep(spec, node));
     steps.push_back(labelStep(spec));
+    return steps;
+}
+
+std::vector<Step> quorumDiskRemovalSteps(const SetupState &state)
+{
+    const SetupSpec &spec = state.spec;
+    const NodeName &server = spec.quorumServer;
+    const QString target = targetOf(spec);
+    std::vector<Step> steps;
+    for (const NodeName &node : spec.nodeNames())
+        steps.push_back(testedStep(
+            {.title = Message::tr("Disconnect %1 from the quorum disk", {node.text()}),
+             .timeout = 150s},
+            {{node, visibleScript(logoutScript, {target})}},
+            {{node, visibleScript(isLoggedOutScript, {target}),
+              Message::tr("%1 is still connected to the quorum disk.", {node.text()})}}));
+    if (state.of(server).hasProgram("tgtadm"))
+        steps.push_back(testedStep(
+            {.title = Message::tr("Delete the quorum disk on %1", {server.text()})},
+            {{server,
+              visibleScript(unexportScript, {target, targetFileOf(spec), targetImageOf(spec)})}},
+            {{server, visibleScript(R"(! test -e "$1")", {targetImageOf(spec)}),
+              Message::tr("%1 still has the quorum disk.", {server.text()})}}));
     return steps;
 }
 } // namespace Core::Pve3

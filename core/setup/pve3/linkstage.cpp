@@ -3,6 +3,7 @@
 #include "core/setup/pve3/linkstage.h"
 
 #include "core/setup/networkstage.h"
+#include "core/setup/pve3/records.h"
 #include "core/setup/setupsteps.h"
 
 #include <QHostAddress>
@@ -17,6 +18,11 @@ namespace
 QString interfacesOf(const SetupState &state, const SetupNode &node)
 {
     return QString::fromUtf8(state.of(node.name).decoded("interfaces"));
+}
+
+QString linkRecord(const SetupNode &node)
+{
+    return node.replicationInterface + u' ' + node.replicationAddress;
 }
 
 bool needsSaving(const SetupState &state, const SetupNode &node)
@@ -73,6 +79,12 @@ StageReport checkLinks(const SetupState &state)
                 Message::tr("/etc/network/interfaces on %1 is unreadable or already uses %2. "
                             "Choose another interface, or configure it by hand.",
                             {node.name.text(), node.replicationInterface}));
+        if (state.of(node.name).has("interfaces-pending"))
+            report.block(
+                "setup.interface.pending",
+                Message::tr("%1 has pending network changes, which would replace the address at "
+                            "the next boot. Apply or revert them in Proxmox VE first.",
+                            {node.name.text()}));
         report = report.concluded(StageState::Ready, Message::tr("Replication link to configure"));
     }
     return report;
@@ -82,8 +94,64 @@ void planLinks(const StageRequest &request, ActionPlan &plan)
 {
     networkStage().plan({withSavedLinks(request.state), request.snapshot}, plan);
     for (const SetupNode &node : request.state.spec.nodes) {
-        if (needsSaving(request.state, node))
-            plan.steps.push_back(saveLinkStep(request.state, node));
+        if (!needsSaving(request.state, node))
+            continue;
+        plan.steps.push_back(recordStep(Message::tr("Record the start of this stage"), {node.name},
+                                        u"link"_s, linkRecord(node)));
+        plan.steps.push_back(saveLinkStep(request.state, node));
+    }
+}
+
+// Does not match a section to which options were added.
+QRegularExpression savedSection(const SetupNode &node)
+{
+    return QRegularExpression(
+        uR"(^auto %1\niface %1 inet static\n\s+address\s+%2\n\s+netmask\s+\S+\n(?=\s*(\z|^auto |^iface )))"_s
+            .arg(QRegularExpression::escape(node.replicationInterface),
+                 QRegularExpression::escape(node.replicationAddress)),
+        QRegularExpression::MultilineOption);
+}
+
+void addLinkRemoval(const SetupState &state, const SetupNode &node, ActionPlan &plan)
+{
+    const QString before = interfacesOf(state, node);
+    const QString after = QString(before).replace(
+        savedSection(node), u"iface %1 inet manual\n"_s.arg(node.replicationInterface));
+    if (after != before)
+        plan.steps.push_back(
+            writeStep({node.name, u"/etc/network/interfaces"_s, after.toUtf8()}, before.toUtf8()));
+    else if (!needsSaving(state, node))
+        block(plan, "setup.interface.edited",
+              Message::tr("The settings of %2 on %1 were edited after setup. Remove them by hand.",
+                          {node.name.text(), node.replicationInterface}));
+    const QString address = u"%1/%2"_s.arg(node.replicationAddress).arg(node.replicationPrefix);
+    if (state.of(node.name).interfaceWith(node.replicationAddress) == node.replicationInterface)
+        plan.steps.push_back(
+            testedStep({.title = Message::tr("Remove the address from %1", {node.name.text()})},
+                       {{node.name,
+                         commandLine({u"ip"_s, u"address"_s, u"del"_s, address, u"dev"_s,
+                                      node.replicationInterface})}},
+                       {{node.name, visibleScript(R"(! ip -o address | grep -F " $1 ")", {address}),
+                         Message::tr("%1 still has the address.", {node.name.text()})}}));
+    plan.steps.push_back(forgetStep({node.name}, u"link"_s));
+}
+
+void undoLinks(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    plan.title = Message::tr("Remove the replication link");
+    for (const SetupNode &node : state.spec.nodes) {
+        if (recordOn(state, node.name, u"link"_s) == linkRecord(node))
+            addLinkRemoval(state, node, plan);
+    }
+    for (const SetupNode &node : plan.steps.empty() ? QList<SetupNode>() : state.spec.nodes) {
+        const MachineSurvey &survey = state.of(node.name);
+        const QByteArray conf = survey.decoded("cluster-conf");
+        if (survey.has("drbd-files") || survey.has("unmanaged-data") || conf.contains("<altname")
+            || survey.value("own-address").split(u' ').contains(node.replicationAddress))
+            block(plan, "setup.link.used",
+                  Message::tr("corosync, DRBD or a guest on %1 may be using this link.",
+                              {node.name.text()}));
     }
 }
 
@@ -104,7 +172,7 @@ Stage linkStage()
                           "a direct cable."),
             .check = checkLinks,
             .plan = planLinks,
-            .undo = nullptr,
+            .undo = undoLinks,
             .allSteps = allLinkSteps};
 }
 } // namespace Core::Pve3

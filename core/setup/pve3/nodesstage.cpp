@@ -18,12 +18,8 @@ void checkName(const SetupState &state, const SetupNode &node, StageReport &repo
     const QString hostname = survey.value("hostname");
     const QStringList resolved = survey.value("own-address").split(u' ');
     if (hostname != node.name.text())
-        report.block(
-            "setup.hostname",
-            Message::tr("The host name of %1 is “%2”. cman and DRBD require the same name. "
-                        "Rename the node in the profile.",
-                        {node.name.text(), hostname}));
-    else if (!QHostAddress(node.clusterAddress).isNull() && !resolved.contains(node.clusterAddress))
+        return checkHostname(state, node.name, report);
+    if (!QHostAddress(node.clusterAddress).isNull() && !resolved.contains(node.clusterAddress))
         report.block(
             "setup.hosts",
             Message::tr("The name of %1 resolves to “%2” instead of its cluster address %3. "
@@ -60,6 +56,17 @@ void planNodes(const StageRequest &request, ActionPlan &plan)
     plan.steps = installSteps(request.state, allPackages);
 }
 } // namespace
+
+void checkHostname(const SetupState &state, const NodeName &node, StageReport &report)
+{
+    const QString hostname = state.of(node).value("hostname");
+    if (hostname != node.text())
+        report.block(
+            "setup.hostname",
+            Message::tr("The host name of %1 is “%2”. cman and DRBD require the same name. "
+                        "Rename the node in the profile.",
+                        {node.text(), hostname}));
+}
 
 Stage nodesStage()
 {

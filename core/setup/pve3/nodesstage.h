@@ -12,6 +12,8 @@ inline constexpr Package iscsiPackage{"open-iscsi", "iscsiadm"};
 inline constexpr Package drbdPackage{"drbd8-utils", "drbdadm"};
 inline constexpr Package partedPackage{"parted", "parted"};
 
+void checkHostname(const SetupState &state, const NodeName &node, StageReport &report);
+
 // The Servers stage: checks names and clocks, and installs the packages on new nodes.
 Stage nodesStage();
 } // namespace Core::Pve3

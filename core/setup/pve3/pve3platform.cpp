@@ -4,9 +4,12 @@
 
 #include "core/setup/pve3/cmanstage.h"
 #include "core/setup/pve3/drbdstage.h"
+#include "core/setup/pve3/drbdsurvey.h"
 #include "core/setup/pve3/ipmistage.h"
 #include "core/setup/pve3/linkstage.h"
 #include "core/setup/pve3/nodesstage.h"
+#include "core/setup/pve3/outletstage.h"
+#include "core/setup/pve3/outletsteps.h"
 #include "core/setup/pve3/pve3survey.h"
 #include "core/setup/pve3/quorumdiskstage.h"
 #include "core/setup/pve3/teststages.h"
@@ -20,7 +23,8 @@ QByteArray surveyOfPve3(const SetupSpec &spec, const NodeName &machine)
 {
     if (machine == spec.quorumServer)
         return Pve3::targetSurvey;
-    return Pve3::nodeSurvey + Pve3::drbdSurvey(spec.node(machine)) + Pve3::vmSurvey(spec);
+    return Pve3::nodeSurvey + Pve3::drbdSurvey(spec.node(machine)) + Pve3::vmSurvey(spec)
+        + Pve3::outletSurvey(spec);
 }
 } // namespace
 
@@ -30,7 +34,7 @@ Platform pve3Platform()
             .test = "[ -d /etc/pve ] && command -v cman_tool >/dev/null",
             .survey = surveyOfPve3,
             .stages = {Pve3::nodesStage(), Pve3::linkStage(), Pve3::cmanStage(), Pve3::ipmiStage(),
-                       Pve3::quorumDiskStage(), Pve3::drbdStage(), Pve3::vmStage(),
-                       Pve3::migrationTestStage(), Pve3::failoverTestStage()}};
+                       Pve3::outletStage(), Pve3::quorumDiskStage(), Pve3::drbdStage(),
+                       Pve3::vmStage(), Pve3::migrationTestStage(), Pve3::failoverTestStage()}};
 }
 } // namespace Core

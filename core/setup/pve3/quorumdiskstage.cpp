@@ -5,6 +5,7 @@
 #include "core/clusterconf/draft.h"
 #include "core/setup/pve3/cmanstage.h"
 #include "core/setup/pve3/confchange.h"
+#include "core/setup/pve3/fenceconf.h"
 #include "core/setup/pve3/ipmistage.h"
 #include "core/setup/pve3/iscsisteps.h"
 #include "core/setup/pve3/pve3survey.h"
@@ -116,6 +117,19 @@ void checkTargetHost(const SetupState &state, StageReport &report)
             Message::tr("%1 has no apt-get. Install these packages by hand: %2", {name, u"tgt"_s}));
 }
 
+// A target closes a session when a second one logs in under the same name and session ID.
+void checkInitiators(const SetupState &state, StageReport &report)
+{
+    const QString name = state.of(state.spec.nodes[0].name).value("initiator");
+    if (!name.isEmpty() && name == state.of(state.spec.nodes[1].name).value("initiator"))
+        report.warn(
+            "setup.quorum.initiator",
+            Message::tr("Both nodes have the iSCSI initiator name %1, so their sessions can "
+                        "replace each other. Change it in /etc/iscsi/initiatorname.iscsi on one "
+                        "node, and restart open-iscsi.",
+                        {name}));
+}
+
 StageReport checkQuorumDisk(const SetupState &state)
 {
     if (!isCmanUp(state))
@@ -135,6 +149,7 @@ StageReport checkQuorumDisk(const SetupState &state)
     if (const std::optional<StageReport> waiting = waitingForFencing(state))
         return *waiting;
     checkTargetHost(state, report);
+    checkInitiators(state, report);
     if (!isMasterWins(state.spec))
         report.warn(
             "setup.quorum.race",
@@ -203,24 +218,68 @@ void planQuorumDisk(const StageRequest &request, ActionPlan &plan)
     plan.touches << spec.quorumServer;
     warn(plan, "setup.quorum.guest",
          Message::tr("The quorum server must not be a guest of this cluster."));
-    plan.steps = quorumDiskSteps(state);
+    if (!isRecorded(state, u"quorum-disk"_s))
+        plan.steps.push_back(claimStep(spec.nodeNames(), u"quorum-disk"_s));
+    append(plan.steps, quorumDiskSteps(state));
     // The restarts come first: with two_node, the other node keeps quorum alone.
     SetupState prepared = state;
     if (!nodesToRestart(state).isEmpty())
         checkRestartIsSafe(state, plan);
     if (!configOf(state).quorumDisk && isTokenShort(state)) {
-        plan.steps.push_back(recordStep(Message::tr("Record the start of this stage"),
+        plan.steps.push_back(recordStep(Message::tr("Record that cman must restart"),
                                         spec.nodeNames(), u"quorum-disk"_s, u"restart"_s));
         append(plan.steps, confChangeSteps(state, withLongToken, plan));
         prepared = stateAfter(state, withLongToken);
-    } else if (!isRecorded(state, u"quorum-disk"_s)) {
-        plan.steps.push_back(claimStep(spec.nodeNames(), u"quorum-disk"_s));
     }
     for (const NodeName &node : nodesToRestart(state))
         append(plan.steps, restartSteps(state, node));
     if (!configOf(state).quorumDisk)
         append(plan.steps, confChangeSteps(prepared, quorumDiskEdit(spec), plan));
     plan.steps.push_back(startDaemonsStep(spec));
+}
+
+Expected<Recipe> withoutQuorumDisk(const Document &document)
+{
+    Draft draft(document);
+    draft.apply({removeElement(document, draft.indexOf({u"quorumd"}))});
+    draft.set(draft.section("cman"), "two_node", u"1"_s);
+    draft.set(draft.section("cman"), "expected_votes", u"1"_s);
+    return draft.finished(0, {});
+}
+
+// Without <quorumd>, the init script would leave qdiskd running, and cman could not stop.
+Step stopDaemonStep(const NodeName &node)
+{
+    constexpr auto script = R"(cman_tool status | grep '^Quorum: 1\b' &&
+start-stop-daemon --stop --oknodo --retry TERM/150 --name qdiskd)";
+    return testedStep({.title = Message::tr("Stop qdiskd on %1", {node.text()}), .timeout = 5min},
+                      {{node, visibleScript(script)}},
+                      {{node, visibleScript("! cman_tool status | grep '^Quorum device votes:'"),
+                        Message::tr("%1 still counts the quorum disk.", {node.text()})},
+                       seesBothNodes(node)});
+}
+
+// The votes change first: from then on, one node has quorum without the disk.
+void undoQuorumDisk(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    const std::optional<QuorumDisk> disk = configOf(state).quorumDisk;
+    plan.title = Message::tr("Remove the quorum disk");
+    if (!isRecorded(state, u"quorum-disk"_s) || (disk && disk->label != quorumDiskLabel))
+        return;
+    if (const std::optional<StageReport> waiting = waitingForFencing(state))
+        return block(plan, "setup.waiting", waiting->summary);
+    warn(plan, "setup.quorum.removed",
+         Message::tr("Without the quorum disk, nodes that lose contact try to fence each other."));
+    if (disk)
+        plan.steps = confChangeSteps(state, withoutQuorumDisk, plan);
+    for (const NodeName &node : state.spec.nodeNames())
+        plan.steps.push_back(stopDaemonStep(node));
+    append(plan.steps, quorumDiskRemovalSteps(state));
+    if (!state.surveys.contains(state.spec.quorumServer))
+        warn(plan, "setup.quorum.target",
+             Message::tr("The quorum server is unreachable, so its iSCSI target is not removed."));
+    plan.steps.push_back(forgetStep(state.spec.nodeNames(), u"quorum-disk"_s));
 }
 
 std::vector<Step> allQuorumDiskSteps(const SetupSpec &spec)
@@ -241,7 +300,7 @@ Stage quorumDiskStage()
                           "node continues when the nodes lose contact."),
             .check = checkQuorumDisk,
             .plan = planQuorumDisk,
-            .undo = nullptr,
+            .undo = undoQuorumDisk,
             .allSteps = allQuorumDiskSteps,
             .settings = {voteSetting}};
 }

@@ -44,4 +44,9 @@ Step claimStep(const QList<NodeName> &nodes, const QString &name)
 {
     return recordStep(Message::tr("Record the start of this stage"), nodes, name, u"yes"_s);
 }
+
+Step forgetStep(const QList<NodeName> &nodes, const QString &name)
+{
+    return recordStep(Message::tr("Delete the record of this stage"), nodes, name, {});
+}
 } // namespace Core::Pve3

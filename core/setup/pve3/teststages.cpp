@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/teststages.h"
 
+#include "core/setup/pve3/outletstage.h"
 #include "core/setup/pve3/records.h"
 #include "core/setup/pve3/vmstage.h"
+#include "core/setup/pve3/vmsteps.h"
 #include "core/setup/setupsteps.h"
 #include "core/stack/stacks.h"
 
@@ -83,13 +85,15 @@ bool hasPassedNetworkDrill(const SetupState &state)
 StageReport checkDrill(const SetupState &state)
 {
     StageReport report;
-    report.warn(
-        "setup.drill.mains",
-        Message::tr(
-            "The article's last test, pulling the power cord, cannot fail over and is not run. "
-            "The BMC loses power too, so fencing fails and no guest restarts until you "
-            "acknowledge the fence by hand. A second power supply or a switched PDU closes this "
-            "gap."));
+    if (!hasSecondMethods(state))
+        report.warn(
+            "setup.drill.mains",
+            Message::tr(
+                "The article's last test, pulling the power cord, cannot fail over and is not run. "
+                "The BMC loses power too, so fencing fails and no guest restarts until you "
+                "acknowledge the fence by hand. A second power supply or a switched PDU closes "
+                "this "
+                "gap."));
     if (hasPassedNetworkDrill(state) && isRecorded(state, u"power-drill"_s))
         return report.concluded(StageState::Done, Message::tr("Two failovers passed"));
     if (const std::optional<StageReport> waiting = waitingForGuest(state))

@@ -4,12 +4,13 @@
 
 #include "core/setup/commonsettings.h"
 #include "core/setup/pve3/confchange.h"
+#include "core/setup/pve3/drbdstage.h"
+#include "core/setup/pve3/fenceconf.h"
 #include "core/setup/pve3/ipmistage.h"
 #include "core/setup/pve3/pve3survey.h"
 #include "core/setup/pve3/records.h"
+#include "core/setup/pve3/vmsteps.h"
 #include "core/setup/setupsteps.h"
-
-#include <QLocale>
 
 #include <algorithm>
 
@@ -24,31 +25,8 @@ constexpr auto guestSurvey
     = R"sh(cat /etc/pve/nodes/*/qemu-server/$guest.conf | sed -n '/^\[/q; s/^/guest-conf /p'
 holds guest-bridge test -d "/sys/class/net/$bridge"
 [ -z "$image" ] || holds guest-image test -r "$image"
+[ -z "$image" ] || qemu-img --help | holds image-compare grep '^ *compare '
 )sh";
-
-constexpr auto importScript = R"sh(qm status "$1" | grep -q stopped && lvchange -ay "$2" &&
-qemu-img convert -O raw "$3" "$2" && sync)sh";
-
-// The volume may be larger than the image, and hold old blocks after its end.
-constexpr auto compareScript = R"sh(result=$(qemu-img compare -F raw "$2" "$1") && exit
-[ "$(echo "$result" | sed -n 's/.*mismatch at offset \([0-9]*\).*/\1/p')" -ge \
-  "$(qemu-img info "$2" | sed -n 's/^virtual size.*(\([0-9]*\) bytes.*/\1/p')" ])sh";
-
-QString bridgeOf(const SetupSpec &spec)
-{
-    const QString bridge = spec.settings[guestBridgeSetting()];
-    return bridge.isEmpty() ? u"vmbr0"_s : bridge;
-}
-
-QString imageOf(const SetupSpec &spec)
-{
-    return spec.settings[guestImageSetting()];
-}
-
-bool isIso(const SetupSpec &spec)
-{
-    return imageOf(spec).endsWith(u".iso", Qt::CaseInsensitive);
-}
 
 QString recordName(const SetupSpec &spec)
 {
@@ -91,10 +69,26 @@ bool hasCdImage(const SetupState &state)
     });
 }
 
+// The ID may have been taken by hand after an interrupted run had recorded it.
+bool isUnfinished(const SetupState &state)
+{
+    return isRecorded(state, recordName(state.spec))
+        && firstOf(state)
+               .values("guest-conf")
+               .contains(u"name: "_s + state.spec.settings[guestNameSetting()]);
+}
+
+bool runsAnywhere(const SetupState &state)
+{
+    return std::ranges::any_of(state.spec.nodeNames(), [&state](const NodeName &node) {
+        return runningGuests(state.of(node)).contains(guestIdOf(state.spec));
+    });
+}
+
 void checkNewGuest(const SetupState &state, StageReport &report)
 {
     const SetupSpec &spec = state.spec;
-    if (exists(state) && !isRecorded(state, recordName(spec)))
+    if (exists(state) && !isUnfinished(state))
         report.block("setup.guest.taken",
                      Message::tr("Guest %1 already exists. Enter a free ID.", {guestIdOf(spec)}));
     for (const NodeName &node : spec.nodeNames()) {
@@ -106,10 +100,17 @@ void checkNewGuest(const SetupState &state, StageReport &report)
         report.warn("setup.guest.empty",
                     Message::tr("Without an image, the guest starts with an empty disk. That is "
                                 "enough for the tests."));
-    else if (imageOf(spec).startsWith(u'/') && !firstOf(state).has("guest-image"))
+    else if ((isDiskImage(spec) || imageOf(spec).startsWith(u'/'))
+             && !firstOf(state).has("guest-image"))
         report.block("setup.guest.image",
                      Message::tr("%1 cannot read %2. Copy the file there first.",
                                  {spec.nodes[0].name.text(), imageOf(spec)}));
+    else if (isDiskImage(spec) && !firstOf(state).has("image-compare"))
+        report.block(
+            "setup.guest.compare",
+            Message::tr(
+                "qemu-img on %1 is too old to verify a copy. Use an ISO, or update Proxmox VE.",
+                {spec.nodes[0].name.text()}));
 }
 
 StageReport checkVm(const SetupState &state)
@@ -119,15 +120,17 @@ StageReport checkVm(const SetupState &state)
     if (id.isEmpty())
         return report.concluded(StageState::Skipped, Message::tr("No guest ID entered"));
     if (isCmanUp(state) && isUnderHa(state) && isManagerRunning(state)) {
-        if (guestHost(state).isEmpty())
-            report.warn("setup.guest.stopped", Message::tr("Guest %1 is not running.", {id}));
+        if (!runsAnywhere(state))
+            return {.state = StageState::Waiting,
+                    .summary = Message::tr("Guest %1 is stopped", {id})};
         return report.concluded(StageState::Done, Message::tr("Guest %1 under HA", {id}));
     }
     if (const std::optional<StageReport> waiting = waitingForFencing(state))
         return *waiting;
     if (isUnderHa(state))
         return report.concluded(StageState::Ready, Message::tr("rgmanager to start"));
-    if (!firstOf(state).values("storage").contains(u"drbd1"))
+    if (!firstOf(state).values("storage").contains(u"drbd1")
+        || drbdStage().check(state).state != StageState::Done)
         return {.state = StageState::Waiting, .summary = Message::tr("Requires the storage drbd1")};
     if (!isCreated(state)) {
         checkNewGuest(state, report);
@@ -143,61 +146,6 @@ StageReport checkVm(const SetupState &state)
     return report.concluded(StageState::Ready, Message::tr("Guest to put under HA"));
 }
 
-Step createVmStep(const SetupSpec &spec)
-{
-    const NodeName &node = spec.nodes[0].name;
-    const QString id = guestIdOf(spec);
-    const double gibibytes = double(mebibytesOf(spec.settings[guestDiskSetting()])) / 1024;
-    QStringList words{u"qm"_s,
-                      u"create"_s,
-                      id,
-                      u"--name"_s,
-                      spec.settings[guestNameSetting()],
-                      u"--memory"_s,
-                      spec.settings[guestMemorySetting()],
-                      u"--ostype"_s,
-                      u"l26"_s,
-                      u"--net0"_s,
-                      u"virtio,bridge="_s + bridgeOf(spec),
-                      u"--virtio0"_s,
-                      u"drbd1:"_s + QString::number(gibibytes, 'f', QLocale::FloatingPointShortest),
-                      u"--bootdisk"_s,
-                      u"virtio0"_s};
-    if (isIso(spec))
-        words << u"--ide2"_s << imageOf(spec) + u",media=cdrom"_s;
-    return testedStep(
-        {.title = Message::tr("Create guest %1 on %2", {id, node.text()}), .timeout = 2min},
-        {{node, commandLine(words)}},
-        {{node, visibleScript(R"(qm config "$1" | grep '^virtio0: drbd1:')", {id}),
-          Message::tr("Guest %1 has no disk on drbd1.", {id})}});
-}
-
-Step importStep(const SetupSpec &spec)
-{
-    const NodeName &node = spec.nodes[0].name;
-    const QString id = guestIdOf(spec);
-    const QString volume = u"/dev/drbd1vg/vm-%1-disk-1"_s.arg(id);
-    Command compare = visibleScript(compareScript, {volume, imageOf(spec)});
-    compare.timeout = 4h;
-    const StateTest copied{node, compare,
-                           Message::tr("The guest's disk differs from %1.", {imageOf(spec)})};
-    Step step = testedStep(
-        {.title = Message::tr("Copy %1 to the guest's disk", {imageOf(spec)}), .timeout = 4h},
-        {{node, visibleScript(importScript, {id, volume, imageOf(spec)})}}, {});
-    step.verify = [copied](Shell &shell) { return awaitTests(shell, {copied}, 0s); };
-    return step;
-}
-
-Step startVmStep(const SetupSpec &spec)
-{
-    const NodeName &node = spec.nodes[0].name;
-    const QString id = guestIdOf(spec);
-    return testedStep({.title = Message::tr("Start guest %1", {id}), .timeout = 2min},
-                      {{node, commandLine({u"qm"_s, u"start"_s, id})}},
-                      {{node, visibleScript(R"(qm status "$1" | grep running)", {id}),
-                        Message::tr("Guest %1 is not running.", {id})}});
-}
-
 std::vector<Step> creationSteps(const SetupState &state)
 {
     const SetupSpec &spec = state.spec;
@@ -205,12 +153,12 @@ std::vector<Step> creationSteps(const SetupState &state)
     std::vector<Step> steps{claimStep({node}, recordName(spec))};
     if (!exists(state))
         steps.push_back(createVmStep(spec));
-    if (!imageOf(spec).isEmpty() && !isIso(spec))
+    if (isDiskImage(spec))
         steps.push_back(importStep(spec));
     steps.push_back(recordStep(Message::tr("Record that the guest is complete"), {node},
                                recordName(spec), u"created"_s));
     if (isIso(spec))
-        steps.push_back(startVmStep(spec));
+        steps.push_back(startVmStep(node, guestIdOf(spec)));
     return steps;
 }
 
@@ -250,6 +198,12 @@ void planVm(const StageRequest &request, ActionPlan &plan)
     if (!isUnderHa(state) && !isCreated(state)) {
         plan.title = Message::tr("Create guest %1 on %2", {id, state.spec.nodes[0].name.text()});
         plan.steps = creationSteps(state);
+        if (exists(state) && isDiskImage(state.spec)) {
+            warn(plan, "setup.guest.overwrite",
+                 Message::tr("The disk of guest %1 will be overwritten with %2.",
+                             {id, imageOf(state.spec)}));
+            plan.confirmation = {ConfirmationKind::TypeName, id, false};
+        }
         return;
     }
     plan.title = Message::tr("Put guest %1 under HA", {id});
@@ -257,6 +211,41 @@ void planVm(const StageRequest &request, ActionPlan &plan)
         warn(plan, "setup.guest.restart",
              Message::tr("rgmanager may restart guest %1 when it takes over.", {id}));
     addHaSteps(state, plan);
+}
+
+// rgmanager stops a service that leaves cluster.conf, at a moment of its own choosing.
+void undoVm(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    const QString id = guestIdOf(state.spec);
+    const NodeName host = guestHost(state);
+    plan.title = Message::tr("Remove guest %1 from HA", {id});
+    if (!isCreated(state) || !isUnderHa(state))
+        return;
+    if (!isCmanUp(state) || (host.isEmpty() && runsAnywhere(state)))
+        return block(plan, "setup.waiting", waitingForCluster().summary);
+    note(plan, "setup.guest.kept", Message::tr("Guest %1 and its disk are kept.", {id}));
+    if (!host.isEmpty()) {
+        warn(plan, "setup.guest.restart",
+             Message::tr("Guest %1 will be shut down and started again.", {id}));
+        plan.confirmation = {ConfirmationKind::TypeName, id, false};
+        plan.changes.guests.insert(id.toInt(),
+                                   {.kind = GuestChangeKind::Restarts,
+                                    .name = state.spec.settings[guestNameSetting()],
+                                    .to = host});
+        plan.steps.push_back(
+            testedStep({.title = Message::tr("Shut down guest %1", {id}),
+                        .timeout = 5min,
+                        .pointOfNoReturn = true},
+                       {{host, commandLine({u"clusvcadm"_s, u"-d"_s, u"pvevm:"_s + id})}},
+                       {{host, visibleScript(R"(qm status "$1" | grep stopped)", {id}),
+                         Message::tr("Guest %1 is still running on %2", {id, host.text()})}}));
+    }
+    const ConfEdit removal
+        = [vmid = id.toInt()](const Document &conf) { return withoutGuestUnderHa(conf, vmid); };
+    append(plan.steps, confChangeSteps(state, removal, plan));
+    if (!host.isEmpty())
+        plan.steps.push_back(startVmStep(host, id));
 }
 
 std::vector<Step> allVmSteps(const SetupSpec &spec)
@@ -277,11 +266,6 @@ QByteArray vmSurvey(const SetupSpec &spec)
         return {};
     return "guest=" + quoted(guestIdOf(spec)) + " bridge=" + quoted(bridgeOf(spec))
         + " image=" + quoted(imageOf(spec)) + '\n' + guestSurvey;
-}
-
-QString guestIdOf(const SetupSpec &spec)
-{
-    return spec.settings[guestIdSetting()];
 }
 
 NodeName guestHost(const SetupState &state)
@@ -312,7 +296,7 @@ Stage vmStage()
                                    "restart it when its node fails."),
             .check = checkVm,
             .plan = planVm,
-            .undo = nullptr,
+            .undo = undoVm,
             .allSteps = allVmSteps,
             .settings = {guestIdSetting(), guestNameSetting(), guestMemorySetting(),
                          guestDiskSetting(), guestBridgeSetting(), guestImageSetting()}};

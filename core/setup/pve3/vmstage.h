@@ -8,7 +8,6 @@ namespace Core::Pve3
 {
 // The part of the survey that reads the first guest's configuration.
 QByteArray vmSurvey(const SetupSpec &spec);
-QString guestIdOf(const SetupSpec &spec); // empty: no guest is wanted
 // The only node that runs the first guest; empty if there is none.
 NodeName guestHost(const SetupState &state);
 // For the tests that need the guest running under HA: why they are skipped or must wait.

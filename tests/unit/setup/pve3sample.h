@@ -3,11 +3,11 @@
 #pragma once
 
 #include "core/setup/pve3/confchange.h"
-#include "core/setup/pve3/ipmistage.h"
+#include "core/setup/pve3/fenceconf.h"
 #include "core/setup/stages.h"
 #include "tests/setupsample.h"
 
-// Two Proxmox VE 3 nodes at three moments of their setup, reduced to the facts that matter.
+// Two Proxmox VE 3 nodes at four moments of their setup, reduced to the facts that matter.
 namespace Pve3Sample
 {
 using SetupSample::n1;
@@ -94,6 +94,19 @@ inline Core::SetupState fenced()
             "record-fencing yes\nfence-members 2\nfence-victims 0\nfence-join yes\n" + cmanFact(1));
     set(state, n1, "record-fence-test 192.0.2.12:623");
     set(state, n2, "record-fence-test 192.0.2.11:623");
+    return state;
+}
+
+inline Core::SetupState replicated()
+{
+    Core::SetupState state = fenced();
+    setBoth(
+        state,
+        "record-storage sdb\ndisk-use partition sdb1\npartition binome-r1\npartition binome-r2\n"
+        "metadata r1\nmetadata r2\nresource-file r1\nresource-file r2\ndrbd-files yes\n"
+        "drbd-resource r1\ndrbd-resource r2\nstorage drbd1\nstorage drbd2\n"
+        "r1-state Connected Primary/Primary UpToDate/UpToDate\n"
+        "r2-state Connected Primary/Primary UpToDate/UpToDate");
     return state;
 }
 

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/setup/pve3/drbdfiles.h"
 #include "core/setup/runbook.h"
 #include "tests/testmain.h"
 #include "tests/unit/setup/pve3sample.h"
@@ -160,77 +159,86 @@ private slots:
         QCOMPARE(commandsOf("quorum-server", state), u"setup.quorum.guests"_s);
     }
 
-    void thePartitionsFitTheSmallerDisk()
+    void pendingNetworkChangesWouldDropTheAddress()
     {
-        SetupState state = fenced();
-        set(state, n1, "disk-sectors 4194304");
-        QCOMPARE(commandsOf("storage", state).count(u"set -- /dev/sdb 512 1023\n"), 2);
-        QCOMPARE(planOf("storage", state).confirmation.expected, u"S-n1 S-n2"_s);
+        SetupState state = installed();
+        set(state, n2, "interfaces-pending yes");
+        QCOMPARE(commandsOf("network", state), u"setup.interface.pending"_s);
     }
 
-    void drbdFencesUnlessTheArticleIsChosen()
+    void undoRemovesOnlyItsOwnUnusedLink()
     {
-        SetupState state = fenced();
-        QCOMPARE(commandsOf("storage", state).count(u"fencing resource-and-stonith;"), 2);
-        state.spec.settings.given[u"drbdFencing"_s] = u"none"_s;
-        QVERIFY(commandsOf("storage", state).contains(u"verify-alg md5"));
-        QVERIFY(!commandsOf("storage", state).contains(u"fence-peer"));
+        SetupState state = installed();
+        const SetupNode &node = state.spec.nodes[0];
+        const QByteArray address = node.replicationAddress.toUtf8();
+        const QByteArray saved = "auto lo\n\nauto cross\niface cross inet static\n\taddress  "
+            + address + "\n\tnetmask  255.255.255.0\n";
+        set(state, n1, "address " + address + " cross\ninterfaces " + saved.toBase64());
+        QCOMPARE(commandsOf("network", state, StageDirection::Undo), u"setup.nothing"_s);
+        set(state, n1, "record-link cross " + address);
+        const QString commands = commandsOf("network", state, StageDirection::Undo);
+        QVERIFY2(commands.contains(u"+ iface cross inet manual")
+                     && commands.contains(u"ip address del"),
+                 qPrintable(commands));
+        set(state, n2, "drbd-files yes");
+        QCOMPARE(commandsOf("network", state, StageDirection::Undo), u"setup.link.used"_s);
+        set(state, n2, "drbd-files");
+        set(state, n1, "interfaces " + (saved + "\tmtu 9000\n").toBase64());
+        QCOMPARE(commandsOf("network", state, StageDirection::Undo), u"setup.interface.edited"_s);
     }
 
-    void aResumedStorageStageOverwritesNothing()
+    void aFileThatCmanHasNotLoadedIsNotGreen()
     {
-        SetupState state = fenced();
-        setBoth(state,
-                "record-storage sdb\ndisk-use partition sdb1\npartition binome-r1\npartition "
-                "binome-r2\nmetadata r1\nresource-file r1\n"
-                "r1-state SyncSource Primary/Secondary UpToDate/Inconsistent");
-        const QString commands = commandsOf("storage", state);
-        QVERIFY(!commands.contains(u"parted") && !commands.contains(u"r1.res"));
-        QCOMPARE(commands.count(u"create-md"), 2); // r2 on both nodes
-        QCOMPARE(commands.count(u"--overwrite-data-of-peer"), 1);
+        QCOMPARE(stateOf("cluster", fenced()), StageState::Done);
+        const SetupState state = Pve3::stateAfter(
+            fenced(), [](const Document &conf) { return withGuestUnderHa(conf, 100); });
+        QCOMPARE(commandsOf("cluster", state), u"setup.cluster.version"_s);
     }
 
-    void aSplitBrainIsNotRepairedBySetup()
+    void fencingIsDoneForAProfileWithoutBmcs()
     {
         SetupState state = fenced();
-        setBoth(state,
-                "record-storage sdb\nstorage drbd1\nstorage drbd2\nr1-state Connected "
-                "Primary/Primary UpToDate/UpToDate\n"
-                "r2-state SyncSource Primary/Primary UpToDate/Inconsistent");
-        QCOMPARE(stateOf("storage", state), StageState::Done);
-        setBoth(state, "r1-state StandAlone Primary/Unknown UpToDate/DUnknown");
-        QCOMPARE(commandsOf("storage", state), u"setup.drbd.degraded"_s);
+        for (SetupNode &node : state.spec.nodes)
+            node.bmcHost.clear();
+        QCOMPARE(stateOf("fencing", state), StageState::Done);
     }
 
-    void theLvmFilterKeepsOtherPatterns()
-    {
-        const QByteArray hidden
-            = Pve3::withHiddenPartitions("devices {\n  filter = [ \"a/.*/\" ]\n}\n", u"/dev/sdb"_s);
-        QCOMPARE(hidden, "devices {\n  filter = [ \"r|^/dev/sdb[12]$|\" ]\n}\n");
-        QCOMPARE(Pve3::withHiddenPartitions(hidden, u"/dev/sdb"_s), hidden);
-        QCOMPARE(
-            Pve3::withHiddenPartitions("devices {\nfilter = [ \"r|zd|\" ]\n}", u"/dev/nvme0n1"_s),
-            "devices {\nfilter = [ \"r|^/dev/nvme0n1p[12]$|\", \"r|zd|\" ]\n}");
-    }
-
-    void anotherGuestIsNeverTouched()
+    void existingDevicesRequireTheFenceDomain()
     {
         SetupState state = fenced();
-        setBoth(state, "storage drbd1");
-        QVERIFY(commandsOf("guest", state).contains(u"--virtio0 drbd1:32 "));
-        setBoth(state, "guest 100");
-        QCOMPARE(commandsOf("guest", state), u"setup.guest.taken"_s);
+        setBoth(state, "record-fencing");
+        QCOMPARE(stateOf("fencing", state), StageState::Done);
+        setBoth(state, "fence-members 1");
+        QCOMPARE(commandsOf("fencing", state), u"setup.fence.domain"_s);
     }
 
-    void haWaitsUntilTheCdIsRemoved()
+    void newDevicesDoNotInheritAnOldTest()
     {
-        SetupState state = fenced();
-        setBoth(state,
-                "storage drbd1\nguest 100\nrecord-guest-100 created\nguest-conf ide2: "
-                "local:iso/a.iso,media=cdrom");
-        QCOMPARE(commandsOf("guest", state), u"setup.guest.cdrom"_s);
-        setBoth(state, "guest-conf ide2: none,media=cdrom");
-        QVERIFY(commandsOf("guest", state).contains(u"<pvevm "));
+        SetupState state = clustered();
+        set(state, n1, "record-fence-test 192.0.2.12:623");
+        QVERIFY(commandsOf("fencing", state).contains(u"rm -f /var/lib/binome/setup/fence-test"));
+        QVERIFY(commandsOf("fencing", fenced(), StageDirection::Undo)
+                    .contains(u"rm -f /var/lib/binome/setup/fencing"));
+    }
+
+    void undoRestoresTheVotesBeforeItStopsTheDisk()
+    {
+        SetupState state = Pve3::stateAfter(fenced(), [](const Document &conf) {
+            return withQuorumDisk(conf, {.label = u"pve_quorum"_s});
+        });
+        QCOMPARE(commandsOf("quorum-server", state, StageDirection::Undo), u"setup.nothing"_s);
+        setBoth(state, "record-quorum-disk yes");
+        set(state, qs, "program tgtadm");
+        const QString commands = commandsOf("quorum-server", state, StageDirection::Undo);
+        qsizetype at = 0;
+        for (const char *part : {"two_node=\"1\"", "/cluster/ha/changes", "--name qdiskd",
+                                 "--logout", "tgt-admin --delete"}) {
+            at = commands.indexOf(QLatin1StringView(part), at);
+            QVERIFY2(at >= 0, part);
+        }
+        state.surveys.remove(qs);
+        const QString withoutServer = commandsOf("quorum-server", state, StageDirection::Undo);
+        QVERIFY(withoutServer.contains(u"--logout") && !withoutServer.contains(u"tgt-admin"));
     }
 
     void theRunbookHasTheWholeArticle()

@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/pve3/drbdsurvey.h"
+
+#include "core/setup/commonsettings.h"
+#include "core/setup/pve3/records.h"
+#include "core/setup/unuseddisk.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace Core::Pve3
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr qint64 mebibyte = 1024LL * 1024;
+
+constexpr auto storageSurvey = R"sh(sed -n 's/^lvm: */storage /p' /etc/pve/storage.cfg
+for resource in $(timeout 10 drbdadm sh-resources); do
+  fact drbd-resource "$resource"
+  fact "$resource-state" "$(for query in cstate role dstate; do timeout 10 drbdadm $query $resource; done | tr '\n' ' ')"
+done
+holds drbd-files grep -rs '^[[:space:]]*resource ' /etc/drbd.conf /etc/drbd.d
+)sh";
+
+// Runs after the probes of the disk, which set $stable.
+constexpr auto partitionSurvey = R"sh(for number in 1 2; do
+  case $stable in '') break;; */by-*/*) part=$stable-part$number;; *[0-9]) part=${stable}p$number;; *) part=$stable$number;; esac
+  fact partition "$(blkid -p -o value -s PART_ENTRY_NAME "$part")"
+  [ "$(blkid -p -o value -s TYPE "$part")" != drbd ] || fact metadata r$number
+  [ ! -s /etc/drbd.d/r$number.res ] || fact resource-file r$number
+done
+grep -q '^lvm: *drbd2$' /etc/pve/storage.cfg || encoded lvm-conf cat /etc/lvm/lvm.conf
+)sh";
+
+// The connection state, the roles and the disk states; each of them once for every volume.
+QString stateWordsOn(const SetupState &state, const NodeName &node, const QString &resource)
+{
+    return state.of(node).facts.value(resource + u"-state"_s).value(0);
+}
+
+ReplicaState replicaStateOn(const SetupState &state, const NodeName &node, const QString &resource)
+{
+    static const QRegularExpression roles(uR"( (Primary|Secondary)/\w+)"_s);
+    static const QRegularExpression inSync(
+        uR"(^((Connected|Verify[ST]) )+(UpToDate/UpToDate ?)+$)"_s);
+    static const QRegularExpression resync(uR"(Sync|WFBitMap)"_s);
+    const QString words = stateWordsOn(state, node, resource).remove(roles);
+    if (words.contains(inSync))
+        return ReplicaState::InSync;
+    if (words.contains(resync) && !words.contains(u"Diskless"))
+        return ReplicaState::Syncing;
+    if (words == u"Connected Inconsistent/Inconsistent")
+        return ReplicaState::Empty;
+    return ReplicaState::Degraded;
+}
+} // namespace
+
+QByteArray drbdSurvey(const SetupNode &node)
+{
+    const QString disk = node.settings[diskSetting()];
+    return storageSurvey + unusedDiskSurvey(disk) + (disk.isEmpty() ? "" : partitionSurvey);
+}
+
+QString diskOf(const SetupState &state, const NodeName &node)
+{
+    const QString found = surveyedDisk(state.of(node)).device;
+    return found.isEmpty() ? state.spec.node(node).settings[diskSetting()] : found;
+}
+
+QList<NodeName> nodesWithout(const SetupState &state, const char *fact, const QString &value)
+{
+    QList<NodeName> nodes = state.spec.nodeNames();
+    nodes.removeIf(
+        [&](const NodeName &node) { return state.of(node).values(fact).contains(value); });
+    return nodes;
+}
+
+// Partitions that an earlier installation left are data like any other.
+QList<NodeName> nodesToPartition(const SetupState &state)
+{
+    QList<NodeName> nodes = state.spec.nodeNames();
+    nodes.removeIf([&state](const NodeName &node) {
+        return recordOn(state, node, u"storage"_s) == diskOf(state, node).section(u'/', -1)
+            && state.of(node).values("partition") == QStringList{u"binome-r1"_s, u"binome-r2"_s};
+    });
+    return nodes;
+}
+
+// GPT takes the first and the last MiB.
+qint64 partitionMebibytes(const SetupState &state)
+{
+    const qint64 smaller = std::min(surveyedDisk(state.of(state.spec.nodes[0].name)).size,
+                                    surveyedDisk(state.of(state.spec.nodes[1].name)).size);
+    return std::max<qint64>(0, smaller / mebibyte - 2) / 2;
+}
+
+bool isShared(const SetupState &state, int number)
+{
+    return state.of(state.spec.nodes[0].name).values("storage").contains(u"drbd%1"_s.arg(number));
+}
+
+// The nodes are surveyed at different moments, so the earlier state counts.
+ReplicaState replicaStateOf(const SetupState &state, const QString &resource)
+{
+    return std::min(replicaStateOn(state, state.spec.nodes[0].name, resource),
+                    replicaStateOn(state, state.spec.nodes[1].name, resource));
+}
+
+bool isDualPrimary(const SetupState &state, const QString &resource)
+{
+    return stateWordsOn(state, state.spec.nodes[0].name, resource).contains(u" Primary/Primary ");
+}
+} // namespace Core::Pve3

@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/testmain.h"
+#include "tests/unit/setup/pve3sample.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+using namespace Pve3Sample;
+
+class TstPve3Guest : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void anotherGuestIsNeverTouched()
+    {
+        SetupState state = replicated();
+        QVERIFY(commandsOf("guest", state).contains(u"--virtio0 drbd1:32 "));
+        setBoth(state, "guest 100");
+        QCOMPARE(commandsOf("guest", state), u"setup.guest.taken"_s);
+    }
+
+    void haWaitsUntilTheCdIsRemoved()
+    {
+        SetupState state = replicated();
+        setBoth(state,
+                "guest 100\nrecord-guest-100 created\nguest-conf ide2: "
+                "local:iso/a.iso,media=cdrom");
+        QCOMPARE(commandsOf("guest", state), u"setup.guest.cdrom"_s);
+        setBoth(state, "guest-conf ide2: none,media=cdrom");
+        QVERIFY(commandsOf("guest", state).contains(u"<pvevm "));
+    }
+
+    void aGuestWaitsForReplicatedStorage()
+    {
+        SetupState state = replicated();
+        setBoth(state, "r1-state StandAlone Primary/Unknown UpToDate/DUnknown");
+        QCOMPARE(stateOf("guest", state), StageState::Waiting);
+    }
+
+    void aResumedImportIsConfirmedAndFindsItsOwnVolume()
+    {
+        SetupState state = replicated();
+        state.spec.settings.given[u"guestImage"_s] = u"/srv/a.qcow2"_s;
+        setBoth(state,
+                "guest-image yes\nimage-compare yes\nguest 100\nrecord-guest-100 yes\nguest-conf "
+                "name: vm1");
+        QCOMPARE(planOf("guest", state).confirmation.expected, u"100"_s);
+        const QString commands = commandsOf("guest", state);
+        QVERIFY(commands.contains(u"qemu-img convert") && !commands.contains(u"disk-1"));
+        setBoth(state, "guest-conf name: mail");
+        QCOMPARE(commandsOf("guest", state), u"setup.guest.taken"_s);
+    }
+
+    void aStoppedGuestIsNotGreen()
+    {
+        SetupState state = underHa();
+        QCOMPARE(stateOf("guest", state), StageState::Done);
+        set(state, n2, "running");
+        QCOMPARE(stateOf("guest", state), StageState::Waiting);
+    }
+
+    void undoKeepsTheGuest()
+    {
+        SetupState state = underHa();
+        const QString commands = commandsOf("guest", state, StageDirection::Undo);
+        QVERIFY2(commands.startsWith(u"n2# clusvcadm -d pvevm:100")
+                     && commands.endsWith(u"n2# qm start 100\n"),
+                 qPrintable(commands));
+        QVERIFY(!commands.contains(u"destroy"));
+        setBoth(state, "record-guest-100");
+        QCOMPARE(commandsOf("guest", state, StageDirection::Undo), u"setup.nothing"_s);
+    }
+
+private:
+    static SetupState underHa()
+    {
+        SetupState state = Pve3::stateAfter(
+            replicated(), [](const Document &conf) { return withGuestUnderHa(conf, 100); });
+        setBoth(state, "guest 100\nrecord-guest-100 created\nrgmanager yes");
+        set(state, n2, "running 100");
+        return state;
+    }
+};
+
+BINOME_TEST(TstPve3Guest)
+#include "tst_pve3guest.moc"
