@@ -12896,7 +12896,7 @@
     </message>
     <message>
         <source>%1 (%2) has replicate=0, so the guest could not start on %3. Enable replication for this disk.</source>
-        <translation>%1 (%2) a l’option replicate=0 : la VM ne pourrait pas démarrer sur %3. Activez la réplication de ce disque.</translation>
+        <translation>%1 (%2) a l’option replicate=0&#xa0;: la VM ne pourrait pas démarrer sur %3. Activez la réplication de ce disque.</translation>
     </message>
     <message>
         <source>%1 (%2) cannot be replicated, because it is not a ZFS volume of this guest. Move it to the ZFS storage.</source>
@@ -13012,7 +13012,7 @@
     </message>
     <message>
         <source>The drill resets %1, which runs other guests: %2. Migrate them or shut them down first.</source>
-        <translation>Le test réinitialise %1, qui héberge d’autres VM/CT : %2. Migrez-les ou arrêtez-les d’abord.</translation>
+        <translation>Le test réinitialise %1, qui héberge d’autres VM/CT&#xa0;: %2. Migrez-les ou arrêtez-les d’abord.</translation>
     </message>
     <message>
         <source>Measured: %1</source>
@@ -13076,7 +13076,7 @@
     </message>
     <message>
         <source>This stage requires Proxmox VE %1 or later, and %2 has version “%3”. Upgrade the node first.</source>
-        <translation>Cette phase nécessite Proxmox VE %1 ou ultérieur, mais %2 est en version « %3 ». Mettez d’abord ce nœud à niveau.</translation>
+        <translation>Cette phase nécessite Proxmox VE %1 ou ultérieur, mais %2 est en version «&#xa0;%3&#xa0;». Mettez d’abord ce nœud à niveau.</translation>
     </message>
     <message>
         <source>Guest %1 exists and is named “%2”, not “%3”. Correct the ID or the name.</source>
@@ -13168,7 +13168,7 @@
     </message>
     <message>
         <source>Migrates the guest to the other node and back. A VM keeps running; a container is restarted.</source>
-        <translation>Migre la VM vers l’autre nœud, puis en sens inverse. Une VM reste en service ; un conteneur est redémarré.</translation>
+        <translation>Migre la VM vers l’autre nœud, puis en sens inverse. Une VM reste en service&#xa0;; un conteneur est redémarré.</translation>
     </message>
     <message>
         <source>The quorum server is guest %1 of this cluster, so it would fail together with a node. Use a third machine.</source>
@@ -13252,7 +13252,7 @@
     </message>
     <message>
         <source>HA cannot fence or recover %1, because these services are not running: %2. Start them with systemctl.</source>
-        <translation>La HA ne peut ni effectuer le fencing de %1 ni reprendre ses VM, car ces services sont arrêtés : %2. Démarrez-les avec systemctl.</translation>
+        <translation>La HA ne peut ni effectuer le fencing de %1 ni reprendre ses VM, car ces services sont arrêtés&#xa0;: %2. Démarrez-les avec systemctl.</translation>
     </message>
     <message>
         <source>The watchdog of %1 would not reset it. Remove soft_noboot from /etc/modprobe.d, and reboot the node.</source>
@@ -13664,38 +13664,38 @@
     <message numerus="yes">
         <source>%1 cannot fence %2: %n resource(s) down (%3) until %2 is confirmed off</source>
         <translation>
-            <numerusform>Fencing de %2 par %1 impossible : %n ressource à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
-            <numerusform>Fencing de %2 par %1 impossible : %n ressources à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+            <numerusform>Fencing de %2 par %1 impossible&#xa0;: %n ressource à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
+            <numerusform>Fencing de %2 par %1 impossible&#xa0;: %n ressources à l’arrêt (%3) tant que l’extinction de %2 n’est pas confirmée</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%2 unreachable, %1 is fencing it; %n resource(s) down (%3)</source>
         <translation>
-            <numerusform>%2 injoignable, fencing en cours par %1 ; %n ressource à l’arrêt (%3)</numerusform>
-            <numerusform>%2 injoignable, fencing en cours par %1 ; %n ressources à l’arrêt (%3)</numerusform>
+            <numerusform>%2 injoignable, fencing en cours par %1&#xa0;; %n ressource à l’arrêt (%3)</numerusform>
+            <numerusform>%2 injoignable, fencing en cours par %1&#xa0;; %n ressources à l’arrêt (%3)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%2 was fenced; %n resource(s) starting on %1 (%3)</source>
         <translation>
-            <numerusform>Fencing de %2 effectué : %n ressource démarre sur %1 (%3)</numerusform>
-            <numerusform>Fencing de %2 effectué : %n ressources démarrent sur %1 (%3)</numerusform>
+            <numerusform>Fencing de %2 effectué&#xa0;: %n ressource démarre sur %1 (%3)</numerusform>
+            <numerusform>Fencing de %2 effectué&#xa0;: %n ressources démarrent sur %1 (%3)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Pacemaker failed to recover %n resource(s) (%1): down until the failures are cleaned up</source>
         <translation>
-            <numerusform>Pacemaker n’a pas pu relancer %n ressource (%1) : arrêt jusqu’à l’effacement des échecs (cleanup)</numerusform>
-            <numerusform>Pacemaker n’a pas pu relancer %n ressources (%1) : arrêt jusqu’à l’effacement des échecs (cleanup)</numerusform>
+            <numerusform>Pacemaker n’a pas pu relancer %n ressource (%1)&#xa0;: arrêt jusqu’à l’effacement des échecs (cleanup)</numerusform>
+            <numerusform>Pacemaker n’a pas pu relancer %n ressources (%1)&#xa0;: arrêt jusqu’à l’effacement des échecs (cleanup)</numerusform>
         </translation>
     </message>
     <message>
         <source>Resolved (%1 to %2): %3. No downtime</source>
-        <translation>Résolu (de %1 à %2) : %3. Aucune interruption de service</translation>
+        <translation>Résolu (de %1 à %2)&#xa0;: %3. Aucune interruption de service</translation>
     </message>
     <message>
         <source>Resolved (%1 to %2): %3. Downtime: %4</source>
-        <translation>Résolu (de %1 à %2) : %3. Interruption : %4</translation>
+        <translation>Résolu (de %1 à %2)&#xa0;: %3. Interruption&#xa0;: %4</translation>
     </message>
     <message>
         <source>if %2 also fails, all services stop</source>
@@ -13707,7 +13707,7 @@
     </message>
     <message>
         <source>Downtime:</source>
-        <translation>Interruptions de service :</translation>
+        <translation>Interruptions de service&#xa0;:</translation>
     </message>
     <message>
         <source>No service interruption is expected</source>
@@ -13771,7 +13771,7 @@
     </message>
     <message>
         <source>Both nodes already have a second fence method, which setup has not tested.</source>
-        <translation>Les deux nœuds ont déjà une seconde méthode de fencing, que l’installation n’a pas testée.</translation>
+        <translation>Les deux nœuds ont déjà une seconde méthode de fencing, que l’assistant n’a pas testée.</translation>
     </message>
     <message>
         <source>A node cannot log in to the PDU. Check the PDU, or enter its new password.</source>
@@ -13851,7 +13851,7 @@
     </message>
     <message>
         <source>Delete the record of this stage</source>
-        <translation>Effacer la trace de cette étape</translation>
+        <translation>Effacer la trace de cette phase</translation>
     </message>
     <message>
         <source>DRBD will not start when %1 boots. Check “update-rc.d drbd enable”.</source>
@@ -13876,6 +13876,10 @@
     <message>
         <source>Guest %1 will be shut down and started again.</source>
         <translation>La VM %1 sera arrêtée puis redémarrée.</translation>
+    </message>
+    <message>
+        <source>Make %1 leave the cluster</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14133,7 +14137,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Still stopped after this action: %1.</source>
-        <translation>Toujours à l’arrêt après cette action : %1.</translation>
+        <translation>Toujours à l’arrêt après cette action&#xa0;: %1.</translation>
     </message>
 </context>
 <context>
@@ -16793,8 +16797,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message numerus="yes">
         <source>%n restart(s) completed. Longest outage: about %1.</source>
         <translation>
-            <numerusform>%n redémarrage effectué. Coupure la plus longue : environ %1.</numerusform>
-            <numerusform>%n redémarrages effectués. Coupure la plus longue : environ %1.</numerusform>
+            <numerusform>%n redémarrage effectué. Coupure la plus longue&#xa0;: environ %1.</numerusform>
+            <numerusform>%n redémarrages effectués. Coupure la plus longue&#xa0;: environ %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
