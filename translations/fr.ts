@@ -13877,10 +13877,6 @@
         <source>Guest %1 will be shut down and started again.</source>
         <translation>La VM %1 sera arrêtée puis redémarrée.</translation>
     </message>
-    <message>
-        <source>Make %1 leave the cluster</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

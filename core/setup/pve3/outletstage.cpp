@@ -231,6 +231,7 @@ void planOutletTest(const StageRequest &request, const NodeName &victim, ActionP
         addFinding(plan, finding);
     plan.title = Message::tr("Test the outlet of %1", {victim.text()});
     plan.confirmation = {ConfirmationKind::TypeName, victim.text(), false};
+    plan.needs = UserRole::Operator; // like any other fence
     plan.changes.nodes.insert(victim, NodeChange::Joins);
     checkOutletTest(request.state, victim, plan);
     plan.steps = leaving.steps;
@@ -276,7 +277,7 @@ std::vector<Step> allOutletSteps(const SetupSpec &spec)
     addLoginSteps(state, {}, plan);
     for (const NodeName &victim : {spec.nodes[1].name, spec.nodes[0].name}) {
         plan.steps.push_back(
-            testedStep({.title = Message::tr("Make %1 leave the cluster", {victim.text()})},
+            testedStep({.title = Message::tr("Stop cman on %1", {victim.text()})},
                        {{victim, visibleScript("service cman stop")}}, {}));
         append(plan.steps, outletTestSteps(state, victim));
     }
