@@ -18017,6 +18017,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>Back to %1…</source>
         <translation>Retour sur %1…</translation>
     </message>
+    <message>
+        <source>Clean up…</source>
+        <translation>Effacer les échecs…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::MainWindow</name>
@@ -18562,6 +18566,45 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Open the training cluster. With the argument &quot;pacemaker&quot;, play a recorded Pacemaker cluster. With &quot;setup&quot;, open a training cluster that is not set up yet.</source>
         <translation>Ouvrir le cluster d’entraînement. Avec l’argument «&#xa0;pacemaker&#xa0;», rejouer l’enregistrement d’un cluster Pacemaker. Avec «&#xa0;setup&#xa0;», ouvrir un cluster d’entraînement à installer.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::OtherResource</name>
+    <message>
+        <source>Group</source>
+        <translation>Groupe</translation>
+    </message>
+    <message>
+        <source>Clone</source>
+        <translation>Clone</translation>
+    </message>
+    <message>
+        <source>Fence device</source>
+        <translation>Équipement de fencing</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>à l’arrêt</translation>
+    </message>
+    <message>
+        <source>active on %1</source>
+        <translation>en service sur %1</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>en échec</translation>
+    </message>
+    <message>
+        <source>unmanaged</source>
+        <translation>hors gestion</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Membres</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actionoffers.h"
 
+#include "core/stack/otherresources.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actiontext.h"
 #include "gui/base/languages.h"
@@ -25,12 +26,14 @@ QList<VerbPlace> placesOf(const Subject &subject, const ClusterView &view)
         && Core::nodesOf(*view.snapshot).contains(Core::NodeName(subject.id)))
         return {VerbPlace::Node, VerbPlace::NodeServices, VerbPlace::WholeCluster,
                 VerbPlace::Power};
-    const Core::GuestView *guest
-        = subject.kind == SubjectKind::Guest ? guestOf(view, subject.id.toInt()) : nullptr;
-    if (!guest)
+    if (subject.kind != SubjectKind::Guest)
         return {};
-    return {VerbPlace::AnyGuest,
-            guest->highlyAvailable ? VerbPlace::HaGuest : VerbPlace::PlainGuest};
+    if (const Core::GuestView *guest = guestOf(view, subject.id.toInt()))
+        return {VerbPlace::AnyGuest,
+                guest->highlyAvailable ? VerbPlace::HaGuest : VerbPlace::PlainGuest};
+    if (Core::otherResourceOf(subject.id.toInt(), *view.snapshot))
+        return {VerbPlace::AnyGuest, VerbPlace::HaGuest};
+    return {};
 }
 
 Core::Verb verbOn(const Subject &subject, VerbKind kind)
@@ -89,6 +92,8 @@ QList<ActionOffer> allOffers(const ClusterView &view)
         addWhole(offers, machineSubject(node), view);
     for (const Core::GuestView &guest : view.guests)
         addWhole(offers, guestSubject(guest.id), view);
+    for (const Core::OtherResource &other : Core::otherResources(*view.snapshot))
+        addWhole(offers, guestSubject(other.number), view);
     for (const Core::ReplicationView &resource : view.replication)
         offers << offersFor(resourceSubject(resource.name), view);
     return offers;

@@ -46,8 +46,8 @@ void addMachineVerbs(QList<MainOffer> &offers, const Subject &subject, const Clu
 void addGuestVerbs(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view)
 {
     const Core::GuestView *guest = guestOf(view, subject.id.toInt());
-    if (!guest)
-        return;
+    if (!guest) // a Pacemaker group, clone or fence device
+        return addVerb(offers, MainText::tr("Clean up…"), VerbKind::RecoverService, subject, view);
     const bool ha = guest->highlyAvailable;
     if (guest->state == Core::GuestState::Stopped)
         return addVerb(offers, MainText::tr("Start…"),

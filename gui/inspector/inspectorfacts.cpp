@@ -9,6 +9,7 @@
 #include "gui/inspector/evidence.h"
 #include "gui/inspector/linkfacts.h"
 #include "gui/inspector/linkstatsfacts.h"
+#include "gui/inspector/otherresourcefacts.h"
 #include "gui/inspector/predictionfacts.h"
 #include "gui/inspector/replicationfacts.h"
 
@@ -370,6 +371,8 @@ InspectorFacts inspect(const Subject &subject, const ClusterView &view, const Cl
     case SubjectKind::Guest:
         if (const Core::GuestView *guest = guestOf(view, subject.id.toInt()))
             return inspectGuest(*guest, view, source);
+        if (const auto other = Core::otherResourceOf(subject.id.toInt(), *view.snapshot))
+            return otherResourceFacts(*other);
         break;
     case SubjectKind::Resource:
         if (const auto *resource = resourceOf(view, Core::ResourceName(subject.id)))

@@ -31,4 +31,11 @@ QList<ChipFacts> withGroupsAndClones(const QList<ChipFacts> &guests, const Core:
     }
     return chips + remaining;
 }
+
+Subject subjectOf(const ChipFacts &chip)
+{
+    if (chip.id != 0)
+        return guestSubject(chip.id);
+    return chip.role.isEmpty() ? Subject() : guestSubject(Core::numberOfName(chip.text));
+}
 } // namespace Gui

@@ -4,6 +4,7 @@
 
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
+#include "gui/inspector/otherresourcefacts.h"
 
 #include <QHash>
 
@@ -82,6 +83,18 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
              plainCell(haText(guest)),
              haSinceCell(guest, today),
              memoryCell(memory.value(guest.id))}};
+    }
+    for (const Core::OtherResource &other : Core::otherResources(*view.snapshot)) {
+        const InspectorFacts facts = otherResourceFacts(other);
+        rows << Row{QString::number(other.number),
+                    guestSubject(other.number),
+                    {{other.name, Tone::Neutral, false, true, other.number},
+                     plainCell(facts.note),
+                     {facts.badge, facts.tone, true, false, {}},
+                     {},
+                     {},
+                     {},
+                     memoryCell({})}};
     }
     setRows(rows);
 }

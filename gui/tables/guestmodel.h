@@ -6,7 +6,7 @@
 
 namespace Gui
 {
-// One row per guest.
+// One row per guest, then one per Pacemaker group, clone and fence device.
 class GuestModel : public RowModel
 {
     Q_OBJECT

@@ -5,6 +5,7 @@
 #include "gui/base/rowdelegate.h"
 #include "gui/base/rowmodel.h"
 #include "gui/base/words.h"
+#include "gui/inspector/pacemakerchips.h"
 
 #include <QHeaderView>
 #include <QStandardItemModel>
@@ -59,8 +60,7 @@ QList<FactTree::Line> FactTree::linesOf(const CardFacts &card)
         const QString mark = chip.highlyAvailable ? tr("HA") : QString();
         const QString state = Words::joined({chip.role, chip.note});
         lines << Line{Words::joined({group, chip.text, mark}),
-                      state.isEmpty() ? toneWord(chip.tone) : state, chip.tone,
-                      chip.id == 0 ? Subject() : guestSubject(chip.id)};
+                      state.isEmpty() ? toneWord(chip.tone) : state, chip.tone, subjectOf(chip)};
     }
     if (!card.bmc.isEmpty())
         lines << Line{card.bmc, {}, card.bmcTone, {}};

@@ -3,6 +3,7 @@
 #include "gui/topology/nodeitem.h"
 
 #include "gui/base/words.h"
+#include "gui/inspector/pacemakerchips.h"
 #include "gui/topology/cardpainter.h"
 
 #include <QApplication>
@@ -110,7 +111,8 @@ const CardRow *NodeItem::rowAt(const QPointF &position) const
 Subject NodeItem::subjectAt(const QPointF &position) const
 {
     const CardRow *row = rowAt(position);
-    return row && row->chip.id != 0 ? guestSubject(row->chip.id) : machineSubject(m_facts.name);
+    const Subject subject = row ? subjectOf(row->chip) : Subject();
+    return subject.kind == SubjectKind::Nothing ? machineSubject(m_facts.name) : subject;
 }
 
 bool NodeItem::isBmcAt(const QPointF &position) const
@@ -185,7 +187,8 @@ void NodeItem::paint(QPainter *painter, const QStyleOptionGraphicsItem *option, 
         card.paintNote(note);
     for (const CardRow &row : std::as_const(m_layout.rows)) {
         if (exposed.intersects(row.rect.adjusted(-1, -1, 1, 1)))
-            card.paintRow(row, m_selected == guestSubject(row.chip.id));
+            card.paintRow(
+                row, m_selected.kind == SubjectKind::Guest && m_selected == subjectOf(row.chip));
     }
     if (exposed.intersects(m_layout.foot))
         card.paintPower(m_facts, m_layout.foot.adjusted(0, 0, -m_action->size().width() - 4, -4));

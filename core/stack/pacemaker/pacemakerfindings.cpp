@@ -30,6 +30,15 @@ void judgeFailed(AnswerFindings &findings, const PacemakerStatus &status)
     }
 }
 
+// The resource from whose menu the failure can be cleaned up. 0: none.
+int guestOf(const QString &resource, const PacemakerStatus &status)
+{
+    const PacemakerResource one = resourcesNamed(resource, status).value(0);
+    if (one.copied && !one.top.isEmpty())
+        return numberOfName(one.top);
+    return one.id.isEmpty() || one.onRemote ? 0 : numberOfName(one.id);
+}
+
 void judgeFencing(AnswerFindings &findings, const PacemakerStatus &status)
 {
     if (status.options.fencing == false)
@@ -53,6 +62,7 @@ void judgeFencing(AnswerFindings &findings, const PacemakerStatus &status)
                 "pacemaker.fencedevice", Severity::Note,
                 QT_TRANSLATE_NOOP("Core", "The fence device %1 failed on %2 and has recovered"),
                 {failure.resource, failure.node.text()});
+        findings.all.last().guest = guestOf(failure.resource, status);
     }
     for (const PacemakerNode &node : status.nodes) {
         if (!lastFailedFencing(node.name, status))
@@ -67,15 +77,6 @@ void judgeFencing(AnswerFindings &findings, const PacemakerStatus &status)
             .about
             = node.name;
     }
-}
-
-// The guest from whose menu the failure can be cleaned up. 0: none.
-int guestOf(const QString &resource, const PacemakerStatus &status)
-{
-    const PacemakerResource one = resourcesNamed(resource, status).value(0);
-    if (one.topKind == PacemakerParent::PromotableClone)
-        return numberOfName(one.top);
-    return !one.id.isEmpty() && isGuest(one) ? numberOfName(one.id) : 0;
 }
 
 // Both outlast the failure itself, and both change where the resource may run.
