@@ -1207,6 +1207,7 @@
     </message>
     <message>
         <source>not known</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>état inconnu</translation>
     </message>
     <message>
@@ -1913,11 +1914,11 @@
     </message>
     <message>
         <source>Serial console of %1 (BMC %2)</source>
-        <translation>Console série de %1 (BMC %2)</translation>
+        <translation>Console série de %1 (IPMI %2)</translation>
     </message>
     <message>
         <source>Serial console of %1 (BMC)</source>
-        <translation>Console série de %1 (BMC)</translation>
+        <translation>Console série de %1 (IPMI)</translation>
     </message>
     <message>
         <source>/proc/meminfo cannot be read on %1</source>
@@ -2901,10 +2902,6 @@
         <translation>Le service HA de la VM %1 est gelé. Dégelez-le d’abord (%2)</translation>
     </message>
     <message>
-        <source>%1 (since %2 or earlier)</source>
-        <translation>%1 (depuis le %2 ou avant)</translation>
-    </message>
-    <message>
         <source>%1 (since %2)</source>
         <translation>%1 (depuis le %2)</translation>
     </message>
@@ -3470,18 +3467,6 @@
     <message>
         <source>The recovery step “%1” was skipped because it requires the lease. Run it manually if it is still needed.</source>
         <translation>L’étape de rétablissement «&#xa0;%1&#xa0;» n’a pas été exécutée, car elle nécessite le verrou du cluster. Exécutez-la manuellement si elle est encore utile.</translation>
-    </message>
-    <message>
-        <source>This console stopped the action because no node confirmed its lease after the computer resumed from sleep. Check the cluster before you continue.</source>
-        <translation>Cette console a interrompu l’action, car aucun nœud n’a confirmé son verrou à la sortie de veille du poste. Vérifiez l’état du cluster avant de continuer.</translation>
-    </message>
-    <message>
-        <source>This console stopped the action because another console or an administrator removed its lease on %1. Check the cluster before you continue.</source>
-        <translation>Cette console a interrompu l’action, car une autre console ou un administrateur a supprimé son verrou sur %1. Vérifiez l’état du cluster avant de continuer.</translation>
-    </message>
-    <message>
-        <source>This console stopped the action because %1 took over the lease on %2. Check the cluster before you continue.</source>
-        <translation>Cette console a interrompu l’action, car %1 a pris le verrou sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
         <source>%1 has %2 of changes not replicated to %3. Once %1 is Secondary, DRBD may discard these changes on reconnection (%4).</source>
@@ -4117,10 +4102,6 @@
         <translation>Les disques contiennent un mélange de deux versions. Relancez la restauration.</translation>
     </message>
     <message>
-        <source>%1 has unrestored writes</source>
-        <translation>%1&#xa0;: données à restaurer</translation>
-    </message>
-    <message>
         <source>The current data does not include the writes saved from %1 on %2. Recover the data you need, then drop the copy.</source>
         <translation>Les données en service ne contiennent pas les écritures sauvegardées depuis %1 le %2. Récupérez les données utiles, puis abandonnez la copie.</translation>
     </message>
@@ -4135,10 +4116,6 @@
     <message>
         <source>The copy was saved from %1 on %2. Restore it or drop it.</source>
         <translation>La copie a été sauvegardée depuis %1 le %2. Restaurez-la ou abandonnez-la.</translation>
-    </message>
-    <message>
-        <source>If the repair is not running in any console, finish it.</source>
-        <translation>Si aucune console n’exécute la réparation, terminez-la.</translation>
     </message>
     <message>
         <source>Stopped guests: %1. If no console is running it, finish the repair.</source>
@@ -4598,10 +4575,6 @@
     <message>
         <source>Nothing will be replaced, because the data existed only on %1</source>
         <translation>Rien ne sera remplacé, car les données n’existaient que sur %1</translation>
-    </message>
-    <message>
-        <source>If the repair is not running in any console, plan it again or finish it with the same options.</source>
-        <translation>Si aucune console n’exécute la réparation, relancez-la ou terminez-la avec les mêmes options.</translation>
     </message>
     <message>
         <source>Stopped guests: %1. %2</source>
@@ -6138,10 +6111,6 @@
         <translation>drbdadm ne peut pas lire les identifiants de génération sur %1</translation>
     </message>
     <message>
-        <source>Another console is recording the history of this cluster</source>
-        <translation>Une autre console enregistre l’historique de ce cluster</translation>
-    </message>
-    <message>
         <source>Cannot record the history: %1</source>
         <translation>Impossible d’enregistrer l’historique&#xa0;: %1</translation>
     </message>
@@ -6340,10 +6309,6 @@
         <translation>Cette action nécessite le rôle administrateur</translation>
     </message>
     <message>
-        <source>The action lock could not be set on %1. Another console could run an action at the same time</source>
-        <translation>Le verrou d’action n’a pas pu être posé sur %1. Une autre console pourrait lancer une action en même temps</translation>
-    </message>
-    <message>
         <source>%1 has been running an action on this cluster since %2 (reported by %3). No command was sent</source>
         <translation>%1 exécute une action sur ce cluster depuis %2 (d’après %3). Aucune commande n’a été envoyée</translation>
     </message>
@@ -6417,7 +6382,7 @@
     </message>
     <message>
         <source>if only the cluster network fails, the nodes may power each other off at the same time (fence race)</source>
-        <translation>si seul le réseau du cluster tombe en panne, les nœuds peuvent s’éteindre mutuellement au même instant (duel de fencing)</translation>
+        <translation>si seul le réseau du cluster tombe en panne, les nœuds peuvent s’éteindre mutuellement au même instant (fencing mutuel)</translation>
     </message>
     <message>
         <source>after a network split, the node running the guests is the one that gets fenced</source>
@@ -6664,7 +6629,7 @@
     </message>
     <message>
         <source>qdiskd disables it, so a network split may cause a fence race</source>
-        <translation>qdiskd le désactive&#xa0;: une coupure réseau peut provoquer un duel de fencing</translation>
+        <translation>qdiskd le désactive&#xa0;: une coupure réseau peut provoquer un fencing mutuel</translation>
     </message>
     <message>
         <source>both keep quorum and fence each other; with master_wins, only the qdiskd master keeps quorum</source>
@@ -7366,10 +7331,6 @@
         <translation>aucun split-brain n’est confirmé&#xa0;: %1</translation>
     </message>
     <message>
-        <source>the state of the resource is not known for both nodes</source>
-        <translation>l’état de la ressource n’est pas connu sur les deux nœuds</translation>
-    </message>
-    <message>
         <source>the copy on %1 is %2, so only the other copy is valid</source>
         <translation>la copie de %1 est %2&#xa0;: seule l’autre est valide</translation>
     </message>
@@ -7794,7 +7755,7 @@
     </message>
     <message>
         <source>seconds to wait before fencing; the node with the delay wins a fence race</source>
-        <translation>délai avant fencing, en secondes&#xa0;; le nœud auquel il s’applique l’emporte en cas de duel de fencing</translation>
+        <translation>délai avant fencing, en secondes&#xa0;; le nœud auquel il s’applique l’emporte en cas de fencing mutuel</translation>
     </message>
     <message>
         <source>reboot (usual) or off: whether the fenced node is powered on again</source>
@@ -8956,10 +8917,6 @@
         <translation>Si le nœud est en panne, %1 le détectera vers %2 et tentera un fencing</translation>
     </message>
     <message>
-        <source>No redundancy: %1 was powered off from this console at %2, running on %3 only</source>
-        <translation>Mode dégradé&#xa0;: %1 éteint depuis cette console à %2, seul %3 est en service</translation>
-    </message>
-    <message>
         <source>%1 is not replicating and both nodes write to it: the copies are diverging</source>
         <translation>%1 n’est plus répliquée et les deux nœuds y écrivent&#xa0;: les copies divergent</translation>
     </message>
@@ -9278,7 +9235,7 @@
     </message>
     <message>
         <source>fence race: both nodes keep quorum and fence each other; the faster one survives</source>
-        <translation>duel de fencing&#xa0;: les deux nœuds gardent le quorum et chacun lance le fencing de l’autre&#xa0;; le plus rapide survit</translation>
+        <translation>fencing mutuel&#xa0;: les deux nœuds gardent le quorum et chacun tente d’éteindre l’autre&#xa0;; le plus rapide survit</translation>
     </message>
     <message>
         <source>either node could survive</source>
@@ -10750,7 +10707,7 @@
     </message>
     <message>
         <source>1: only the master counts the disk&apos;s votes, which prevents a fence race; do not use with heuristics</source>
-        <translation>1&#xa0;: seul le maître compte les votes du disque, ce qui évite un duel de fencing&#xa0;; incompatible avec les heuristiques</translation>
+        <translation>1&#xa0;: seul le maître compte les votes du disque, ce qui évite un fencing mutuel&#xa0;; incompatible avec les heuristiques</translation>
     </message>
     <message>
         <source>This action overrides a cluster safeguard, so --yes is not enough. Add --confirm &quot;%1&quot;</source>
@@ -10885,7 +10842,7 @@
     </message>
     <message>
         <source>At risk if the BMC of %1 fails</source>
-        <translation>Risque si le BMC de %1 tombe en panne</translation>
+        <translation>Risque si la carte IPMI de %1 tombe en panne</translation>
     </message>
     <message>
         <source>%1 is not a SHA256 fingerprint as printed by ssh-keygen -l</source>
@@ -10978,22 +10935,6 @@
     <message>
         <source>corosync link %1 is disconnected. Check its cable.</source>
         <translation>Le lien corosync %1 est déconnecté. Vérifiez son câble.</translation>
-    </message>
-    <message>
-        <source>Two members</source>
-        <translation>Deux membres</translation>
-    </message>
-    <message>
-        <source>Requires Servers and Network</source>
-        <translation>Prérequis&#xa0;: Serveurs et Réseau</translation>
-    </message>
-    <message>
-        <source>Second link to add</source>
-        <translation>Second lien à ajouter</translation>
-    </message>
-    <message>
-        <source>Services to start</source>
-        <translation>Services à démarrer</translation>
     </message>
     <message>
         <source>Cluster to create</source>
@@ -11206,10 +11147,6 @@
     <message>
         <source>%1 has rebooted but has not rejoined. Run the Cluster stage.</source>
         <translation>%1 a redémarré, mais n’a pas réintégré le cluster. Exécutez la phase Cluster.</translation>
-    </message>
-    <message>
-        <source>Record the test in the CIB</source>
-        <translation>Enregistrer le test dans la CIB</translation>
     </message>
     <message>
         <source>The test was not recorded in the CIB.</source>
@@ -11623,10 +11560,6 @@
         <translation>Arrêter la ressource %1</translation>
     </message>
     <message>
-        <source>Configuration to reload</source>
-        <translation>Configuration à recharger</translation>
-    </message>
-    <message>
         <source>Reload corosync.conf</source>
         <translation>Recharger corosync.conf</translation>
     </message>
@@ -11672,7 +11605,7 @@
     </message>
     <message>
         <source>BMC password</source>
-        <translation>Mot de passe du BMC</translation>
+        <translation>Mot de passe IPMI</translation>
     </message>
     <message>
         <source>The system on %1 is not supported, or differs from the system on the other node.</source>
@@ -11876,19 +11809,11 @@
     </message>
     <message>
         <source>Requires a running guest</source>
-        <translation>Prérequis&#xa0;: une VM en marche</translation>
+        <translation>Prérequis&#xa0;: VM en marche</translation>
     </message>
     <message>
         <source>Requires fencing</source>
-        <translation>Prérequis&#xa0;: le fencing</translation>
-    </message>
-    <message>
-        <source>Requires the storage</source>
-        <translation>Prérequis&#xa0;: le stockage</translation>
-    </message>
-    <message>
-        <source>Drill to run</source>
-        <translation>Test à lancer</translation>
+        <translation>Prérequis&#xa0;: fencing</translation>
     </message>
     <message>
         <source>%1 also runs %2. Move these resources to the other node first.</source>
@@ -12059,14 +11984,6 @@
         <translation>Pacemaker n’a pas démarré %1. Consultez «&#xa0;crm_mon -1r&#xa0;» sur %2.</translation>
     </message>
     <message>
-        <source>Migration keys to install</source>
-        <translation>Clés de migration à installer</translation>
-    </message>
-    <message>
-        <source>Both ways, %1 pause</source>
-        <translation>Deux sens testés, pause de %1</translation>
-    </message>
-    <message>
         <source>Migration to %1 to test</source>
         <translation>Migration vers %1 à tester</translation>
     </message>
@@ -12115,10 +12032,6 @@
         <translation>Désactiver la migration à chaud de %1</translation>
     </message>
     <message>
-        <source>Check that the migration was live, and record it</source>
-        <translation>Vérifier que la migration s’est faite à chaud, et l’enregistrer</translation>
-    </message>
-    <message>
         <source>%1 is still in the CIB.</source>
         <translation>%1 figure toujours dans la CIB.</translation>
     </message>
@@ -12163,10 +12076,6 @@
         <translation>%1 n’a que %2 d’espace libre. Réduisez la taille du disque de la VM.</translation>
     </message>
     <message>
-        <source>LVM filter to restore</source>
-        <translation>Filtre LVM à rétablir</translation>
-    </message>
-    <message>
         <source>DRBD, in sync</source>
         <translation>DRBD, synchronisé</translation>
     </message>
@@ -12181,14 +12090,6 @@
     <message>
         <source>%1 is not in sync. See the Replication page.</source>
         <translation>%1 n’est pas synchronisée. Consultez la page Réplication.</translation>
-    </message>
-    <message>
-        <source>Disks to initialize</source>
-        <translation>Disques à initialiser</translation>
-    </message>
-    <message>
-        <source>DRBD resource to complete</source>
-        <translation>Ressource DRBD à finaliser</translation>
     </message>
     <message>
         <source>Initialize the disks</source>
@@ -12380,7 +12281,7 @@
     </message>
     <message>
         <source>BMC netmask</source>
-        <translation>Masque réseau du BMC</translation>
+        <translation>Masque réseau IPMI</translation>
     </message>
     <message>
         <source>“%1” must be a netmask, such as 255.255.255.0.</source>
@@ -12388,7 +12289,7 @@
     </message>
     <message>
         <source>Existing BMC address</source>
-        <translation>Adresse actuelle du BMC</translation>
+        <translation>Adresse IPMI actuelle</translation>
     </message>
     <message>
         <source>Never replace it</source>
@@ -12820,7 +12721,7 @@
     </message>
     <message>
         <source>Requires the storage drbd1</source>
-        <translation>Prérequis&#xa0;: le stockage drbd1</translation>
+        <translation>Prérequis&#xa0;: stockage drbd1</translation>
     </message>
     <message>
         <source>Guest %1 has a CD image, which prevents migration. Install its system from the console, then remove the image with “qm set %1 --ide2 none,media=cdrom”.</source>
@@ -12864,7 +12765,7 @@
     </message>
     <message>
         <source>Requires the running guest</source>
-        <translation>Prérequis&#xa0;: la VM en marche</translation>
+        <translation>Prérequis&#xa0;: VM en marche</translation>
     </message>
     <message>
         <source>Creates a VM on the replicated storage, and has rgmanager restart it when its node fails.</source>
@@ -12979,10 +12880,6 @@
         <translation>Le cluster existe, mais un nœud n’y est pas en ligne. Consultez «&#xa0;systemctl status corosync pve-cluster&#xa0;» sur les deux nœuds.</translation>
     </message>
     <message>
-        <source>Second node to join</source>
-        <translation>Second nœud à ajouter</translation>
-    </message>
-    <message>
         <source>Form a cluster of %1 and %2</source>
         <translation>Former un cluster avec %1 et %2</translation>
     </message>
@@ -12993,10 +12890,6 @@
     <message>
         <source>Creates the cluster on one node and joins the other, which must have no guests. A running cluster gets its second link.</source>
         <translation>Crée le cluster sur un nœud et y ajoute l’autre, qui ne doit héberger aucune VM. Ajoute le second lien à un cluster en service.</translation>
-    </message>
-    <message>
-        <source>Record this on the cluster</source>
-        <translation>Consigner l’opération sur le cluster</translation>
     </message>
     <message>
         <source>%1 was not written. Check the quorum.</source>
@@ -13023,10 +12916,6 @@
         <translation>Bascule en %1 s</translation>
     </message>
     <message>
-        <source>Requires Live migration</source>
-        <translation>Prérequis&#xa0;: Migration à chaud</translation>
-    </message>
-    <message>
         <source>HA does not report guest %1 as started.</source>
         <translation>La HA n’indique pas que la VM %1 est démarrée.</translation>
     </message>
@@ -13037,10 +12926,6 @@
     <message>
         <source>%1 is reset without a shutdown. Guest %2 crashes, and loses the changes that were not yet written and replicated.</source>
         <translation>%1 sera réinitialisé sans arrêt propre. La VM %2 s’arrêtera brutalement et perdra les modifications qui n’ont pas encore été écrites et répliquées.</translation>
-    </message>
-    <message>
-        <source>Forget the result, to repeat the test</source>
-        <translation>Effacer le résultat pour refaire le test</translation>
     </message>
     <message>
         <source>Resets the node that runs the guest, and measures the time until HA has started the guest on the other node.</source>
@@ -13099,26 +12984,6 @@
         <translation>La HA nécessite le vote d’un serveur de quorum. Avec deux votes seulement, la panne d’un nœud entraîne le redémarrage de l’autre par son watchdog.</translation>
     </message>
     <message>
-        <source>Replication to configure</source>
-        <translation>Réplication à configurer</translation>
-    </message>
-    <message>
-        <source>Replica to update</source>
-        <translation>Réplica à mettre à jour</translation>
-    </message>
-    <message>
-        <source>HA to enable</source>
-        <translation>HA à activer</translation>
-    </message>
-    <message>
-        <source>Requires the ZFS storage</source>
-        <translation>Prérequis&#xa0;: stockage ZFS</translation>
-    </message>
-    <message>
-        <source>VM to create</source>
-        <translation>VM à créer</translation>
-    </message>
-    <message>
         <source>Replicate guest %1 to %2</source>
         <translation>Répliquer la VM %1 vers %2</translation>
     </message>
@@ -13139,10 +13004,6 @@
         <translation>La VM et ses disques d’origine sont conservés.</translation>
     </message>
     <message>
-        <source>Requires First guest</source>
-        <translation>Prérequis&#xa0;: Première VM</translation>
-    </message>
-    <message>
         <source>Replicates a guest to the other node, then puts it under HA. Enter the ID of an existing guest, or a free ID to create a VM.</source>
         <translation>Réplique une VM ou un conteneur vers l’autre nœud, puis l’ajoute à la HA. Indiquez un identifiant existant, ou un identifiant libre pour créer une VM.</translation>
     </message>
@@ -13157,10 +13018,6 @@
     <message>
         <source>%1 cannot log in to %2 as root. Proxmox VE requires SSH between the nodes, on port 22.</source>
         <translation>%1 ne peut pas se connecter en root à %2. Proxmox VE nécessite SSH entre les nœuds, sur le port 22.</translation>
-    </message>
-    <message>
-        <source>Let %1 log in to %2</source>
-        <translation>Autoriser %1 à se connecter à %2</translation>
     </message>
     <message>
         <source>Join %1 to the cluster</source>
@@ -13193,10 +13050,6 @@
     <message>
         <source>The nodes run different releases of Proxmox VE: %1 and %2. Upgrade the older one.</source>
         <translation>Les nœuds n’ont pas la même version de Proxmox VE&#xa0;: %1 et %2. Mettez à niveau le plus ancien.</translation>
-    </message>
-    <message>
-        <source>Names, clocks and releases</source>
-        <translation>Noms, horloges et versions</translation>
     </message>
     <message>
         <source>Checks the host names, clocks and Proxmox VE releases of both nodes.</source>
@@ -13299,14 +13152,6 @@
         <translation>Stockage ZFS %1</translation>
     </message>
     <message>
-        <source>Storage to add</source>
-        <translation>Stockage à ajouter</translation>
-    </message>
-    <message>
-        <source>ZFS pool to create</source>
-        <translation>Pool ZFS à créer</translation>
-    </message>
-    <message>
         <source>Create the pool %1 on %2</source>
         <translation>Créer le pool %1 sur %2</translation>
     </message>
@@ -13345,10 +13190,6 @@
     <message>
         <source>Replication requires a ZFS pool of the same name on both nodes. Enter an existing pool, or a new name and an unused disk.</source>
         <translation>La réplication nécessite un pool ZFS de même nom sur les deux nœuds. Indiquez un pool existant, ou un nouveau nom et un disque inutilisé.</translation>
-    </message>
-    <message>
-        <source>Without a quorum server, the failure of one node costs the other its quorum. If HA is active there, its watchdog resets it too.</source>
-        <translation>Sans serveur de quorum, la panne d’un nœud fait perdre le quorum à l’autre. Si la HA y est active, son watchdog le redémarre à son tour.</translation>
     </message>
     <message>
         <source>%1 has guests under HA. It loses quorum during the join, so its watchdog could reset it. Remove the guests from HA first.</source>
@@ -13877,6 +13718,222 @@
         <source>Guest %1 will be shut down and started again.</source>
         <translation>La VM %1 sera arrêtée puis redémarrée.</translation>
     </message>
+    <message>
+        <source>%1 (since at least %2)</source>
+        <translation>%1 (au moins depuis le %2)</translation>
+    </message>
+    <message>
+        <source>Binôme stopped the action because no node confirmed its lease after the computer resumed from sleep. Check the cluster before you continue.</source>
+        <translation>Binôme a interrompu l’action, car aucun nœud n’a confirmé son verrou à la sortie de veille du poste. Vérifiez l’état du cluster avant de continuer.</translation>
+    </message>
+    <message>
+        <source>Binôme stopped the action because another instance or an administrator removed its lease on %1. Check the cluster before you continue.</source>
+        <translation>Binôme a interrompu l’action, car une autre instance ou un administrateur a supprimé son verrou sur %1. Vérifiez l’état du cluster avant de continuer.</translation>
+    </message>
+    <message>
+        <source>Binôme stopped the action because %1 took over the lease on %2. Check the cluster before you continue.</source>
+        <translation>Binôme a interrompu l’action, car %1 a pris le verrou sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
+    </message>
+    <message>
+        <source>%1: saved data not restored</source>
+        <translation>%1&#xa0;: données sauvegardées non restaurées</translation>
+    </message>
+    <message>
+        <source>If no one else is running the repair, finish it.</source>
+        <translation>Si personne d’autre n’exécute la réparation, terminez-la.</translation>
+    </message>
+    <message>
+        <source>If no one else is running the repair, start it again or finish it with the same options.</source>
+        <translation>Si personne d’autre n’exécute la réparation, relancez-la ou terminez-la avec les mêmes options.</translation>
+    </message>
+    <message>
+        <source>Another Binôme instance is recording the history of this cluster</source>
+        <translation>Une autre instance de Binôme enregistre l’historique de ce cluster</translation>
+    </message>
+    <message>
+        <source>The action lock could not be set on %1. Another workstation could run an action at the same time</source>
+        <translation>Le verrou d’action n’a pas pu être posé sur %1. Un autre poste pourrait lancer une action en même temps</translation>
+    </message>
+    <message>
+        <source>the state of the resource is unknown on at least one node</source>
+        <translation>l’état de la ressource est inconnu sur au moins un nœud</translation>
+    </message>
+    <message>
+        <source>No redundancy: %1 was powered off from this computer at %2, running on %3 only</source>
+        <translation>Mode dégradé&#xa0;: %1 éteint depuis ce poste à %2, seul %3 est en service</translation>
+    </message>
+    <message>
+        <source>Both nodes are members</source>
+        <translation>Les deux nœuds sont membres</translation>
+    </message>
+    <message>
+        <source>Requires the earlier stages</source>
+        <translation>Prérequis&#xa0;: phases précédentes</translation>
+    </message>
+    <message>
+        <source>Second link not added</source>
+        <translation>Second lien à ajouter</translation>
+    </message>
+    <message>
+        <source>Services not started</source>
+        <translation>Services à démarrer</translation>
+    </message>
+    <message>
+        <source>Cluster not created</source>
+        <translation>Cluster à créer</translation>
+    </message>
+    <message>
+        <source>Fencing not configured</source>
+        <translation>Fencing à configurer</translation>
+    </message>
+    <message>
+        <source>Fencing of %1 not tested</source>
+        <translation>Fencing de %1 à tester</translation>
+    </message>
+    <message>
+        <source>IPMI tested on both nodes</source>
+        <translation>IPMI testé sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Record the test result in the CIB</source>
+        <translation>Consigner le résultat du test dans la CIB</translation>
+    </message>
+    <message>
+        <source>Replication link missing</source>
+        <translation>Lien de réplication à configurer</translation>
+    </message>
+    <message>
+        <source>Quorum server not added</source>
+        <translation>Serveur de quorum à ajouter</translation>
+    </message>
+    <message>
+        <source>Servers checked</source>
+        <translation>Serveurs vérifiés</translation>
+    </message>
+    <message>
+        <source>Packages not installed</source>
+        <translation>Paquets à installer</translation>
+    </message>
+    <message>
+        <source>Configuration not reloaded</source>
+        <translation>Configuration non rechargée</translation>
+    </message>
+    <message>
+        <source>Requires replicated storage</source>
+        <translation>Prérequis&#xa0;: stockage répliqué</translation>
+    </message>
+    <message>
+        <source>Failover not tested</source>
+        <translation>Bascule à tester</translation>
+    </message>
+    <message>
+        <source>Guest not created</source>
+        <translation>VM à créer</translation>
+    </message>
+    <message>
+        <source>SSH keys not installed</source>
+        <translation>Clés SSH à installer</translation>
+    </message>
+    <message>
+        <source>Migration tested, %1 downtime</source>
+        <translation>Migration testée, pause de %1</translation>
+    </message>
+    <message>
+        <source>Migration to %1 not tested</source>
+        <translation>Migration vers %1 à tester</translation>
+    </message>
+    <message>
+        <source>Verify the live migration and record the result</source>
+        <translation>Vérifier la migration à chaud et consigner le résultat</translation>
+    </message>
+    <message>
+        <source>LVM filter missing</source>
+        <translation>Filtre LVM à rétablir</translation>
+    </message>
+    <message>
+        <source>Disks not initialized</source>
+        <translation>Disques à initialiser</translation>
+    </message>
+    <message>
+        <source>DRBD setup incomplete</source>
+        <translation>Ressource DRBD à finaliser</translation>
+    </message>
+    <message>
+        <source>PDU login not configured</source>
+        <translation>Accès au PDU à configurer</translation>
+    </message>
+    <message>
+        <source>Outlet of %1 not tested</source>
+        <translation>Prise de %1 à tester</translation>
+    </message>
+    <message>
+        <source>Both PDU outlets tested</source>
+        <translation>Deux prises de PDU testées</translation>
+    </message>
+    <message>
+        <source>Tested in both directions</source>
+        <translation>Testée dans les deux sens</translation>
+    </message>
+    <message>
+        <source>Second node not joined</source>
+        <translation>Second nœud à ajouter</translation>
+    </message>
+    <message>
+        <source>Record the result in /etc/pve</source>
+        <translation>Consigner le résultat dans /etc/pve</translation>
+    </message>
+    <message>
+        <source>Requires the migration test</source>
+        <translation>Prérequis&#xa0;: test de migration</translation>
+    </message>
+    <message>
+        <source>Clear the test result</source>
+        <translation>Effacer le résultat du test</translation>
+    </message>
+    <message>
+        <source>Replication not configured</source>
+        <translation>Réplication à configurer</translation>
+    </message>
+    <message>
+        <source>Replica out of date</source>
+        <translation>Réplica à mettre à jour</translation>
+    </message>
+    <message>
+        <source>HA not enabled</source>
+        <translation>HA à activer</translation>
+    </message>
+    <message>
+        <source>Requires ZFS storage</source>
+        <translation>Prérequis&#xa0;: stockage ZFS</translation>
+    </message>
+    <message>
+        <source>VM not created</source>
+        <translation>VM à créer</translation>
+    </message>
+    <message>
+        <source>Requires a guest under HA</source>
+        <translation>Prérequis&#xa0;: VM en HA</translation>
+    </message>
+    <message>
+        <source>Allow SSH from %1 to %2</source>
+        <translation>Autoriser SSH de %1 vers %2</translation>
+    </message>
+    <message>
+        <source>Prerequisites met</source>
+        <translation>Prérequis satisfaits</translation>
+    </message>
+    <message>
+        <source>Storage not added</source>
+        <translation>Stockage à ajouter</translation>
+    </message>
+    <message>
+        <source>ZFS pool not created</source>
+        <translation>Pool ZFS à créer</translation>
+    </message>
+    <message>
+        <source>Without a quorum server, a node loses quorum when the other fails. If HA is active, its watchdog then resets it.</source>
+        <translation>Sans serveur de quorum, un nœud perd le quorum lorsque l’autre tombe en panne. Si la HA est active, son watchdog le réinitialise alors.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -13891,10 +13948,6 @@
     <message>
         <source>SSH to the machines</source>
         <translation>accès SSH aux machines</translation>
-    </message>
-    <message>
-        <source>IPMI to the BMCs</source>
-        <translation>accès IPMI aux BMC</translation>
     </message>
     <message>
         <source>SSH and IPMI cryptography</source>
@@ -13959,6 +14012,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>startup, files and threads in the Windows version</source>
         <translation>démarrage, fichiers et threads de la version Windows</translation>
+    </message>
+    <message>
+        <source>BMC access over IPMI</source>
+        <translation>accès aux cartes IPMI</translation>
     </message>
 </context>
 <context>
@@ -14533,11 +14590,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>No BMC data</source>
-        <translation>Aucune donnée du BMC</translation>
+        <translation>Aucune donnée IPMI</translation>
     </message>
     <message>
         <source>Conflicting BMC readings</source>
-        <translation>États BMC contradictoires</translation>
+        <translation>États IPMI contradictoires</translation>
     </message>
 </context>
 <context>
@@ -15862,7 +15919,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>BMCs reachable</source>
-        <translation>BMC joignables</translation>
+        <translation>IPMI joignable</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -16389,7 +16446,7 @@ Les prévisions s’affichent après la première interrogation des nœuds.</tra
         <source>No double failures to predict
 No active quorum server, replication link or BMC was found that could fail before a node does.</source>
         <translation>Aucune double panne à prévoir
-Aucun serveur de quorum, lien de réplication ou BMC actif susceptible de tomber en panne avant un nœud n’a été détecté.</translation>
+Aucun serveur de quorum, lien de réplication ou accès IPMI susceptible de tomber en panne avant un nœud n’a été détecté.</translation>
     </message>
     <message>
         <source>No prediction
@@ -16472,10 +16529,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Gravité</translation>
     </message>
     <message>
-        <source>%1 (since %2 or earlier)</source>
-        <translation>%1 (depuis le %2 ou avant)</translation>
-    </message>
-    <message>
         <source>%1 (since %2)</source>
         <translation>%1 (depuis le %2)</translation>
     </message>
@@ -16491,6 +16544,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>Reported by</source>
         <translation>Signalé par</translation>
     </message>
+    <message>
+        <source>%1 (since at least %2)</source>
+        <translation>%1 (au moins depuis le %2)</translation>
+    </message>
 </context>
 <context>
     <name>Gui::GapFixes</name>
@@ -16505,10 +16562,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Connect the devices that depend on %1 to a second power supply or switch, then record the change</source>
         <translation>Raccorder les équipements qui dépendent de %1 à une seconde alimentation ou à un second switch, puis déclarer ce raccordement</translation>
-    </message>
-    <message>
-        <source>Resolve the warnings in the sequence of events</source>
-        <translation>Traiter les avertissements signalés dans le déroulement de la panne</translation>
     </message>
     <message>
         <source>Find out why data for this prediction is missing or out of date</source>
@@ -16669,6 +16722,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>Bring the copy of every disk up to date on %1</source>
         <translation>Mettre à jour la copie de chaque disque sur %1</translation>
     </message>
+    <message>
+        <source>Fix the problems listed under “Sequence of events”</source>
+        <translation>Corriger les problèmes signalés sous «&#xa0;Déroulement&#xa0;»</translation>
+    </message>
 </context>
 <context>
     <name>Gui::GuestImpact</name>
@@ -16714,7 +16771,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Fence race</source>
-        <translation>Duel de fencing</translation>
+        <translation>Fencing mutuel</translation>
     </message>
     <message>
         <source>Fence loop</source>
@@ -17039,7 +17096,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>BMC</source>
-        <translation>BMC</translation>
+        <translation>Carte IPMI</translation>
     </message>
     <message>
         <source>Usual node</source>
@@ -17134,10 +17191,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>%1, interface</translation>
     </message>
     <message>
-        <source>%1, carrier</source>
-        <translation>%1, état du lien</translation>
-    </message>
-    <message>
         <source>%1, speed</source>
         <translation>%1, vitesse</translation>
     </message>
@@ -17228,6 +17281,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Start at boot</source>
         <translation>Démarrage automatique</translation>
+    </message>
+    <message>
+        <source>%1, link state</source>
+        <translation>%1, état du lien</translation>
     </message>
 </context>
 <context>
@@ -17534,19 +17591,19 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>%1 BMC reachable</source>
-        <translation>BMC %1 joignable</translation>
+        <translation>IPMI %1 joignable</translation>
     </message>
     <message>
         <source>%1 BMC not tested</source>
-        <translation>BMC %1 non testé</translation>
+        <translation>IPMI %1 non testé</translation>
     </message>
     <message>
         <source>%1 BMC denies access</source>
-        <translation>BMC %1&#xa0;: requête refusée</translation>
+        <translation>IPMI %1&#xa0;: accès refusé</translation>
     </message>
     <message>
         <source>%1 BMC unreachable</source>
-        <translation>BMC %1 injoignable</translation>
+        <translation>IPMI %1 injoignable</translation>
     </message>
     <message>
         <source>Vote counted</source>
@@ -17810,7 +17867,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Sensors and event log (BMC)</source>
-        <translation>Capteurs et événements (BMC)</translation>
+        <translation>Capteurs et événements (IPMI)</translation>
     </message>
     <message>
         <source>Proxmox VE web interface</source>
@@ -17830,11 +17887,11 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Serial console (BMC %1)</source>
-        <translation>Console série (BMC %1)</translation>
+        <translation>Console série (IPMI %1)</translation>
     </message>
     <message>
         <source>Serial console (BMC)</source>
-        <translation>Console série (BMC)</translation>
+        <translation>Console série (IPMI)</translation>
     </message>
 </context>
 <context>
@@ -18974,7 +19031,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <name>Gui::PowerModel</name>
     <message>
         <source>BMC of</source>
-        <translation>BMC de</translation>
+        <translation>Carte IPMI de</translation>
     </message>
     <message>
         <source>Power</source>
@@ -19112,10 +19169,6 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>Réparation de %1 inachevée</translation>
     </message>
     <message>
-        <source>If no other console is running the repair, finish it here. The repair will resume where it stopped.</source>
-        <translation>Si aucune autre console n’exécute la réparation, terminez-la ici. Elle reprendra là où elle s’est arrêtée.</translation>
-    </message>
-    <message>
         <source>Restore…</source>
         <translation>Restaurer…</translation>
     </message>
@@ -19134,6 +19187,10 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <message>
         <source>Acknowledge…</source>
         <translation>Acquitter…</translation>
+    </message>
+    <message>
+        <source>If no one else is running the repair, finish it here. The repair will resume where it stopped.</source>
+        <translation>Si personne d’autre n’exécute la réparation, terminez-la ici. Elle reprendra là où elle s’est arrêtée.</translation>
     </message>
 </context>
 <context>
@@ -19206,10 +19263,6 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>journal du noyau non lu</translation>
     </message>
     <message>
-        <source>not yet known</source>
-        <translation>pas encore connu</translation>
-    </message>
-    <message>
         <source>done</source>
         <translation>terminé</translation>
     </message>
@@ -19236,6 +19289,10 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <message>
         <source>%1 out of sync</source>
         <translation>%1 d’écart</translation>
+    </message>
+    <message>
+        <source>unknown so far</source>
+        <translation>inconnu pour l’instant</translation>
     </message>
 </context>
 <context>
@@ -19453,7 +19510,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>BMC of %1 fails</source>
-        <translation>Panne du BMC de %1</translation>
+        <translation>Panne de la carte IPMI de %1</translation>
     </message>
     <message>
         <source>quorum server</source>
@@ -19465,7 +19522,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>BMC of %1</source>
-        <translation>BMC de %1</translation>
+        <translation>carte IPMI de %1</translation>
     </message>
     <message>
         <source>%1 fails</source>
@@ -19473,7 +19530,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>%1 and its BMC lose power</source>
-        <translation>Coupure électrique de %1 et de son BMC</translation>
+        <translation>%1 et sa carte IPMI hors tension</translation>
     </message>
     <message>
         <source>Loss of %1, then %2</source>
@@ -19729,11 +19786,11 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>BMC (user@address)</source>
-        <translation>BMC (utilisateur@adresse)</translation>
+        <translation>Carte IPMI (compte@adresse)</translation>
     </message>
     <message>
         <source>BMC GUID (optional)</source>
-        <translation>GUID du BMC (facultatif)</translation>
+        <translation>GUID IPMI (facultatif)</translation>
     </message>
     <message>
         <source>IPMI cipher suite</source>
@@ -19870,7 +19927,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>BMC failed</source>
-        <translation>BMC en panne</translation>
+        <translation>IPMI en panne</translation>
     </message>
     <message>
         <source>failed</source>
@@ -20640,7 +20697,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>Click a node, a BMC, a link or the quorum server to simulate its failure.</source>
-        <translation>Cliquez sur un nœud, un BMC, un lien ou le serveur de quorum pour simuler sa panne.</translation>
+        <translation>Cliquez sur un nœud, une carte IPMI, un lien ou le serveur de quorum pour simuler sa panne.</translation>
     </message>
     <message>
         <source>Failure: %1</source>
@@ -20695,8 +20752,8 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Étape suivante</translation>
     </message>
     <message>
-        <source>Simulated topology; the inspector lists the events</source>
-        <translation>Topologie simulée&#xa0;; l’inspecteur détaille le déroulement</translation>
+        <source>Topology during the simulated failure</source>
+        <translation>Topologie pendant la panne simulée</translation>
     </message>
 </context>
 <context>

@@ -26,7 +26,7 @@ bool mustBeSaved(const SplitSide &side, const SplitVolume &volume)
 QString idsIn(const std::optional<QList<SplitGuest>> &guests)
 {
     if (!guests)
-        return rendered(Message::tr("not known"));
+        return rendered(Message::tr("unknown"));
     QStringList ids;
     for (const SplitGuest &guest : *guests)
         ids << QString::number(guest.id);

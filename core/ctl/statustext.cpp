@@ -167,7 +167,7 @@ QString findingText(const Finding &finding)
     const QString moment
         = QLocale().toString(finding.since->at.toLocalTime(), QLocale::ShortFormat);
     const char *const text = finding.since->orEarlier
-        ? QT_TRANSLATE_NOOP("Core", "%1 (since %2 or earlier)")
+        ? QT_TRANSLATE_NOOP("Core", "%1 (since at least %2)")
         : QT_TRANSLATE_NOOP("Core", "%1 (since %2)");
     return rendered(message(text, {MessageList{finding.text}, moment}));
 }

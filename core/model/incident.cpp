@@ -258,7 +258,7 @@ Incident switchedOff(const Machine &machine, const Machine &observer)
     return {.kind = IncidentKind::SwitchedOff,
             .state = VerdictState::Warning,
             .what = Message::tr(
-                "No redundancy: %1 was powered off from this console at %2, running on %3 only",
+                "No redundancy: %1 was powered off from this computer at %2, running on %3 only",
                 {machine.name.text(), machine.order->at, observer.name.text()}),
             .remedy = Remedy::PowerOn,
             .node = machine.name};

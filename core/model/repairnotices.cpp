@@ -32,7 +32,7 @@ Verdict copyVerdict(const SavedVersion &version)
                 {}};
     if (version.state == CopyState::Superseded)
         return {VerdictState::Warning,
-                Message::tr("%1 has unrestored writes", {owner}),
+                Message::tr("%1: saved data not restored", {owner}),
                 Message::tr("The current data does not include the writes saved from %1 on %2. "
                             "Recover the data you need, then drop the copy.",
                             source),
@@ -56,9 +56,9 @@ Message remainingWork(const RepairRecord &record, const ClusterSnapshot &snapsho
     }
     // Before the discard, a new plan takes the unfinished repair over.
     const Message advice = record.stage < RepairStage::Discarding
-        ? Message::tr("If the repair is not running in any console, plan it again or finish it "
-                      "with the same options.")
-        : Message::tr("If the repair is not running in any console, finish it.");
+        ? Message::tr("If no one else is running the repair, start it again or finish it with the "
+                      "same options.")
+        : Message::tr("If no one else is running the repair, finish it.");
     if (guests.isEmpty())
         return advice;
     return Message::tr("Stopped guests: %1. %2",

@@ -82,9 +82,9 @@ void checkConfiguredPair(const SetupState &state, StageReport &report)
 std::optional<StageReport> runningPairReport(const SetupState &state, const StageReport &report)
 {
     if (state.isPairUp() && state.needsReload())
-        return report.concluded(StageState::Ready, Message::tr("Configuration to reload"));
+        return report.concluded(StageState::Ready, Message::tr("Configuration not reloaded"));
     if (state.isPairUp() && !needsSecondLink(state))
-        return report.concluded(StageState::Done, Message::tr("Two members"));
+        return report.concluded(StageState::Done, Message::tr("Both nodes are members"));
     return std::nullopt;
 }
 

@@ -45,12 +45,12 @@ StageReport checkCluster(const SetupState &state)
         return *running;
     if (serversStage().check(state).state != StageState::Done
         || networkStage().check(state).state != StageState::Done)
-        return report.concluded(StageState::Waiting, Message::tr("Requires Servers and Network"));
+        return report.concluded(StageState::Waiting, Message::tr("Requires the earlier stages"));
     if (state.isPairUp())
-        return report.concluded(StageState::Ready, Message::tr("Second link to add"));
+        return report.concluded(StageState::Ready, Message::tr("Second link not added"));
     if (state.isConfigured(nodes[0]) && state.isConfigured(nodes[1]))
-        return report.concluded(StageState::Ready, Message::tr("Services to start"));
-    return report.concluded(StageState::Ready, Message::tr("Cluster to create"));
+        return report.concluded(StageState::Ready, Message::tr("Services not started"));
+    return report.concluded(StageState::Ready, Message::tr("Cluster not created"));
 }
 
 bool hasResources(const SetupState &state)

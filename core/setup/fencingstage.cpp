@@ -150,12 +150,12 @@ StageReport checkFencing(const SetupState &state)
         report.needsPasswords = report.needsPasswords || !canLogIn(state, node.name);
     }
     if (!areDevicesReady(state))
-        return report.concluded(StageState::Ready, Message::tr("Fence devices to configure"));
+        return report.concluded(StageState::Ready, Message::tr("Fencing not configured"));
     checkKnownBmcs(state, report);
     if (const NodeName victim = nextVictim(state); !victim.isEmpty())
         return report.concluded(StageState::Ready,
-                                Message::tr("Fence test of %1 to run", {victim.text()}));
-    return report.concluded(StageState::Done, Message::tr("IPMI, tested both ways"));
+                                Message::tr("Fencing of %1 not tested", {victim.text()}));
+    return report.concluded(StageState::Done, Message::tr("IPMI tested on both nodes"));
 }
 
 std::vector<Step> deviceSteps(const SetupState &state, const BmcPasswords &passwords)

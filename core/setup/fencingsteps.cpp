@@ -274,7 +274,7 @@ std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
         {{peer, commandLine({u"stonith_admin"_s, u"--reboot"_s, name, u"--timeout"_s, u"120"_s})}},
         rejoinTests(victim, bootId));
     Step save = testedStep(
-        {.title = Message::tr("Record the test in the CIB")},
+        {.title = Message::tr("Record the test result in the CIB")},
         {{peer,
           visibleScript(R"(crm_attribute --node "$1" --name binome-fence-test --update "$2")",
                         {name, record})}},

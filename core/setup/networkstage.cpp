@@ -144,7 +144,7 @@ StageReport checkNetwork(const SetupState &state)
         report.block("setup.replication.same",
                      Message::tr("Both nodes have the same replication address."));
     if (needsInterface(state, spec.nodes[0]) || needsInterface(state, spec.nodes[1]))
-        return report.concluded(StageState::Ready, Message::tr("Replication link to configure"));
+        return report.concluded(StageState::Ready, Message::tr("Replication link missing"));
     if (spec.hasReplicationLink()
         || linksOfCorosync(state.of(spec.nodes[0].name).corosyncConf).size() > 1)
         return report.concluded(StageState::Done, Message::tr("Two links"));

@@ -142,7 +142,7 @@ StageReport checkQuorum(const SetupState &state)
     checkQuorumMachine(state, report);
     checkChangeIsSafe(state, report);
     return report.concluded(StageState::Ready,
-                            configured.isEmpty() ? Message::tr("Quorum server to add")
+                            configured.isEmpty() ? Message::tr("Quorum server not added")
                                                  : Message::tr("The quorum server does not vote"));
 }
 
@@ -203,8 +203,8 @@ void undoQuorum(const StageRequest &request, ActionPlan &plan)
     const LintContext context = runningContext(request);
     if (corosyncHomeOf(state) == CorosyncHome::Pmxcfs) {
         warn(plan, "setup.quorum.needed",
-             Message::tr("Without a quorum server, the failure of one node costs the other its "
-                         "quorum. If HA is active there, its watchdog resets it too."));
+             Message::tr("Without a quorum server, a node loses quorum when the other fails. If HA "
+                         "is active, its watchdog then resets it."));
         addCorosyncChange(request, withoutQuorumDeviceSection(confBytesOf(state), context), plan);
     } else {
         warn(plan, "setup.quorum.race",

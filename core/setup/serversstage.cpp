@@ -50,8 +50,8 @@ StageReport checkServers(const SetupState &state)
                                 {first.value("system"), second.value("system")}));
     if (missingPackages(first, clusterPackages).isEmpty()
         && missingPackages(second, clusterPackages).isEmpty())
-        return report.concluded(StageState::Done, Message::tr("Names, clocks and packages"));
-    return report.concluded(StageState::Ready, Message::tr("Packages to install"));
+        return report.concluded(StageState::Done, Message::tr("Servers checked"));
+    return report.concluded(StageState::Ready, Message::tr("Packages not installed"));
 }
 
 void planServers(const StageRequest &request, ActionPlan &plan)

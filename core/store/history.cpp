@@ -100,10 +100,11 @@ Expected<void> History::locked()
     m_lock.setStaleLockTime(0); // a crash leaves a lock whose process is gone: that is enough
     if (m_lock.tryLock(0))
         return {};
-    return failure(ErrorKind::Storage,
-                   m_lock.error() == QLockFile::LockFailedError
-                       ? Message::tr("Another console is recording the history of this cluster")
-                       : Message::tr("Cannot record the history: %1", {m_path}));
+    return failure(
+        ErrorKind::Storage,
+        m_lock.error() == QLockFile::LockFailedError
+            ? Message::tr("Another Binôme instance is recording the history of this cluster")
+            : Message::tr("Cannot record the history: %1", {m_path}));
 }
 
 void History::watch(qint64 at)

@@ -59,7 +59,7 @@ public:
         fixPlacement();
         fixCapacity();
         if (gap && m_fixes.isEmpty())
-            addChecks(tr("Resolve the warnings in the sequence of events"));
+            addChecks(tr("Fix the problems listed under “Sequence of events”"));
         if (m_scenario.tone() == Tone::Unknown || has(GuestImpact::Unknown)
             || has(GuestImpact::RestartUnchecked))
             addChecks(tr("Find out why data for this prediction is missing or out of date"));

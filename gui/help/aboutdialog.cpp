@@ -42,7 +42,7 @@ public:
         {"Qt %1", "LGPL-3.0-only", "LGPL-3.0 GPL-3.0",
          QT_TR_NOOP("user interface, files, network and audit log storage")},
         {"libssh", "LGPL-2.1-or-later", "LGPL-2.1", QT_TR_NOOP("SSH to the machines")},
-        {"OpenIPMI", "LGPL-2.0-or-later", "LGPL-2.1", QT_TR_NOOP("IPMI to the BMCs")},
+        {"OpenIPMI", "LGPL-2.0-or-later", "LGPL-2.1", QT_TR_NOOP("BMC access over IPMI")},
         {"OpenSSL", "Apache-2.0", "Apache-2.0", QT_TR_NOOP("SSH and IPMI cryptography")},
         {"SQLite", "blessing", "sqlite", QT_TR_NOOP("audit log and history files")},
         {"QScintilla", "GPL-3.0-only AND HPND", "scintilla GPL-3.0",

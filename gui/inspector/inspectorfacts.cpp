@@ -287,7 +287,7 @@ void addEnd(InspectorFacts &facts, const Core::Observer &observer,
     add(facts, InspectorText::tr("%1, interface").arg(who),
         Words::joined({told.interface, told.address}));
     if (told.carrier)
-        add(facts, InspectorText::tr("%1, carrier").arg(who),
+        add(facts, InspectorText::tr("%1, link state").arg(who),
             tri(told.carrier, InspectorText::tr("yes"), InspectorText::tr("no")));
     if (told.speedMbit)
         add(facts, InspectorText::tr("%1, speed").arg(who), Words::speed(*told.speedMbit));

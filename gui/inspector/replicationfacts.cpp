@@ -44,7 +44,7 @@ QString end(const Core::ReplicationView &resource, const ClusterSource &source)
 {
     const std::optional<Core::RunForecast> run = source.forecast(resource.name);
     if (!run)
-        return resource.sync ? Text::tr("not yet known") : QString();
+        return resource.sync ? Text::tr("unknown so far") : QString();
     switch (run->forecast.state) {
     case ForecastState::Done:
         return Text::tr("done");
@@ -57,7 +57,7 @@ QString end(const Core::ReplicationView &resource, const ClusterSource &source)
     case ForecastState::Unknown:
         break;
     }
-    return Text::tr("not yet known");
+    return Text::tr("unknown so far");
 }
 
 QString endRange(const Core::ReplicationView &resource, const ClusterSource &source)

@@ -115,7 +115,7 @@ QWidget *RepairFollowUp::unfinishedCard(const Core::ResourceName &resource)
     connect(finish, &QPushButton::clicked, this, [this, resource] { emit finishWanted(resource); });
     return followUpCard(
         {textLabel(tr("Repair of %1 is not finished").arg(resource.text()), "title"),
-         textLabel(tr("If no other console is running the repair, finish it here. The repair will "
+         textLabel(tr("If no one else is running the repair, finish it here. The repair will "
                       "resume where it stopped.")),
          {finish, 0, Qt::AlignLeft}});
 }

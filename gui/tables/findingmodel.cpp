@@ -36,7 +36,7 @@ QString sentenceOf(const Core::Finding &finding)
     if (!finding.since)
         return text;
     const QString moment = Words::moment(finding.since->at);
-    return finding.since->orEarlier ? FindingModel::tr("%1 (since %2 or earlier)").arg(text, moment)
+    return finding.since->orEarlier ? FindingModel::tr("%1 (since at least %2)").arg(text, moment)
                                     : FindingModel::tr("%1 (since %2)").arg(text, moment);
 }
 

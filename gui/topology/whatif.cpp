@@ -354,7 +354,7 @@ void WhatIf::retranslate()
     m_back->setAccessibleName(tr("Previous step"));
     m_forth->setAccessibleName(tr("Next step"));
     m_time->setAccessibleName(tr("Time since the failure"));
-    m_view->setAccessibleName(tr("Simulated topology; the inspector lists the events"));
+    m_view->setAccessibleName(tr("Topology during the simulated failure"));
     m_parts->retranslate();
     if (m_seen.snapshot)
         lookAtParts();

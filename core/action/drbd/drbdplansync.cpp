@@ -69,7 +69,7 @@ void judgeCopies(DrbdDraft &draft)
                         Message::tr("The copy on %1 is %2, not UpToDate",
                                     {node.text(),
                                      disk == DiskState::Unknown
-                                         ? Argument(MessageList{Message::tr("not known")})
+                                         ? Argument(MessageList{Message::tr("unknown")})
                                          : Argument(word(disk))}));
     }
 }

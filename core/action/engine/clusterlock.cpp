@@ -65,8 +65,8 @@ Finding notLocked(const NodeName &node, const QString &why)
 {
     return {.id = QStringLiteral("action.notLocked"),
             .severity = Severity::Note,
-            .text = Message::tr("The action lock could not be set on %1. Another console could run "
-                                "an action at the same time",
+            .text = Message::tr("The action lock could not be set on %1. Another workstation could "
+                                "run an action at the same time",
                                 {node.text()}),
             .source = why};
 }
@@ -221,8 +221,8 @@ Expected<void> ClusterLock::renewAndWait(QObject &main, ActionReach &reach,
     if (m_state->isInDoubt())
         return failure(
             ErrorKind::Unreachable,
-            Message::tr("This console stopped the action because no node confirmed its lease after "
-                        "the computer resumed from sleep. Check the cluster before you continue."));
+            Message::tr("Binôme stopped the action because no node confirmed its lease after the "
+                        "computer resumed from sleep. Check the cluster before you continue."));
     return {};
 }
 

@@ -94,13 +94,12 @@ std::optional<Error> LeaseState::loss() const
     if (m_lostTo.isEmpty())
         return Error{
             ErrorKind::Refused,
-            Message::tr(
-                "This console stopped the action because another console or an administrator "
-                "removed its lease on %1. Check the cluster before you continue.",
-                {m_lostOn.text()})};
+            Message::tr("Binôme stopped the action because another instance or an administrator "
+                        "removed its lease on %1. Check the cluster before you continue.",
+                        {m_lostOn.text()})};
     return Error{ErrorKind::Refused,
-                 Message::tr("This console stopped the action because %1 took over the lease on "
-                             "%2. Check the cluster before you continue.",
+                 Message::tr("Binôme stopped the action because %1 took over the lease on %2. "
+                             "Check the cluster before you continue.",
                              {m_lostTo, m_lostOn.text()})};
 }
 

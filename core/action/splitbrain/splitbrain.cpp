@@ -220,7 +220,7 @@ Message missingFact(const SplitBrain &brain)
     if (brain.apart.kind != ApartKind::SplitBrain)
         return Message::tr("no split brain is confirmed: %1", {MessageList{brain.apart.reason}});
     if (brain.sides.size() != 2)
-        return Message::tr("the state of the resource is not known for both nodes");
+        return Message::tr("the state of the resource is unknown on at least one node");
     for (const SplitSide &side : brain.sides) {
         if (!side.answers)
             return Message::tr("unknown: %1 is unreachable", {side.node.text()});

@@ -68,7 +68,7 @@ Step recordDrillStep(const FirstGuest &guest, const NodeName &survivor, const Do
         return visibleScript(recordDrillScript, {survivor.text(), guest.name, seconds});
     };
     Step step = testedStep(
-        {.title = Message::tr("Record the test in the CIB"), .timeout = 1min},
+        {.title = Message::tr("Record the test result in the CIB"), .timeout = 1min},
         {{survivor, record(u"SECONDS"_s)}},
         {{survivor,
           visibleScript(
@@ -129,8 +129,9 @@ StageReport checkDrill(const SetupState &state)
     if (fencingStage().check(state).state != StageState::Done)
         return {.state = StageState::Waiting, .summary = Message::tr("Requires fencing")};
     if (debianStorageStage().check(state).state != StageState::Done)
-        return {.state = StageState::Waiting, .summary = Message::tr("Requires the storage")};
-    return report.concluded(StageState::Ready, Message::tr("Drill to run"));
+        return {.state = StageState::Waiting,
+                .summary = Message::tr("Requires replicated storage")};
+    return report.concluded(StageState::Ready, Message::tr("Failover not tested"));
 }
 
 // The drill may interrupt only the first guest.

@@ -112,7 +112,8 @@ StageReport checkGuest(const SetupState &state)
     if (!surveyedResources(state, guest.name).isEmpty())
         return checkManagedGuest(state);
     if (debianStorageStage().check(state).state != StageState::Done)
-        return {.state = StageState::Waiting, .summary = Message::tr("Requires the storage")};
+        return {.state = StageState::Waiting,
+                .summary = Message::tr("Requires replicated storage")};
     StageReport report;
     if (!guest.image.isEmpty() && !guest.image.startsWith(u'/'))
         report.block("setup.guest.image", Message::tr("Enter the full path of the image."));
@@ -131,7 +132,7 @@ StageReport checkGuest(const SetupState &state)
     if (guest.image.isEmpty() && state.of(state.spec.nodes[0].name).has("volume-blank"))
         report.warn("setup.guest.blank",
                     Message::tr("Without an image, the guest has no operating system to start."));
-    return report.concluded(StageState::Ready, Message::tr("Guest to create"));
+    return report.concluded(StageState::Ready, Message::tr("Guest not created"));
 }
 
 std::vector<Step> guestSteps(const SetupState &state, const NodeName &copier)

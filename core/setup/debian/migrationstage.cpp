@@ -45,16 +45,18 @@ StageReport checkMigration(const SetupState &state)
         return {.state = StageState::Waiting, .summary = Message::tr("Requires a running guest")};
     const StageReport report;
     if (!migrationSetupSteps(state).empty())
-        return report.concluded(StageState::Ready, Message::tr("Migration keys to install"));
+        return report.concluded(StageState::Ready, Message::tr("SSH keys not installed"));
     const auto there = testedPause(state, state.spec.nodes[0].name);
     const auto back = testedPause(state, state.spec.nodes[1].name);
     if (there && back)
-        return report.concluded(StageState::Done,
-                                Message::tr("Both ways, %1 pause", {std::max(*there, *back)}));
+        return report.concluded(
+            StageState::Done,
+            Message::tr("Migration tested, %1 downtime", {std::max(*there, *back)}));
     if (!SurveyedReplica(state.of(state.spec.nodes[0].name)).isInSync())
-        return {.state = StageState::Waiting, .summary = Message::tr("Requires the storage")};
+        return {.state = StageState::Waiting,
+                .summary = Message::tr("Requires replicated storage")};
     return report.concluded(StageState::Ready,
-                            Message::tr("Migration to %1 to test",
+                            Message::tr("Migration to %1 not tested",
                                         {state.spec.peerOf(hostOfGuest(state)).name.text()}));
 }
 

@@ -145,7 +145,7 @@ Step recordMigrationStep(const FirstGuest &guest, const NodeName &target)
 {
     const QStringList arguments{guest.name, target.text()};
     return testedStep(
-        {.title = Message::tr("Check that the migration was live, and record it"), .timeout = 1min},
+        {.title = Message::tr("Verify the live migration and record the result"), .timeout = 1min},
         {{target, visibleScript(recordMigrationScript, arguments)}},
         {{target,
           visibleScript(

@@ -86,11 +86,11 @@ StageReport checkPdu(const SetupState &state)
     if (pduTestRecord(state.spec, nodes[0]) == pduTestRecord(state.spec, nodes[1]))
         report.block("setup.pdu.same", Message::tr("Both nodes have the same outlet."));
     if (report.needsPasswords)
-        return report.concluded(StageState::Ready, Message::tr("PDU login to configure"));
+        return report.concluded(StageState::Ready, Message::tr("PDU login not configured"));
     if (const NodeName victim = nextOutlet(state); !victim.isEmpty())
         return report.concluded(StageState::Ready,
-                                Message::tr("Outlet of %1 to test", {victim.text()}));
-    return report.concluded(StageState::Done, Message::tr("PDU, tested both ways"));
+                                Message::tr("Outlet of %1 not tested", {victim.text()}));
+    return report.concluded(StageState::Done, Message::tr("Both PDU outlets tested"));
 }
 
 void planPdu(const StageRequest &request, ActionPlan &plan)

@@ -144,7 +144,7 @@ StageReport checkManagedStorage(const SetupState &state, StageReport report)
         report.block("setup.storage.missing",
                      Message::tr("%1 does not exist on %2.", {guest.backingDevice(), node.text()}));
     if (!lvmFilterSteps(state).empty())
-        return report.concluded(StageState::Ready, Message::tr("LVM filter to restore"));
+        return report.concluded(StageState::Ready, Message::tr("LVM filter missing"));
     const SurveyedReplica replica(state.of(state.spec.nodes[0].name));
     if (replica.isInSync())
         return report.concluded(StageState::Done, Message::tr("DRBD, in sync"));
@@ -172,7 +172,7 @@ StageReport checkStorage(const SetupState &state)
         return {.state = StageState::Waiting, .summary = Message::tr("Requires fencing")};
     StageReport report;
     if (!isUnderPacemaker(state) && !installSteps(state, storagePackages).empty())
-        return report.concluded(StageState::Ready, Message::tr("Packages to install"));
+        return report.concluded(StageState::Ready, Message::tr("Packages not installed"));
     for (const SetupNode &node : state.spec.nodes) {
         checkStorageNode(state, node, report);
         checkOwnership(state, node.name, report);
@@ -191,8 +191,8 @@ StageReport checkStorage(const SetupState &state)
     if (!report.isBlocked())
         checkSpace(state, report);
     if (!withoutGroup.isEmpty())
-        return report.concluded(StageState::Ready, Message::tr("Disks to initialize"));
-    return report.concluded(StageState::Ready, Message::tr("DRBD resource to complete"));
+        return report.concluded(StageState::Ready, Message::tr("Disks not initialized"));
+    return report.concluded(StageState::Ready, Message::tr("DRBD setup incomplete"));
 }
 
 DrbdNumbers freeDrbdNumbers(const SetupState &state)

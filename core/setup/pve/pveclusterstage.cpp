@@ -115,12 +115,12 @@ StageReport pveClusterReport(const SetupState &state)
     }
     if (pveServersStage().check(state).state != StageState::Done
         || networkStage().check(state).state != StageState::Done)
-        return report.concluded(StageState::Waiting, Message::tr("Requires Servers and Network"));
+        return report.concluded(StageState::Waiting, Message::tr("Requires the earlier stages"));
     if (state.isPairUp())
-        return report.concluded(StageState::Ready, Message::tr("Second link to add"));
+        return report.concluded(StageState::Ready, Message::tr("Second link not added"));
     if (hasThisCluster(state, founder))
-        return report.concluded(StageState::Ready, Message::tr("Second node to join"));
-    return report.concluded(StageState::Ready, Message::tr("Cluster to create"));
+        return report.concluded(StageState::Ready, Message::tr("Second node not joined"));
+    return report.concluded(StageState::Ready, Message::tr("Cluster not created"));
 }
 
 void planPveCluster(const StageRequest &request, ActionPlan &plan)

@@ -55,7 +55,7 @@ Command pveRecordCommand(const QString &name, const QString &value)
 Step pveRecordStep(const SetupSpec &spec, const QString &name, const QString &value)
 {
     const QString path = recordFolder + name;
-    return testedStep({.title = Message::tr("Record this on the cluster")},
+    return testedStep({.title = Message::tr("Record the result in /etc/pve")},
                       {{spec.nodes[0].name, pveRecordCommand(name, value)}},
                       {{spec.nodes[1].name, commandLine({u"test"_s, u"-s"_s, path}),
                         Message::tr("%1 was not written. Check the quorum.", {path})}});

@@ -57,9 +57,11 @@ StageReport checkPveDrill(const SetupState &state)
     if (const std::optional<StageReport> waiting = waitingForPveGuest(state))
         return *waiting;
     if (pveMigrationStage().check(state).state != StageState::Done)
-        return {.state = StageState::Waiting, .summary = Message::tr("Requires Live migration")};
+        return {.state = StageState::Waiting,
+                .summary = Message::tr("Requires the migration test")};
     checkDrillIsSafe(chosenPveGuest(state).value_or(PveSetupGuest()), state, report);
-    return pveReadiness(state, report.concluded(StageState::Ready, Message::tr("Drill to run")));
+    return pveReadiness(state,
+                        report.concluded(StageState::Ready, Message::tr("Failover not tested")));
 }
 
 // HA must be able to start the guest on the node that stays.
@@ -102,7 +104,7 @@ void planPveDrill(const StageRequest &request, ActionPlan &plan)
 
 void undoPveDrill(const StageRequest &request, ActionPlan &plan)
 {
-    plan.title = Message::tr("Forget the result, to repeat the test");
+    plan.title = Message::tr("Clear the test result");
     const std::optional<PveSetupGuest> guest = chosenPveGuest(request.state);
     if (guest && !recordedDrill(request.state).isEmpty())
         plan.steps.push_back(pveForgetStep(request.state.spec, {guest->record("drill")}));

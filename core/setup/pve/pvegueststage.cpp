@@ -79,15 +79,15 @@ StageReport existingGuestReport(const PveSetupGuest &guest, const SetupState &st
     checkGuestFitness(guest, state, report);
     checkReplicationJob(guest, state, report);
     if (lacksReplica(guest, state) && !pveJobOf(guest, state))
-        return report.concluded(StageState::Ready, Message::tr("Replication to configure"));
+        return report.concluded(StageState::Ready, Message::tr("Replication not configured"));
     if (lacksReplica(guest, state)) {
         report.warn("setup.guest.replica", replicaFaultOf(guest, state));
-        return report.concluded(StageState::Ready, Message::tr("Replica to update"));
+        return report.concluded(StageState::Ready, Message::tr("Replica out of date"));
     }
     const std::optional<PveSection> resource = pveResourceOf(guest, state);
     if (!resource) {
         checkHaIsSafe(state, report);
-        return report.concluded(StageState::Ready, Message::tr("HA to enable"));
+        return report.concluded(StageState::Ready, Message::tr("HA not enabled"));
     }
     if (resource->value("state") == u"ignored")
         report.block("setup.guest.ignored",
@@ -106,10 +106,10 @@ StageReport pveGuestReport(const SetupState &state)
     if (const std::optional<PveSetupGuest> guest = chosenPveGuest(state))
         return existingGuestReport(*guest, state);
     if (replicatedStorageOf(state).isEmpty())
-        return {.state = StageState::Waiting, .summary = Message::tr("Requires the ZFS storage")};
+        return {.state = StageState::Waiting, .summary = Message::tr("Requires ZFS storage")};
     StageReport report;
     checkNewVm(state, report);
-    return report.concluded(StageState::Ready, Message::tr("VM to create"));
+    return report.concluded(StageState::Ready, Message::tr("VM not created"));
 }
 
 void planGuestReplication(const PveSetupGuest &guest, const SetupState &state, ActionPlan &plan)
@@ -201,7 +201,7 @@ std::optional<StageReport> waitingForPveGuest(const SetupState &state)
         return report;
     if (report.state != StageState::Done)
         return StageReport{.state = StageState::Waiting,
-                           .summary = Message::tr("Requires First guest")};
+                           .summary = Message::tr("Requires a guest under HA")};
     if (!isPveGuestRunning(chosenPveGuest(state).value_or(PveSetupGuest()), state))
         return StageReport{.state = StageState::Waiting,
                            .summary = Message::tr("Requires a running guest")};

@@ -98,7 +98,7 @@ Step exchangeKeysStep(const SetupNode &founder, const NodeName &joining)
                     "on port 22.",
                     {joining.text(), founder.clusterAddress})};
     return {
-        {.title = Message::tr("Let %1 log in to %2", {joining.text(), founder.name.text()}),
+        {.title = Message::tr("Allow SSH from %1 to %2", {joining.text(), founder.name.text()}),
          .preview = login.preview() + u'\n' + host.preview()},
         [=](Shell &shell) { return login.run(shell).and_then([&] { return host.run(shell); }); },
         [logsIn](Shell &shell) { return awaitTests(shell, {logsIn}, 10s); }};

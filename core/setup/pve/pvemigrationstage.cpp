@@ -31,13 +31,13 @@ QStringList recordedMigrations(const SetupState &state)
 StageReport checkPveMigration(const SetupState &state)
 {
     if (recordedMigrations(state).size() == 2)
-        return {.state = StageState::Done, .summary = Message::tr("Tested both ways")};
+        return {.state = StageState::Done, .summary = Message::tr("Tested in both directions")};
     if (const std::optional<StageReport> waiting = waitingForPveGuest(state))
         return *waiting;
     const NodeName source = chosenPveGuest(state).value_or(PveSetupGuest()).node;
     return pveReadiness(state,
                         {.state = StageState::Ready,
-                         .summary = Message::tr("Migration to %1 to test",
+                         .summary = Message::tr("Migration to %1 not tested",
                                                 {state.spec.peerOf(source).name.text()})});
 }
 
@@ -54,7 +54,7 @@ void planPveMigration(const StageRequest &request, ActionPlan &plan)
 
 void undoPveMigration(const StageRequest &request, ActionPlan &plan)
 {
-    plan.title = Message::tr("Forget the result, to repeat the test");
+    plan.title = Message::tr("Clear the test result");
     if (const QStringList records = recordedMigrations(request.state); !records.isEmpty())
         plan.steps.push_back(pveForgetStep(request.state.spec, records));
 }

@@ -124,8 +124,8 @@ StageReport zfsStorageReport(const SetupState &state)
     else if (missing.isEmpty())
         checkExistingStorage(state, storages.first(), report);
     return report.concluded(StageState::Ready,
-                            missing.isEmpty() ? Message::tr("Storage to add")
-                                              : Message::tr("ZFS pool to create"));
+                            missing.isEmpty() ? Message::tr("Storage not added")
+                                              : Message::tr("ZFS pool not created"));
 }
 
 // Unlike zpool itself, this call also has the pool imported at boot.

@@ -66,7 +66,7 @@ private slots:
         SetupDesk desk("installed");
         QVERIFY(desk.listsSetup());
         QCOMPARE(desk.part<QListWidget>("stages").currentItem()->text(),
-                 u"Network\nReplication link to configure"_s);
+                 u"Network\nReplication link missing"_s);
         QCOMPARE(Core::rendered(desk.checks.progress()), u"Setup: 1 of 10 stages done"_s);
         desk.machines.moment = "cluster";
         desk.check();

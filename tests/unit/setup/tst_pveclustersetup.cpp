@@ -71,7 +71,7 @@ private slots:
         pair.fact(pve2, "pve-version", "7.4-19");
         QVERIFY(Testing::PvePair::told(pair.plan("storage"))
                     .contains("requires Proxmox VE 8 or later, and pve2 has version “7.4-19”"));
-        QCOMPARE(pair.summary("quorum-server"), "Quorum server to add");
+        QCOMPARE(pair.summary("quorum-server"), "Quorum server not added");
         pair.fact(pve2, "pve-version", "5.4-15");
         QCOMPARE(findings(pair.plan("quorum-server")), "setup.pve.release");
     }
@@ -135,7 +135,7 @@ private slots:
     {
         Pair pair = readyToJoin().fact(pve1, "pmxcfs-online", "1");
         pair.surveys[pve1].corosyncConf = founderConf();
-        QCOMPARE(pair.summary("cluster"), "Second node to join");
+        QCOMPARE(pair.summary("cluster"), "Second node not joined");
         const QByteArray join = commands(pair.plan("cluster"));
         QVERIFY(join.contains("pvecm add") && !join.contains("pvecm create")
                 && !join.contains("pvecm expected"));
@@ -178,7 +178,7 @@ private slots:
     void aGuestCannotBeTheQuorumServer()
     {
         Pair pair = Pair("guest").withCorosyncOf(Pair("cluster"));
-        QCOMPARE(pair.summary("quorum-server"), "Quorum server to add");
+        QCOMPARE(pair.summary("quorum-server"), "Quorum server not added");
         pair.fact(qs, "mac", "bc:24:11:00:00:01");
         QCOMPARE(findings(pair.plan("quorum-server")), "setup.quorum.inside");
     }

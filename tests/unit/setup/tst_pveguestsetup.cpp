@@ -168,7 +168,7 @@ private slots:
     {
         Pair pair = beforeReplication().edit("guest-files", " tank:", " nas:");
         QCOMPARE(pair.edit("storages", {}, "storage.cfg:nfs: nas\n").summary("guest"),
-                 "HA to enable");
+                 "HA not enabled");
     }
 
     void haIsRefusedWithoutTheThirdVoteOrTheWatchdog()
@@ -207,7 +207,7 @@ private slots:
         QVERIFY(text.indexOf("ha-manager migrate") < text.indexOf("migration-100-pve2"));
         QCOMPARE(
             Pair("complete").fact(pve1, "record", "migration-100-pve2:ok").summary("migration"),
-            "Migration to pve1 to test");
+            "Migration to pve1 not tested");
         QCOMPARE(Pair("guest").fact(pve1, "running", "").summary("migration"),
                  "Requires a running guest");
     }
@@ -243,7 +243,7 @@ private slots:
         Pair pair = beforeDrill();
         const QByteArray migrations = pair.of(pve1).values("record").join(u'\n').toUtf8();
         pair.fact(pve1, "record", (migrations + "\ndrill-100:nonsense").constData());
-        QCOMPARE(pair.summary("drill"), "Drill to run");
+        QCOMPARE(pair.summary("drill"), "Failover not tested");
         pair.fact(pve1, "record", (migrations + "\ndrill-100:131 1798330000").constData());
         QCOMPARE(pair.summary("drill"), "Failover in 131 s");
         QCOMPARE(commands(pair.undo("drill")), "pve1# rm -f /etc/pve/binome/drill-100\n");

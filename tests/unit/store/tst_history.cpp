@@ -308,7 +308,7 @@ void TstHistory::aSecondConsoleGoesWithout()
     const Expected<void> opened = answered(second.open());
     QVERIFY(!opened);
     QCOMPARE(logText(opened.error().what),
-             QStringLiteral("Another console is recording the history of this cluster"));
+             QStringLiteral("Another Binôme instance is recording the history of this cluster"));
     QVERIFY(!answered(second.add(noon, {{key(), 1}})));
     fill(first, noon, 3);
     QCOMPARE(points(first, noon, noon + 3).size(), 3);
