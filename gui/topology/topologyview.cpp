@@ -3,6 +3,7 @@
 #include "gui/topology/topologyview.h"
 
 #include <QFocusEvent>
+#include <QKeyEvent>
 #include <QWheelEvent>
 
 #include <algorithm>
@@ -41,6 +42,20 @@ void TopologyView::focusButton(ButtonItem *button)
     m_scene.setFocusItem(button, Qt::TabFocusReason);
     if (button)
         ensureVisible(button);
+}
+
+// QGraphicsView offers Tab to the scene first, which would return to the last focused button.
+bool TopologyView::event(QEvent *event)
+{
+    if (event->type() == QEvent::KeyPress) {
+        const auto *press = static_cast<QKeyEvent *>(event);
+        const bool isTab = press->key() == Qt::Key_Tab || press->key() == Qt::Key_Backtab;
+        const bool back
+            = press->key() == Qt::Key_Backtab || press->modifiers() == Qt::ShiftModifier;
+        if (isTab && !press->modifiers().testFlag(Qt::ControlModifier))
+            return focusNextPrevChild(!back);
+    }
+    return QGraphicsView::event(event);
 }
 
 bool TopologyView::focusNextPrevChild(bool next)
