@@ -4830,7 +4830,7 @@
     </message>
     <message>
         <source>Proxmox VE requires “%1: VALUE”, with a space after the colon and none in the value</source>
-        <translation>Proxmox VE exige la syntaxe «&#xa0;%1: VALEUR&#xa0;», avec un espace après le deux-points et aucun dans la valeur</translation>
+        <translation>Proxmox VE exige un espace après le deux-points qui suit %1, et aucun dans la valeur</translation>
     </message>
     <message>
         <source>Proxmox VE requires a space before “{”</source>
@@ -18487,7 +18487,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Last seen</source>
-        <translation>Dernier contact</translation>
+        <translation>Contact</translation>
     </message>
     <message>
         <source>Votes</source>

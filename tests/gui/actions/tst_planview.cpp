@@ -76,7 +76,7 @@ private slots:
         for (const QLabel *label : sheet->findChildren<QLabel *>())
             labels << label->text();
         QCOMPARE(labels.filter(u"guest"_s, Qt::CaseInsensitive), QStringList());
-        QCOMPARE(labels.filter(u"resources will be interrupted"_s).size(), 1);
+        QCOMPARE(labels.filter(u"will be interrupted"_s).filter(u"resource"_s).size(), 1);
         sheet->confirm();
         QCOMPARE(actions.plans.size(), 1);
         QVERIFY(sheet->findChild<QWidget *>(u"impact"_s)->isHidden());

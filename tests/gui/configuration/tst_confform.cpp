@@ -225,8 +225,8 @@ void TstConfForm::theTimingLineSaysItInWords_data()
 {
     QTest::addColumn<int>("token");
     QTest::addColumn<QString>("said");
-    QTest::newRow("outlasts") << 54 << u"This is long enough"_s;
-    QTest::newRow("tight") << 20 << u"Little margin"_s;
+    QTest::newRow("outlasts") << 54 << u"The timeout is sufficient"_s;
+    QTest::newRow("tight") << 20 << u"The margin is small"_s;
     QTest::newRow("short") << 12 << u"Too short"_s;
 }
 

@@ -399,7 +399,7 @@ void TstConfPanel::ourOwnActivationIsNoForeignChange()
     QCOMPARE(desk.panel().verdict().version, std::optional<quint32>(13));
     desk.source.hold(desk.panel().text(), 13);
     QTRY_VERIFY(!desk.panel().isChanged());
-    QVERIFY(desk.panel().whyNotActivated().contains(u"Nothing was changed"_s));
+    QVERIFY(desk.panel().whyNotActivated().contains(u"There are no changes"_s));
     QVERIFY(desk.editor().isUndoAvailable());
 }
 

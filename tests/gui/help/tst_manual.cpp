@@ -135,12 +135,12 @@ private slots:
         Manual manual;
         manual.openAt(QStringLiteral("guests"));
         auto *page = manual.findChild<QTextBrowser *>();
-        QVERIFY(page->toPlainText().contains(QStringLiteral("What should run")));
+        QVERIFY(page->toPlainText().contains(QStringLiteral("Expected state")));
         QLocale::setDefault(QLocale(QLocale::French));
         QEvent change(QEvent::LanguageChange);
         QCoreApplication::sendEvent(&manual, &change);
         QCOMPARE(manual.chapter(), QStringLiteral("guests"));
-        QVERIFY(page->toPlainText().contains(QStringLiteral("Ce qui doit tourner")));
+        QVERIFY(page->toPlainText().contains(QStringLiteral("État attendu")));
     }
 
     void aSearchKeepsTheChaptersThatHoldEveryWord()

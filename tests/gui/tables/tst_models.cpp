@@ -148,8 +148,8 @@ private slots:
                 modes << text;
         }
         QCOMPARE(modes.size(), 1);
-        QVERIFY2(modes[0].contains(QStringLiteral("(since 19 Oct ")), qPrintable(modes[0]));
-        QVERIFY2(modes[0].endsWith(QStringLiteral(" or earlier)")), qPrintable(modes[0]));
+        QVERIFY2(modes[0].contains(QStringLiteral("(since at least 19 Oct ")),
+                 qPrintable(modes[0]));
     }
 
     void theSameSnapshotSignalsNothing()

@@ -35,7 +35,7 @@ void TstUnreadableConf::whatWasCopiedAlongIsNamed_data()
     row("an empty line first", "\n" + good, 1, "at the very start of the file");
     row("a prompt first", "root@alpha:~# cat cluster.conf\n" + good, 1, "unexpected text");
     row("a prompt behind", good + "root@alpha:~# ", int(good.count('\n')) + 1,
-        "nothing may follow");
+        "unexpected content after");
     row("a no-break space", with("<cman ", "<cman\xC2\xA0"), lineOf("<cman "), "no-break space");
     row("curved quotes", with("<cman expected_votes=\"3\"", "<cman expected_votes=”3”"),
         lineOf("<cman "), "curly quotation mark");

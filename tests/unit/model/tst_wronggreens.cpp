@@ -58,12 +58,12 @@ void TstWronggreens::isToldInWords_data()
         "Cluster link 1 is down from 10.78.0.11 to 10.78.0.12. The cluster is using the remaining "
         "links");
     row("crm-mon/2.1/guest_banned",
-        "vm-100 is banned from n1 by a command and will not fail over to that node");
+        "A move or ban command has banned vm-100 from n1, so it cannot fail over to that node");
     row("crm-mon/2.1/fencing_path_broken",
         "The fence device fence-n2 failed on n1. Fencing of its target node may fail");
     row("crm-mon/3.0/guest_blocked",
         "Fencing is disabled (stonith-enabled=false). If the nodes lose contact, both may run the "
-        "same guest");
+        "same resource");
     row("crm-mon/2.1/cluster_maintenance",
         "Pacemaker is in maintenance mode. Monitoring, failover and fencing are suspended until "
         "maintenance mode is turned off");
