@@ -48,6 +48,12 @@ bool enterOutlets(const OpenLab &lab, const QStringList &outlets)
     return !fileWith(lab, u"profile.json"_s, QJsonDocument(profile).toJson()).isEmpty();
 }
 
+QStringList outletWords(const OpenLab &lab)
+{
+    return {u"apply"_s, u"second-fencing"_s, u"--pdu-password-file"_s,
+            fileWith(lab, u"password"_s, "apc")};
+}
+
 // Types each confirmation that binomectl asks for, as a person would.
 CtlRun runSetup(const OpenLab &lab, const QStringList &words, QStringList &confirmations)
 {
@@ -96,6 +102,7 @@ private slots:
     void binomectlCompletesTheArticle();
     void theBuiltClusterHasNothingToSetUp();
     void aProvedOutletFencesANodeWithoutPower();
+    void aSwappedOutletIsSwitchedOnAgainAndNotUsed();
     void setupCannotReachTheWorkstation();
 };
 
@@ -150,8 +157,7 @@ void TstLabSetup::aProvedOutletFencesANodeWithoutPower()
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY(enterOutlets(lab, {u"1"_s, u"2"_s}));
-    const QStringList apply{u"apply"_s, u"second-fencing"_s, u"--pdu-password-file"_s,
-                            fileWith(lab, u"password"_s, "apc")};
+    const QStringList apply = outletWords(lab);
     QStringList confirmations;
     for (const QString &node : {u"node2"_s, u"node1"_s}) {
         const CtlRun busy = runSetup(lab, apply, confirmations);
@@ -159,15 +165,30 @@ void TstLabSetup::aProvedOutletFencesANodeWithoutPower()
         ENDED(act(lab, {u"migrate"_s, u"--empty"_s, node}), 0);
     }
     ENDED(runSetup(lab, apply, confirmations), 0);
-    QCOMPARE(confirmations, (QStringList{u"node2"_s, u"node1"_s}));
+    QCOMPARE(confirmations, (QStringList{u"node2"_s, u"node1"_s, u"yes"_s}));
 
     // The test that the article ends on. Every guest runs on node2 by now.
-    QVERIFY2(lab.lab({u"event"_s, u"power-cut"_s, u"node2"_s, u"--with-bmc"_s}),
-             lab.said().constData());
+    QVERIFY2(lab.lab({u"power-cut"_s, u"node2"_s, u"--with-bmc"_s}), lab.said().constData());
     QTRY_VERIFY_WITH_TIMEOUT(
         lab.lab({u"status"_s, u"--json"_s})
             && lab.said().contains(R"("name":"pvevm:102","state":"started","owner":"node1")"),
         120'000);
+}
+
+void TstLabSetup::aSwappedOutletIsSwitchedOnAgainAndNotUsed()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.said().constData());
+    QVERIFY(enterOutlets(lab, {u"2"_s, u"1"_s}));
+    ENDED(act(lab, {u"migrate"_s, u"--empty"_s, u"node2"_s}), 0);
+    QStringList confirmations;
+    const CtlRun run = runSetup(lab, outletWords(lab), confirmations);
+    QVERIFY2(run.err.contains("swap the outlets"), run.told().constData());
+    QCOMPARE(confirmations, QStringList{u"node2"_s});
+    QVERIFY(lab.lab({u"status"_s, u"--json"_s}));
+    QCOMPARE(lab.said().count("node1: power off"), 1);
+    QCOMPARE(lab.said().count("node1: power on"), 1);
+    QVERIFY(!QFile::exists(lab.folder() + u"/nodes/node1/var/lib/binome/setup/outlet-test"_s));
 }
 
 void TstLabSetup::setupCannotReachTheWorkstation()
