@@ -13934,6 +13934,18 @@
         <source>Without a quorum server, a node loses quorum when the other fails. If HA is active, its watchdog then resets it.</source>
         <translation>Sans serveur de quorum, un nœud perd le quorum lorsque l’autre tombe en panne. Si la HA est active, son watchdog le réinitialise alors.</translation>
     </message>
+    <message>
+        <source>Setup creates the user %1 on the BMC of %2. Choose its password.</source>
+        <translation>L’assistant crée l’utilisateur %1 sur la carte IPMI de %2. Choisissez son mot de passe.</translation>
+    </message>
+    <message>
+        <source>The user %1 exists on the BMC of %2. Enter its current password.</source>
+        <translation>L’utilisateur %1 existe déjà sur la carte IPMI de %2. Saisissez son mot de passe actuel.</translation>
+    </message>
+    <message>
+        <source>%1 loses quorum for a few seconds while %2 joins. Its guests keep running.</source>
+        <translation>%1 perd le quorum quelques secondes pendant l’ajout de %2. Ses VM continuent de tourner.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

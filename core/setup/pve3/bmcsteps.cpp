@@ -151,6 +151,14 @@ void checkBmc(const SetupState &state, const SetupNode &node, StageReport &repor
             "setup.bmc.full",
             Message::tr("The BMC of %1 has no room for another user. Enter an existing one.",
                         {node.name.text()}));
+    else if (slotFor(state, node) > 0)
+        report.note("setup.bmc.new",
+                    Message::tr("Setup creates the user %1 on the BMC of %2. Choose its password.",
+                                {node.bmcUser, node.name.text()}));
+    else
+        report.note("setup.bmc.existing",
+                    Message::tr("The user %1 exists on the BMC of %2. Enter its current password.",
+                                {node.bmcUser, node.name.text()}));
     if (node.bmcUser == u"root")
         report.warn(
             "setup.bmc.root",

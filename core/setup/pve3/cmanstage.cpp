@@ -202,6 +202,9 @@ void planCman(const StageRequest &request, ActionPlan &plan)
         Message::tr("%1 will lose its own /etc/pve, including users, storage and root's authorized "
                     "SSH keys, and take those of %2. This cannot be undone.",
                     {second.text(), state.spec.nodes[0].name.text()}));
+    warn(plan, "setup.cluster.quorum",
+         Message::tr("%1 loses quorum for a few seconds while %2 joins. Its guests keep running.",
+                     {state.spec.nodes[0].name.text(), second.text()}));
     if (!state.of(state.spec.nodes[0].name).has("cluster-conf"))
         plan.steps.push_back(createStep(state.spec));
     append(plan.steps, joinSteps(state));

@@ -104,6 +104,16 @@ private slots:
         QVERIFY(!commands.contains(u"user set") && !commands.contains(u"lan set"));
     }
 
+    void theCheckSaysWhichPasswordToEnter()
+    {
+        SetupState state = clustered();
+        set(state, n2, "bmc-user 4 fence");
+        const QList<Finding> findings = checkStage(stage("fencing"), state).findings;
+        QCOMPARE(findings.size(), 2);
+        QCOMPARE(findings[0].id, u"setup.bmc.new"_s);
+        QCOMPARE(findings[1].id, u"setup.bmc.existing"_s);
+    }
+
     void aFenceTestSparesGuestsAndQuorum()
     {
         SetupState state = fenced();
