@@ -4,17 +4,38 @@
 
 #include "core/action/steps/steps.h"
 #include "core/clusterconf/corosyncrecipes.h"
+#include "core/clusterconf/corosynctext.h"
 #include "core/setup/corosyncchange.h"
 
 namespace Core
 {
 namespace
 {
+quint32 fileVersionOn(const MachineSurvey &survey)
+{
+    return corosyncVersion(CorosyncText(QString::fromUtf8(survey.corosyncConf))).value_or(0);
+}
+
+// The node that an interrupted change did not reach: its peer has a newer file that neither node
+// has loaded. Empty if there is none. pmxcfs copies the file by itself.
+NodeName nodeWithOlderFile(const SetupState &state)
+{
+    if (!state.isPairUp() || corosyncHomeOf(state) == CorosyncHome::Pmxcfs)
+        return {};
+    for (const NodeName &node : state.spec.nodeNames()) {
+        const MachineSurvey &peer = state.of(state.spec.peerOf(node).name);
+        if (fileVersionOn(peer) > fileVersionOn(state.of(node))
+            && fileVersionOn(peer) > peer.value("running-version").toUInt())
+            return node;
+    }
+    return {};
+}
+
 void checkBothConfigured(const SetupState &state, StageReport &report)
 {
     const MachineSurvey &first = state.of(state.spec.nodes[0].name);
     const MachineSurvey &second = state.of(state.spec.nodes[1].name);
-    if (first.corosyncConf != second.corosyncConf)
+    if (first.corosyncConf != second.corosyncConf && nodeWithOlderFile(state).isEmpty())
         report.block("setup.cluster.files",
                      Message::tr("corosync.conf differs between the nodes. Activate one version on "
                                  "the Configuration page."));
@@ -68,6 +89,18 @@ void planReload(const StageRequest &request, ActionPlan &plan)
     const QByteArray &conf = request.state.of(request.state.spec.nodes[0].name).corosyncConf;
     addCorosyncChange(request, withVersionAbove(conf, conf), plan);
 }
+
+void planFileCopy(const SetupState &state, const NodeName &node, ActionPlan &plan)
+{
+    const NodeName &peer = state.spec.peerOf(node).name;
+    plan.title = Message::tr("Copy %1 to %2", {QStringLiteral("corosync.conf"), node.text()});
+    warn(plan, "setup.cluster.reload",
+         Message::tr("corosync.conf was changed but never loaded. If setup did not make this "
+                     "change, review the file on the Configuration page first."));
+    plan.steps.push_back(
+        writeStep({node, corosyncPathIn(CorosyncHome::EachNode), state.of(peer).corosyncConf},
+                  state.of(node).corosyncConf));
+}
 } // namespace
 
 void checkConfiguredPair(const SetupState &state, StageReport &report)
@@ -81,6 +114,8 @@ void checkConfiguredPair(const SetupState &state, StageReport &report)
 
 std::optional<StageReport> runningPairReport(const SetupState &state, const StageReport &report)
 {
+    if (!nodeWithOlderFile(state).isEmpty())
+        return report.concluded(StageState::Ready, Message::tr("Configuration to copy"));
     if (state.isPairUp() && state.needsReload())
         return report.concluded(StageState::Ready, Message::tr("Configuration not reloaded"));
     if (state.isPairUp() && !needsSecondLink(state))
@@ -90,7 +125,9 @@ std::optional<StageReport> runningPairReport(const SetupState &state, const Stag
 
 void planRunningPair(const StageRequest &request, ActionPlan &plan)
 {
-    if (request.state.needsReload())
+    if (const NodeName node = nodeWithOlderFile(request.state); !node.isEmpty())
+        planFileCopy(request.state, node, plan);
+    else if (request.state.needsReload())
         planReload(request, plan);
     else
         planSecondLink(request, plan);

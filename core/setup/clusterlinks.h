@@ -11,6 +11,6 @@ namespace Core
 void checkConfiguredPair(const SetupState &state, StageReport &report);
 // The result for a running pair. None if the pair is not running, or still needs its second link.
 std::optional<StageReport> runningPairReport(const SetupState &state, const StageReport &report);
-// Loads a file that was left unloaded, or else adds the second link.
+// Finishes an interrupted change of corosync.conf, or else adds the second link.
 void planRunningPair(const StageRequest &request, ActionPlan &plan);
 } // namespace Core

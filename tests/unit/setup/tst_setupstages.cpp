@@ -51,6 +51,19 @@ private slots:
         QCOMPARE(statesOf(SetupSample::state("complete")), u"done done done done done"_s);
     }
 
+    void aChangeThatReachedOneNodeIsCopiedToTheOther()
+    {
+        SetupState state = SetupSample::state("fenced");
+        QByteArray &conf = state.surveys[n1].corosyncConf;
+        conf.replace("config_version: 1", "config_version: 2");
+        const ActionPlan plan = planOf(u"cluster"_s, state);
+        QCOMPARE(blockersOf(plan), QString());
+        QVERIFY(commandsOf(plan).startsWith(u"n2# install"));
+
+        conf.replace("config_version: 2", "config_version: 1\n    token: 9000");
+        QCOMPARE(blockersOf(planOf(u"cluster"_s, state)), u"setup.cluster.files"_s);
+    }
+
     void aFinishedStageHasNothingToRun()
     {
         for (const Stage *stage : clusterStages()) {
