@@ -108,6 +108,14 @@ void planStopped(ResourceDraft &draft)
     if (!draft.any(isActive))
         return draft.block("service.state", Message::tr("%1 is already stopped", {draft.name}),
                            "P22");
+    // crm_simulate does not know the fencer, so it cannot predict the effect on a failover.
+    if (draft.any(isFenceDevice)) {
+        draft.plan.changes.failoverUnpredicted = true;
+        draft.warn("service.fenceDevice",
+                   Message::tr("The cluster will no longer fence with %1. If a node has no other "
+                               "fence device, its resources will not fail over",
+                               {draft.name}));
+    }
     expectDisabled(draft.plan, runningGuestsIn(draft.name, draft));
     QStringList names;
     for (const PacemakerResource &member : std::as_const(draft.members))

@@ -111,6 +111,14 @@ private slots:
                     .blocked());
     }
 
+    void stoppingAFenceDeviceDoesNotPromiseAFailover()
+    {
+        const ActionPlan plan
+            = planVerb(verbOn(VerbKind::DisableService, u"fence-n1"_s), Outputs().snapshot());
+        QVERIFY(plan.changes.failoverUnpredicted);
+        QVERIFY(findingText(plan.findings, "service.fenceDevice").contains(u"fence-n1"));
+    }
+
     void aStopNamesItsDependents()
     {
         const ActionPlan plan = simulatedPlan(verbOn(VerbKind::DisableService, u"nfs-fs"_s),
