@@ -20,6 +20,8 @@ Tone guestTone(const GuestView &guest)
         return Tone::Bad;
     if (guest.state == GuestState::Paused || guest.state == GuestState::IoError)
         return Tone::Bad;
+    if (guest.service && guest.service->state == ServiceState::Failed)
+        return Tone::Bad;
     if (guest.state == GuestState::Running)
         return guest.service && guest.service->frozen ? Tone::Warning : Tone::Ok;
     if (guest.state == GuestState::Unknown || guest.ownerLost)

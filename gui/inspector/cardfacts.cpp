@@ -204,7 +204,8 @@ QString chipNote(const Core::GuestView &guest, const ClusterView &view)
         return CardText::tr("running twice");
     if (guest.ownerLost)
         return CardText::tr("unknown");
-    if (guest.service && guest.service->frozen)
+    if (guest.service && guest.service->frozen
+        && guest.service->state != Core::ServiceState::Failed)
         return CardText::tr("frozen");
     if (guest.service && guest.service->state != Core::ServiceState::Started)
         return Core::word(*guest.service);

@@ -188,6 +188,18 @@ private slots:
         QCOMPARE(other.id, 0);
     }
 
+    void aFailedResourceIsRedEvenIfItIsBlocked()
+    {
+        const Core::ClusterSnapshot snapshot
+            = PacemakerPair::Outputs()
+                  .replace("blocked=\"false\" managed=\"true\" failed=\"false\"",
+                           "blocked=\"true\" managed=\"false\" failed=\"true\"")
+                  .snapshot();
+        const ChipFacts chip = chipNamed(u"app"_s, cardOn(PacemakerPair::n1, snapshot));
+        QCOMPARE(chip.tone, Tone::Bad);
+        QVERIFY(chip.note != u"frozen");
+    }
+
     void aCloneOnAnUnreachableNodeIsUnknown()
     {
         Core::ClusterSnapshot snapshot = PacemakerPair::Outputs().snapshot();
