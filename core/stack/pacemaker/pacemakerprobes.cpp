@@ -132,8 +132,9 @@ Probe predictionsProbe(const Probe &monitor, const MachineContext &context)
     return probe;
 }
 
-// The fencer logs each query, so the log cannot be what triggers the next one.
-Probe fencerProbe(const MachineContext &context)
+// Runs when crm_mon's output changes, as when a device is edited or Pacemaker has started. The
+// fencer logs each query, so the log cannot be what triggers the next one.
+Probe fencerProbe(const Probe &monitor, const MachineContext &context)
 {
     Probe probe;
     probe.id = ProbeId(u"pacemaker-fencer"_s);
@@ -142,6 +143,7 @@ Probe fencerProbe(const MachineContext &context)
     probe.period = 60s;
     probe.timeout = 20s;
     probe.channel = ProbeChannel::Heavy;
+    probe.follows = monitor.id;
     probe.traces = tracesIn(context, {cib}, 600s);
     probe.traces.underWay = u"(0 fence|No) devices found"_s; // it may still be registering them
     probe.facts = factsBy<parsePacemakerFencer>;
@@ -182,7 +184,7 @@ QList<Probe> pacemakerProbes(const MachineContext &context)
             pins,
             versions,
             predictionsProbe(monitor, context),
-            fencerProbe(context),
+            fencerProbe(monitor, context),
             capacityProbe(ProbeId(u"pacemaker-capacity"_s), context)};
 }
 } // namespace Core

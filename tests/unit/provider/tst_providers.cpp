@@ -139,6 +139,9 @@ void TstProviders::scriptsAreOfTheRightChannel()
             QVERIFY(probe.script.isEmpty() != probe.file.isEmpty());
             const bool rare = probe.period >= std::chrono::seconds(60);
             QVERIFY(mayHang == rare || (rare && probe.follows)); // a follower may be quick
+            if (probe.id
+                == ProbeId(QStringLiteral("pacemaker-fencer"))) // or a verdict lags by its period
+                QVERIFY(probe.follows);
             if (probe.channel == ProbeChannel::Fast && !probe.follows
                 && probe.period > std::chrono::seconds(1))
                 slowOnFast << probe.id.text();
