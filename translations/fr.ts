@@ -1721,10 +1721,6 @@
         <translation>alimentation</translation>
     </message>
     <message>
-        <source>power unit</source>
-        <translation>unité d’alimentation</translation>
-    </message>
-    <message>
         <source>memory</source>
         <translation>mémoire</translation>
     </message>
@@ -4637,10 +4633,6 @@
         <translation>%1 ne prend effet qu’après un redémarrage de corosync</translation>
     </message>
     <message>
-        <source>restart one node at a time, each while the other has quorum</source>
-        <translation>redémarrez un nœud à la fois, pendant que l’autre a le quorum</translation>
-    </message>
-    <message>
         <source>%1 takes effect only after a restart of corosync-qdevice</source>
         <translation>%1 ne prend effet qu’après un redémarrage de corosync-qdevice</translation>
     </message>
@@ -7520,10 +7512,6 @@
     <message>
         <source>Rescue: version %1 of cluster.conf in local mode</source>
         <translation>Secours&#xa0;: version %1 de cluster.conf en mode local</translation>
-    </message>
-    <message>
-        <source>Check twice that %1 is powered off</source>
-        <translation>Vérifier deux fois que %1 est éteint</translation>
     </message>
     <message>
         <source>%1 does not have quorum yet</source>
@@ -12996,10 +12984,6 @@
         <translation>La VM %1 n’a pas été mise en HA par l’assistant, et la HA a besoin de son réplica. Retirez d’abord la VM de la HA.</translation>
     </message>
     <message>
-        <source>Stop protecting guest %1</source>
-        <translation>Ne plus protéger la VM %1</translation>
-    </message>
-    <message>
         <source>The guest and its own disks are kept.</source>
         <translation>La VM et ses disques d’origine sont conservés.</translation>
     </message>
@@ -13945,6 +13929,30 @@
     <message>
         <source>%1 loses quorum for a few seconds while %2 joins. Its guests keep running.</source>
         <translation>%1 perd le quorum quelques secondes pendant l’ajout de %2. Ses VM continuent de tourner.</translation>
+    </message>
+    <message>
+        <source>Configuration to copy</source>
+        <translation>Configuration à copier</translation>
+    </message>
+    <message>
+        <source>The cluster will no longer fence with %1. If a node has no other fence device, its resources will not fail over</source>
+        <translation>Le cluster n’utilisera plus %1 pour le fencing. Si un nœud n’a pas d’autre équipement de fencing, ses ressources ne basculeront pas</translation>
+    </message>
+    <message>
+        <source>Verify that %1 is powered off (two readings)</source>
+        <translation>Vérifier que %1 est éteint (deux lectures)</translation>
+    </message>
+    <message>
+        <source>restart one node at a time, and check first that the other node has quorum</source>
+        <translation>redémarrez un nœud à la fois, après avoir vérifié que l’autre a le quorum</translation>
+    </message>
+    <message>
+        <source>system power</source>
+        <translation>alimentation du système</translation>
+    </message>
+    <message>
+        <source>Remove guest %1 from HA and replication</source>
+        <translation>Retirer la VM %1 de la HA et de la réplication</translation>
     </message>
 </context>
 <context>
@@ -16232,7 +16240,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>cman removes the disk&apos;s vote after quorum_dev_poll, here the token timeout of 54 s. Check the votes.</source>
-        <translation>cman retire le vote du disque après quorum_dev_poll, ici le délai du token (54 s). Vérifiez les votes.</translation>
+        <translation>cman retire le vote du disque à l’expiration du délai quorum_dev_poll, égal à celui du token (54 s). Vérifiez les votes.</translation>
     </message>
     <message>
         <source>A node without quorum does not fence, and rgmanager stops its HA guests.</source>

@@ -69,9 +69,11 @@ void reportChange(CorosyncSheet &sheet, const CorosyncChange &change)
                    Message::tr("the first node that restarts could not rejoin: stop the cluster on "
                                "all nodes, then replace the file on each"));
     else if (change.applies == Applies::OnRestart)
-        sheet.tell("C38", Severity::Warning, at, corosyncManual,
-                   Message::tr("%1 takes effect only after a restart of corosync", {change.key()}),
-                   Message::tr("restart one node at a time, each while the other has quorum"));
+        sheet.tell(
+            "C38", Severity::Warning, at, corosyncManual,
+            Message::tr("%1 takes effect only after a restart of corosync", {change.key()}),
+            Message::tr(
+                "restart one node at a time, and check first that the other node has quorum"));
 }
 
 void checkReload(CorosyncSheet &sheet, const CorosyncText &running)

@@ -33,7 +33,7 @@ constexpr Word types[] = {
     {0x05, QT_TRANSLATE_NOOP("Core", "chassis intrusion")},
     {0x07, QT_TRANSLATE_NOOP("Core", "processor")},
     {0x08, QT_TRANSLATE_NOOP("Core", "power supply")},
-    {0x09, QT_TRANSLATE_NOOP("Core", "power unit")},
+    {0x09, QT_TRANSLATE_NOOP("Core", "system power")},
     {0x0c, QT_TRANSLATE_NOOP("Core", "memory")},
     {0x0d, QT_TRANSLATE_NOOP("Core", "drive bay")},
     {0x0f, QT_TRANSLATE_NOOP("Core", "firmware progress")},

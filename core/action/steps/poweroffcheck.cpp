@@ -32,7 +32,7 @@ Expected<void> readsOffTwice(Shell &shell, const BmcWay &way)
 
 Step provenOffStep(const BmcWay &way)
 {
-    return lookStep({Message::tr("Check twice that %1 is powered off", {way.of.text()}),
+    return lookStep({Message::tr("Verify that %1 is powered off (two readings)", {way.of.text()}),
                      (way.through.isEmpty() ? QStringLiteral("ipmi ")
                                             : way.through.text() + QStringLiteral("# ipmitool "))
                          + QStringLiteral("chassis power status"),

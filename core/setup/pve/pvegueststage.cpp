@@ -171,7 +171,7 @@ void undoPveGuest(const StageRequest &request, ActionPlan &plan)
         plan.steps.push_back(pveForgetStep(state.spec, {guest->record("ha")}));
     if (addedJob)
         plan.steps.push_back(deleteJobStep(replicatedGuestOf(*guest, state)));
-    plan.title = Message::tr("Stop protecting guest %1", {guest->idText()});
+    plan.title = Message::tr("Remove guest %1 from HA and replication", {guest->idText()});
     plan.confirmation = {ConfirmationKind::TypeName, guest->idText(), false};
     plan.changes.failoverUnpredicted = true;
     note(plan, "setup.guest.kept", Message::tr("The guest and its own disks are kept."));
