@@ -17627,7 +17627,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
     <message>
         <source>Vote counted</source>
-        <translation>Vote pris en compte</translation>
+        <translation>Vote compté</translation>
     </message>
     <message>
         <source>No vote</source>
