@@ -13954,6 +13954,10 @@
         <source>Remove guest %1 from HA and replication</source>
         <translation>Retirer la VM %1 de la HA et de la réplication</translation>
     </message>
+    <message>
+        <source>Wait for rgmanager on %1</source>
+        <translation>Attendre rgmanager sur %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -10,6 +10,7 @@
 #include "core/setup/pve3/outletsteps.h"
 #include "core/setup/pve3/pve3survey.h"
 #include "core/setup/pve3/records.h"
+#include "core/setup/pve3/vmstage.h"
 #include "core/stack/stacks.h"
 
 #include <QRegularExpression>
@@ -191,6 +192,8 @@ std::vector<Step> outletTestSteps(const SetupState &state, const NodeName &victi
                    {}, {hasRebooted, seesBothNodes(victim), seesDomain(victim), seesDomain(peer)}));
     steps.push_back(recordStep(Message::tr("Record the test"), {peer}, u"outlet-test"_s,
                                pduTestRecord(state.spec, victim)));
+    if (state.of(victim).has("rgmanager"))
+        steps.push_back(awaitManagerStep(victim));
     return steps;
 }
 
@@ -276,9 +279,8 @@ std::vector<Step> allOutletSteps(const SetupSpec &spec)
     ActionPlan plan;
     addLoginSteps(state, {}, plan);
     for (const NodeName &victim : {spec.nodes[1].name, spec.nodes[0].name}) {
-        plan.steps.push_back(
-            testedStep({.title = Message::tr("Stop cman on %1", {victim.text()})},
-                       {{victim, visibleScript("service cman stop")}}, {}));
+        plan.steps.push_back(testedStep({.title = Message::tr("Stop cman on %1", {victim.text()})},
+                                        {{victim, visibleScript("service cman stop")}}, {}));
         append(plan.steps, outletTestSteps(state, victim));
     }
     append(plan.steps, confChangeSteps(state, outletsEdit(spec), plan));

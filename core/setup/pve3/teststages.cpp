@@ -86,7 +86,7 @@ StageReport checkDrill(const SetupState &state)
 {
     StageReport report;
     if (!hasSecondMethods(state))
-        report.warn(
+        report.note(
             "setup.drill.mains",
             Message::tr(
                 "The article's last test, pulling the power cord, cannot fail over and is not run. "
@@ -113,6 +113,8 @@ void planDrills(const StageRequest &request, ActionPlan &plan)
         recordStep(Message::tr("Record the test"), {request.state.spec.peerOf(victim).name},
                    isPower ? u"power-drill"_s : u"network-drill"_s, u"passed"_s),
         plan);
+    if (!plan.blocked())
+        plan.steps.push_back(awaitManagerStep(victim));
 }
 
 std::vector<Step> allDrillSteps(const SetupSpec &spec)

@@ -288,6 +288,16 @@ std::optional<StageReport> waitingForGuest(const SetupState &state)
                        .summary = Message::tr("Requires the running guest")};
 }
 
+Step awaitManagerStep(const NodeName &node)
+{
+    return testedStep({.title = Message::tr("Wait for rgmanager on %1", {node.text()}),
+                       .timeout = 3min,
+                       .mayStopWatching = true},
+                      {},
+                      {{node, visibleScript("service rgmanager status"),
+                        Message::tr("rgmanager is not running on %1", {node.text()})}});
+}
+
 Stage vmStage()
 {
     return {.id = "guest",

@@ -13,6 +13,9 @@ NodeName guestHost(const SetupState &state);
 // For the tests that need the guest running under HA: why they are skipped or must wait.
 std::optional<StageReport> waitingForGuest(const SetupState &state);
 
+// rgmanager starts last at boot. A check before then would report the guest as unprotected.
+Step awaitManagerStep(const NodeName &node);
+
 // The First guest stage: creates a VM on the replicated storage and puts it under HA.
 Stage vmStage();
 } // namespace Core::Pve3
