@@ -72,9 +72,10 @@ inline const QList<Arrow> arrows{
     // What every room of the window may see of core.
     {u"gui/base"_s,
      {u"core/base"_s, u"core/model"_s, u"core/plan"_s, u"core/action"_s, u"core/stack/stacks.h"_s,
-      u"core/stack/resourcetree.h"_s, u"core/clusterconf"_s, u"core/store"_s, u"core/config"_s,
-      u"core/access"_s, u"core/diagnostics"_s, u"core/monitor"_s, u"core/collect/snapshotstore.h"_s,
-      u"core/collect/forecasts.h"_s, u"core/setup"_s, u"core/transport/questions.h"_s},
+      u"core/stack/resourcetree.h"_s, u"core/stack/otherresources.h"_s, u"core/clusterconf"_s,
+      u"core/store"_s, u"core/config"_s, u"core/access"_s, u"core/diagnostics"_s, u"core/monitor"_s,
+      u"core/collect/snapshotstore.h"_s, u"core/collect/forecasts.h"_s, u"core/setup"_s,
+      u"core/transport/questions.h"_s},
      false},
     {u"gui/inspector"_s, {u"gui/base"_s}},
     {u"gui/machines"_s, {u"gui/base"_s}},

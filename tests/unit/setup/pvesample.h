@@ -35,7 +35,7 @@ inline Core::Expected<Core::SetupSpec> specWith(const QByteArray &settings)
 struct Pair : Core::SetupState {
     explicit Pair(const char *moment)
         : SetupState{specWith(R"("zfsPool": "tank", "guestId": "100", "guestMemory": "64",
-                                 "guestDisk": "1G", "guestImage": "/root/disk.img")")
+                                 "guestDisk": "1G", "guestImage": "/srv/disk.img")")
                          .value()}
     {
         for (const Core::NodeName &machine : spec.machines()) {

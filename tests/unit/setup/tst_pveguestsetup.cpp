@@ -97,7 +97,7 @@ private slots:
     {
         Pair pair("storage");
         QVERIFY(commands(pair.plan("guest"))
-                    .contains("'tank:0,import-from=/root/disk.img' && qm resize 100 scsi0 1024M"));
+                    .contains("'tank:0,import-from=/srv/disk.img' && qm resize 100 scsi0 1024M"));
         pair.setting("guestImage", "local:iso/debian.iso").setting("guestDisk", "512M");
         QVERIFY(commands(pair.plan("guest"))
                     .contains("--ide2 'local:iso/debian.iso,media=cdrom' --scsi0 tank:0.5"));
