@@ -127,7 +127,7 @@ void TstLabKilled::killedInTheMiddleOfLoweringVotes()
     lab.close();
     MidwayConsole console(lab,
                           {u"node"_s, u"quorum-alone"_s, u"node1"_s, u"--confirm"_s, u"node1"_s});
-    QVERIFY2(console.says("\n1. Check twice"), console.said().constData());
+    QVERIFY2(console.says("\n1. Verify that"), console.said().constData());
     QVERIFY2(console.died(), console.said().constData());
     QVERIFY(lab.open());
     const std::optional<JournalEntry> entry = lookedUp(lab);

@@ -69,7 +69,7 @@ void TstLabOverride::whatHangsWithoutQuorumIsCutAndTheOtherGoesOn()
     const CtlRun run
         = act(lab, {u"node"_s, u"quorum-alone"_s, u"node1"_s, u"--confirm"_s, u"node1"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
-    QVERIFY2(run.out.contains("Check twice that node2 is powered off"), run.out.constData());
+    QVERIFY2(run.out.contains("Verify that node2 is powered off"), run.out.constData());
     QVERIFY2(run.out.contains("pvecm expected 1"), run.out.constData());
     QVERIFY(OpenLab::within([&] {
         const auto quorum = lab.machine(u"node1"_s).quorum;
