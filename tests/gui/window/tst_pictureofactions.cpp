@@ -131,7 +131,7 @@ private slots:
         Core::PastIncident past = over();
         past.outages = {{100, past.from, past.until.addSecs(-60), {}}, {101, past.from, {}, {}}};
         const auto event = [](const QDateTime &at, const char *text) {
-            TimedEvent made;
+            Core::TimedEvent made;
             made.at = at;
             made.event.text = Core::message(text);
             return made;
