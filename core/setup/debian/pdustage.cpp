@@ -5,9 +5,8 @@
 #include "core/setup/debian/firstguest.h"
 #include "core/setup/debian/pdusteps.h"
 #include "core/setup/fencingstage.h"
+#include "core/setup/pdu.h"
 #include "core/setup/surveyscript.h"
-
-#include <algorithm>
 
 namespace Core
 {
@@ -16,12 +15,6 @@ namespace
 const MachineSurvey &outletUserOf(const SetupState &state, const NodeName &victim)
 {
     return state.of(state.spec.peerOf(victim).name);
-}
-
-bool wantsPdu(const SetupSpec &spec)
-{
-    return std::ranges::any_of(
-        spec.nodes, [](const SetupNode &node) { return !node.settings[pduSetting()].isEmpty(); });
 }
 
 QStringList firstLevelOf(const SetupState &state, const NodeName &victim)

@@ -5,6 +5,7 @@
 #include "core/config/writtenaddress.h"
 #include "core/setup/debian/storagesteps.h"
 #include "core/setup/fencingsteps.h"
+#include "core/setup/pdu.h"
 
 namespace Core
 {
@@ -13,9 +14,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// Fence agents read NAME=VALUE lines on standard input.
-constexpr auto runAgentScript = R"(agent=$1; shift; printf '%s\n' "$@" | "$agent")";
-
 constexpr auto pduSurveyScript = R"sh(if pidof pacemakerd >/dev/null; then
   timeout 10 cibadmin --query --xpath "//primitive[@id='pdu-$peer']" |
     sed -n 's/.*<primitive.* description="\([^"]*\)".*/pdu-device \1/p'
@@ -41,11 +39,6 @@ constexpr auto removePduScript = R"sh(cibadmin --delete-all --force --xpath \
   "//fencing-level[starts-with(@id, '$1-level-')] | //rsc_location[@rsc='$1'] | //primitive[@id='$1']"
 rm -f "$2")sh";
 
-QString pduPasswordPath(const NodeName &victim)
-{
-    return u"/etc/binome/"_s + pduDeviceOf(victim);
-}
-
 QStringList pduParameters(const SetupSpec &spec, const NodeName &victim)
 {
     const SettingValues &settings = spec.node(victim).settings;
@@ -60,11 +53,7 @@ QStringList pduParameters(const SetupSpec &spec, const NodeName &victim)
 
 Command agentCommand(const SetupSpec &spec, const NodeName &victim, const QString &action)
 {
-    Command command = visibleScript(runAgentScript,
-                                    QStringList{spec.settings[pduAgentSetting()]}
-                                        << pduParameters(spec, victim) << u"action="_s + action);
-    command.timeout = 1min;
-    return command;
+    return pduAgentCommand(spec, pduParameters(spec, victim), action);
 }
 
 QString pduDeviceXml(const SetupSpec &spec, const NodeName &victim, const QString &firstDevice)
@@ -90,15 +79,6 @@ Step stopPacemakerStep(const NodeName &victim)
                       {{victim, visibleScript("systemctl stop pacemaker")}},
                       {{victim, visibleScript("! pidof pacemakerd"),
                         Message::tr("Pacemaker is still running on %1.", {victim.text()})}});
-}
-
-// Only a node that still runs the same boot proves that the outlet is wrong.
-bool keptRunning(Shell &shell, const NodeName &victim, const QString &bootId)
-{
-    Command query = commandLine({u"cat"_s, u"/proc/sys/kernel/random/boot_id"_s});
-    query.timeout = 10s;
-    const Expected<CommandOutput> boot = shell.run(victim, query);
-    return boot && boot->out.trimmed() == bootId.toLatin1();
 }
 
 Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QString &bootId)
@@ -127,59 +107,6 @@ Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QStrin
     return step;
 }
 } // namespace
-
-Setting pduSetting()
-{
-    return {.key = "pdu",
-            .scope = SettingScope::Node,
-            .label = Message::tr("PDU (user@address)"),
-            .pattern = R"([\w.-]+@\w[\w.-]*(:[1-9][0-9]{0,4})?)",
-            .invalid = Message::tr("“%1” must have the form user@address.")};
-}
-
-Setting pduOutletSetting()
-{
-    return {.key = "pduOutlet",
-            .scope = SettingScope::Node,
-            .label = Message::tr("Outlet"),
-            .pattern = R"(\w[\w.:-]{0,31})",
-            .invalid = Message::tr("“%1” must be the number or the name of one outlet.")};
-}
-
-Setting pduAgentSetting()
-{
-    return {.key = "pduAgent",
-            .label = Message::tr("Fence agent"),
-            .defaultValue = "fence_apc",
-            .pattern = R"(fence_\w{1,40})",
-            .invalid = Message::tr("“%1” must be a fence agent, such as fence_apc.")};
-}
-
-Setting pduOptionsSetting()
-{
-    return {
-        .key = "pduOptions",
-        .label = Message::tr("Agent options"),
-        .example = "ssh=1",
-        .pattern
-        = R"(((?!\w*(passw|community|secret)|(action|ip|ipport|plug|port|username)=)\w+=[\w./-]+( +|$))+)",
-        .invalid = Message::tr("“%1” must be NAME=VALUE pairs, without a password, an address "
-                               "or an outlet.")};
-}
-
-QString pduDeviceOf(const NodeName &victim)
-{
-    return u"pdu-"_s + victim.text();
-}
-
-QString pduTestRecord(const SetupSpec &spec, const NodeName &victim)
-{
-    const SettingValues &settings = spec.node(victim).settings;
-    return QStringList{spec.settings[pduAgentSetting()], settings[pduSetting()],
-                       settings[pduOutletSetting()], spec.settings[pduOptionsSetting()]}
-        .join(u' ')
-        .simplified();
-}
 
 QByteArray pduSurvey(const SetupSpec &spec, const NodeName &node)
 {

@@ -5,17 +5,10 @@
 #include "core/action/steps/steps.h"
 #include "core/setup/stage.h"
 
-// The settings, survey and steps of the second fencing level. Each node uses the other's outlet.
+// The survey and steps of the second fencing level under Pacemaker. Each node uses the other's
+// outlet.
 namespace Core
 {
-Setting pduSetting();
-Setting pduOutletSetting();
-Setting pduAgentSetting();
-Setting pduOptionsSetting();
-
-QString pduDeviceOf(const NodeName &victim);
-// Everything that selects the outlet. The device in the CIB carries it, as the record of its test.
-QString pduTestRecord(const SetupSpec &spec, const NodeName &victim);
 QByteArray pduSurvey(const SetupSpec &spec, const NodeName &node);
 
 Step storePduPasswordStep(const SetupSpec &spec, const NodeName &victim, const Password &password);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/outletstage.h"
 
-#include "core/setup/debian/pdusteps.h"
+#include "core/setup/pdu.h"
 #include "core/setup/pve3/cmanstage.h"
 #include "core/setup/pve3/drbdsurvey.h"
 #include "core/setup/pve3/fenceconf.h"
@@ -30,12 +30,6 @@ constexpr auto leaveDrbdScript
   vgchange -an "$group" || exit
 done
 drbdadm down all)sh";
-
-bool wantsOutlets(const SetupSpec &spec)
-{
-    return std::ranges::any_of(
-        spec.nodes, [](const SetupNode &node) { return !node.settings[pduSetting()].isEmpty(); });
-}
 
 QString outletRecord(const SetupState &state, const NodeName &victim)
 {
@@ -124,7 +118,7 @@ void checkConfiguredOutlets(const SetupState &state, StageReport &report)
 StageReport checkOutlets(const SetupState &state)
 {
     StageReport report;
-    if (!wantsOutlets(state.spec))
+    if (!wantsPdu(state.spec))
         return report.concluded(StageState::Skipped, Message::tr("Not requested"));
     if (const std::optional<StageReport> waiting = waitingForFencing(state))
         return *waiting;
@@ -273,7 +267,7 @@ void undoOutlets(const StageRequest &request, ActionPlan &plan)
 
 std::vector<Step> allOutletSteps(const SetupSpec &spec)
 {
-    if (!wantsOutlets(spec))
+    if (!wantsPdu(spec))
         return {};
     const SetupState state = stateAfter(newCluster(spec), fenceDevicesEdit(spec, {}));
     ActionPlan plan;

@@ -5,8 +5,8 @@
 #include "core/clusterconf/draft.h"
 #include "core/clusterconf/reader.h"
 #include "core/config/writtenaddress.h"
-#include "core/setup/debian/pdusteps.h"
 #include "core/setup/fencingsteps.h"
+#include "core/setup/pdu.h"
 #include "core/setup/setupsteps.h"
 
 #include <algorithm>
@@ -18,14 +18,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// Fence agents read NAME=VALUE lines on standard input.
-constexpr auto outletAgentScript = R"(agent=$1; shift; printf '%s\n' "$@" | "$agent")";
-
-QString outletPasswordPath(const NodeName &victim)
-{
-    return u"/etc/binome/"_s + pduDeviceOf(victim);
-}
-
 QString outletOf(const SetupSpec &spec, const NodeName &victim)
 {
     return spec.node(victim).settings[pduOutletSetting()];
@@ -40,7 +32,7 @@ QMap<QString, QString> deviceAttributes(const SetupSpec &spec, const NodeName &v
     const WrittenAddress pdu = writtenAddress(spec.node(victim).settings[pduSetting()]);
     attributes.insert(u"ipaddr"_s, pdu.host);
     attributes.insert(u"login"_s, pdu.user);
-    attributes.insert(u"passwd_script"_s, outletPasswordPath(victim));
+    attributes.insert(u"passwd_script"_s, pduPasswordPath(victim));
     if (pdu.port)
         attributes.insert(u"ipport"_s, QString::number(*pdu.port));
     return attributes;
@@ -48,14 +40,11 @@ QMap<QString, QString> deviceAttributes(const SetupSpec &spec, const NodeName &v
 
 Command outletCommand(const SetupSpec &spec, const NodeName &victim, const QString &action)
 {
-    QStringList words{spec.settings[pduAgentSetting()]};
+    QStringList words;
     const QMap<QString, QString> attributes = deviceAttributes(spec, victim);
     for (const auto &[name, value] : attributes.asKeyValueRange())
         words << name + u'=' + value;
-    words << u"port="_s + outletOf(spec, victim) << u"action="_s + action;
-    Command command = visibleScript(outletAgentScript, words);
-    command.timeout = 1min;
-    return command;
+    return pduAgentCommand(spec, words << u"port="_s + outletOf(spec, victim), action);
 }
 
 QList<int> usesOf(const Document &document, const QString &device)
@@ -83,7 +72,7 @@ QByteArray outletSurvey(const SetupSpec &spec)
 {
     QByteArray script;
     for (const SetupNode &victim : spec.nodes) {
-        const QByteArray path = quoted(outletPasswordPath(victim.name));
+        const QByteArray path = quoted(pduPasswordPath(victim.name));
         script += "holds pdu-password test -e " + path + '\n';
         if (!victim.settings[pduSetting()].isEmpty())
             script += "holds pdu-agent command -v " + quoted(spec.settings[pduAgentSetting()])
@@ -99,7 +88,7 @@ Step storeOutletPasswordStep(const SetupSpec &spec, const NodeName &on, const No
 {
     return passwordScriptStep(
         Message::tr("Store the PDU password of %1 on %2", {victim.text(), on.text()}),
-        outletPasswordPath(victim), password,
+        pduPasswordPath(victim), password,
         {on, outletCommand(spec, victim, u"status"_s),
          Message::tr("The PDU does not report the outlet of %1 as on. Check the address, the "
                      "user, the password and the outlet.",
@@ -108,8 +97,8 @@ Step storeOutletPasswordStep(const SetupSpec &spec, const NodeName &on, const No
 
 Step removeOutletPasswordsStep(const SetupSpec &spec, const NodeName &on)
 {
-    const QStringList paths{outletPasswordPath(spec.nodes[0].name),
-                            outletPasswordPath(spec.nodes[1].name)};
+    const QStringList paths{pduPasswordPath(spec.nodes[0].name),
+                            pduPasswordPath(spec.nodes[1].name)};
     return testedStep({.title = Message::tr("Delete the PDU passwords on %1", {on.text()})},
                       {{on, commandLine(QStringList{u"rm"_s, u"-f"_s} + paths)}},
                       {{on, visibleScript(R"(! test -e "$1" && ! test -e "$2")", paths),
@@ -129,12 +118,8 @@ Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QStrin
                                       {peer.text(), victim.text()}));
         return cycled;
     };
-    // Only a node that still runs the same boot proves that the outlet is wrong.
     const auto verify = [=](Shell &shell) -> Expected<void> {
-        Command query = commandLine({u"cat"_s, u"/proc/sys/kernel/random/boot_id"_s});
-        query.timeout = 10s;
-        const Expected<CommandOutput> boot = shell.run(victim, query);
-        if (boot && boot->out.trimmed() == bootId.toLatin1())
+        if (keptRunning(shell, victim, bootId))
             return unseen(
                 Message::tr("%1 kept running: the outlet is wrong, or the server has a second "
                             "power supply. Reboot %1 so that it rejoins the cluster.",

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/steps/steps.h"
+#include "core/setup/stage.h"
+
+// What the second fencing level, a switched PDU, has in common on every platform.
+namespace Core
+{
+Setting pduSetting();
+Setting pduOutletSetting();
+Setting pduAgentSetting();
+Setting pduOptionsSetting();
+bool wantsPdu(const SetupSpec &spec);
+
+QString pduDeviceOf(const NodeName &victim);
+QString pduPasswordPath(const NodeName &victim);
+// Everything that selects the outlet. It is stored as the record of the outlet's test.
+QString pduTestRecord(const SetupSpec &spec, const NodeName &victim);
+
+// `parameters` are NAME=VALUE pairs, whose names depend on the release of the fence agents.
+Command pduAgentCommand(const SetupSpec &spec, const QStringList &parameters,
+                        const QString &action);
+// Whether the node still runs the boot `bootId`, which proves that the outlet is wrong.
+bool keptRunning(Shell &shell, const NodeName &victim, const QString &bootId);
+} // namespace Core
