@@ -3,8 +3,8 @@
 #include "core/stack/otherresources.h"
 
 #include "core/model/firstof.h"
-#include "core/model/freshfacts.h"
 #include "core/model/guests.h"
+#include "core/stack/resourcetree.h"
 
 #include <algorithm>
 
@@ -39,10 +39,7 @@ void addMember(OtherResource &entry, const PacemakerResource &member)
 
 QList<OtherResource> otherResources(const ClusterSnapshot &snapshot)
 {
-    EvidenceRef evidence;
-    const PacemakerStatus *status = haView(snapshot, &evidence)
-        ? freshFact(snapshot, evidence.machine, &Machine::pacemaker)
-        : nullptr;
+    const PacemakerStatus *status = pacemakerStatusOf(snapshot);
     if (!status)
         return {};
     const QList<PacemakerResource> guests = guestResources(*status);

@@ -13,15 +13,6 @@ namespace Core
 {
 namespace
 {
-// The status that the guests come from, so that guests and clones agree.
-const PacemakerStatus *pacemakerStatus(const ClusterSnapshot &snapshot)
-{
-    EvidenceRef evidence;
-    if (!haView(snapshot, &evidence))
-        return nullptr;
-    return freshFact(snapshot, evidence.machine, &Machine::pacemaker);
-}
-
 bool isCloneInstance(const PacemakerResource &resource)
 {
     return resource.copied && !resource.top.isEmpty() && !isFenceDevice(resource);
@@ -71,9 +62,17 @@ TreeResource cloneOn(const QString &name, const NodeName &node, const PacemakerS
 }
 } // namespace
 
+const PacemakerStatus *pacemakerStatusOf(const ClusterSnapshot &snapshot)
+{
+    EvidenceRef evidence;
+    if (!haView(snapshot, &evidence))
+        return nullptr;
+    return freshFact(snapshot, evidence.machine, &Machine::pacemaker);
+}
+
 QList<TreeResource> resourceTree(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const PacemakerStatus *status = pacemakerStatus(snapshot);
+    const PacemakerStatus *status = pacemakerStatusOf(snapshot);
     if (!status)
         return {};
     QList<TreeResource> tree;
@@ -95,7 +94,7 @@ QList<TreeResource> resourceTree(const NodeName &node, const ClusterSnapshot &sn
 
 NodeName nodeOfGroup(int guest, const ClusterSnapshot &snapshot)
 {
-    const PacemakerStatus *status = pacemakerStatus(snapshot);
+    const PacemakerStatus *status = pacemakerStatusOf(snapshot);
     if (!status)
         return {};
     const auto member = std::ranges::find_if(status->resources, [guest](const auto &resource) {

@@ -18,6 +18,8 @@ struct TreeResource {
     std::optional<VerdictState> state = {}; // of that instance; nullopt: stopped
 };
 
+// The status that the guests come from, so that guests and clones agree. Null on other stacks.
+const PacemakerStatus *pacemakerStatusOf(const ClusterSnapshot &snapshot);
 // All resources in start order, then the clones as they are on the node. Empty on other stacks.
 QList<TreeResource> resourceTree(const NodeName &node, const ClusterSnapshot &snapshot);
 // The node that runs the group of a stopped resource. Empty: there is none.
