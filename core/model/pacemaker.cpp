@@ -125,7 +125,8 @@ HaStatus haStatusOf(const PacemakerStatus &told)
         service.name = ServiceName(resource.id);
         service.guest = numberOfName(resource.id);
         service.state = sharedState(resource);
-        service.told = word(resource.role);
+        // A failed resource keeps its last role. crm_mon's text output says FAILED instead.
+        service.told = resource.failed ? QStringLiteral("FAILED") : word(resource.role);
         if (!resource.nodes.isEmpty())
             service.owner = resource.nodes.first();
         service.frozen = !resource.managed;

@@ -197,7 +197,7 @@ private slots:
                   .snapshot();
         const ChipFacts chip = chipNamed(u"app"_s, cardOn(PacemakerPair::n1, snapshot));
         QCOMPARE(chip.tone, Tone::Bad);
-        QVERIFY(chip.note != u"frozen");
+        QCOMPARE(chip.note, u"FAILED"_s);
     }
 
     void aCloneOnAnUnreachableNodeIsUnknown()
