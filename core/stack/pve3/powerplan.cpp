@@ -96,6 +96,26 @@ bool startsAlone(const NodeDraft &draft)
     return nodesOf(draft.snapshot).size() > 1 && std::ranges::all_of(machines, isDown);
 }
 
+// A node that is still booting may join before the plan is made. Powering it on then changes
+// nothing, so its incarnation stays the same.
+Condition seesPoweredOnMember(const NodeName &observer, const Member &before)
+{
+    return [=](const ClusterSnapshot &now) -> Expected<void> {
+        const bool joined = answers(now.machines.value(before.name))
+            && seesJoined(observer, before.name)(now) && seesJoined(before.name, observer)(now);
+        return joined ? Expected<void>() : seesBack(observer, before)(now);
+    };
+}
+
+Condition seesReturned(const NodeDraft &draft)
+{
+    if (!draft.member)
+        return seesJoined(draft.stays, draft.node());
+    if (draft.verb.kind == VerbKind::PowerOn)
+        return seesPoweredOnMember(draft.stays, *draft.member);
+    return seesBack(draft.stays, *draft.member);
+}
+
 void addBootAndJoin(NodeDraft &draft)
 {
     if (draft.stays.isEmpty()) {
@@ -105,8 +125,7 @@ void addBootAndJoin(NodeDraft &draft)
         return;
     }
     addReturn(draft, QT_TRANSLATE_NOOP("Core", "Wait for %1 to boot and join"),
-              draft.member ? seesBack(draft.stays, *draft.member)
-                           : seesJoined(draft.stays, draft.node()));
+              seesReturned(draft));
 }
 
 void planPowerOn(NodeDraft &draft)

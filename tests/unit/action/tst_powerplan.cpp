@@ -20,6 +20,7 @@ private slots:
     void nodeThatLeftIsSwitchedOff();
     void nodeThatAnswersIsNotSwitchedOn();
     void switchingOnIsOneClick();
+    void powerOnEndsIfTheNodeJoinedBeforeThePlan();
     void resetIsForANodeThatHangs();
     void resetIsVerifiedByTheBootThatFollows();
     void aLampIsNeverConfirmed();
@@ -65,6 +66,26 @@ void TstPowerPlan::switchingOnIsOneClick()
     QCOMPARE(withoutCurrent.told.size(), 1);
     QCOMPARE(rendered(withoutCurrent.told.first().text),
              u"The BMC of node2 still reports power off"_s);
+}
+
+void TstPowerPlan::powerOnEndsIfTheNodeJoinedBeforeThePlan()
+{
+    ClusterSnapshot booting = healthy();
+    booting.machines[node2].contact.state = ContactState::Lost;
+    const ActionPlan plan = planPower(verb(VerbKind::PowerOn), booting);
+
+    FakeShell reachable(healthy());
+    reachable.obeys = false;
+    reachable.powers[node2] = PowerState::On;
+    QVERIFY(runPlan(plan, reachable).done());
+
+    // Being listed as a member proves nothing until the token times out.
+    FakeShell unreachable(booting);
+    unreachable.obeys = false;
+    unreachable.powers[node2] = PowerState::On;
+    const FakeRun run = runPlan(plan, unreachable);
+    QVERIFY(run.error);
+    QCOMPARE(run.step, 1);
 }
 
 void TstPowerPlan::resetIsForANodeThatHangs()
