@@ -182,10 +182,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n guest(s) will be shut down without failover: %1. Note for the next start: %2 stops last</source>
+        <source>%n guest(s) will be shut down without failover: %1. %2 stops last, so start it first</source>
         <translation>
-            <numerusform>%n guest will be shut down without failover: %1. Note for the next start: %2 stops last</numerusform>
-            <numerusform>%n guests will be shut down without failover: %1. Note for the next start: %2 stops last</numerusform>
+            <numerusform>%n guest will be shut down without failover: %1. %2 stops last, so start it first</numerusform>
+            <numerusform>%n guests will be shut down without failover: %1. %2 stops last, so start it first</numerusform>
         </translation>
     </message>
     <message numerus="yes">

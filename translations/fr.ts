@@ -67,8 +67,8 @@
         </translation>
     </message>
     <message>
-        <source>no process on any node</source>
-        <translation>aucun processus sur aucun nœud</translation>
+        <source>no running process was found on any node</source>
+        <translation>aucun processus détecté sur les nœuds</translation>
     </message>
     <message>
         <source>Guest %1 is paused</source>
@@ -114,8 +114,8 @@
         <translation>%1 en retard de %2</translation>
     </message>
     <message>
-        <source>diverged: %1 only on %2, %3 only on %4</source>
-        <translation>copies divergentes&#xa0;: %1 uniquement sur %2, %3 uniquement sur %4</translation>
+        <source>copies have diverged: %1 changed on %2, %3 changed on %4</source>
+        <translation>copies divergentes&#xa0;: %1 modifiés sur %2, %3 modifiés sur %4</translation>
     </message>
     <message>
         <source>%1 is %2 behind, not replicating</source>
@@ -408,7 +408,7 @@
         <translation>Impossible d’enregistrer l’image dans %1</translation>
     </message>
     <message>
-        <source>The BMC %1 refused the password.</source>
+        <source>The BMC %1 rejected the password.</source>
         <translation>La carte IPMI %1 a refusé le mot de passe.</translation>
     </message>
     <message>
@@ -2208,8 +2208,8 @@
         <translation>%1 n’est pas dans le cluster</translation>
     </message>
     <message>
-        <source>if %2 fails, nothing starts on %1</source>
-        <translation>en cas de panne de %2, rien ne démarrera sur %1</translation>
+        <source>if %2 fails, no services will start on %1</source>
+        <translation>en cas de panne de %2, aucun service ne démarrera sur %1</translation>
     </message>
     <message>
         <source>%1 is not in the fence domain</source>
@@ -2224,8 +2224,8 @@
         <translation>en cas de panne de %2, ses VM en HA ne démarreront pas sur %1</translation>
     </message>
     <message>
-        <source>%1 is Primary on an incomplete copy: %2 missing, not replicating</source>
-        <translation>%1 est Primary sur une copie incomplète&#xa0;: il manque %2, réplication arrêtée</translation>
+        <source>%1 is Primary, but its copy is %2 behind and replication has stopped</source>
+        <translation>%1 est Primary, mais sa copie est en retard de %2 et la réplication est arrêtée</translation>
     </message>
     <message>
         <source>%1 is fencing %2</source>
@@ -2274,8 +2274,8 @@
         <translation>%1 n’accepte que l’authentification par clé (%2), et aucune clé n’a été trouvée sur ce poste. Choisissez un fichier de clé</translation>
     </message>
     <message>
-        <source>%1 was busy with other commands for %2: nothing was sent</source>
-        <translation>%1 est resté occupé par d’autres commandes pendant %2. Rien n’a été envoyé</translation>
+        <source>Timed out after %2 waiting for other commands on %1. No command was sent</source>
+        <translation>Délai de %2 dépassé en attendant la fin d’autres commandes sur %1. Aucune commande n’a été envoyée</translation>
     </message>
     <message>
         <source>%1 keeps quorum (votes left: %2, needed: %3)</source>
@@ -2286,7 +2286,7 @@
         <translation>%1 perd le quorum (votes restants&#xa0;: %2, requis&#xa0;: %3)</translation>
     </message>
     <message>
-        <source>no node is left</source>
+        <source>no nodes remain</source>
         <translation>il ne reste aucun nœud</translation>
     </message>
     <message>
@@ -2317,8 +2317,8 @@
         <translation>%1 et %2</translation>
     </message>
     <message>
-        <source>%1 would restart on old data</source>
-        <translation>redémarrage de %1 sur des données périmées</translation>
+        <source>%1 would restart with outdated data</source>
+        <translation>redémarrage de %1 avec des données périmées</translation>
     </message>
     <message>
         <source>%1 would stay down</source>
@@ -3461,8 +3461,8 @@
         <translation>qm ne dit pas l’état des VM de %1</translation>
     </message>
     <message>
-        <source>The recovery step “%1” was skipped because it requires the lease. Run it manually if it is still needed.</source>
-        <translation>L’étape de rétablissement «&#xa0;%1&#xa0;» n’a pas été exécutée, car elle nécessite le verrou du cluster. Exécutez-la manuellement si elle est encore utile.</translation>
+        <source>The recovery step “%1” was skipped because the action lock was lost. Run it manually if it is still needed.</source>
+        <translation>L’étape de rétablissement «&#xa0;%1&#xa0;» n’a pas été exécutée, car le verrou d’action a été perdu. Exécutez-la manuellement si nécessaire.</translation>
     </message>
     <message>
         <source>%1 has %2 of changes not replicated to %3. Once %1 is Secondary, DRBD may discard these changes on reconnection (%4).</source>
@@ -3485,12 +3485,12 @@
         <translation>Reconnecter %1 à %2</translation>
     </message>
     <message>
-        <source>Guest %1 does not require a saved copy. Finish the repair to restart the guest.</source>
-        <translation>La VM %1 n’a pas besoin de copie de secours. Terminez la réparation pour la redémarrer.</translation>
+        <source>Guest %1 has no saved copy to restore. Finish the repair to restart the guest.</source>
+        <translation>La VM %1 n’a pas de copie de secours à restaurer. Terminez la réparation pour la redémarrer.</translation>
     </message>
     <message>
-        <source>Check the connection and record the end of the repair</source>
-        <translation>Vérifier la connexion et enregistrer la fin de la réparation</translation>
+        <source>Check the connection and mark the repair as complete</source>
+        <translation>Vérifier la connexion et marquer la réparation comme terminée</translation>
     </message>
     <message>
         <source>No saved copy of %1 is recorded</source>
@@ -3561,8 +3561,8 @@
         <translation>Marquer %1 comme Outdated sur %2</translation>
     </message>
     <message>
-        <source>Record the start of the overwrite</source>
-        <translation>Consigner le début de la resynchronisation</translation>
+        <source>Mark the resync as started</source>
+        <translation>Marquer la resynchronisation comme démarrée</translation>
     </message>
     <message>
         <source>Invalidate %1 on %2</source>
@@ -3774,7 +3774,7 @@
     </message>
     <message>
         <source>These guests will remain stopped until you restore or drop their saved copies: %1</source>
-        <translation>Ces VM resteront arrêtées jusqu’à la restauration ou l’abandon de leur copie de secours&#xa0;: %1</translation>
+        <translation>Ces VM resteront arrêtées tant que vous n’aurez pas restauré ou abandonné leur copie de secours&#xa0;: %1</translation>
     </message>
     <message>
         <source>After the repair, these guests will be restarted with the data from %2: %1</source>
@@ -3922,8 +3922,8 @@
         <translation>Sauvegarder la version actuelle de %1 dans %2</translation>
     </message>
     <message>
-        <source>Record the start of the restore</source>
-        <translation>Enregistrer le début de la restauration</translation>
+        <source>Mark the restore as started</source>
+        <translation>Marquer la restauration comme démarrée</translation>
     </message>
     <message>
         <source>%1 is smaller than its saved copy</source>
@@ -3942,8 +3942,8 @@
         <translation>Écrire %1 dans %2</translation>
     </message>
     <message>
-        <source>Record the end of the restore</source>
-        <translation>Enregistrer la fin de la restauration</translation>
+        <source>Mark the restore as complete</source>
+        <translation>Marquer la restauration comme terminée</translation>
     </message>
     <message>
         <source>Rescan the volume groups on %1</source>
@@ -4119,8 +4119,8 @@
         <translation>VM arrêtées&#xa0;: %1. Si aucune console ne l’exécute, terminez la réparation.</translation>
     </message>
     <message>
-        <source>Retained copy of %1 changed</source>
-        <translation>La copie conservée de %1 a changé</translation>
+        <source>Unexpected data change in %1</source>
+        <translation>Modification inattendue des données de %1</translation>
     </message>
     <message>
         <source>The data on %1 is not the same as before the repair. Check the data, then acknowledge this warning.</source>
@@ -4144,7 +4144,7 @@
     </message>
     <message>
         <source>Repair records unreadable on %1</source>
-        <translation>État des réparations illisible sur %1</translation>
+        <translation>Historique des réparations illisible sur %1</translation>
     </message>
     <message>
         <source>The copy is an image of the whole disk. Extract the data you need by hand, then drop the copy.</source>
@@ -4191,12 +4191,12 @@
         <translation>aucune&#xa0;: le volume n’existait que sur %1</translation>
     </message>
     <message>
-        <source>from %1, as of the split on %2</source>
-        <translation>celle de %1, lors de la coupure du %2</translation>
+        <source>data from %1 at the time of the split brain (%2)</source>
+        <translation>données de %1 au moment du split-brain (%2)</translation>
     </message>
     <message>
-        <source>from %1, as of the repair on %2</source>
-        <translation>celle de %1, au moment de la réparation du %2</translation>
+        <source>data from %1 at the time of the repair (%2)</source>
+        <translation>données de %1 au moment de la réparation (%2)</translation>
     </message>
     <message>
         <source>a row of “df -P -T -k”</source>
@@ -4211,12 +4211,12 @@
         <translation>un identifiant de tâche commençant par «&#xa0;UPID&#xa0;»</translation>
     </message>
     <message>
-        <source>No node reports its repair records</source>
-        <translation>Aucun nœud ne fournit l’état des réparations</translation>
+        <source>The repair records could not be read from any node</source>
+        <translation>L’historique des réparations n’a pu être lu sur aucun nœud</translation>
     </message>
     <message>
         <source>The repair records on %1 cannot be read: %2. Check the files in %3.</source>
-        <translation>L’état des réparations est illisible sur %1&#xa0;: %2. Vérifiez les fichiers de %3.</translation>
+        <translation>Impossible de lire l’historique des réparations sur %1&#xa0;: %2. Vérifiez les fichiers de %3.</translation>
     </message>
     <message>
         <source>the resource has several volumes or uses DRBD 9</source>
@@ -4232,7 +4232,7 @@
     </message>
     <message>
         <source>the repair records could not be read</source>
-        <translation>l’état des réparations n’a pas pu être lu</translation>
+        <translation>l’historique des réparations n’a pas pu être lu</translation>
     </message>
     <message>
         <source>%1 is not connected</source>
@@ -4284,8 +4284,8 @@
         <translation>Bascule</translation>
     </message>
     <message>
-        <source>%1 has no quorum until it has seen the other node</source>
-        <translation>%1 n’a pas le quorum tant qu’il n’a pas détecté l’autre nœud</translation>
+        <source>%1 has no quorum until the other node has joined</source>
+        <translation>%1 n’a pas le quorum tant que l’autre nœud n’a pas rejoint le cluster</translation>
     </message>
     <message>
         <source>the cluster uses another link</source>
@@ -4523,7 +4523,7 @@
     </message>
     <message>
         <source>restart on %1 because a dependency restarts</source>
-        <translation>redémarrage sur %1 entraîné par celui d’une dépendance</translation>
+        <translation>redémarrage sur %1, car une dépendance redémarre</translation>
     </message>
     <message>
         <source>move to %1, which still has network connectivity</source>
@@ -4557,8 +4557,8 @@
         <translation>redémarrage sur %1 (aucun disque DRBD à vérifier)</translation>
     </message>
     <message>
-        <source>no VM or container needs memory on %1</source>
-        <translation>aucune VM ni aucun conteneur n’a besoin de mémoire sur %1</translation>
+        <source>no VMs or containers to restart on %1</source>
+        <translation>aucune VM ni aucun conteneur à redémarrer sur %1</translation>
     </message>
     <message>
         <source>Checking…</source>
@@ -4566,7 +4566,7 @@
     </message>
     <message>
         <source>These guests will remain stopped until you extract their data manually and drop the saved copies: %1</source>
-        <translation>Ces VM resteront arrêtées jusqu’à l’extraction manuelle de leurs données et l’abandon de leur copie de secours&#xa0;: %1</translation>
+        <translation>Ces VM resteront arrêtées tant que vous n’aurez pas extrait leurs données, puis abandonné leur copie de secours&#xa0;: %1</translation>
     </message>
     <message>
         <source>Nothing will be replaced, because the data existed only on %1</source>
@@ -4581,8 +4581,8 @@
         <translation>La réparation de %1 est inachevée.</translation>
     </message>
     <message>
-        <source>Unless the guest has run since then, its latest data is in an earlier copy: %1</source>
-        <translation>Si la VM n’a pas été démarrée entre-temps, ses données les plus récentes se trouvent dans une copie antérieure&#xa0;: %1</translation>
+        <source>An earlier saved copy contains the guest&apos;s latest data, unless the guest has run since: %1</source>
+        <translation>Une copie de secours antérieure contient les données les plus récentes de la VM, sauf si celle-ci a redémarré depuis&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 has %2 of %3 votes</source>
@@ -5256,7 +5256,7 @@
         <translation>ni arrêt ni démarrage</translation>
     </message>
     <message>
-        <source>no member</source>
+        <source>no members</source>
         <translation>aucun membre</translation>
     </message>
     <message>
@@ -5300,7 +5300,7 @@
     </message>
     <message>
         <source>Down until the saved copy is restored or dropped: %1</source>
-        <translation>Arrêt jusqu’à la restauration ou l’abandon de la copie de secours&#xa0;: %1</translation>
+        <translation>À l’arrêt tant que la copie de secours n’est pas restaurée ou abandonnée&#xa0;: %1</translation>
     </message>
     <message>
         <source>Restarted: %1</source>
@@ -5319,7 +5319,7 @@
         <translation>Migration à chaud vers %2, sans coupure&#xa0;: %1</translation>
     </message>
     <message>
-        <source>HA may start or move: %1</source>
+        <source>The HA manager may start or move the following: %1</source>
         <translation>La HA peut démarrer ou déplacer&#xa0;: %1</translation>
     </message>
     <message>
@@ -5339,8 +5339,8 @@
         <translation>Pacemaker rejette cette modification, non conforme au schéma de la CIB. Vérifiez la CIB avec crm_verify, ou mettez-la à niveau avec cibadmin --upgrade.</translation>
     </message>
     <message>
-        <source>Pacemaker will change its decision for %1 at the next cluster recheck. The plan shows the worse of the two outcomes.</source>
-        <translation>Pacemaker modifiera sa décision pour %1 lors de sa prochaine réévaluation du cluster. Le plan présente le plus défavorable des deux résultats.</translation>
+        <source>Pacemaker will recalculate the placement of %1 at the next cluster recheck. The plan shows the worst case.</source>
+        <translation>Pacemaker recalculera le placement de %1 à la prochaine réévaluation du cluster. Le plan présente le cas le plus défavorable.</translation>
     </message>
     <message>
         <source>Restarted, with an outage: %1</source>
@@ -5423,8 +5423,8 @@
         <translation>elle ne sera pas relancée en cas de panne de son nœud</translation>
     </message>
     <message>
-        <source>No guests expected to run</source>
-        <translation>Aucune VM à exécuter</translation>
+        <source>No guests configured to run</source>
+        <translation>Aucune VM configurée pour démarrer</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %n guest(s) running</source>
@@ -5434,8 +5434,8 @@
         </translation>
     </message>
     <message>
-        <source>each running on a single node</source>
-        <translation>chacune sur un seul nœud</translation>
+        <source>each runs on exactly one node</source>
+        <translation>chacune s’exécute sur un seul nœud</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -5871,12 +5871,12 @@
         <translation>%1 a fermé la connexion sur le port %2 avant d’envoyer la bannière SSH</translation>
     </message>
     <message>
-        <source>%1 offers only old algorithms. To connect anyway, allow old algorithms for this machine</source>
-        <translation>%1 ne propose que d’anciens algorithmes. Pour vous connecter malgré tout, autorisez les anciens algorithmes pour cette machine</translation>
+        <source>%1 offers only legacy SSH algorithms. To connect anyway, allow legacy algorithms for this machine</source>
+        <translation>%1 ne propose que des algorithmes SSH obsolètes. Pour vous connecter malgré tout, autorisez les algorithmes obsolètes pour cette machine</translation>
     </message>
     <message>
-        <source>%1 and Binôme have no algorithm in common</source>
-        <translation>%1 et Binôme n’ont aucun algorithme en commun</translation>
+        <source>%1 and Binôme have no SSH algorithm in common</source>
+        <translation>%1 et Binôme n’ont aucun algorithme SSH en commun</translation>
     </message>
     <message>
         <source>The login to %1 was cancelled</source>
@@ -6115,8 +6115,8 @@
         <translation>split-brain&#xa0;: %1 a refusé la connexion, car les copies ont divergé</translation>
     </message>
     <message>
-        <source>no process on the reachable nodes</source>
-        <translation>aucun processus sur les nœuds joignables</translation>
+        <source>no running process was found on the reachable nodes</source>
+        <translation>aucun processus détecté sur les nœuds joignables</translation>
     </message>
     <message numerus="yes">
         <source>%n guest(s) not running</source>
@@ -6137,8 +6137,8 @@
         <translation>réplication arrêtée, %1 est injoignable</translation>
     </message>
     <message>
-        <source>split brain: %1 only on %2, %3 is unreachable</source>
-        <translation>split-brain&#xa0;: %1 uniquement sur %2, %3 est injoignable</translation>
+        <source>split brain: %1 changed on %2, and %3 is unreachable</source>
+        <translation>split-brain&#xa0;: %1 modifiés sur %2, et %3 est injoignable</translation>
     </message>
     <message>
         <source>Another action is running on this cluster: %1</source>
@@ -6409,15 +6409,15 @@
         <translation>cette méthode contient une action «&#xa0;on&#xa0;» sans action «&#xa0;off&#xa0;» préalable</translation>
     </message>
     <message>
-        <source>the method reports success while the node keeps running</source>
-        <translation>la méthode réussit alors que le nœud reste en marche</translation>
+        <source>the method would report success without powering off the node</source>
+        <translation>la méthode signalerait un succès sans éteindre le nœud</translation>
     </message>
     <message>
         <source>the two power supplies are cycled one after the other</source>
         <translation>les deux alimentations sont éteintes et rallumées l’une après l’autre</translation>
     </message>
     <message>
-        <source>the server never loses power: turn all outlets off, then all on, in a single method</source>
+        <source>the server stays powered; use a single method that turns all outlets off, then back on</source>
         <translation>le serveur n’est jamais mis hors tension&#xa0;: coupez toutes les prises, puis rallumez-les toutes, dans une même méthode</translation>
     </message>
     <message>
@@ -6477,12 +6477,12 @@
         <translation>le fichier a des fins de ligne Windows (CR LF)</translation>
     </message>
     <message>
-        <source>they are preserved; XML parsers accept them</source>
-        <translation>elles sont conservées&#xa0;; les analyseurs XML les acceptent</translation>
+        <source>the line endings are preserved; XML parsers accept them</source>
+        <translation>les fins de ligne sont conservées&#xa0;; les analyseurs XML les acceptent</translation>
     </message>
     <message>
-        <source>cluster.conf does not need one; Binôme never fetches it, but another program might</source>
-        <translation>cluster.conf n’en a pas besoin&#xa0;; Binôme ne le télécharge jamais, mais un autre programme pourrait le faire</translation>
+        <source>cluster.conf does not need a DOCTYPE; Binôme ignores external DTDs, but other programs may download them</source>
+        <translation>cluster.conf n’a pas besoin de DOCTYPE&#xa0;; Binôme ignore les DTD externes, mais d’autres programmes peuvent les télécharger</translation>
     </message>
     <message>
         <source>comments are lost when the Proxmox VE web interface modifies this file</source>
@@ -6541,12 +6541,12 @@
         <translation>nom de nœud %1 en double (voir ligne %2)</translation>
     </message>
     <message>
-        <source>a daemon may use either entry</source>
-        <translation>un démon peut utiliser l’une ou l’autre entrée</translation>
+        <source>it is undefined which entry the daemons use</source>
+        <translation>l’entrée utilisée par les démons est indéterminée</translation>
     </message>
     <message>
-        <source>%1 refers to the local machine on every node</source>
-        <translation>%1 désigne la machine locale sur chaque nœud</translation>
+        <source>%1 is a loopback name or address</source>
+        <translation>%1 est un nom ou une adresse de loopback</translation>
     </message>
     <message>
         <source>cman does not start if the node name resolves to a loopback address</source>
@@ -6576,8 +6576,8 @@
         <translation>le cluster n’a aucun nœud</translation>
     </message>
     <message>
-        <source>cman cannot start on any machine, because none is listed</source>
-        <translation>cman ne peut démarrer sur aucune machine, car aucune n’est déclarée</translation>
+        <source>cman cannot start without at least one node entry</source>
+        <translation>cman ne peut pas démarrer si aucun nœud n’est déclaré</translation>
     </message>
     <message>
         <source>both label and device are set; only label is used</source>
@@ -8206,10 +8206,10 @@
         <translation>Ce poste ne parvient pas à joindre la carte IPMI de %1&#xa0;: l’extinction du nœud ne sera pas confirmée</translation>
     </message>
     <message numerus="yes">
-        <source>%n guest(s) will be shut down without failover: %1. Note for the next start: %2 stops last</source>
+        <source>%n guest(s) will be shut down without failover: %1. %2 stops last, so start it first</source>
         <translation>
-            <numerusform>%n VM sera arrêtée sans bascule&#xa0;: %1. À noter pour le redémarrage&#xa0;: %2 s’arrête en dernier</numerusform>
-            <numerusform>%n VM seront arrêtées sans bascule&#xa0;: %1. À noter pour le redémarrage&#xa0;: %2 s’arrête en dernier</numerusform>
+            <numerusform>%n VM sera arrêtée sans bascule&#xa0;: %1. %2 s’arrête en dernier et devra être démarré en premier</numerusform>
+            <numerusform>%n VM seront arrêtées sans bascule&#xa0;: %1. %2 s’arrête en dernier et devra être démarré en premier</numerusform>
         </translation>
     </message>
     <message>
@@ -8384,8 +8384,8 @@
         <translation>arguments attendus&#xa0;: CLUSTER, ACTION et NODE</translation>
     </message>
     <message>
-        <source>Stopped on request before this step. Completed steps are not rolled back</source>
-        <translation>Action arrêtée sur demande avant cette étape. Les étapes terminées ne sont pas annulées</translation>
+        <source>The action was cancelled before this step. Completed steps are not rolled back</source>
+        <translation>L’action a été interrompue avant cette étape. Les étapes terminées ne sont pas annulées</translation>
     </message>
     <message>
         <source>The first step checks locks, devices, CPUs and free memory on %1. The migration aborts if a pre-check fails</source>
@@ -8404,8 +8404,8 @@
         <translation>La carte IPMI indique que %1 est éteint</translation>
     </message>
     <message>
-        <source>No BMC reports the power state of %1. You confirm that you have seen it powered off or unplugged. If it is still running, both nodes will write to the same disks</source>
-        <translation>Aucune carte IPMI n’indique l’état d’alimentation de %1. Vous confirmez avoir constaté qu’il est éteint ou débranché. S’il est encore en marche, les deux nœuds écriront sur les mêmes disques</translation>
+        <source>The power state of %1 is unknown. Continue only if you have verified that it is powered off or unplugged. If it is still running, both nodes will write to the same disks</source>
+        <translation>L’état d’alimentation de %1 est inconnu. Ne continuez qu’après avoir vérifié qu’il est éteint ou débranché. S’il est encore en marche, les deux nœuds écriront sur les mêmes disques</translation>
     </message>
     <message>
         <source>No node reports a pending fencing of %1, so there is nothing to acknowledge</source>
@@ -8476,8 +8476,8 @@
         <translation>L’annulation de cette étape a été demandée</translation>
     </message>
     <message>
-        <source>%1 is still waiting for a node to be fenced: nothing was acknowledged</source>
-        <translation>%1 attend toujours le fencing d’un nœud&#xa0;: rien n’a été acquitté</translation>
+        <source>The acknowledgement had no effect: %1 is still waiting for a node to be fenced</source>
+        <translation>L’acquittement est resté sans effet&#xa0;: %1 attend toujours le fencing d’un nœud</translation>
     </message>
     <message>
         <source>no node reports whether fencing of %1 is still pending</source>
@@ -8680,12 +8680,12 @@
         <translation>%1 démarrerait sur %2 avec %3. %4 a peut-être écrit sur %5 entre-temps</translation>
     </message>
     <message>
-        <source>%1 would start on %2 with %3, without the changes that %4 has since written to %5. Connect %5 first</source>
-        <translation>%1 démarrerait sur %2 avec %3, sans les écritures plus récentes de %4 sur %5. Connectez d’abord %5</translation>
+        <source>%1 would start on %2 with %3. Later writes by %4 to %5 would be missing. Connect %5 first</source>
+        <translation>%1 démarrerait sur %2 avec %3. Il manquerait les écritures effectuées ensuite par %4 sur %5. Connectez d’abord %5</translation>
     </message>
     <message>
-        <source>%1 would start on %2 with %3, without the changes that %4 has since written to %5. If %4 rejoins, only one of the two copies can be kept</source>
-        <translation>%1 démarrerait sur %2 avec %3, sans les écritures plus récentes de %4 sur %5. Si %4 réintègre le cluster, une seule des deux copies pourra être conservée</translation>
+        <source>%1 would start on %2 with %3. Later writes by %4 to %5 would be missing. If %4 rejoins, only one of the two copies can be kept</source>
+        <translation>%1 démarrerait sur %2 avec %3. Il manquerait les écritures effectuées ensuite par %4 sur %5. Si %4 réintègre le cluster, une seule des deux copies pourra être conservée</translation>
     </message>
     <message>
         <source>%1 may be stored on %2, which is not in sync</source>
@@ -8772,8 +8772,8 @@
         <translation>délai, en millisecondes, pour établir la liste des membres&#xa0;; à deux nœuds, cman utilise un cinquième du délai du token, entre 200 et 2000</translation>
     </message>
     <message>
-        <source>a single output, but a second one starts here</source>
-        <translation>une seule sortie, mais une deuxième commence ici</translation>
+        <source>the end of the input (the output of a second command starts here)</source>
+        <translation>la fin de l’entrée (la sortie d’une seconde commande commence ici)</translation>
     </message>
     <message>
         <source>qdiskd starts, but recommends %1 ms</source>
@@ -9019,8 +9019,8 @@
         <translation>Échec de l’authentification de %2 sur %1 après trop d’essais. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Choisissez le fichier de clé de cette machine pour qu’il soit proposé en premier</translation>
     </message>
     <message>
-        <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. The server accepts RSA keys only with old algorithms. Allow old algorithms for this machine</source>
-        <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Le serveur n’accepte les clés RSA qu’avec d’anciens algorithmes. Autorisez les anciens algorithmes pour cette machine</translation>
+        <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. The server accepts RSA keys only with legacy algorithms. Allow legacy algorithms for this machine</source>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Le serveur n’accepte les clés RSA qu’avec des algorithmes obsolètes. Autorisez les algorithmes obsolètes pour cette machine</translation>
     </message>
     <message>
         <source>The command is still running on %1 despite a request to terminate</source>
@@ -9031,8 +9031,8 @@
         <translation>Aucun socket local n’est disponible pour joindre %1 via son hôte de rebond</translation>
     </message>
     <message>
-        <source>%1 did not accept a command within %2. Nothing was sent</source>
-        <translation>%1 n’a accepté aucune commande dans le délai de %2. Rien n’a été envoyé</translation>
+        <source>Timed out after %2 while opening a session on %1. No command was sent</source>
+        <translation>Délai de %2 dépassé à l’ouverture d’une session sur %1. Aucune commande n’a été envoyée</translation>
     </message>
     <message>
         <source>Too many sessions are open on %1. Close one of its logs or consoles, then try again</source>
@@ -9226,7 +9226,7 @@
         <translation>fencing mutuel&#xa0;: les deux nœuds gardent le quorum et chacun tente d’éteindre l’autre&#xa0;; le plus rapide survit</translation>
     </message>
     <message>
-        <source>either node could survive</source>
+        <source>the surviving node cannot be predicted</source>
         <translation>impossible de prévoir quel nœud survivra</translation>
     </message>
     <message>
@@ -9375,7 +9375,7 @@
         <translation>Le service HA de %1 est gelé, car la HA est désarmée ou son nœud redémarre</translation>
     </message>
     <message>
-        <source>No redundancy during standby: if %1 fails, nothing starts on %2</source>
+        <source>No redundancy during standby: if %1 fails, no resources will start on %2</source>
         <translation>Pas de redondance pendant le standby&#xa0;: en cas de panne de %1, aucune ressource ne démarre sur %2</translation>
     </message>
     <message>
@@ -9634,8 +9634,8 @@
         <translation>%2 ne répond pas sur %1&#xa0;: impossible d’abaisser les votes attendus</translation>
     </message>
     <message>
-        <source>No other node has quorum, so the cluster will not act and you will be fencing %1 manually. Everything still running on that node will stop</source>
-        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster n’interviendra pas et vous effectuerez manuellement le fencing de %1. Tout ce qui s’y exécute encore sera arrêté</translation>
+        <source>No other node has quorum, so the cluster cannot fence %1. This action fences it manually and stops everything that runs on it</source>
+        <translation>Aucun autre nœud n’a le quorum&#xa0;: le cluster ne peut pas effectuer le fencing de %1. Cette action constitue un fencing manuel et arrête tout ce qui s’exécute sur ce nœud</translation>
     </message>
     <message>
         <source>Wait for %1 to leave the cluster</source>
@@ -9929,8 +9929,8 @@
         <translation>Le stockage %1 de %2 n’est pas activé pour %3 dans storage.cfg (nodes, disable)&#xa0;: qm refuse la migration</translation>
     </message>
     <message>
-        <source>the result cannot be confirmed, because the state was the same before the command</source>
-        <translation>le résultat ne peut pas être confirmé, car l’état était identique avant la commande</translation>
+        <source>the result cannot be confirmed, because the cluster was already in the expected state</source>
+        <translation>le résultat ne peut pas être confirmé, car le cluster était déjà dans l’état attendu</translation>
     </message>
     <message>
         <source>needs qdiskd to be started on each node</source>
@@ -10166,7 +10166,7 @@
     </message>
     <message>
         <source>%1 is disconnected. Without %2, %5 would start %3 on another node with %4</source>
-        <translation>%1 est déconnectée. Sans %2, %5 démarrerait %3 sur un autre nœud avec %4</translation>
+        <translation>%1 est déconnectée. En l’absence de %2, %5 démarrerait %3 sur l’autre nœud, en utilisant %4</translation>
     </message>
     <message>
         <source>%1 is not reported as running on %2</source>
@@ -10250,8 +10250,8 @@
         <translation>corosync-qnetd ne répond pas sur %1</translation>
     </message>
     <message>
-        <source>the other link between the nodes may fail too</source>
-        <translation>l’autre lien entre les nœuds pourrait aussi être coupé</translation>
+        <source>the other cluster link may also be affected</source>
+        <translation>l’autre lien du cluster peut aussi être touché</translation>
     </message>
     <message>
         <source>a name without spaces</source>
@@ -10326,12 +10326,12 @@
         <translation>le réseau de %1 sera rétabli automatiquement, mais l’état d’alimentation du nœud est inconnu&#xa0;: %2</translation>
     </message>
     <message>
-        <source>command output, but the command printed nothing or only the command line was copied</source>
-        <translation>une sortie, mais la commande n’a rien affiché ou seule la ligne de commande a été copiée</translation>
+        <source>command output (the input is empty or contains only the command line)</source>
+        <translation>la sortie d’une commande (l’entrée est vide ou ne contient que la ligne de commande)</translation>
     </message>
     <message>
-        <source>a status, but corosync-qdevice is not running on this node</source>
-        <translation>un état, mais corosync-qdevice n’est pas actif sur ce nœud</translation>
+        <source>the QDevice status (corosync-qdevice is not running on this node)</source>
+        <translation>l’état du QDevice (corosync-qdevice n’est pas actif sur ce nœud)</translation>
     </message>
     <message>
         <source>one member per line</source>
@@ -10378,8 +10378,8 @@
         <translation>ses disques locaux sur %1 (%2) seront copiés, ce qui peut être long</translation>
     </message>
     <message>
-        <source>HA also moves: %1</source>
-        <translation>la HA déplace aussi&#xa0;: %1</translation>
+        <source>HA will also migrate these guests: %1</source>
+        <translation>la HA migrera aussi ces VM&#xa0;: %1</translation>
     </message>
     <message>
         <source>its mapped devices (%1) will also be migrated, which is experimental in Proxmox VE</source>
@@ -10410,8 +10410,8 @@
         <translation>%1 est un conteneur et ne peut pas être réinitialisé. Arrêtez-le, puis démarrez-le</translation>
     </message>
     <message>
-        <source>output from one machine, but “%1” appears a second time</source>
-        <translation>la sortie d’une seule machine, mais «&#xa0;%1&#xa0;» apparaît une deuxième fois</translation>
+        <source>output from a single machine (duplicate “%1”)</source>
+        <translation>la sortie d’une seule machine («&#xa0;%1&#xa0;» en double)</translation>
     </message>
     <message>
         <source>as predicted, %1</source>
@@ -10542,11 +10542,11 @@
         <translation>Recommandé&#xa0;: les données n’ont été modifiées que sur %1 et n’ont pas changé depuis la réparation</translation>
     </message>
     <message>
-        <source>no other decision is pending</source>
-        <translation>aucune autre décision n’est en attente</translation>
+        <source>no other action is required</source>
+        <translation>aucune autre intervention n’est requise</translation>
     </message>
     <message>
-        <source>either node could keep the deciding vote</source>
+        <source>the deciding vote could go to either node</source>
         <translation>le vote décisif peut revenir à l’un ou l’autre nœud</translation>
     </message>
     <message>
@@ -10925,10 +10925,6 @@
         <translation>Le lien corosync %1 est déconnecté. Vérifiez son câble.</translation>
     </message>
     <message>
-        <source>Cluster to create</source>
-        <translation>Cluster à créer</translation>
-    </message>
-    <message>
         <source>Add the second corosync link</source>
         <translation>Ajouter le second lien corosync</translation>
     </message>
@@ -10997,7 +10993,7 @@
         <translation>Le fencing est désactivé. Réglez stonith-enabled sur true.</translation>
     </message>
     <message>
-        <source>These fence devices were not created by setup, which has not tested them. Test each one with the Fence action.</source>
+        <source>Setup did not create or test these fence devices. Test each one with the Fence action.</source>
         <translation>L’assistant n’a ni créé ni testé ces équipements de fencing. Testez chacun d’eux avec l’action Fencer.</translation>
     </message>
     <message>
@@ -11009,20 +11005,8 @@
         <translation>Saisissez la carte IPMI de %1 sous la forme utilisateur@adresse.</translation>
     </message>
     <message>
-        <source>The BMC of %1 is unreachable or refuses the stored password, so %1 cannot be fenced.</source>
+        <source>The BMC of %1 is unreachable or rejected the stored password, so %1 cannot be fenced.</source>
         <translation>La carte IPMI de %1 est injoignable ou refuse le mot de passe enregistré&#xa0;: le fencing de %1 est impossible.</translation>
-    </message>
-    <message>
-        <source>Fence devices to configure</source>
-        <translation>Équipements à configurer</translation>
-    </message>
-    <message>
-        <source>Fence test of %1 to run</source>
-        <translation>Fencing de %1 à tester</translation>
-    </message>
-    <message>
-        <source>IPMI, tested both ways</source>
-        <translation>IPMI, testé dans les deux sens</translation>
     </message>
     <message>
         <source>Configure the fence devices</source>
@@ -11061,23 +11045,23 @@
         <translation>Supprimer les équipements de fencing</translation>
     </message>
     <message>
-        <source>The cluster has resources, and they require fencing.</source>
-        <translation>Le cluster contient des ressources, qui ont besoin du fencing.</translation>
+        <source>Fencing is required while the cluster has resources.</source>
+        <translation>Le fencing est obligatoire tant que le cluster contient des ressources.</translation>
     </message>
     <message>
         <source>Fencing</source>
         <translation>Fencing</translation>
     </message>
     <message>
-        <source>Lets each node power off the other through its BMC. Each node is then fenced once as a test.</source>
-        <translation>Permet à chaque nœud d’éteindre l’autre via sa carte IPMI. Le fencing de chaque nœud est ensuite testé une fois.</translation>
+        <source>Configures IPMI fencing, then tests it once on each node.</source>
+        <translation>Configure le fencing par IPMI, puis le teste une fois sur chaque nœud.</translation>
     </message>
     <message>
         <source>%1 cannot log in to the BMC at %2. Check the address, the user, the password and the IPMI cipher suite (3 or 17).</source>
         <translation>%1 ne peut pas se connecter à la carte IPMI %2. Vérifiez l’adresse, l’utilisateur, le mot de passe et la suite de chiffrement IPMI (3 ou 17).</translation>
     </message>
     <message>
-        <source>Both BMC addresses report the same GUID, so they may lead to the same server. Correct the addresses.</source>
+        <source>Both BMCs report the same GUID, so the addresses may point to the same server. Correct the addresses.</source>
         <translation>Les deux cartes IPMI renvoient le même GUID&#xa0;: leurs adresses désignent peut-être le même serveur. Corrigez les adresses.</translation>
     </message>
     <message>
@@ -11093,8 +11077,8 @@
         <translation>Vérifier que chaque carte IPMI appartient à son nœud</translation>
     </message>
     <message>
-        <source>The BMC of %1 refuses the stored password.</source>
-        <translation>La carte IPMI de %1 refuse le mot de passe enregistré.</translation>
+        <source>The BMC of %1 rejected the stored password.</source>
+        <translation>La carte IPMI de %1 a refusé le mot de passe enregistré.</translation>
     </message>
     <message>
         <source>Store the BMC password of %1 on %2</source>
@@ -11129,8 +11113,8 @@
         <translation>Lancer le fencing de %1 et attendre son retour dans le cluster</translation>
     </message>
     <message>
-        <source>%1 has not come back from a reboot. Check its console.</source>
-        <translation>%1 n’a pas fini de redémarrer. Consultez sa console.</translation>
+        <source>%1 did not respond after rebooting. Check its console.</source>
+        <translation>%1 ne répond pas après son redémarrage. Consultez sa console.</translation>
     </message>
     <message>
         <source>%1 has rebooted but has not rejoined. Run the Cluster stage.</source>
@@ -11157,7 +11141,7 @@
         <translation>%1 n’a pas d’interface %2. Interfaces disponibles&#xa0;: %3</translation>
     </message>
     <message>
-        <source>%2 on %1 is in use, or its address is. Choose an interface that has no address and is not part of a bridge or bond.</source>
+        <source>Interface %2 on %1 or its address is already in use. Choose an interface that has no address and is not part of a bridge or bond.</source>
         <translation>L’interface %2 de %1, ou son adresse, est déjà utilisée. Choisissez une interface sans adresse, hors de tout bridge ou bond.</translation>
     </message>
     <message>
@@ -11169,16 +11153,12 @@
         <translation>Aucune interface de %1 n’a l’adresse %2. Indiquez l’interface à configurer, ou corrigez l’adresse.</translation>
     </message>
     <message>
-        <source>Both links of %1 use %2, so they would fail together.</source>
-        <translation>Les deux liens de %1 passent par %2&#xa0;: ils tomberaient en même temps.</translation>
+        <source>Both links of %1 use %2, which is a single point of failure.</source>
+        <translation>Les deux liens de %1 passent par %2, qui constitue un point unique de défaillance.</translation>
     </message>
     <message>
         <source>Both nodes have the same replication address.</source>
         <translation>Les deux nœuds ont la même adresse de réplication.</translation>
-    </message>
-    <message>
-        <source>Replication link to configure</source>
-        <translation>Lien de réplication à configurer</translation>
     </message>
     <message>
         <source>Two links</source>
@@ -11249,7 +11229,7 @@
         <translation>Le cluster utilise déjà le serveur de quorum %1. Annulez cette phase avant d’en ajouter un autre.</translation>
     </message>
     <message>
-        <source>A fence action is pending. Wait until it has ended.</source>
+        <source>A fence action is pending. Wait for it to finish.</source>
         <translation>Un fencing est en cours. Attendez qu’il se termine.</translation>
     </message>
     <message>
@@ -11261,7 +11241,7 @@
         <translation>3 votes sur 3</translation>
     </message>
     <message>
-        <source>The quorum server %1 does not vote. Enter its address to repair it, or undo this stage.</source>
+        <source>The quorum server %1 is not providing its vote. Enter its address to reconfigure it, or undo this stage.</source>
         <translation>Le serveur de quorum %1 ne fournit pas son vote. Saisissez son adresse pour le reconfigurer, ou annulez cette phase.</translation>
     </message>
     <message>
@@ -11273,12 +11253,8 @@
         <translation>Impossible de vérifier %1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>Quorum server to add</source>
-        <translation>Serveur de quorum à ajouter</translation>
-    </message>
-    <message>
-        <source>The quorum server does not vote</source>
-        <translation>Le serveur de quorum ne vote pas</translation>
+        <source>Quorum server vote missing</source>
+        <translation>Vote du serveur de quorum absent</translation>
     </message>
     <message>
         <source>Restore the vote of the quorum server</source>
@@ -11305,7 +11281,7 @@
         <translation>Serveur de quorum</translation>
     </message>
     <message>
-        <source>A third machine decides which node continues when the nodes lose contact. Resources keep running while it is added.</source>
+        <source>A quorum server acts as the tie-breaker after a network split. Resources keep running while it is added.</source>
         <translation>Une troisième machine départage les nœuds lorsqu’ils perdent le contact. Son ajout n’interrompt pas les ressources.</translation>
     </message>
     <message>
@@ -11333,16 +11309,16 @@
         <translation>Le nouveau certificat n’est pas valide sur les deux nœuds. Vérifiez l’horloge des trois machines.</translation>
     </message>
     <message>
-        <source>The quorum server does not vote for both nodes. Check “journalctl -u corosync-qdevice” on each node.</source>
-        <translation>Le serveur de quorum ne fournit pas son vote aux deux nœuds. Consultez «&#xa0;journalctl -u corosync-qdevice&#xa0;» sur chaque nœud.</translation>
+        <source>At least one node has no vote from the quorum server. Check “journalctl -u corosync-qdevice” on each node.</source>
+        <translation>Au moins un nœud ne reçoit pas le vote du serveur de quorum. Consultez «&#xa0;journalctl -u corosync-qdevice&#xa0;» sur chaque nœud.</translation>
     </message>
     <message>
         <source>Start corosync-qdevice and wait for its vote</source>
         <translation>Démarrer corosync-qdevice et attendre son vote</translation>
     </message>
     <message>
-        <source>Start corosync-qdevice, and undo if it does not vote</source>
-        <translation>Démarrer corosync-qdevice (retour arrière en l’absence de vote)</translation>
+        <source>Start corosync-qdevice, and roll back on failure</source>
+        <translation>Démarrer corosync-qdevice (retour arrière en cas d’échec)</translation>
     </message>
     <message>
         <source>The previous configuration was restored. %1</source>
@@ -11373,7 +11349,7 @@
         <translation>%1 n’utilise pas systemd, dont l’assistant a besoin.</translation>
     </message>
     <message>
-        <source>Both node addresses lead to the same server.</source>
+        <source>Both node addresses point to the same server.</source>
         <translation>Les adresses des deux nœuds désignent le même serveur.</translation>
     </message>
     <message>
@@ -11383,14 +11359,6 @@
     <message>
         <source>The nodes run different systems: %1 and %2.</source>
         <translation>Les nœuds utilisent des systèmes différents&#xa0;: %1 et %2.</translation>
-    </message>
-    <message>
-        <source>Names, clocks and packages</source>
-        <translation>Noms, horloges et paquets</translation>
-    </message>
-    <message>
-        <source>Packages to install</source>
-        <translation>Paquets à installer</translation>
     </message>
     <message>
         <source>Install the cluster packages</source>
@@ -11529,8 +11497,8 @@
         </translation>
     </message>
     <message>
-        <source>No resources expected to run</source>
-        <translation>Aucune ressource à exécuter</translation>
+        <source>No resources configured to run</source>
+        <translation>Aucune ressource configurée pour démarrer</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %n resource(s) running</source>
@@ -11560,7 +11528,7 @@
         <translation>Pacemaker n’a pas de nœud nommé %1. Dans le profil, utilisez les mêmes noms de nœuds que Pacemaker.</translation>
     </message>
     <message>
-        <source>Fencing will be enabled. From then on, Pacemaker reboots a node that fails.</source>
+        <source>Fencing will be enabled. Pacemaker will then reboot any node that fails.</source>
         <translation>Le fencing sera activé. Pacemaker redémarrera désormais tout nœud défaillant.</translation>
     </message>
     <message>
@@ -11748,7 +11716,7 @@
         <translation>%1 n’a pas de disque nommé %2.</translation>
     </message>
     <message>
-        <source>%1 on %2 (%3, serial number %4) has no partition, signature or user, and all sampled blocks are empty.</source>
+        <source>%1 on %2 (%3, serial number %4) is not in use, has no partitions or signatures, and all sampled blocks are empty.</source>
         <translation>%1 sur %2 (%3, numéro de série %4) n’a ni partition ni signature, n’est pas utilisé, et tous les blocs échantillonnés sont vides.</translation>
     </message>
     <message>
@@ -11808,8 +11776,8 @@
         <translation>%1 exécute aussi %2. Déplacez d’abord ces ressources sur l’autre nœud.</translation>
     </message>
     <message>
-        <source>%1 has no kernel of its own, so it cannot be crashed.</source>
-        <translation>%1 n’a pas son propre noyau&#xa0;: il est impossible de provoquer son plantage.</translation>
+        <source>A kernel crash cannot be triggered on %1, because it is a container or reports no boot ID.</source>
+        <translation>Impossible de provoquer un plantage du noyau sur %1&#xa0;: c’est un conteneur, ou il ne fournit pas d’identifiant de démarrage.</translation>
     </message>
     <message>
         <source>The failover of %1 is not ready: %2</source>
@@ -11820,7 +11788,7 @@
         <translation>Test de bascule&#xa0;: plantage de %1</translation>
     </message>
     <message>
-        <source>The kernel of %1 will be crashed on purpose. %2 loses its unsaved data, as in a power failure.</source>
+        <source>A kernel crash will be triggered on %1. %2 will lose any unsaved data, as in a power failure.</source>
         <translation>Un plantage du noyau de %1 va être provoqué. %2 perdra ses données non enregistrées, comme lors d’une coupure de courant.</translation>
     </message>
     <message>
@@ -11840,12 +11808,12 @@
         <translation>Mode DRBD</translation>
     </message>
     <message>
-        <source>Two Primaries: live migration</source>
-        <translation>Double primaire&#xa0;: migration à chaud</translation>
+        <source>Dual-primary (live migration)</source>
+        <translation>Double primaire (migration à chaud)</translation>
     </message>
     <message>
-        <source>One Primary: a move restarts the guest</source>
-        <translation>Un seul Primary&#xa0;: déplacer la VM la redémarre</translation>
+        <source>Single-primary (no live migration)</source>
+        <translation>Primaire unique (sans migration à chaud)</translation>
     </message>
     <message>
         <source>Not requested</source>
@@ -11904,12 +11872,8 @@
         <translation>Sans bridge, la VM n’a pas d’interface réseau.</translation>
     </message>
     <message>
-        <source>Without an image, the guest has no operating system to start.</source>
+        <source>Without an image, the guest has no operating system to boot.</source>
         <translation>Sans image, la VM n’a aucun système à démarrer.</translation>
-    </message>
-    <message>
-        <source>Guest to create</source>
-        <translation>VM à créer</translation>
     </message>
     <message>
         <source>Create the guest %1</source>
@@ -11936,8 +11900,8 @@
         <translation>Première VM</translation>
     </message>
     <message>
-        <source>Creates a libvirt guest on the replicated disk and puts it under Pacemaker.</source>
-        <translation>Crée une VM libvirt sur le disque répliqué et l’ajoute à Pacemaker.</translation>
+        <source>Creates a libvirt guest on the replicated disk and adds it as a Pacemaker resource.</source>
+        <translation>Crée une VM libvirt sur le disque répliqué et la déclare comme ressource Pacemaker.</translation>
     </message>
     <message>
         <source>libvirt does not respond on %1.</source>
@@ -11972,10 +11936,6 @@
         <translation>Pacemaker n’a pas démarré %1. Consultez «&#xa0;crm_mon -1r&#xa0;» sur %2.</translation>
     </message>
     <message>
-        <source>Migration to %1 to test</source>
-        <translation>Migration vers %1 à tester</translation>
-    </message>
-    <message>
         <source>Pacemaker would restart %1 instead of migrating it. Check that DRBD is promoted on both nodes.</source>
         <translation>Pacemaker redémarrerait %1 au lieu de la migrer. Vérifiez que DRBD est promu sur les deux nœuds.</translation>
     </message>
@@ -11992,8 +11952,8 @@
         <translation>Migration à chaud</translation>
     </message>
     <message>
-        <source>Lets the nodes log in to each other over the replication link, then migrates the guest in each direction.</source>
-        <translation>Autorise les nœuds à se connecter l’un à l’autre par le lien de réplication, puis migre la VM dans chaque sens.</translation>
+        <source>Sets up SSH between the nodes over the replication link, then migrates the guest in each direction.</source>
+        <translation>Configure SSH entre les nœuds sur le lien de réplication, puis migre la VM dans chaque sens.</translation>
     </message>
     <message>
         <source>The node returned no Ed25519 key.</source>
@@ -12164,20 +12124,8 @@
         <translation>%1 a déjà des niveaux de fencing ou plusieurs équipements. Ajoutez le PDU manuellement.</translation>
     </message>
     <message>
-        <source>Both nodes have the same outlet.</source>
+        <source>The same outlet is specified for both nodes.</source>
         <translation>La même prise est indiquée pour les deux nœuds.</translation>
-    </message>
-    <message>
-        <source>PDU login to configure</source>
-        <translation>Accès au PDU à configurer</translation>
-    </message>
-    <message>
-        <source>Outlet of %1 to test</source>
-        <translation>Prise de %1 à tester</translation>
-    </message>
-    <message>
-        <source>PDU, tested both ways</source>
-        <translation>PDU, deux prises testées</translation>
     </message>
     <message>
         <source>The PDU password of %1 is required.</source>
@@ -12188,7 +12136,7 @@
         <translation>Tester la prise de %1</translation>
     </message>
     <message>
-        <source>Follow the power cable first: if outlet %1 is not the one of %2, another device loses power.</source>
+        <source>Check the cabling first. If outlet %1 does not supply %2, another device will lose power.</source>
         <translation>Vérifiez d’abord le câblage&#xa0;: si la prise %1 n’alimente pas %2, un autre équipement sera mis hors tension.</translation>
     </message>
     <message>
@@ -12280,19 +12228,19 @@
         <translation>Adresse IPMI actuelle</translation>
     </message>
     <message>
-        <source>Never replace it</source>
+        <source>Keep the address</source>
         <translation>Conserver l’adresse</translation>
     </message>
     <message>
-        <source>Replace it, as the article does</source>
-        <translation>Remplacer l’adresse (comme dans l’article)</translation>
+        <source>Replace the address</source>
+        <translation>Remplacer l’adresse</translation>
     </message>
     <message>
         <source>Set the BMC address of %1</source>
         <translation>Définir l’adresse de la carte IPMI de %1</translation>
     </message>
     <message>
-        <source>The BMC of %1 did not take the new settings. Restart it with “ipmitool mc reset cold”.</source>
+        <source>The BMC of %1 did not apply the new settings. Restart it with “ipmitool mc reset cold”.</source>
         <translation>La carte IPMI de %1 n’a pas appliqué les nouveaux réglages. Redémarrez-la avec «&#xa0;ipmitool mc reset cold&#xa0;».</translation>
     </message>
     <message>
@@ -12316,16 +12264,16 @@
         <translation>L’adresse %1 est déjà utilisée. Attribuez une autre adresse à la carte IPMI de %2.</translation>
     </message>
     <message>
-        <source>The BMC of %1 has no room for another user. Enter an existing one.</source>
+        <source>The BMC of %1 has no free user slot. Enter an existing user.</source>
         <translation>La carte IPMI de %1 a atteint son nombre maximal d’utilisateurs. Indiquez un utilisateur existant.</translation>
     </message>
     <message>
-        <source>The password of the BMC&apos;s root user will be stored in cluster.conf. Enter a new name instead, and setup creates a user that can only control the power.</source>
+        <source>The password of the BMC&apos;s root user will be stored in cluster.conf. To avoid this, enter a new user name. Setup will create that user with power control privileges only.</source>
         <translation>Le mot de passe root de la carte IPMI sera enregistré dans cluster.conf. Saisissez plutôt un nouveau nom&#xa0;: l’assistant créera un utilisateur limité à la gestion de l’alimentation.</translation>
     </message>
     <message>
-        <source>Record the start of this stage</source>
-        <translation>Consigner le début de cette phase</translation>
+        <source>Mark this stage as started</source>
+        <translation>Marquer cette phase comme démarrée</translation>
     </message>
     <message>
         <source>%1 belongs to the cluster “%2”, whose nodes are: %3. Setup does not change it. Correct the node names in the profile, or reinstall %1.</source>
@@ -12340,15 +12288,16 @@
         <translation>Le nom de cluster «&#xa0;%1&#xa0;» est trop long. cman accepte 15 caractères.</translation>
     </message>
     <message>
-        <source>%1 has guests, whose configuration it would lose by joining: %2. Back them up and remove them first.</source>
+        <source>Joining the cluster would delete the configuration of these guests on %1: %2. Back them up and remove them first.</source>
         <translation>En rejoignant le cluster, %1 perdrait la configuration de ces VM&#xa0;: %2. Sauvegardez-les, puis supprimez-les.</translation>
     </message>
     <message>
-        <source>The nodes do not form one cluster. Check that the network passes multicast, and compare cluster.conf on both.</source>
+        <source>The nodes have not formed a cluster. Check that multicast works on the network, and compare cluster.conf on both nodes.</source>
         <translation>Les nœuds ne forment pas un seul cluster. Vérifiez que le réseau laisse passer le multicast et comparez leurs cluster.conf.</translation>
     </message>
     <message>
         <source>Cluster services to start</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Services à démarrer</translation>
     </message>
     <message>
@@ -12376,7 +12325,7 @@
         <translation>Créer le cluster %1</translation>
     </message>
     <message>
-        <source>%1 will lose its own /etc/pve, including users, storage and root&apos;s authorized SSH keys, and take those of %2. This cannot be undone.</source>
+        <source>The contents of /etc/pve on %1, including users, storage and root&apos;s authorized SSH keys, will be replaced with those of %2. This cannot be undone.</source>
         <translation>Le contenu de /etc/pve sur %1 (utilisateurs, stockages, clés SSH autorisées de root) sera remplacé par celui de %2. Cette opération est irréversible.</translation>
     </message>
     <message>
@@ -12388,7 +12337,7 @@
         <translation>Crée le cluster Proxmox VE sur le premier nœud et y ajoute le second.</translation>
     </message>
     <message>
-        <source>When replication is cut</source>
+        <source>If the replication link fails</source>
         <translation>En cas de coupure de la réplication</translation>
     </message>
     <message>
@@ -12396,12 +12345,12 @@
         <translation>Fencing d’un nœud (recommandé)</translation>
     </message>
     <message>
-        <source>Keep writing on both, as in the article</source>
-        <translation>Poursuivre les écritures des deux côtés (comme dans l’article)</translation>
+        <source>Keep writing on both nodes (split-brain risk)</source>
+        <translation>Poursuivre les écritures des deux côtés (risque de split-brain)</translation>
     </message>
     <message>
-        <source>%1 is not replicated between two Primary nodes. Repair it on the Replication page.</source>
-        <translation>%1 n’est pas répliquée entre deux nœuds Primary. Réparez-la depuis la page Réplication.</translation>
+        <source>%1 is not connected in dual-primary mode. Repair it on the Replication page.</source>
+        <translation>%1 n’est pas connectée en mode double primaire. Réparez-la depuis la page Réplication.</translation>
     </message>
     <message>
         <source>r1 and r2, dual-primary</source>
@@ -12440,11 +12389,11 @@
         <translation>Un stockage nommé drbd1 ou drbd2 existe déjà. Supprimez-le d’abord.</translation>
     </message>
     <message>
-        <source>Storage to complete</source>
+        <source>Storage setup incomplete</source>
         <translation>Stockage à finaliser</translation>
     </message>
     <message>
-        <source>Storage to create</source>
+        <source>Storage not created</source>
         <translation>Stockage à créer</translation>
     </message>
     <message>
@@ -12452,8 +12401,8 @@
         <translation>La partition %1 n’est pas apparue sur %2.</translation>
     </message>
     <message>
-        <source>Create two partitions on %1 of %2</source>
-        <translation>Créer deux partitions sur le disque %1 de %2</translation>
+        <source>Partition %1 on %2</source>
+        <translation>Partitionner %1 sur %2</translation>
     </message>
     <message>
         <source>Enable DRBD on %1</source>
@@ -12464,7 +12413,7 @@
         <translation>Indiquez «&#xa0;usage-count no&#xa0;» dans la section global de DRBD sur %1.</translation>
     </message>
     <message>
-        <source>%1 does not see %2 through DRBD alone. Check the filter in /etc/lvm/lvm.conf.</source>
+        <source>LVM on %1 must access %2 only through DRBD. Check the filter in /etc/lvm/lvm.conf.</source>
         <translation>Sur %1, LVM doit voir %2 uniquement via DRBD. Vérifiez le filtre de /etc/lvm/lvm.conf.</translation>
     </message>
     <message>
@@ -12504,11 +12453,11 @@
         <translation>L’adresse de la carte IPMI de %1 diffère de celle de cluster.conf. Corrigez-la ici ou sur la page Configuration.</translation>
     </message>
     <message>
-        <source>Fence domain to join</source>
+        <source>Fence domain not joined</source>
         <translation>Domaine de fencing à rejoindre</translation>
     </message>
     <message>
-        <source>IPMI driver to load</source>
+        <source>IPMI driver not loaded</source>
         <translation>Pilote IPMI à charger</translation>
     </message>
     <message>
@@ -12520,7 +12469,7 @@
         <translation>Le mot de passe IPMI de %1 est requis&#xa0;: au plus 20 lettres, chiffres ou caractères parmi %2</translation>
     </message>
     <message>
-        <source>Record the test</source>
+        <source>Record the test result</source>
         <translation>Consigner le résultat du test</translation>
     </message>
     <message>
@@ -12532,7 +12481,7 @@
         <translation>%1 est toujours dans le domaine de fencing.</translation>
     </message>
     <message>
-        <source>Delete the record of the tests</source>
+        <source>Clear the test results</source>
         <translation>Effacer les résultats des tests</translation>
     </message>
     <message>
@@ -12592,16 +12541,16 @@
         <translation>Vérifie les noms d’hôte et les horloges des deux nœuds, et installe les outils IPMI, iSCSI et DRBD.</translation>
     </message>
     <message>
-        <source>Vote of the disk</source>
-        <translation>Vote du disque de quorum</translation>
+        <source>Quorum disk vote after a network split</source>
+        <translation>Vote du disque de quorum en cas de partition</translation>
     </message>
     <message>
-        <source>For one node only (recommended)</source>
-        <translation>Pour un seul nœud (recommandé)</translation>
+        <source>One node only (recommended)</source>
+        <translation>Un seul nœud (recommandé)</translation>
     </message>
     <message>
-        <source>For both nodes, as in the article</source>
-        <translation>Pour les deux nœuds, comme dans l’article</translation>
+        <source>Both nodes (risk of a fence race)</source>
+        <translation>Les deux nœuds (risque de fencing mutuel)</translation>
     </message>
     <message>
         <source>The iSCSI target requires IPv4 addresses. Enter one instead of %1.</source>
@@ -12616,11 +12565,11 @@
         <translation>Le disque de quorum est hors ligne sur au moins un nœud. Vérifiez le serveur de quorum, les sessions iSCSI et qdiskd.</translation>
     </message>
     <message>
-        <source>If the nodes lose each other but both reach the disk, both keep quorum and try to fence each other. A vote for one node only prevents this.</source>
+        <source>If the cluster link fails and both nodes can still access the disk, both keep quorum and try to fence each other. To prevent this, give the vote to one node only.</source>
         <translation>Si les nœuds perdent le contact mais accèdent tous deux au disque, chacun garde le quorum et lance le fencing de l’autre. Attribuez le vote à un seul nœud pour l’éviter.</translation>
     </message>
     <message>
-        <source>Quorum disk to start</source>
+        <source>Quorum disk not started</source>
         <translation>Disque de quorum à démarrer</translation>
     </message>
     <message>
@@ -12640,31 +12589,27 @@
         <translation>cman doit redémarrer sur chaque nœud, ce qui arrêterait ces VM en HA&#xa0;: %1. Désactivez d’abord leurs services HA.</translation>
     </message>
     <message>
-        <source>A third machine exports a small iSCSI disk, whose vote decides which node continues when the nodes lose contact.</source>
+        <source>A third machine exports a small iSCSI disk, which acts as the tie-breaker after a network split.</source>
         <translation>Une troisième machine exporte un petit disque iSCSI, dont le vote départage les nœuds lorsqu’ils perdent le contact.</translation>
-    </message>
-    <message>
-        <source>Tested both ways</source>
-        <translation>Testée dans les deux sens</translation>
     </message>
     <message>
         <source>Migrate guest %1 to %2</source>
         <translation>Migrer la VM %1 vers %2</translation>
     </message>
     <message>
-        <source>The article&apos;s last test, pulling the power cord, cannot fail over and is not run. The BMC loses power too, so fencing fails and no guest restarts until you acknowledge the fence by hand. A second power supply or a switched PDU closes this gap.</source>
-        <translation>Le dernier test de l’article (débrancher le câble d’alimentation) n’est pas exécuté, car la bascule échouerait. La carte IPMI s’éteint avec le nœud&#xa0;: le fencing échoue et aucune VM ne redémarre avant son acquittement manuel. Une seconde alimentation ou un PDU commandé résout ce problème.</translation>
+        <source>Unplugging the power cord is not tested, because failover would fail. The BMC also loses power, so fencing fails and no guest restarts until you acknowledge the fencing manually. A second power supply or a switched PDU solves this problem.</source>
+        <translation>Le débranchement du câble d’alimentation n’est pas testé, car la bascule échouerait. La carte IPMI s’éteint avec le nœud&#xa0;: le fencing échoue et aucune VM ne redémarre avant son acquittement manuel. Une seconde alimentation ou un PDU commandé résout ce problème.</translation>
     </message>
     <message>
-        <source>Two failovers passed</source>
-        <translation>Deux bascules réussies</translation>
+        <source>Both failover tests passed</source>
+        <translation>Deux tests de bascule réussis</translation>
     </message>
     <message>
-        <source>Power-off to test</source>
+        <source>Power loss not tested</source>
         <translation>Coupure électrique à tester</translation>
     </message>
     <message>
-        <source>Network loss to test</source>
+        <source>Network loss not tested</source>
         <translation>Perte du réseau à tester</translation>
     </message>
     <message>
@@ -12704,11 +12649,11 @@
         <translation>VM %1 en HA</translation>
     </message>
     <message>
-        <source>rgmanager to start</source>
+        <source>rgmanager not started</source>
         <translation>rgmanager à démarrer</translation>
     </message>
     <message>
-        <source>Requires the storage drbd1</source>
+        <source>Requires storage drbd1</source>
         <translation>Prérequis&#xa0;: stockage drbd1</translation>
     </message>
     <message>
@@ -12716,7 +12661,7 @@
         <translation>Une image ISO est attachée à la VM %1, ce qui empêche sa migration. Installez le système depuis la console, puis retirez l’image avec «&#xa0;qm set %1 --ide2 none,media=cdrom&#xa0;».</translation>
     </message>
     <message>
-        <source>Guest to put under HA</source>
+        <source>Guest not under HA</source>
         <translation>VM à mettre en HA</translation>
     </message>
     <message>
@@ -12740,7 +12685,7 @@
         <translation>Démarrer la VM %1</translation>
     </message>
     <message>
-        <source>Record that the guest is complete</source>
+        <source>Mark the guest as created</source>
         <translation>Marquer la VM comme créée</translation>
     </message>
     <message>
@@ -12752,11 +12697,7 @@
         <translation>rgmanager peut redémarrer la VM %1 en la prenant en charge.</translation>
     </message>
     <message>
-        <source>Requires the running guest</source>
-        <translation>Prérequis&#xa0;: VM en marche</translation>
-    </message>
-    <message>
-        <source>Creates a VM on the replicated storage, and has rgmanager restart it when its node fails.</source>
+        <source>Creates a VM on the replicated storage and adds it to HA, so that rgmanager restarts it if its node fails.</source>
         <translation>Crée une VM sur le stockage répliqué et la met en HA&#xa0;: rgmanager la redémarre si son nœud tombe en panne.</translation>
     </message>
     <message>
@@ -12796,8 +12737,8 @@
         <translation>Le bridge %2 n’existe pas sur %1. Créez-le, ou choisissez un autre bridge pour la VM.</translation>
     </message>
     <message>
-        <source>The guest uses devices of its node (%1). It starts on %2 only if they exist there too.</source>
-        <translation>La VM utilise des périphériques de son nœud (%1). Elle ne démarrera sur %2 que s’ils y existent aussi.</translation>
+        <source>The guest uses host devices (%1). It can only start on %2 if the same devices exist there.</source>
+        <translation>La VM utilise des périphériques de l’hôte (%1). Elle ne peut démarrer sur %2 que si les mêmes périphériques y sont présents.</translation>
     </message>
     <message>
         <source>The guest needs %1 of memory, and %2 has %3 available.</source>
@@ -12820,8 +12761,8 @@
         <translation>%1 n’a pas de réplica de %2.</translation>
     </message>
     <message>
-        <source>No image was entered, so the VM will have no operating system.</source>
-        <translation>Aucune image n’est indiquée&#xa0;: la VM n’aura pas de système d’exploitation.</translation>
+        <source>No installation image is specified, so the VM will have no operating system.</source>
+        <translation>Aucune image d’installation n’est indiquée&#xa0;: la VM n’aura pas de système d’exploitation.</translation>
     </message>
     <message>
         <source>%1 cannot read the image %2. Enter a path on that node, or a volume such as local:iso/debian.iso.</source>
@@ -12864,19 +12805,19 @@
         <translation>%1 possède la clé corosync d’un ancien cluster. Supprimez /etc/corosync/authkey sur ce nœud.</translation>
     </message>
     <message>
-        <source>The cluster exists, but a node is not online in it. Check “systemctl status corosync pve-cluster” on both nodes.</source>
-        <translation>Le cluster existe, mais un nœud n’y est pas en ligne. Consultez «&#xa0;systemctl status corosync pve-cluster&#xa0;» sur les deux nœuds.</translation>
+        <source>The cluster exists, but a node is offline. Check “systemctl status corosync pve-cluster” on both nodes.</source>
+        <translation>Le cluster existe, mais un nœud est hors ligne. Consultez «&#xa0;systemctl status corosync pve-cluster&#xa0;» sur les deux nœuds.</translation>
     </message>
     <message>
         <source>Form a cluster of %1 and %2</source>
         <translation>Former un cluster avec %1 et %2</translation>
     </message>
     <message>
-        <source>%1 loses its storages, users, firewall rules and root&apos;s authorized SSH keys, and gets those of %2. The only way back is to reinstall %1.</source>
+        <source>The storage configuration, users, firewall rules and root&apos;s authorized SSH keys on %1 will be replaced with those of %2. This can only be undone by reinstalling %1.</source>
         <translation>Les stockages, les utilisateurs, les règles de pare-feu et les clés SSH autorisées pour root de %1 seront remplacés par ceux de %2. Pour revenir en arrière, il faudra réinstaller %1.</translation>
     </message>
     <message>
-        <source>Creates the cluster on one node and joins the other, which must have no guests. A running cluster gets its second link.</source>
+        <source>Creates the cluster on one node and joins the other, which must have no guests. On an existing cluster, adds the second link.</source>
         <translation>Crée le cluster sur un nœud et y ajoute l’autre, qui ne doit héberger aucune VM. Ajoute le second lien à un cluster en service.</translation>
     </message>
     <message>
@@ -12888,8 +12829,8 @@
         <translation>%1 n’a pas été supprimé. Vérifiez le quorum.</translation>
     </message>
     <message>
-        <source>Remove the record from the cluster</source>
-        <translation>Supprimer cette information du cluster</translation>
+        <source>Remove the stored setup status from the cluster</source>
+        <translation>Supprimer du cluster l’état enregistré de cette phase</translation>
     </message>
     <message>
         <source>The drill resets %1, which runs other guests: %2. Migrate them or shut them down first.</source>
@@ -12912,8 +12853,8 @@
         <translation>Réinitialiser %1 et mesurer la bascule</translation>
     </message>
     <message>
-        <source>%1 is reset without a shutdown. Guest %2 crashes, and loses the changes that were not yet written and replicated.</source>
-        <translation>%1 sera réinitialisé sans arrêt propre. La VM %2 s’arrêtera brutalement et perdra les modifications qui n’ont pas encore été écrites et répliquées.</translation>
+        <source>%1 will be reset without a clean shutdown. Guest %2 will lose any data that has not been replicated.</source>
+        <translation>%1 sera réinitialisé sans arrêt propre. La VM %2 perdra les données qui n’ont pas encore été répliquées.</translation>
     </message>
     <message>
         <source>Resets the node that runs the guest, and measures the time until HA has started the guest on the other node.</source>
@@ -12932,7 +12873,7 @@
         <translation>Attendre le démarrage de la VM %1 sur %2</translation>
     </message>
     <message>
-        <source>%1 has not come back from its reset. Check its console.</source>
+        <source>%1 did not respond after the reset. Check its console.</source>
         <translation>%1 ne répond toujours pas après sa réinitialisation. Consultez sa console.</translation>
     </message>
     <message>
@@ -12940,7 +12881,7 @@
         <translation>%1 n’a pas réintégré le cluster. Consultez «&#xa0;systemctl status corosync corosync-qdevice&#xa0;» sur ce nœud.</translation>
     </message>
     <message>
-        <source>Wait for %1 to boot, and let it rejoin</source>
+        <source>Wait for %1 to boot, then rejoin it to the cluster</source>
         <translation>Attendre le démarrage de %1 et le réintégrer</translation>
     </message>
     <message>
@@ -12984,7 +12925,7 @@
         <translation>La VM %1 n’a pas été mise en HA par l’assistant, et la HA a besoin de son réplica. Retirez d’abord la VM de la HA.</translation>
     </message>
     <message>
-        <source>The guest and its own disks are kept.</source>
+        <source>The guest and its original disks are kept.</source>
         <translation>La VM et ses disques d’origine sont conservés.</translation>
     </message>
     <message>
@@ -12996,7 +12937,7 @@
         <translation>%1 n’a pas le quorum. Consultez «&#xa0;journalctl -u corosync -u pve-cluster&#xa0;» sur ce nœud.</translation>
     </message>
     <message>
-        <source>Restore quorum on %1 for the join</source>
+        <source>Restore quorum on %1 before joining</source>
         <translation>Rétablir le quorum sur %1 pour ajouter le nœud</translation>
     </message>
     <message>
@@ -13016,11 +12957,11 @@
         <translation>Le serveur de quorum est la VM %1 de ce cluster&#xa0;: il tomberait en même temps qu’un nœud. Utilisez une troisième machine.</translation>
     </message>
     <message>
-        <source>A third machine provides the vote that lets one node continue alone. HA requires it. Guests keep running while it is added.</source>
-        <translation>Une troisième machine fournit le vote qui permet à un nœud de continuer seul. La HA en a besoin. Les VM restent en service pendant l’ajout.</translation>
+        <source>A quorum server provides a third vote, so that the cluster keeps quorum when a node fails. HA requires this vote. Guests keep running while the server is added.</source>
+        <translation>Un serveur de quorum fournit un troisième vote, pour que le cluster garde le quorum en cas de panne d’un nœud. La HA nécessite ce vote. Les VM restent en service pendant l’ajout.</translation>
     </message>
     <message>
-        <source>Proxmox VE calls this node “%2”, but the profile calls it %1. Rename the node in the profile.</source>
+        <source>This node is named “%2” in Proxmox VE, but %1 in the profile. Rename the node in the profile.</source>
         <translation>Ce nœud s’appelle «&#xa0;%2&#xa0;» dans Proxmox VE, mais %1 dans le profil. Renommez-le dans le profil.</translation>
     </message>
     <message>
@@ -13092,7 +13033,7 @@
         <translation>La HA ne peut ni effectuer le fencing de %1 ni reprendre ses VM, car ces services sont arrêtés&#xa0;: %2. Démarrez-les avec systemctl.</translation>
     </message>
     <message>
-        <source>The watchdog of %1 would not reset it. Remove soft_noboot from /etc/modprobe.d, and reboot the node.</source>
+        <source>The watchdog on %1 is configured not to reset the node. Remove soft_noboot from /etc/modprobe.d, and reboot the node.</source>
         <translation>Le watchdog de %1 ne peut pas réinitialiser le nœud. Retirez soft_noboot de /etc/modprobe.d, puis redémarrez le nœud.</translation>
     </message>
     <message>
@@ -13184,8 +13125,8 @@
         <translation>%1 Dernier message&#xa0;: %2</translation>
     </message>
     <message>
-        <source>%1 is still running a command of an earlier plan. To follow it, run “journalctl -fu binome-setup” there.</source>
-        <translation>%1 exécute encore une commande d’un plan précédent. Pour la suivre, lancez «&#xa0;journalctl -fu binome-setup&#xa0;» sur ce nœud.</translation>
+        <source>A command from an earlier setup run is still running on %1. To view its output, run “journalctl -fu binome-setup” on that node.</source>
+        <translation>Une commande d’une installation précédente est encore en cours sur %1. Pour voir sa sortie, lancez «&#xa0;journalctl -fu binome-setup&#xa0;» sur ce nœud.</translation>
     </message>
     <message>
         <source>%1 has not joined the cluster.</source>
@@ -13228,8 +13169,8 @@
         <translation>la section &lt;rm&gt; est absente&#xa0;: rgmanager ne démarre pas et aucune VM n’est en HA</translation>
     </message>
     <message>
-        <source>Record the copy as dropped</source>
-        <translation>Consigner l’abandon de la copie</translation>
+        <source>Mark the saved copy as dropped</source>
+        <translation>Marquer la copie de secours comme abandonnée</translation>
     </message>
     <message>
         <source>Acknowledge the data warnings for %1</source>
@@ -13256,8 +13197,8 @@
         <translation>Pacemaker n’appliquerait pas cette modification&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Pacemaker settled in an unexpected state: %1</source>
-        <translation>Pacemaker s’est stabilisé dans un état inattendu&#xa0;: %1</translation>
+        <source>The Pacemaker transition ended in an unexpected state: %1</source>
+        <translation>La transition Pacemaker s’est terminée dans un état inattendu&#xa0;: %1</translation>
     </message>
     <message>
         <source>A Pacemaker transition is still in progress</source>
@@ -13308,8 +13249,8 @@
         <translation>Interface en ligne de commande de Binôme, la console pour clusters à deux nœuds.</translation>
     </message>
     <message>
-        <source>this method only powers the node on</source>
-        <translation>cette méthode ne fait qu’allumer le nœud</translation>
+        <source>this method has only an “on” action</source>
+        <translation>cette méthode ne contient qu’une action «&#xa0;on&#xa0;»</translation>
     </message>
     <message>
         <source>the file contains a DOCTYPE declaration</source>
@@ -13332,8 +13273,8 @@
         <translation>%2 a %1 votes, mais cman n’accepte que des valeurs de 0 à %3</translation>
     </message>
     <message>
-        <source>change the delay if the guests move to the other node, because it always protects %1</source>
-        <translation>modifier le délai si les VM changent de nœud, car il protège toujours %1</translation>
+        <source>the delay always protects %1; move it if the guests move to the other node</source>
+        <translation>le délai protège toujours %1&#xa0;; déplacez-le si les VM passent sur l’autre nœud</translation>
     </message>
     <message>
         <source>%1 is already fencing a node. Only one node can be fenced at a time</source>
@@ -13372,7 +13313,7 @@
         <translation>Migration de %1 annulée, mais l’état de la VM sur %2 n’a pas pu être confirmé&#xa0;: %3</translation>
     </message>
     <message>
-        <source>No other cluster service can be started on %1 while it is the only node</source>
+        <source>No further cluster services can be started while %1 is the only node</source>
         <translation>Aucun autre service du cluster ne peut être démarré sur %1 tant qu’il est le seul nœud</translation>
     </message>
     <message>
@@ -13539,8 +13480,8 @@
         <translation>Aucune interruption de service n’est prévue</translation>
     </message>
     <message>
-        <source>HA starts the services that are down</source>
-        <translation>Le gestionnaire HA démarre les services arrêtés</translation>
+        <source>The HA manager will start the stopped services</source>
+        <translation>Le gestionnaire HA démarrera les services arrêtés</translation>
     </message>
     <message>
         <source>cman on %1 runs version %2 of cluster.conf instead of %3. Check the Configuration page.</source>
@@ -13559,7 +13500,7 @@
         <translation>/etc/drbd.d contient des ressources, mais drbdadm n’en liste aucune. Vérifiez avec «&#xa0;drbdadm dump&#xa0;».</translation>
     </message>
     <message>
-        <source>DRBD resources to connect</source>
+        <source>DRBD resources not connected</source>
         <translation>Ressources DRBD à connecter</translation>
     </message>
     <message>
@@ -13579,7 +13520,7 @@
         <translation>Supprimer le disque de quorum sur %1</translation>
     </message>
     <message>
-        <source>%1 still has the quorum disk.</source>
+        <source>The quorum disk still exists on %1.</source>
         <translation>Le disque de quorum existe toujours sur %1.</translation>
     </message>
     <message>
@@ -13587,7 +13528,7 @@
         <translation>%1 a des modifications réseau en attente, qui effaceraient l’adresse au prochain démarrage. Appliquez-les ou annulez-les d’abord dans Proxmox VE.</translation>
     </message>
     <message>
-        <source>The settings of %2 on %1 were edited after setup. Remove them by hand.</source>
+        <source>The settings of %2 on %1 were edited after setup. Remove them manually.</source>
         <translation>La configuration de %2 sur %1 a été modifiée après l’installation. Retirez-la à la main.</translation>
     </message>
     <message>
@@ -13595,7 +13536,7 @@
         <translation>Les options de l’agent ne doivent contenir ni agent, ni name, ni option.</translation>
     </message>
     <message>
-        <source>Both nodes already have a second fence method, which setup has not tested.</source>
+        <source>Both nodes already have a second fence method. Setup has not tested it.</source>
         <translation>Les deux nœuds ont déjà une seconde méthode de fencing, que l’assistant n’a pas testée.</translation>
     </message>
     <message>
@@ -13603,7 +13544,7 @@
         <translation>Un nœud ne peut pas se connecter au PDU. Vérifiez le PDU ou saisissez son nouveau mot de passe.</translation>
     </message>
     <message>
-        <source>Second fence method to add</source>
+        <source>Second fence method missing</source>
         <translation>Seconde méthode de fencing à ajouter</translation>
     </message>
     <message>
@@ -13620,11 +13561,11 @@
     </message>
     <message>
         <source>%1 is running guests: %2. Migrate them first.</source>
-        <translation>Des VM tournent sur %1&#xa0;: %2. Migrez-les d’abord.</translation>
+        <translation>Des VM s’exécutent sur %1&#xa0;: %2. Migrez-les d’abord.</translation>
     </message>
     <message>
-        <source>If the outlets are swapped, %1 loses power with these guests: %2</source>
-        <translation>Si les prises sont inversées, %1 s’éteindra avec ces VM&#xa0;: %2</translation>
+        <source>If the outlets are swapped, %1 will lose power and these guests will stop: %2</source>
+        <translation>Si les prises sont inversées, %1 s’éteindra et ces VM s’arrêteront&#xa0;: %2</translation>
     </message>
     <message>
         <source>Add the PDU as a second fence method</source>
@@ -13647,20 +13588,20 @@
         <translation>%1 ne s’est pas éteint&#xa0;: la prise n’est pas la bonne, ou le serveur a une seconde alimentation. Redémarrez %1 pour qu’il rejoigne le cluster.</translation>
     </message>
     <message>
-        <source>Both nodes have the iSCSI initiator name %1, so their sessions can replace each other. Change it in /etc/iscsi/initiatorname.iscsi on one node, and restart open-iscsi.</source>
+        <source>Both nodes have the iSCSI initiator name %1, so their sessions can conflict. Change it in /etc/iscsi/initiatorname.iscsi on one node, and restart open-iscsi.</source>
         <translation>Les deux nœuds ont le même nom d’initiateur iSCSI, %1&#xa0;: la session de l’un peut fermer celle de l’autre. Changez-le dans /etc/iscsi/initiatorname.iscsi sur un nœud, puis redémarrez open-iscsi.</translation>
     </message>
     <message>
-        <source>Record that cman must restart</source>
-        <translation>Noter que cman doit redémarrer</translation>
+        <source>Mark cman as requiring a restart</source>
+        <translation>Signaler qu’un redémarrage de cman est requis</translation>
     </message>
     <message>
         <source>Stop qdiskd on %1</source>
         <translation>Arrêter qdiskd sur %1</translation>
     </message>
     <message>
-        <source>%1 still counts the quorum disk.</source>
-        <translation>%1 compte toujours le disque de quorum.</translation>
+        <source>The quorum disk is still registered on %1.</source>
+        <translation>Le disque de quorum est toujours enregistré sur %1.</translation>
     </message>
     <message>
         <source>Remove the quorum disk</source>
@@ -13668,15 +13609,15 @@
     </message>
     <message>
         <source>Without the quorum disk, nodes that lose contact try to fence each other.</source>
-        <translation>Sans disque de quorum, deux nœuds qui ne se voient plus tentent de se fencer l’un l’autre.</translation>
+        <translation>Sans disque de quorum, une coupure entre les nœuds provoque un fencing mutuel.</translation>
     </message>
     <message>
         <source>The quorum server is unreachable, so its iSCSI target is not removed.</source>
         <translation>Le serveur de quorum est injoignable&#xa0;: sa cible iSCSI ne sera pas supprimée.</translation>
     </message>
     <message>
-        <source>Delete the record of this stage</source>
-        <translation>Effacer la trace de cette phase</translation>
+        <source>Reset the status of this stage</source>
+        <translation>Réinitialiser l’état de cette phase</translation>
     </message>
     <message>
         <source>DRBD will not start when %1 boots. Check “update-rc.d drbd enable”.</source>
@@ -13707,15 +13648,15 @@
         <translation>%1 (au moins depuis le %2)</translation>
     </message>
     <message>
-        <source>Binôme stopped the action because no node confirmed its lease after the computer resumed from sleep. Check the cluster before you continue.</source>
-        <translation>Binôme a interrompu l’action, car aucun nœud n’a confirmé son verrou à la sortie de veille du poste. Vérifiez l’état du cluster avant de continuer.</translation>
+        <source>Binôme stopped the action because its lock could not be verified after the computer resumed from sleep. Check the cluster before you continue.</source>
+        <translation>Binôme a interrompu l’action, car son verrou n’a pas pu être vérifié à la sortie de veille du poste. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
-        <source>Binôme stopped the action because another instance or an administrator removed its lease on %1. Check the cluster before you continue.</source>
+        <source>Binôme stopped the action because another instance or an administrator removed its lock on %1. Check the cluster before you continue.</source>
         <translation>Binôme a interrompu l’action, car une autre instance ou un administrateur a supprimé son verrou sur %1. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
-        <source>Binôme stopped the action because %1 took over the lease on %2. Check the cluster before you continue.</source>
+        <source>Binôme stopped the action because %1 took over the action lock on %2. Check the cluster before you continue.</source>
         <translation>Binôme a interrompu l’action, car %1 a pris le verrou sur %2. Vérifiez l’état du cluster avant de continuer.</translation>
     </message>
     <message>
@@ -13723,12 +13664,12 @@
         <translation>%1&#xa0;: données sauvegardées non restaurées</translation>
     </message>
     <message>
-        <source>If no one else is running the repair, finish it.</source>
-        <translation>Si personne d’autre n’exécute la réparation, terminez-la.</translation>
+        <source>Finish the repair, unless another administrator is running it.</source>
+        <translation>Terminez la réparation, sauf si un autre administrateur s’en charge.</translation>
     </message>
     <message>
-        <source>If no one else is running the repair, start it again or finish it with the same options.</source>
-        <translation>Si personne d’autre n’exécute la réparation, relancez-la ou terminez-la avec les mêmes options.</translation>
+        <source>Restart the repair or finish it with the same options, unless another administrator is running it.</source>
+        <translation>Relancez la réparation ou terminez-la avec les mêmes options, sauf si un autre administrateur s’en charge.</translation>
     </message>
     <message>
         <source>Another Binôme instance is recording the history of this cluster</source>
@@ -13928,10 +13869,10 @@
     </message>
     <message>
         <source>%1 loses quorum for a few seconds while %2 joins. Its guests keep running.</source>
-        <translation>%1 perd le quorum quelques secondes pendant l’ajout de %2. Ses VM continuent de tourner.</translation>
+        <translation>%1 perd le quorum pendant quelques secondes lors de l’ajout de %2. Ses VM restent en service.</translation>
     </message>
     <message>
-        <source>Configuration to copy</source>
+        <source>Configuration not copied</source>
         <translation>Configuration à copier</translation>
     </message>
     <message>
@@ -13957,6 +13898,10 @@
     <message>
         <source>Wait for rgmanager on %1</source>
         <translation>Attendre rgmanager sur %1</translation>
+    </message>
+    <message>
+        <source>no reachable node is a cluster member</source>
+        <translation>aucun nœud joignable n’est membre du cluster</translation>
     </message>
 </context>
 <context>
@@ -13994,8 +13939,8 @@
         <translation>mots de passe dans le trousseau du système (hors Windows)</translation>
     </message>
     <message>
-        <source>results and errors</source>
-        <translation>résultats et erreurs</translation>
+        <source>error handling</source>
+        <translation>gestion des erreurs</translation>
     </message>
     <message>
         <source>About Binôme</source>
@@ -14131,8 +14076,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Action indisponible</translation>
     </message>
     <message>
-        <source>No DRBD resource is known to be disconnected.</source>
-        <translation>Aucune ressource DRBD n’est signalée comme déconnectée.</translation>
+        <source>No disconnected DRBD resource was found.</source>
+        <translation>Aucune ressource DRBD déconnectée n’a été détectée.</translation>
     </message>
 </context>
 <context>
@@ -14331,8 +14276,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Cette action contourne un blocage. Indiquez un motif.</translation>
     </message>
     <message>
-        <source>Completed and not undone: %1</source>
-        <translation>Déjà effectué et non annulé&#xa0;: %1</translation>
+        <source>Completed steps (not rolled back): %1</source>
+        <translation>Étapes terminées (non annulées)&#xa0;: %1</translation>
     </message>
     <message>
         <source>Machines: %1</source>
@@ -14492,7 +14437,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Copier</translation>
     </message>
     <message>
-        <source>Read so far: sensors %1, events %2</source>
+        <source>Sensors read: %1, events read: %2</source>
         <translation>Capteurs lus&#xa0;: %1, événements lus&#xa0;: %2</translation>
     </message>
     <message>
@@ -14674,7 +14619,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
 <context>
     <name>Gui::ClusterDialog</name>
     <message>
-        <source>Reading the cluster from %1 (port %2)… %3</source>
+        <source>Discovering the cluster from %1 (port %2)… %3</source>
         <translation>Lecture de la configuration du cluster sur %1 (port %2)… %3</translation>
     </message>
     <message>
@@ -14889,15 +14834,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
 <context>
     <name>Gui::ConfComparePage</name>
     <message>
-        <source>mine</source>
+        <source>my draft</source>
         <translation>mon brouillon</translation>
     </message>
     <message>
-        <source>as opened</source>
-        <translation>à l’ouverture</translation>
+        <source>original</source>
+        <translation>version d’origine</translation>
     </message>
     <message>
-        <source>theirs</source>
+        <source>cluster version</source>
         <translation>version du cluster</translation>
     </message>
     <message>
@@ -14970,7 +14915,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Paramètres</translation>
     </message>
     <message>
-        <source>Mine and theirs</source>
+        <source>Draft and cluster version</source>
         <translation>Brouillon et version du cluster</translation>
     </message>
     <message>
@@ -15273,8 +15218,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
 <context>
     <name>Gui::ConfNotice</name>
     <message>
-        <source>Open theirs</source>
-        <translation>Version du cluster</translation>
+        <source>Load cluster version</source>
+        <translation>Charger la version du cluster</translation>
     </message>
     <message>
         <source>Replaces your draft. Use Undo to restore the draft</source>
@@ -16259,7 +16204,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Le disque de quorum a été perdu</translation>
     </message>
     <message>
-        <source>The question is answered correctly</source>
+        <source>Correct answer given</source>
         <translation>La réponse à la question est correcte</translation>
     </message>
     <message>
@@ -16468,9 +16413,9 @@ Les prévisions s’affichent après la première interrogation des nœuds.</tra
     </message>
     <message>
         <source>No double failures to predict
-No active quorum server, replication link or BMC was found that could fail before a node does.</source>
+This cluster has no active quorum server, replication link or BMC.</source>
         <translation>Aucune double panne à prévoir
-Aucun serveur de quorum, lien de réplication ou accès IPMI susceptible de tomber en panne avant un nœud n’a été détecté.</translation>
+Ce cluster n’a ni serveur de quorum, ni lien de réplication, ni carte IPMI en service.</translation>
     </message>
     <message>
         <source>No prediction
@@ -16510,8 +16455,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
 <context>
     <name>Gui::FailureDetails</name>
     <message>
-        <source>Nothing to fix for this failure.</source>
-        <translation>Rien à corriger pour cette panne.</translation>
+        <source>No action is required for this failure.</source>
+        <translation>Aucune action n’est requise pour cette panne.</translation>
     </message>
     <message>
         <source>Run as a drill</source>
@@ -16584,12 +16529,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Voir les nœuds</translation>
     </message>
     <message>
-        <source>Connect the devices that depend on %1 to a second power supply or switch, then record the change</source>
-        <translation>Raccorder les équipements qui dépendent de %1 à une seconde alimentation ou à un second switch, puis déclarer ce raccordement</translation>
+        <source>Connect the devices that depend on %1 to a second power supply or switch, then update the settings</source>
+        <translation>Raccorder les équipements qui dépendent de %1 à une seconde alimentation ou à un second switch, puis mettre à jour les paramètres</translation>
     </message>
     <message>
-        <source>Find out why data for this prediction is missing or out of date</source>
-        <translation>Rechercher pourquoi les données de cette prévision sont absentes ou périmées</translation>
+        <source>Check the node connections: the data for this prediction is missing or out of date</source>
+        <translation>Vérifier la connexion aux nœuds&#xa0;: les données de cette prévision sont absentes ou périmées</translation>
     </message>
     <message>
         <source>Health checks</source>
@@ -16739,12 +16684,12 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Agrégez deux interfaces réseau pour le lien de réplication</translation>
     </message>
     <message>
-        <source>Remove the rule or clear the state that prevents starting on %1</source>
-        <translation>Supprimer la règle ou l’état qui empêche le démarrage sur %1</translation>
+        <source>Remove the rule or clear the error that prevents a start on %1</source>
+        <translation>Supprimer la règle ou effacer l’erreur qui empêche le démarrage sur %1</translation>
     </message>
     <message>
-        <source>Bring the copy of every disk up to date on %1</source>
-        <translation>Mettre à jour la copie de chaque disque sur %1</translation>
+        <source>Resynchronize all disks to %1</source>
+        <translation>Resynchroniser tous les disques vers %1</translation>
     </message>
     <message>
         <source>Fix the problems listed under “Sequence of events”</source>
@@ -17115,7 +17060,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         </translation>
     </message>
     <message>
-        <source>Seen by others</source>
+        <source>Reported by peers</source>
         <translation>Selon les autres nœuds</translation>
     </message>
     <message>
@@ -17175,7 +17120,7 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Débit moyen</translation>
     </message>
     <message>
-        <source>In sync at</source>
+        <source>Estimated end</source>
         <translation>Fin estimée</translation>
     </message>
     <message>
@@ -17961,8 +17906,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Utiliser sudo (le compte n’est pas root)</translation>
     </message>
     <message>
-        <source>Allow old algorithms for this host</source>
-        <translation>Autoriser d’anciens algorithmes pour cet hôte</translation>
+        <source>Allow legacy algorithms for this host</source>
+        <translation>Autoriser les algorithmes obsolètes pour cet hôte</translation>
     </message>
     <message>
         <source>default keys, then a password</source>
@@ -18012,8 +17957,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>sudo</translation>
     </message>
     <message>
-        <source>Old algorithms</source>
-        <translation>Anciens algorithmes</translation>
+        <source>Legacy algorithms</source>
+        <translation>Algorithmes obsolètes</translation>
     </message>
     <message>
         <source>If empty, the agent, the default keys and a password are tried in that order.</source>
@@ -18923,7 +18868,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
     <message>
         <source>Stopped until the saved copy is restored or dropped</source>
-        <translation>À l’arrêt jusqu’à la restauration ou l’abandon de la copie de secours</translation>
+        <translation>À l’arrêt tant que la copie de secours n’est pas restaurée ou abandonnée</translation>
     </message>
     <message>
         <source>Stopped, not restarted</source>
@@ -19303,10 +19248,6 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>de %1 à %2</translation>
     </message>
     <message>
-        <source>%1 differed</source>
-        <translation>écart de %1</translation>
-    </message>
-    <message>
         <source>no difference</source>
         <translation>aucune différence</translation>
     </message>
@@ -19315,7 +19256,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>%1 d’écart</translation>
     </message>
     <message>
-        <source>unknown so far</source>
+        <source>not yet known</source>
         <translation>inconnu pour l’instant</translation>
     </message>
 </context>
@@ -20001,7 +19942,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Volumes propres à ce nœud</translation>
     </message>
     <message>
-        <source>Overwritten if discarded</source>
+        <source>Data lost if discarded</source>
         <translation>Perte en cas d’écrasement</translation>
     </message>
     <message>
@@ -20128,7 +20069,7 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     </message>
     <message>
         <source>Guests whose disks are saved will remain stopped until you restore or drop the saved copies in the next step.</source>
-        <translation>Les VM dont les disques sont sauvegardés resteront arrêtées jusqu’à la restauration ou l’abandon des copies de secours, à l’étape suivante.</translation>
+        <translation>Les VM sauvegardées resteront arrêtées. À l’étape suivante, vous choisirez de restaurer ou non leur copie de secours.</translation>
     </message>
 </context>
 <context>
@@ -20482,7 +20423,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Rétablir le lien de quorum de %1</translation>
     </message>
     <message>
-        <source>Pull the plug</source>
+        <source>Unplug</source>
         <translation>Débrancher</translation>
     </message>
     <message>
@@ -20623,7 +20564,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>La version %1 est disponible.</translation>
     </message>
     <message>
-        <source>You can copy the address from here.</source>
+        <source>You can copy the address above.</source>
         <translation>Vous pouvez copier l’adresse ci-dessus.</translation>
     </message>
     <message>

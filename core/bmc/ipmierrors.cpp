@@ -8,7 +8,7 @@
 namespace Core
 {
 const BmcTrouble wrongPassword{ErrorKind::AuthRefused,
-                               QT_TRANSLATE_NOOP("Core", "The BMC %1 refused the password.")};
+                               QT_TRANSLATE_NOOP("Core", "The BMC %1 rejected the password.")};
 const BmcTrouble unknownUser{ErrorKind::AuthRefused,
                              QT_TRANSLATE_NOOP("Core", "The BMC %1 does not recognize this user.")};
 const BmcTrouble noFreeSession{

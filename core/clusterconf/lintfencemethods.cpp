@@ -77,14 +77,14 @@ void judgeSupplies(LintSheet &sheet, int method)
             sheet.tell(
                 "fence.on", Severity::Error, sheet.place(use, u"action"), "fenced(8)",
                 Message::tr("this method has an “on” action without a preceding “off” action"),
-                Message::tr("the method reports success while the node keeps running"));
+                Message::tr("the method would report success without powering off the node"));
         off = off || action == u"off";
     }
     if (rebooting.size() > 1)
         sheet.tell("fence.supplies", Severity::Error, sheet.place(rebooting.first()), "fenced(8)",
                    Message::tr("the two power supplies are cycled one after the other"),
-                   Message::tr("the server never loses power: turn all outlets off, then all on, "
-                               "in a single method"));
+                   Message::tr("the server stays powered; use a single method that turns all "
+                               "outlets off, then back on"));
 }
 
 // A method of any agent whose every device only switches on.
@@ -96,8 +96,8 @@ void judgeOnlyOn(LintSheet &sheet, int method)
     });
     if (onlyOn)
         sheet.tell("fence.on", Severity::Error, sheet.place(uses.first(), u"action"), "fenced(8)",
-                   Message::tr("this method only powers the node on"),
-                   Message::tr("the method reports success while the node keeps running"));
+                   Message::tr("this method has only an “on” action"),
+                   Message::tr("the method would report success without powering off the node"));
 }
 
 // Two different values for one thing: the agent reads those of <fencedevice> last.

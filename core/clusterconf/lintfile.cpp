@@ -43,7 +43,7 @@ void judgeEncoding(LintSheet &sheet)
     if (sheet.document.text().contains(u"\r\n"))
         sheet.tell("conf.lineends", Severity::Note, {sheet.document.text().indexOf(u"\r\n"), 1},
                    "XML 1.0", Message::tr("the file has Windows line endings (CR LF)"),
-                   Message::tr("they are preserved; XML parsers accept them"));
+                   Message::tr("the line endings are preserved; XML parsers accept them"));
 }
 
 // libxml2 takes all that iconv knows, whose names begin with one of these.
@@ -87,8 +87,8 @@ void judgeProlog(LintSheet &sheet)
     if (doctype >= 0)
         sheet.tell("conf.doctype", Severity::Warning, {doctype, 9}, "XML 1.0",
                    Message::tr("the file contains a DOCTYPE declaration"),
-                   Message::tr("cluster.conf does not need one; Binôme never fetches it, but "
-                               "another program might"));
+                   Message::tr("cluster.conf does not need a DOCTYPE; Binôme ignores external "
+                               "DTDs, but other programs may download them"));
 }
 
 void judgeComments(LintSheet &sheet)

@@ -19,12 +19,12 @@ void judgeNames(LintSheet &sheet)
             sheet.tell("conf.node.name", Severity::Error, place, "cman(5)",
                        Message::tr("duplicate node name %1 (also in line %2)",
                                    {name, QString::number(sheet.document.span(*first).line)}),
-                       Message::tr("a daemon may use either entry"));
+                       Message::tr("it is undefined which entry the daemons use"));
         seen.insert(name, place);
         if (name.startsWith(u"127.") || name == u"::1" || name.startsWith(u"localhost"))
             sheet.tell(
                 "conf.node.loopback", Severity::Error, place, "cman-preconfig.c",
-                Message::tr("%1 refers to the local machine on every node", {name}),
+                Message::tr("%1 is a loopback name or address", {name}),
                 Message::tr("cman does not start if the node name resolves to a loopback address"));
     }
 }
@@ -131,7 +131,7 @@ void judgeNodes(LintSheet &sheet)
     if (sheet.nodes.isEmpty() && !sheet.all({u"clusternodes"}).isEmpty())
         sheet.tell("conf.nodes", Severity::Error, sheet.place(sheet.all({u"clusternodes"}).first()),
                    "cman-preconfig.c", Message::tr("the cluster has no nodes"),
-                   Message::tr("cman cannot start on any machine, because none is listed"));
+                   Message::tr("cman cannot start without at least one node entry"));
 }
 
 void judgeNetwork(LintSheet &sheet)

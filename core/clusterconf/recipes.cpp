@@ -305,9 +305,8 @@ Expected<Recipe> withProtectedNode(const Document &document, const NodeName &nod
     return draft.finished(
         highestKnown,
         {activation(),
-         Message::tr(
-             "change the delay if the guests move to the other node, because it always protects %1",
-             {node.text()})});
+         Message::tr("the delay always protects %1; move it if the guests move to the other node",
+                     {node.text()})});
 }
 
 Expected<Recipe> withSecondMethod(const Document &document, const QList<PowerStrip> &strips,

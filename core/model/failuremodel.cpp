@@ -136,7 +136,7 @@ void FailureModel::cutClusterLink(Prediction &told) const
         return;
     }
     const char *const missing
-        = QT_TRANSLATE_NOOP("Core", "either node could keep the deciding vote");
+        = QT_TRANSLATE_NOOP("Core", "the deciding vote could go to either node");
     told.timeline << timelineEntry(VerdictState::Unknown, "rule 2", missing);
     for (GuestFate &fate : told.guests)
         setFate(fate, Fate::Unknown, "rule 2", missing);
@@ -150,7 +150,7 @@ void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nod
     if (nodes.size() > 1) {
         // A switch that they share may carry the other link as well.
         const char *const missing
-            = QT_TRANSLATE_NOOP("Core", "the other link between the nodes may fail too");
+            = QT_TRANSLATE_NOOP("Core", "the other cluster link may also be affected");
         told.timeline << timelineEntry(VerdictState::Unknown, "rule 2", missing);
         for (GuestFate &guest : told.guests)
             setFate(guest, Fate::Unknown, "rule 2", missing);

@@ -33,8 +33,8 @@ Message serviceWord(const GuestView &guest, const ClusterSnapshot &snapshot)
         return Message::tr("it is set to start at boot and should be running");
     if (!guest.service)
         return guest.state == GuestState::Stopped
-            ? Message::tr("no process on any node")
-            : Message::tr("no process on the reachable nodes");
+            ? Message::tr("no running process was found on any node")
+            : Message::tr("no running process was found on the reachable nodes");
     return Message::tr("%1 reports %2", {kindOf(snapshot).words().haManager, word(*guest.service)});
 }
 
@@ -148,8 +148,8 @@ Verdict countVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snap
     if (expected == 0)
         return {VerdictState::Ok,
                 message(usesResourceTerms(snapshot)
-                            ? QT_TRANSLATE_NOOP("Core", "No resources expected to run")
-                            : QT_TRANSLATE_NOOP("Core", "No guests expected to run")),
+                            ? QT_TRANSLATE_NOOP("Core", "No resources configured to run")
+                            : QT_TRANSLATE_NOOP("Core", "No guests configured to run")),
                 {},
                 evidence};
     const GuestView *moving
@@ -160,7 +160,7 @@ Verdict countVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snap
                         : QT_TRANSLATE_N_NOOP("Core", "%1 of %n guest(s) running"),
                     {qint64(running)}, expected),
             moving ? Message::tr("%1 is moving to %2", {label(*moving), moving->movingTo.text()})
-                   : Message::tr("each running on a single node"),
+                   : Message::tr("each runs on exactly one node"),
             evidence};
 }
 

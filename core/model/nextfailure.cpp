@@ -32,7 +32,8 @@ void addWeakness(QList<Verdict> &found, const Machine &node, const ClusterSnapsh
     };
     if (isOutsideCluster(node))
         weak(QT_TRANSLATE_NOOP("Core", "%1 is not in the cluster"),
-             QT_TRANSLATE_NOOP("Core", "if %2 fails, nothing starts on %1"), node.quorum.evidence);
+             QT_TRANSLATE_NOOP("Core", "if %2 fails, no services will start on %1"),
+             node.quorum.evidence);
     else if (isOutsideFenceDomain(node))
         weak(QT_TRANSLATE_NOOP("Core", "%1 is not in the fence domain"),
              QT_TRANSLATE_NOOP("Core", "if %2 fails, %1 will not fence it or start any guests"),
@@ -205,7 +206,7 @@ Verdict nextFailureVerdict(QList<Prediction> failures, const AgeOf &age, int ope
     const auto worst = std::ranges::max_element(
         failures, {}, [](const Prediction &one) { return rank(one.state); });
     if (worst == failures.end())
-        return notKnown(Message::tr("no node is reachable"));
+        return notKnown(Message::tr("no reachable node is a cluster member"));
     if (worst->state == VerdictState::Ok && protectsNoGuest(failures))
         return {VerdictState::Warning, Message::tr("No guest is under HA"),
                 Message::tr("guests will not restart if their node fails"), proofsOf(failures)};

@@ -29,7 +29,7 @@ Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
     if (!machine.quorum.value->quorate && votes->left >= votes->needed) {
         Consequence waiting = timelineEntry(
             VerdictState::Warning, "rule 2",
-            QT_TRANSLATE_NOOP("Core", "%1 has no quorum until it has seen the other node"),
+            QT_TRANSLATE_NOOP("Core", "%1 has no quorum until the other node has joined"),
             {observer.text()}, evidence);
         waiting.turn = Turn::LosesQuorum;
         waiting.node = observer;
@@ -67,7 +67,7 @@ void fenceEachOther(Prediction &told)
             "fence race: both nodes keep quorum and fence each other; the faster one survives"));
     for (GuestFate &fate : told.guests)
         setFate(fate, Fate::Unknown, "rule 20",
-                QT_TRANSLATE_NOOP("Core", "either node could survive"));
+                QT_TRANSLATE_NOOP("Core", "the surviving node cannot be predicted"));
 }
 
 // A line that is good when the node that stays is there, by its own word.
@@ -138,7 +138,7 @@ void NodeLoss::loseNode(Prediction &told, const LostParts &loss) const
     Consequence there = survivor(lost, stays);
     if (loss.nodes.size() > 1)
         there = timelineEntry(VerdictState::Warning, "rule 20",
-                              QT_TRANSLATE_NOOP("Core", "no node is left"));
+                              QT_TRANSLATE_NOOP("Core", "no nodes remain"));
     if (there.state != VerdictState::Ok)
         return withoutSurvivor(told, loss, there);
     told.timeline << checks.quorum;

@@ -174,7 +174,7 @@ Message outcomeOf(const Prediction &prediction)
     Message outcome;
     if (prediction.state == VerdictState::Bad)
         outcome = told(Fate::RestartsOnOldData,
-                       QT_TRANSLATE_NOOP("Core", "%1 would restart on old data"));
+                       QT_TRANSLATE_NOOP("Core", "%1 would restart with outdated data"));
     else if (prediction.state == VerdictState::Warning)
         outcome = told(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "%1 would stay down"));
     else if (prediction.state == VerdictState::Ok)

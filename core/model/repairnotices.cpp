@@ -56,9 +56,9 @@ Message remainingWork(const RepairRecord &record, const ClusterSnapshot &snapsho
     }
     // Before the discard, a new plan takes the unfinished repair over.
     const Message advice = record.stage < RepairStage::Discarding
-        ? Message::tr("If no one else is running the repair, start it again or finish it with the "
-                      "same options.")
-        : Message::tr("If no one else is running the repair, finish it.");
+        ? Message::tr("Restart the repair or finish it with the same options, unless another "
+                      "administrator is running it.")
+        : Message::tr("Finish the repair, unless another administrator is running it.");
     if (guests.isEmpty())
         return advice;
     return Message::tr("Stopped guests: %1. %2",
@@ -73,7 +73,7 @@ void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record,
         notices << RepairNotice{
             .kind = NoticeKind::KeptChanged,
             .verdict = {VerdictState::Bad,
-                        Message::tr("Retained copy of %1 changed", {resource}),
+                        Message::tr("Unexpected data change in %1", {resource}),
                         Message::tr("The data on %1 is not the same as before the repair. Check "
                                     "the data, then acknowledge this warning.",
                                     {record.kept.text()}),

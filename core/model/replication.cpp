@@ -105,7 +105,7 @@ void judgeOwnWays(ReplicationView &view, const Side &a, const Side &b)
 {
     if (a.outOfSync().value > 0 && b.outOfSync().value > 0)
         judge(view, VerdictState::Bad,
-              QT_TRANSLATE_NOOP("Core", "diverged: %1 only on %2, %3 only on %4"),
+              QT_TRANSLATE_NOOP("Core", "copies have diverged: %1 changed on %2, %3 changed on %4"),
               {a.outOfSync(), a.node.text(), b.outOfSync(), b.node.text()});
     else
         judge(view, VerdictState::Bad,
@@ -136,8 +136,8 @@ void judgeApart(ReplicationView &view, const Side &a, const Side &b, const Apart
     const Side *older = differs.value > 0 ? olderOf(a, b) : nullptr;
     if (older && primary(*older) && older->resource->disk == DiskState::Inconsistent) {
         judge(view, VerdictState::Bad,
-              QT_TRANSLATE_NOOP("Core",
-                                "%1 is Primary on an incomplete copy: %2 missing, not replicating"),
+              QT_TRANSLATE_NOOP(
+                  "Core", "%1 is Primary, but its copy is %2 behind and replication has stopped"),
               {older->node.text(), differs});
     } else if (older) {
         judge(view, VerdictState::Warning,
@@ -212,7 +212,7 @@ void judgeSplitBrain(ReplicationView &view, const Side &side, const NodeName &ab
     if (apart.kind != ApartKind::SplitBrain)
         return;
     judge(view, VerdictState::Bad,
-          QT_TRANSLATE_NOOP("Core", "split brain: %1 only on %2, %3 is unreachable"),
+          QT_TRANSLATE_NOOP("Core", "split brain: %1 changed on %2, and %3 is unreachable"),
           {side.outOfSync(), side.node.text(), absent.text()});
     view.evidence << apart.evidence;
 }

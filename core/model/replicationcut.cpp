@@ -145,6 +145,6 @@ void cutReplicationLink(Prediction &prediction, const QList<GuestView> &guests,
                                   "the guests of the fenced node are interrupted"));
     for (GuestFate &fate : prediction.guests)
         setFate(fate, Fate::Unknown, "rule 14",
-                QT_TRANSLATE_NOOP("Core", "either node could survive"));
+                QT_TRANSLATE_NOOP("Core", "the surviving node cannot be predicted"));
 }
 } // namespace Core

@@ -77,9 +77,9 @@ Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot
             return Message::tr("The guest's HA state has changed since the repair, so the guest "
                                "may have run in the meantime.");
         if (part.copy.origin != WriteOrigin::DiscardedSide && waiting)
-            return Message::tr(
-                "Unless the guest has run since then, its latest data is in an earlier copy: %1",
-                {filesOf(waiting->copy)});
+            return Message::tr("An earlier saved copy contains the guest's latest data, unless the "
+                               "guest has run since: %1",
+                               {filesOf(waiting->copy)});
         if (part.copy.origin != WriteOrigin::DiscardedSide)
             return Message::tr("There is no evidence that writes occurred only on %1. The version "
                                "from %2 may be newer.",
@@ -199,9 +199,9 @@ Message currentVersionOf(const SavedVersion &version, const ClusterSnapshot &sna
         }))
         return Message::tr("none: the volume existed on %1 only", {version.node.text()});
     if (copy.origin == WriteOrigin::DiscardedSide && record.splitAt.isValid())
-        return Message::tr("from %1, as of the split on %2",
+        return Message::tr("data from %1 at the time of the split brain (%2)",
                            {record.kept.text(), datedTime(record.splitAt)});
-    return Message::tr("from %1, as of the repair on %2",
+    return Message::tr("data from %1 at the time of the repair (%2)",
                        {record.kept.text(), datedTime(record.savedAt)});
 }
 

@@ -256,7 +256,8 @@ Expected<QdeviceTool> parseQdeviceTool(QByteArrayView text)
     while (lines.nextFilled()) {
         if (lines.line().contains("is QDevice running?"))
             return lines.failure(
-                1, Message::tr("a status, but corosync-qdevice is not running on this node"));
+                1,
+                Message::tr("the QDevice status (corosync-qdevice is not running on this node)"));
         const std::optional<KeyValue> pair = keyValue(lines.line());
         for (const QdeviceLine &line : qdeviceLines) {
             if (pair && pair->key == line.key)

@@ -52,8 +52,10 @@ Expected<IscsiSessions> parseIscsiSessions(QByteArrayView text)
             lines.limit(sessions.size());
             sessions << readSession(lines.cursor());
             if (ids.contains(sessions.last().id)) // of another machine
-                throw lines.failure(1,
-                                    Message::tr("a single output, but a second one starts here"));
+                throw lines.failure(
+                    1,
+                    Message::tr(
+                        "the end of the input (the output of a second command starts here)"));
             ids << sessions.last().id;
         }
         return sessions;

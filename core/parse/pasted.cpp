@@ -43,8 +43,9 @@ bool isBeforePrompt(QByteArrayView text)
 
 tl::unexpected<Error> secondAnswer(int line, QByteArrayView text)
 {
-    return parseFailure(line, 1, Message::tr("a single output, but a second one starts here"),
-                        text);
+    return parseFailure(
+        line, 1, Message::tr("the end of the input (the output of a second command starts here)"),
+        text);
 }
 } // namespace
 
@@ -260,8 +261,7 @@ Expected<void> Mender::checkNames() const
         if (names.contains(name))
             return parseFailure(
                 int(&line - m_lines.data()) + 1, 1,
-                Message::tr("output from one machine, but “%1” appears a second time",
-                            {excerpt(name)}),
+                Message::tr("output from a single machine (duplicate “%1”)", {excerpt(name)}),
                 line.text);
         names.insert(name);
     }
@@ -365,10 +365,10 @@ Error explained(const Error &error, QByteArrayView text)
                                    [](char c) { return isBlank(c) || c == '\n' || c == '\r'; });
     if (!blank)
         return error;
-    return parseFailure(1, 1,
-                        Message::tr("command output, but the command printed nothing or only the "
-                                    "command line was copied"),
-                        {})
+    return parseFailure(
+               1, 1,
+               Message::tr("command output (the input is empty or contains only the command line)"),
+               {})
         .value();
 }
 } // namespace Core

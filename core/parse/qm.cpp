@@ -173,7 +173,9 @@ Expected<QmStatus> parseQmStatus(QByteArrayView text)
             continue;
         const bool word = pair->key == QByteArrayView("status");
         if (told && word)
-            return lines.failure(1, Message::tr("a single output, but a second one starts here"));
+            return lines.failure(
+                1,
+                Message::tr("the end of the input (the output of a second command starts here)"));
         told = told || word;
         readStatusLine(status, *pair, byQemu);
     }

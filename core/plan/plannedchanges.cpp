@@ -78,7 +78,7 @@ Message changeText(const GuestChange &change, const MessageList &names,
     case GuestChangeKind::Unpredicted:
         break;
     }
-    return Message::tr("HA may start or move: %1", {names});
+    return Message::tr("The HA manager may start or move the following: %1", {names});
 }
 } // namespace
 
@@ -107,7 +107,7 @@ Impact impactOf(const PlannedChanges &changes)
     else if (groups.empty())
         append(Message::tr("No service interruption is expected"));
     if (changes.recovers)
-        append(Message::tr("HA starts the services that are down"));
+        append(Message::tr("The HA manager will start the stopped services"));
     return impact;
 }
 } // namespace Core

@@ -115,7 +115,7 @@ void checkConfiguredPair(const SetupState &state, StageReport &report)
 std::optional<StageReport> runningPairReport(const SetupState &state, const StageReport &report)
 {
     if (!nodeWithOlderFile(state).isEmpty())
-        return report.concluded(StageState::Ready, Message::tr("Configuration to copy"));
+        return report.concluded(StageState::Ready, Message::tr("Configuration not copied"));
     if (state.isPairUp() && state.needsReload())
         return report.concluded(StageState::Ready, Message::tr("Configuration not reloaded"));
     if (state.isPairUp() && !needsSecondLink(state))

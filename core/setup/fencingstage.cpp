@@ -102,8 +102,8 @@ StageReport checkExistingDevices(const SetupState &state)
         report.block("setup.fence.disabled",
                      Message::tr("Fencing is disabled. Set stonith-enabled to true."));
     report.warn("setup.fence.existing",
-                Message::tr("These fence devices were not created by setup, which has not tested "
-                            "them. Test each one with the Fence action."));
+                Message::tr("Setup did not create or test these fence devices. Test each one with "
+                            "the Fence action."));
     return report.concluded(StageState::Done, Message::tr("Existing devices, not tested"));
 }
 
@@ -144,7 +144,7 @@ StageReport checkFencing(const SetupState &state)
                          Message::tr("Enter the BMC of %1 as user@address.", {node.name.text()}));
         else if (isDeviceCurrent(state, node.name) && !canLogIn(state, node.name))
             report.warn("setup.bmc.login",
-                        Message::tr("The BMC of %1 is unreachable or refuses the stored password, "
+                        Message::tr("The BMC of %1 is unreachable or rejected the stored password, "
                                     "so %1 cannot be fenced.",
                                     {node.name.text()}));
         report.needsPasswords = report.needsPasswords || !canLogIn(state, node.name);
@@ -185,9 +185,8 @@ std::vector<Step> deviceSteps(const SetupState &state, const BmcPasswords &passw
 // Pacemaker fences a node on which a stop has failed as soon as it is allowed to.
 void checkEnablingIsSafe(const PacemakerStatus &status, ActionPlan &plan)
 {
-    warn(
-        plan, "setup.fence.enables",
-        Message::tr("Fencing will be enabled. From then on, Pacemaker reboots a node that fails."));
+    warn(plan, "setup.fence.enables",
+         Message::tr("Fencing will be enabled. Pacemaker will then reboot any node that fails."));
     if (!status.failures.isEmpty()
         || std::ranges::count(status.resources, true, &PacemakerResource::blocked) > 0)
         block(plan, "setup.fence.failures",
@@ -254,7 +253,7 @@ void undoFencing(const StageRequest &request, ActionPlan &plan)
         return block(plan, "setup.waiting", waitingForCluster().summary);
     if (!resourcesOn(pacemakerOf(request.state), {}).isEmpty())
         block(plan, "setup.fence.needed",
-              Message::tr("The cluster has resources, and they require fencing."));
+              Message::tr("Fencing is required while the cluster has resources."));
     for (const NodeName &node : request.state.spec.nodeNames()) {
         if (request.state.of(node).has("fence-level"))
             block(plan, "setup.fence.levels", Message::tr("Remove the fencing levels first."));
@@ -305,8 +304,7 @@ Stage fencingStage()
 {
     return {.id = "fencing",
             .title = Message::tr("Fencing"),
-            .purpose = Message::tr("Lets each node power off the other through its BMC. Each node "
-                                   "is then fenced once as a test."),
+            .purpose = Message::tr("Configures IPMI fencing, then tests it once on each node."),
             .check = checkFencing,
             .plan = planFencing,
             .undo = undoFencing,

@@ -147,7 +147,7 @@ QString fenceTestRecord(const SetupNode &victim)
 Expected<void> checkBmcOwners(const SetupSpec &spec, const QMap<NodeName, BmcIdentity> &identities)
 {
     if (isSameGuid(identities.first().remote, identities.last().remote))
-        return refused(Message::tr("Both BMC addresses report the same GUID, so they may lead to "
+        return refused(Message::tr("Both BMCs report the same GUID, so the addresses may point to "
                                    "the same server. Correct the addresses."));
     for (const SetupNode &node : spec.nodes) {
         const BmcIdentity identity = identities.value(node.name);
@@ -210,7 +210,7 @@ Step storePasswordStep(const SetupSpec &spec, const NodeName &victim, const Pass
         Message::tr("Store the BMC password of %1 on %2", {victim.text(), peer.text()}),
         fencePasswordPath(victim), password,
         {peer, bmcLoginCommand(spec, victim, {}),
-         Message::tr("The BMC of %1 refuses the stored password.", {victim.text()})});
+         Message::tr("The BMC of %1 rejected the stored password.", {victim.text()})});
 }
 
 Step createDeviceStep(const SetupSpec &spec, const NodeName &victim)
@@ -255,7 +255,7 @@ QList<StateTest> rejoinTests(const NodeName &node, const QString &bootId)
 {
     const QString &name = node.text();
     return {{node, visibleScript(hasRebootedScript, {bootId}),
-             Message::tr("%1 has not come back from a reboot. Check its console.", {name})},
+             Message::tr("%1 did not respond after rebooting. Check its console.", {name})},
             {node, visibleScript(isOnlineScript, {name}),
              Message::tr("%1 has rebooted but has not rejoined. Run the Cluster stage.", {name})}};
 }

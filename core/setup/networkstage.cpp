@@ -89,10 +89,11 @@ void checkFreeInterface(const SetupState &state, const SetupNode &node, StageRep
                      Message::tr("%1 has no interface %2. Its interfaces are: %3",
                                  {node.name.text(), name, survey.values("interface").join(u", ")}));
     else if (hasOtherAddress || name == u"lo" || survey.values("enslaved").contains(name))
-        report.block("setup.interface.used",
-                     Message::tr("%2 on %1 is in use, or its address is. Choose an interface that "
-                                 "has no address and is not part of a bridge or bond.",
-                                 {node.name.text(), name}));
+        report.block(
+            "setup.interface.used",
+            Message::tr("Interface %2 on %1 or its address is already in use. Choose an interface "
+                        "that has no address and is not part of a bridge or bond.",
+                        {node.name.text(), name}));
     else if (const QString captured = capturedBySubnet(state, node); !captured.isEmpty())
         report.block("setup.interface.overlap",
                      Message::tr("The subnet of %1 overlaps %2, which is in use. Choose a subnet "
@@ -124,7 +125,7 @@ void checkReplicationLink(const SetupState &state, const SetupNode &node, StageR
                                  {node.name.text(), peer.replicationAddress}));
     else if (survey.value("replication-route") == survey.value("cluster-route"))
         report.warn("setup.replication.shared",
-                    Message::tr("Both links of %1 use %2, so they would fail together.",
+                    Message::tr("Both links of %1 use %2, which is a single point of failure.",
                                 {node.name.text(), survey.value("cluster-route")}));
 }
 

@@ -107,7 +107,7 @@ void checkChangeIsSafe(const SetupState &state, StageReport &report)
         = state.of(state.spec.nodes[0].name).crmMon.value_or(PacemakerStatus());
     if (std::ranges::count(status.fencing, FenceOutcome::Pending, &FenceEvent::outcome) > 0)
         report.block("setup.quorum.fencing",
-                     Message::tr("A fence action is pending. Wait until it has ended."));
+                     Message::tr("A fence action is pending. Wait for it to finish."));
 }
 
 StageReport checkQuorum(const SetupState &state)
@@ -128,8 +128,8 @@ StageReport checkQuorum(const SetupState &state)
     }
     if (server.isEmpty() && !configured.isEmpty())
         report.block("setup.quorum.unknown",
-                     Message::tr("The quorum server %1 does not vote. Enter its address to repair "
-                                 "it, or undo this stage.",
+                     Message::tr("The quorum server %1 is not providing its vote. Enter its "
+                                 "address to reconfigure it, or undo this stage.",
                                  {configured}));
     if (server.isEmpty())
         return report.concluded(StageState::Skipped, Message::tr("No address entered"));
@@ -143,7 +143,7 @@ StageReport checkQuorum(const SetupState &state)
     checkChangeIsSafe(state, report);
     return report.concluded(StageState::Ready,
                             configured.isEmpty() ? Message::tr("Quorum server not added")
-                                                 : Message::tr("The quorum server does not vote"));
+                                                 : Message::tr("Quorum server vote missing"));
 }
 
 // The cluster is untouched until these steps have passed.
@@ -245,8 +245,8 @@ Stage quorumStage()
 {
     return {.id = "quorum-server",
             .title = Message::tr("Quorum server"),
-            .purpose = Message::tr("A third machine decides which node continues when the nodes "
-                                   "lose contact. Resources keep running while it is added."),
+            .purpose = Message::tr("A quorum server acts as the tie-breaker after a network split. "
+                                   "Resources keep running while it is added."),
             .check = checkQuorum,
             .plan = planQuorum,
             .undo = undoQuorum,

@@ -178,7 +178,7 @@ Step startVoteStep(const SetupSpec &spec, const QList<NodeName> &nodes,
     // With only one daemon running, that node already shows 3 of 3 votes.
     const QList<StateTest> votes = testsOnBothNodes(
         spec, visibleScript("corosync-quorumtool -s | grep -c ' A,V,' | grep -x 2"),
-        Message::tr("The quorum server does not vote for both nodes. Check “journalctl -u "
+        Message::tr("At least one node has no vote from the quorum server. Check “journalctl -u "
                     "corosync-qdevice” on each node."));
     Step step = testedStep({.title = Message::tr("Start corosync-qdevice and wait for its vote"),
                             .timeout = 3min,
@@ -189,7 +189,7 @@ Step startVoteStep(const SetupSpec &spec, const QList<NodeName> &nodes,
     if (fallbackConf.isEmpty())
         return step;
     const Step fallback = fallbackStep(spec, fallbackConf, home);
-    step.info.title = Message::tr("Start corosync-qdevice, and undo if it does not vote");
+    step.info.title = Message::tr("Start corosync-qdevice, and roll back on failure");
     step.info.preview += u"\n# undo:\n"_s + fallback.info.preview;
     step.execute = [start = step.execute, voted = step.verify, spec, fallback](Shell &shell) {
         const Expected<void> started = start(shell).and_then([&] { return voted(shell); });

@@ -71,7 +71,7 @@ void checkServerPair(const SetupState &state, StageReport &report)
     const MachineSurvey &first = state.of(state.spec.nodes[0].name);
     const MachineSurvey &second = state.of(state.spec.nodes[1].name);
     if (first.has("boot-id") && first.value("boot-id") == second.value("boot-id"))
-        report.block("setup.same", Message::tr("Both node addresses lead to the same server."));
+        report.block("setup.same", Message::tr("Both node addresses point to the same server."));
     if (std::chrono::abs(first.clockOffset - second.clockOffset) > 5s)
         report.block("setup.clock",
                      Message::tr("The clocks of the nodes are more than 5 s apart. Enable time "

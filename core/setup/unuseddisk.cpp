@@ -114,8 +114,8 @@ void checkUnusedDisk(const SetupState &state, const NodeName &node, StageReport 
         report.block("setup.disk.used", diskInUse(node, device, disk));
     else
         report.note("setup.disk.unused",
-                    Message::tr("%1 on %2 (%3, serial number %4) has no partition, signature or "
-                                "user, and all sampled blocks are empty.",
+                    Message::tr("%1 on %2 (%3, serial number %4) is not in use, has no partitions "
+                                "or signatures, and all sampled blocks are empty.",
                                 {device, node.text(), Bytes{disk.size},
                                  disk.serial.isEmpty() ? u"?"_s : disk.serial}));
 }

@@ -43,7 +43,7 @@ const char *sentenceFor(const RefusedLogin &login)
         return QT_TRANSLATE_NOOP(
             "Core",
             "Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. The server accepts RSA "
-            "keys only with old algorithms. Allow old algorithms for this machine");
+            "keys only with legacy algorithms. Allow legacy algorithms for this machine");
     if (login.oldSignatures == OldSignatures::PerhapsForbidden && keyTried)
         return QT_TRANSLATE_NOOP("Core",
                                  "Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. This "

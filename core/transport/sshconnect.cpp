@@ -101,9 +101,9 @@ Error exchangeError(const SshEndpoint &endpoint, ssh_session session, const QByt
     if (noCommon)
         return error(ErrorKind::Refused,
                      endpoint.legacyAlgorithms
-                         ? Message::tr("%1 and Binôme have no algorithm in common")
-                         : Message::tr("%1 offers only old algorithms. To connect anyway, allow "
-                                       "old algorithms for this machine"));
+                         ? Message::tr("%1 and Binôme have no SSH algorithm in common")
+                         : Message::tr("%1 offers only legacy SSH algorithms. To connect anyway, "
+                                       "allow legacy algorithms for this machine"));
     if (detail.contains(badSignature))
         return unprovenHostKey(endpoint.host, hasCryptoPolicy(), detail);
     return error(ErrorKind::Unreachable,

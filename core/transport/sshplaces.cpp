@@ -42,8 +42,10 @@ Error noPlace(const QString &host)
 Error neverSent(const QString &host, std::chrono::milliseconds time, bool hadPlace)
 {
     const char *const sentence = hadPlace
-        ? QT_TRANSLATE_NOOP("Core", "%1 did not accept a command within %2. Nothing was sent")
-        : QT_TRANSLATE_NOOP("Core", "%1 was busy with other commands for %2: nothing was sent");
+        ? QT_TRANSLATE_NOOP("Core",
+                            "Timed out after %2 while opening a session on %1. No command was sent")
+        : QT_TRANSLATE_NOOP(
+            "Core", "Timed out after %2 waiting for other commands on %1. No command was sent");
     return {ErrorKind::Unreachable, message(sentence, {host, time}), {}};
 }
 } // namespace Core

@@ -61,7 +61,7 @@ QString remainingChanges(const Core::Outcome &outcome, const Core::ActionPlan &p
     }
     return completed.isEmpty()
         ? QString()
-        : Text::tr("Completed and not undone: %1").arg(stepList(plan, completed));
+        : Text::tr("Completed steps (not rolled back): %1").arg(stepList(plan, completed));
 }
 
 QString summary(const Core::ActionPlan &plan)

@@ -157,7 +157,7 @@ void ConfComparePage::start()
     m_stale = false;
     if (mode() == Mode::ThreeWays) {
         if (m_concurrent)
-            work({tr("mine"), tr("as opened"), tr("theirs")},
+            work({tr("my draft"), tr("original"), tr("cluster version")},
                  {(*m_concurrent)[1], (*m_concurrent)[0], (*m_concurrent)[2]});
         else
             take({}, {});
@@ -277,7 +277,8 @@ void ConfComparePage::retranslate()
     m_to->setText(tr("To"));
     m_before->setAccessibleName(tr("Version to compare from"));
     m_after->setAccessibleName(tr("Version to compare to"));
-    m_modes->setTexts({tr("Side by side"), tr("Unified"), tr("Settings"), tr("Mine and theirs")});
+    m_modes->setTexts(
+        {tr("Side by side"), tr("Unified"), tr("Settings"), tr("Draft and cluster version")});
     m_modes->setOffered(int(Mode::ThreeWays), m_concurrent.has_value());
     m_lines->setAccessibleName(tr("Differences by line"));
     showSummary();

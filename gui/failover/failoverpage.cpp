@@ -201,8 +201,8 @@ QString FailoverPage::emptyText() const
     if (!m_scenarios->isEmpty())
         return {};
     if (depth() == FailureDepth::Double && !m_view.health.failures.isEmpty())
-        return tr("No double failures to predict\nNo active quorum server, replication link or "
-                  "BMC was found that could fail before a node does.");
+        return tr("No double failures to predict\nThis cluster has no active quorum server, "
+                  "replication link or BMC.");
     return tr("No prediction\nNo node is a member of the cluster. Check the nodes and the "
               "connections to them.");
 }

@@ -65,7 +65,8 @@ void FailureDetails::show(const Scenario &scenario, const QString &filter, const
     m_sequence->setSteps(sequenceOf(scenario, filter, resources),
                          openRequirementsOf(scenario, filter, resources), source);
     const QList<GapFix> fixes = gapFixes(scenario, filter, view, source);
-    showFixes(fixes.isEmpty() ? QList{GapFix{tr("Nothing to fix for this failure.")}} : fixes);
+    showFixes(fixes.isEmpty() ? QList{GapFix{tr("No action is required for this failure.")}}
+                              : fixes);
 }
 
 void FailureDetails::showFixes(const QList<GapFix> &fixes)

@@ -50,7 +50,7 @@ public:
             || m_prediction.state == Core::VerdictState::Bad;
         if (gap && !m_prediction.shared.isEmpty())
             addParts(tr("Connect the devices that depend on %1 to a second power supply or switch, "
-                        "then record the change")
+                        "then update the settings")
                          .arg(m_prediction.shared));
         fixQuorum();
         fixFencing();
@@ -62,7 +62,8 @@ public:
             addChecks(tr("Fix the problems listed under “Sequence of events”"));
         if (m_scenario.tone() == Tone::Unknown || has(GuestImpact::Unknown)
             || has(GuestImpact::RestartUnchecked))
-            addChecks(tr("Find out why data for this prediction is missing or out of date"));
+            addChecks(tr("Check the node connections: the data for this prediction is missing or "
+                         "out of date"));
         fixUnprotectedGuests();
         addRiskDecision();
         return m_fixes;
@@ -239,7 +240,7 @@ private:
                         {.kind = Core::VerbKind::ThawService, .vmid = fate.id});
         }
         if (restricted)
-            addGuests(tr("Remove the rule or clear the state that prevents starting on %1")
+            addGuests(tr("Remove the rule or clear the error that prevents a start on %1")
                           .arg(m_survivor.text()));
     }
 
@@ -251,8 +252,8 @@ private:
             if (includes(m_prediction, Core::FailureKind::ReplicationLink))
                 add({tr("Bond two replication links, and promptly repair any link that fails")});
             else if (replicated)
-                addPage(tr("Bring the copy of every disk up to date on %1").arg(node),
-                        tr("Show replication"), QStringLiteral("replication"));
+                addPage(tr("Resynchronize all disks to %1").arg(node), tr("Show replication"),
+                        QStringLiteral("replication"));
             else
                 add({tr("Put every disk on shared storage, or replicate it to %1").arg(node)});
         }

@@ -50,7 +50,7 @@ public:
         {"QCustomPlot", "GPL-3.0-or-later", "GPL-3.0", QT_TR_NOOP("graphs")},
         {"QtKeychain", "BSD-2-Clause", "qtkeychain",
          QT_TR_NOOP("passwords in the system's keychain (not on Windows)")},
-        {"tl-expected", "CC0-1.0", "CC0-1.0", QT_TR_NOOP("results and errors")},
+        {"tl-expected", "CC0-1.0", "CC0-1.0", QT_TR_NOOP("error handling")},
         // On other systems these are libraries of the distribution, with licences of their own.
         {"FreeType", "FTL", "freetype", inQt},
         {"HarfBuzz", "MIT", "harfbuzz", inQt},

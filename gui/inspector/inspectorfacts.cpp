@@ -99,7 +99,7 @@ InspectorFacts inspectMachine(const Core::Machine &machine, const ClusterView &v
             InspectorText::tr("%n member(s)", nullptr, machine.fenceDomain.value->memberCount));
     facts.facts << linkStatsFacts(machine, *view.snapshot);
     for (const QString &said : card.views)
-        add(facts, InspectorText::tr("Seen by others"), said);
+        add(facts, InspectorText::tr("Reported by peers"), said);
     for (const QString &reading : powerReadings(machine, source))
         add(facts, InspectorText::tr("BMC"), reading);
     if (machine.kind == Core::MachineKind::QuorumServer && view.snapshot->configuration)
@@ -217,7 +217,7 @@ void addForecast(InspectorFacts &facts, const Core::ReplicationView &resource,
     add(facts, InspectorText::tr("Range"), ReplicationFacts::endRange(resource, source));
     const std::optional<Core::RunForecast> run = source.forecast(resource.name);
     if (run && run->forecast.remaining && run->kind == Core::SyncKind::Resync)
-        add(facts, InspectorText::tr("In sync at"),
+        add(facts, InspectorText::tr("Estimated end"),
             Words::clockMinutes(source.now().addMSecs(run->forecast.remaining->count())));
 }
 

@@ -44,7 +44,7 @@ QString end(const Core::ReplicationView &resource, const ClusterSource &source)
 {
     const std::optional<Core::RunForecast> run = source.forecast(resource.name);
     if (!run)
-        return resource.sync ? Text::tr("unknown so far") : QString();
+        return resource.sync ? Text::tr("not yet known") : QString();
     switch (run->forecast.state) {
     case ForecastState::Done:
         return Text::tr("done");
@@ -57,7 +57,7 @@ QString end(const Core::ReplicationView &resource, const ClusterSource &source)
     case ForecastState::Unknown:
         break;
     }
-    return Text::tr("unknown so far");
+    return Text::tr("not yet known");
 }
 
 QString endRange(const Core::ReplicationView &resource, const ClusterSource &source)
@@ -98,7 +98,7 @@ Run lastVerify(const Core::ReplicationView &resource, const ClusterView &view)
     Run verify = run(runs.told, runs.verify);
     if (runs.verify.isValid())
         verify.result = runs.differing.value > 0
-            ? Text::tr("%1 differed").arg(Core::sizeText(runs.differing))
+            ? Text::tr("%1 out of sync").arg(Core::sizeText(runs.differing))
             : Text::tr("no difference");
     return verify;
 }

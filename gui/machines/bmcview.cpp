@@ -129,7 +129,7 @@ void BmcView::read()
     m_progress = tr("Querying the BMC…");
     m_reader = m_machineTools.bmcReader(m_node);
     connect(m_reader.get(), &Core::BmcReader::progressed, this, [this](int sensors, int events) {
-        m_progress = tr("Read so far: sensors %1, events %2").arg(sensors).arg(events);
+        m_progress = tr("Sensors read: %1, events read: %2").arg(sensors).arg(events);
         tell();
     });
     connect(m_reader.get(), &Core::BmcReader::done, this, &BmcView::take);

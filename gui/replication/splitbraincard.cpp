@@ -34,7 +34,7 @@ QList<Line> comparison(const Core::SplitBrain &split)
                        [split](const Core::SplitSide &side) { return W::groups(split, side); }},
                       {SplitBrainCard::tr("Volumes on this node only"), W::onlyHere},
                       {SplitBrainCard::tr("Last write seen"), W::lastWrite},
-                      {SplitBrainCard::tr("Overwritten if discarded"),
+                      {SplitBrainCard::tr("Data lost if discarded"),
                        [](const Core::SplitSide &side) { return Core::rendered(side.loss); }}};
     if (!split.usesLvm) // LVM has no part in it
         lines.remove(3, 2);

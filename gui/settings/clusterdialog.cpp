@@ -269,7 +269,7 @@ void ClusterDialog::updateElapsed()
 {
     const Core::ProfileMachine machine = m_form->machine();
     m_waiting->setText(
-        tr("Reading the cluster from %1 (port %2)… %3")
+        tr("Discovering the cluster from %1 (port %2)… %3")
             .arg(machine.address, QString::number(machine.port),
                  Core::durationText(std::chrono::seconds(m_since.elapsed() / 1000), locale())));
 }

@@ -56,7 +56,7 @@ MachineForm::MachineForm(QWidget *parent)
                                       : tr("agent, default keys, then a password"));
         m_jump->setPlaceholderText(tr("none, or user@host:port"));
         m_sudo->setText(tr("Run commands with sudo (the login is not root)"));
-        m_legacy->setText(tr("Allow old algorithms for this host"));
+        m_legacy->setText(tr("Allow legacy algorithms for this host"));
     });
 }
 

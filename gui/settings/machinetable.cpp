@@ -109,7 +109,7 @@ void MachineTable::retranslate()
         {tr("Jump host"),
          tr("A machine from this table, or user@host:port. Leave empty for a direct connection.")},
         {tr("sudo"), tr("Run commands with sudo (the login is not root)")},
-        {tr("Old algorithms"),
+        {tr("Legacy algorithms"),
          tr("Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older "
             "key exchanges.")},
         {tr("BMC"),

@@ -32,7 +32,7 @@ UpdateDialog::UpdateDialog(const Theme &theme, QWidget *parent)
     connect(m_open, &QPushButton::clicked, this, [this] {
         if (!QDesktopServices::openUrl(page()))
             m_notice->show(Tone::Warning, tr("Cannot open a web browser."),
-                           tr("You can copy the address from here."));
+                           tr("You can copy the address above."));
     });
     whenLanguageChanges(this, [this] { retranslate(); });
 }

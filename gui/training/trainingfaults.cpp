@@ -57,7 +57,7 @@ FaultOffer plugOffer(const Core::NodeName &machine, bool plugged)
     const QString &name = machine.text();
     if (plugged)
         return {machineSubject(machine),
-                TrainingFaults::tr("Pull the plug"),
+                TrainingFaults::tr("Unplug"),
                 TrainingFaults::tr("Unplug %1").arg(name),
                 {LabStep{{u"power-cut"_s, name}}}};
     return {machineSubject(machine),

@@ -13,7 +13,7 @@ namespace Gui
 // Injects a fault on the training cluster, or repairs the one that is there.
 struct FaultOffer {
     Subject subject;
-    QString text; // "Pull the plug"
+    QString text; // "Unplug"
     QString title; // with the object: "Pull the plug of node1"
     QList<LabStep> steps;
 };

@@ -355,7 +355,7 @@ QString ActionMenus::whyNoSplitBrain()
     m_repairs.take(m_journal.entries());
     return cluster->view.apart.isEmpty() && !needsAssistant(cluster->view)
             && m_repairs.unfinished(cluster->name, *cluster->view.snapshot).isEmpty()
-        ? tr("No DRBD resource is known to be disconnected.")
+        ? tr("No disconnected DRBD resource was found.")
         : QString();
 }
 

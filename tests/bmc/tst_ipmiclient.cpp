@@ -142,7 +142,7 @@ void TstIpmiClient::tellsAWrongPassword()
     const auto state = settled(bmc.power());
     QVERIFY(!state);
     QCOMPARE(state.error().kind, ErrorKind::AuthRefused);
-    QCOMPARE(state.error().what.source, "The BMC %1 refused the password.");
+    QCOMPARE(state.error().what.source, "The BMC %1 rejected the password.");
 }
 
 void TstIpmiClient::tellsAnUnknownUserWhenReading()

@@ -41,9 +41,9 @@ void TstIpmiErrors::sessionErrorsAreToldApart_data()
         QTest::newRow(name) << error << QString::fromLatin1(complaint) << kind
                             << QString::fromLatin1(words);
     };
-    row("failed check", EINVAL, "", ErrorKind::AuthRefused, "refused the password");
+    row("failed check", EINVAL, "", ErrorKind::AuthRefused, "rejected the password");
     row("check failed there", ofRmcpPlus | 0x0f, "", ErrorKind::AuthRefused,
-        "refused the password");
+        "rejected the password");
     row("unknown name", ofRmcpPlus | 0x0d, "", ErrorKind::AuthRefused,
         "does not recognize this user");
     row("unauthorised role", ofRmcpPlus | 0x0a, "", ErrorKind::Refused, "insufficient privileges");

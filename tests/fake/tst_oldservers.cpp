@@ -61,7 +61,8 @@ void TstOldServers::oldServerIsRefusedWithAdvice()
     connectTo(endpointOf(server));
     QCOMPARE(m_session->state(), TransportState::Refused);
     QCOMPARE(errorKind(), ErrorKind::Refused);
-    QVERIFY2(errorText().contains(QLatin1String("allow old algorithms")), qPrintable(errorText()));
+    QVERIFY2(errorText().contains(QLatin1String("allow legacy algorithms")),
+             qPrintable(errorText()));
 }
 
 // As it arrives when this end was slow: the library then says of a closed socket what it should
@@ -79,7 +80,8 @@ void TstOldServers::oldServerThatSaysAllAtOnceIsRefusedWithAdvice()
     endpoint.knownHostsFile = m_knownHosts;
     connectTo(endpoint);
     QCOMPARE(m_session->state(), TransportState::Refused);
-    QVERIFY2(errorText().contains(QLatin1String("allow old algorithms")), qPrintable(errorText()));
+    QVERIFY2(errorText().contains(QLatin1String("allow legacy algorithms")),
+             qPrintable(errorText()));
 }
 
 // Debian 7 has an ECDSA host key, so that the key exchange passes and only the RSA login fails.
@@ -94,7 +96,8 @@ void TstOldServers::keyRefusedByAnOldServerComesWithAdvice()
     endpoint.identityFile = keys.path(QStringLiteral("rsa_key"));
     connectTo(endpoint);
     QCOMPARE(errorKind(), ErrorKind::AuthRefused);
-    QVERIFY2(errorText().contains(QLatin1String("Allow old algorithms")), qPrintable(errorText()));
+    QVERIFY2(errorText().contains(QLatin1String("Allow legacy algorithms")),
+             qPrintable(errorText()));
 }
 
 void TstOldServers::oldServerConnectsWithOldAlgorithms()

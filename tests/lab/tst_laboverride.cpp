@@ -35,7 +35,7 @@ void TstLabOverride::aFenceThatFailsIsAcknowledged()
     const CtlRun run = act(
         lab, {u"fence"_s, u"node2"_s, u"--acknowledge"_s, u"--confirm"_s, u"absolutely node2"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
-    QVERIFY2(run.out.contains("You confirm that you have seen it powered off"),
+    QVERIFY2(run.out.contains("only if you have verified that it is powered off"),
              run.out.constData());
     QVERIFY(OpenLab::within([&] { // rgmanager goes on
         const auto running = lab.machine(u"node1"_s).running;

@@ -86,7 +86,7 @@ void TstLabPower::aBmcThatKnowsAnotherPasswordIsSaid()
     QVERIFY2(run.exit == 1, run.told().constData());
     QVERIFY2(run.out.contains("Using ipmitool on node1"),
              run.out.constData()); // not from here either
-    QVERIFY2(run.err.contains("refused the password"), run.err.constData());
+    QVERIFY2(run.err.contains("rejected the password"), run.err.constData());
     QVERIFY(lab.lab({u"status"_s}) && lab.said().contains("node2   off"));
 }
 

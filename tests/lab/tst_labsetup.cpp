@@ -117,7 +117,7 @@ void TstLabSetup::binomectlCompletesTheArticle()
     ENDED(run, 0);
     QVERIFY(confirmations.contains(u"LAB1 LAB2"_s)); // the serial numbers of the disks
     QVERIFY(run.out.contains("100 vm1 was down for"));
-    QVERIFY(run.out.contains("pulling the power cord, cannot fail over"));
+    QVERIFY(run.out.contains("Unplugging the power cord is not tested"));
     QCOMPARE_GE(run.out.count("Wait for rgmanager on"), 2); // after each drill
     QVERIFY(!(run.out + run.err).contains(bmcPassword));
     QVERIFY(!QFile::exists(lab.folder() + u"/refused"_s));

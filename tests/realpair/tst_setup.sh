@@ -114,7 +114,7 @@ for node in n1 n2; do on $node sed -i 's/config_version: .*/config_version: 50/'
 ends_with 0 'Reload corosync.conf.*quorum-server +done' setup apply --yes
 
 behaviour "fencing cannot be removed while there are resources, but the quorum server can"
-ends_with 77 'they require fencing' setup undo fencing --yes
+ends_with 77 'Fencing is required' setup undo fencing --yes
 ends_with 0 'Done and verified' setup undo quorum-server --yes
 like 'Flags: *2Node Quorate' on n2 corosync-quorumtool -s
 

@@ -27,8 +27,8 @@ Finding recoverySkipped(const Message &stepTitle)
 {
     return {.id = QStringLiteral("action.waybackSkipped"),
             .severity = Severity::Warning,
-            .text = Message::tr("The recovery step “%1” was skipped because it requires the lease. "
-                                "Run it manually if it is still needed.",
+            .text = Message::tr("The recovery step “%1” was skipped because the action lock was "
+                                "lost. Run it manually if it is still needed.",
                                 {MessageList{stepTitle}})};
 }
 

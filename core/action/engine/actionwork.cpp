@@ -288,11 +288,10 @@ std::optional<Outcome> ActionWork::unbegun(int index, const ActionPlan &plan)
     if (m_gate->cancelled() || (info.pointOfNoReturn && !m_gate->commit()))
         return Outcome{OutcomeKind::Cancelled, index, {}};
     if (m_gate->stopsBetween() && info.mayBeLeftOut)
-        return Outcome{
-            OutcomeKind::Cancelled, index,
-            error(ErrorKind::Cancelled,
-                  Message::tr(
-                      "Stopped on request before this step. Completed steps are not rolled back"))};
+        return Outcome{OutcomeKind::Cancelled, index,
+                       error(ErrorKind::Cancelled,
+                             Message::tr("The action was cancelled before this step. Completed "
+                                         "steps are not rolled back"))};
     if (m_gate->unwatched())
         return noLongerWatched(index);
     // Half of an action is worse than one that the journal cannot follow to its end.

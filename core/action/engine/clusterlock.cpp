@@ -221,8 +221,8 @@ Expected<void> ClusterLock::renewAndWait(QObject &main, ActionReach &reach,
     if (m_state->isInDoubt())
         return failure(
             ErrorKind::Unreachable,
-            Message::tr("Binôme stopped the action because no node confirmed its lease after the "
-                        "computer resumed from sleep. Check the cluster before you continue."));
+            Message::tr("Binôme stopped the action because its lock could not be verified after "
+                        "the computer resumed from sleep. Check the cluster before you continue."));
     return {};
 }
 

@@ -95,11 +95,11 @@ std::optional<Error> LeaseState::loss() const
         return Error{
             ErrorKind::Refused,
             Message::tr("Binôme stopped the action because another instance or an administrator "
-                        "removed its lease on %1. Check the cluster before you continue.",
+                        "removed its lock on %1. Check the cluster before you continue.",
                         {m_lostOn.text()})};
     return Error{ErrorKind::Refused,
-                 Message::tr("Binôme stopped the action because %1 took over the lease on %2. "
-                             "Check the cluster before you continue.",
+                 Message::tr("Binôme stopped the action because %1 took over the action lock on "
+                             "%2. Check the cluster before you continue.",
                              {m_lostTo, m_lostOn.text()})};
 }
 

@@ -32,13 +32,12 @@ void checkDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sn
                     rule);
     case PowerProof::NotTold:
         plan.confirmation.expected = QStringLiteral("absolutely ") + node.text();
-        return addFinding(
-            plan, Severity::Error, "dead.attested",
-            Message::tr(
-                "No BMC reports the power state of %1. You confirm that you have seen it powered "
-                "off or unplugged. If it is still running, both nodes will write to the same disks",
-                name),
-            rule);
+        return addFinding(plan, Severity::Error, "dead.attested",
+                          Message::tr("The power state of %1 is unknown. Continue only if you have "
+                                      "verified that it is powered off or unplugged. If it is "
+                                      "still running, both nodes will write to the same disks",
+                                      name),
+                          rule);
     }
 }
 

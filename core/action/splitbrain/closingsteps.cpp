@@ -93,7 +93,7 @@ Expected<void> waitingGuestsAreVisible(const Repair &repair, const ClusterSnapsh
         if (!firstWith(versions, &SavedVersion::owner, CopyOwner{.guest = guest.id})
             && !isRunningAnywhere(guest.id, now))
             return unseen(Message::tr(
-                "Guest %1 does not require a saved copy. Finish the repair to restart the guest.",
+                "Guest %1 has no saved copy to restore. Finish the repair to restart the guest.",
                 {QString::number(guest.id)}));
     }
     return {};
@@ -113,7 +113,7 @@ Step finishStep(const Repair &repair)
                 finishRecord(*record, [](int) { return false; });
         });
     };
-    return recordStep(Message::tr("Check the connection and record the end of the repair"),
+    return recordStep(Message::tr("Check the connection and mark the repair as complete"),
                       repair.nodes(), QList{repair.record} + repair.earlier, finish);
 }
 } // namespace

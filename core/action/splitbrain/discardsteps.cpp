@@ -165,8 +165,8 @@ Step recordDiscardStep(const Repair &repair)
     const Condition ready
         = both(seesReadyToDiscard(repair), seesVictimAtMost(repair, DiskState::Outdated));
     Step step
-        = recordStep(Message::tr("Record the start of the overwrite"), repair.nodes(),
-                     {repair.record}, [repair, ready](Shell &shell) {
+        = recordStep(Message::tr("Mark the resync as started"), repair.nodes(), {repair.record},
+                     [repair, ready](Shell &shell) {
                          return confirmCondition(shell, ready)
                              .and_then([&] { return isSameSplit(shell, repair); })
                              .map([&repair] { repair.record->stage = RepairStage::Discarding; });

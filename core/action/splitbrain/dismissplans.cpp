@@ -69,7 +69,7 @@ ActionPlan planDrop(const CopyRequest &request, const ClusterSnapshot &snapshot)
         describeDrop(plan, version, request, snapshot);
     if (!hasSplitBrain(request.owner.guest, snapshot))
         chooseRestart(plan, decision, {}, snapshot);
-    plan.steps = concludingSteps(decision, Message::tr("Record the copy as dropped"), noUpdate);
+    plan.steps = concludingSteps(decision, Message::tr("Mark the saved copy as dropped"), noUpdate);
     plan.steps.front().info.pointOfNoReturn = true;
     return plan;
 }

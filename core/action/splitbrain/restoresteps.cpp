@@ -219,7 +219,7 @@ Step saveReplacedStep(const Restore &restore, const SavedVolume &saved, const QS
 
 Step beginWritingStep(const Restore &restore, const SharedFindings &found)
 {
-    Step step = recordStep(Message::tr("Record the start of the restore"), restore.decision.nodes,
+    Step step = recordStep(Message::tr("Mark the restore as started"), restore.decision.nodes,
                            restore.decision.records, [restore, found](Shell &shell) {
                                return confirmUnused(shell, restore, *found).map([&restore] {
                                    changeCopies(restore.decision,
@@ -381,7 +381,7 @@ std::vector<Step> restoreSteps(const Restore &restore)
             .and_then([&] { return confirmReplicated(shell, restore); })
             .and_then([&] { return supersedeOtherCopies(restore); });
     };
-    const Message title = Message::tr("Record the end of the restore");
+    const Message title = Message::tr("Mark the restore as complete");
     append(steps, concludingSteps(restore.decision, title, conclude));
     return steps;
 }

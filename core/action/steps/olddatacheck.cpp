@@ -163,13 +163,13 @@ void reportFound(ActionPlan &plan, Found found, const QStringList &guests, const
     }
     const bool answering = answers(snapshot.machines.value(start.there.node));
     tell(answering ? Severity::Blocker : Severity::Error, "copy.older",
-         answering ? QT_TRANSLATE_NOOP("Core",
-                                       "%1 would start on %2 with %3, without the changes that %4 "
-                                       "has since written to %5. Connect %5 first")
-                   : QT_TRANSLATE_NOOP(
-                       "Core",
-                       "%1 would start on %2 with %3, without the changes that %4 has since "
-                       "written to %5. If %4 rejoins, only one of the two copies can be kept"),
+         answering
+             ? QT_TRANSLATE_NOOP("Core",
+                                 "%1 would start on %2 with %3. Later writes by %4 to %5 would be "
+                                 "missing. Connect %5 first")
+             : QT_TRANSLATE_NOOP("Core",
+                                 "%1 would start on %2 with %3. Later writes by %4 to %5 would be "
+                                 "missing. If %4 rejoins, only one of the two copies can be kept"),
          {names, here, dataOf(start.view, snapshot), there, resource});
 }
 

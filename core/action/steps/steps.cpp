@@ -246,8 +246,8 @@ Step provenByAnswer(Step step)
     };
     step.verify = [lost, see = step.verify](Shell &shell) -> Expected<void> {
         if (*lost)
-            return unseen(Message::tr("the result cannot be confirmed, because the state was the "
-                                      "same before the command"));
+            return unseen(Message::tr("the result cannot be confirmed, because the cluster was "
+                                      "already in the expected state"));
         return see(shell);
     };
     return step;

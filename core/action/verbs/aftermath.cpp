@@ -69,7 +69,7 @@ Message fencing(const Verb &verb, const ClusterSnapshot &snapshot)
             continue;
         if (*waits)
             return Message::tr(
-                "%1 is still waiting for a node to be fenced: nothing was acknowledged",
+                "The acknowledgement had no effect: %1 is still waiting for a node to be fenced",
                 {machine.name.text()});
         knows = machine.name;
     }
@@ -234,7 +234,7 @@ Message openDecisions(const Verb &verb, const ClusterSnapshot &snapshot)
     if (tellersOf(snapshot, &Machine::repairRecords).empty())
         return Message::tr("the repair records could not be read");
     const Message open = notices(verb, snapshot);
-    return open.isEmpty() ? Message::tr("no other decision is pending") : open;
+    return open.isEmpty() ? Message::tr("no other action is required") : open;
 }
 
 Message guestIfAny(const Verb &verb, const ClusterSnapshot &snapshot)

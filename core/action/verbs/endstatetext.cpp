@@ -53,7 +53,7 @@ Message membersText(const EndState &end)
     }
     const QString names = members.join(QStringLiteral(", "));
     if (open.isEmpty())
-        return members.isEmpty() ? Message::tr("no member") : message("%1", {names});
+        return members.isEmpty() ? Message::tr("no members") : message("%1", {names});
     if (members.isEmpty())
         return notPredicted();
     return Message::tr("%1 (not predicted: %2)", {names, open.join(QStringLiteral(", "))});

@@ -153,9 +153,10 @@ void checkVictim(const SetupState &state, const NodeName &victim, ActionPlan &pl
               Message::tr("%1 also runs %2. Move these resources to the other node first.",
                           {victim.text(), others.join(u", ")}));
     if (survey.has("container") || !survey.has("boot-id"))
-        block(
-            plan, "setup.drill.container",
-            Message::tr("%1 has no kernel of its own, so it cannot be crashed.", {victim.text()}));
+        block(plan, "setup.drill.container",
+              Message::tr("A kernel crash cannot be triggered on %1, because it is a container or "
+                          "reports no boot ID.",
+                          {victim.text()}));
 }
 
 // A drill that is expected to fail would only cause an outage.
@@ -189,8 +190,8 @@ void planDrill(const StageRequest &request, ActionPlan &plan)
             numberOfName(guest.cloneId()),
             {.kind = GuestChangeKind::Restarts, .name = guest.cloneId(), .to = survivor});
     warn(plan, "setup.drill.crash",
-         Message::tr("The kernel of %1 will be crashed on purpose. %2 loses its unsaved data, as "
-                     "in a power failure.",
+         Message::tr("A kernel crash will be triggered on %1. %2 will lose any unsaved data, as in "
+                     "a power failure.",
                      {victim.text(), guest.name}));
     checkVictim(state, victim, plan);
     requireFailover(request.snapshot, victim, guest.name, plan);

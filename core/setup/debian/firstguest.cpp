@@ -13,8 +13,8 @@ Setting primariesSetting()
     return {.key = "drbdPrimaries",
             .label = Message::tr("DRBD mode"),
             .defaultValue = "two",
-            .choices = {{"two", Message::tr("Two Primaries: live migration")},
-                        {"one", Message::tr("One Primary: a move restarts the guest")}}};
+            .choices = {{"two", Message::tr("Dual-primary (live migration)")},
+                        {"one", Message::tr("Single-primary (no live migration)")}}};
 }
 
 FirstGuest::FirstGuest(const SetupSpec &spec)

@@ -131,7 +131,7 @@ StageReport checkGuest(const SetupState &state)
                     Message::tr("Without a bridge, the guest has no network interface."));
     if (guest.image.isEmpty() && state.of(state.spec.nodes[0].name).has("volume-blank"))
         report.warn("setup.guest.blank",
-                    Message::tr("Without an image, the guest has no operating system to start."));
+                    Message::tr("Without an image, the guest has no operating system to boot."));
     return report.concluded(StageState::Ready, Message::tr("Guest not created"));
 }
 
@@ -201,14 +201,15 @@ std::vector<Step> allGuestSteps(const SetupSpec &spec)
 
 Stage debianGuestStage()
 {
-    return {.id = "guest",
-            .title = Message::tr("First guest"),
-            .purpose = Message::tr("Creates a libvirt guest on the replicated disk and puts it "
-                                   "under Pacemaker."),
-            .check = checkGuest,
-            .plan = planGuest,
-            .undo = undoGuest,
-            .allSteps = allGuestSteps,
-            .settings = {guestMemorySetting(), guestBridgeSetting(), guestImageSetting()}};
+    return {
+        .id = "guest",
+        .title = Message::tr("First guest"),
+        .purpose = Message::tr(
+            "Creates a libvirt guest on the replicated disk and adds it as a Pacemaker resource."),
+        .check = checkGuest,
+        .plan = planGuest,
+        .undo = undoGuest,
+        .allSteps = allGuestSteps,
+        .settings = {guestMemorySetting(), guestBridgeSetting(), guestImageSetting()}};
 }
 } // namespace Core

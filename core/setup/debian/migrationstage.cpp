@@ -137,8 +137,8 @@ Stage debianMigrationStage()
 {
     return {.id = "migration",
             .title = Message::tr("Live migration"),
-            .purpose = Message::tr("Lets the nodes log in to each other over the replication "
-                                   "link, then migrates the guest in each direction."),
+            .purpose = Message::tr("Sets up SSH between the nodes over the replication link, then "
+                                   "migrates the guest in each direction."),
             .check = checkMigration,
             .plan = planMigration,
             .undo = undoMigration,

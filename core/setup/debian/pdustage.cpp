@@ -77,7 +77,7 @@ StageReport checkPdu(const SetupState &state)
     }
     const QList<NodeName> nodes = state.spec.nodeNames();
     if (pduTestRecord(state.spec, nodes[0]) == pduTestRecord(state.spec, nodes[1]))
-        report.block("setup.pdu.same", Message::tr("Both nodes have the same outlet."));
+        report.block("setup.pdu.same", Message::tr("The same outlet is specified for both nodes."));
     if (report.needsPasswords)
         return report.concluded(StageState::Ready, Message::tr("PDU login not configured"));
     if (const NodeName victim = nextOutlet(state); !victim.isEmpty())
@@ -103,8 +103,8 @@ void planPdu(const StageRequest &request, ActionPlan &plan)
     plan.title = Message::tr("Test the outlet of %1", {victim.text()});
     prepareFenceTest(state, victim, plan);
     warn(plan, "setup.pdu.cable",
-         Message::tr("Follow the power cable first: if outlet %1 is not the one of %2, another "
-                     "device loses power.",
+         Message::tr("Check the cabling first. If outlet %1 does not supply %2, another device "
+                     "will lose power.",
                      {state.spec.node(victim).settings[pduOutletSetting()], victim.text()}));
     plan.steps = pduTestSteps(state.spec, victim, state.of(victim).value("boot-id"),
                               firstLevelOf(state, victim).value(0));

@@ -64,8 +64,8 @@ void checkGuestSettings(const GuestSettings &settings, const NodeName &peer,
     }
     if (!settings.devices.isEmpty())
         report.warn("setup.guest.devices",
-                    Message::tr("The guest uses devices of its node (%1). It starts on %2 only if "
-                                "they exist there too.",
+                    Message::tr("The guest uses host devices (%1). It can only start on %2 if the "
+                                "same devices exist there.",
                                 {settings.devices.join(u", "), peer.text()}));
     const Bytes available = fromKiB(survey.value("free-memory").left(12).toLongLong());
     if (settings.memory && available.value > 0 && available < *settings.memory)

@@ -72,8 +72,10 @@ void checkNewVm(const SetupState &state, StageReport &report)
     const QString image = spec.settings[guestImageSetting()];
     const Bytes imageSize{state.of(home).value("image-size").toLongLong()};
     if (image.isEmpty())
-        report.warn("setup.guest.empty",
-                    Message::tr("No image was entered, so the VM will have no operating system."));
+        report.warn(
+            "setup.guest.empty",
+            Message::tr(
+                "No installation image is specified, so the VM will have no operating system."));
     else if (imageSize.value <= 0)
         report.block("setup.guest.image",
                      Message::tr("%1 cannot read the image %2. Enter a path on that node, or a "

@@ -110,8 +110,8 @@ StageReport pveClusterReport(const SetupState &state)
         checkJoiningNode(state, joining, report);
     } else if (!state.isPairUp() && !report.isBlocked()) {
         report.block("setup.pve.offline",
-                     Message::tr("The cluster exists, but a node is not online in it. Check "
-                                 "“systemctl status corosync pve-cluster” on both nodes."));
+                     Message::tr("The cluster exists, but a node is offline. Check “systemctl "
+                                 "status corosync pve-cluster” on both nodes."));
     }
     if (pveServersStage().check(state).state != StageState::Done
         || networkStage().check(state).state != StageState::Done)
@@ -134,9 +134,10 @@ void planPveCluster(const StageRequest &request, ActionPlan &plan)
     plan.confirmation = {ConfirmationKind::TypeName, joining.text(), false};
     plan.changes.nodes.insert(joining, NodeChange::Joins);
     warn(plan, "setup.pve.join",
-         Message::tr("%1 loses its storages, users, firewall rules and root's authorized SSH keys, "
-                     "and gets those of %2. The only way back is to reinstall %1.",
-                     {joining.text(), founder.text()}));
+         Message::tr(
+             "The storage configuration, users, firewall rules and root's authorized SSH keys on "
+             "%1 will be replaced with those of %2. This can only be undone by reinstalling %1.",
+             {joining.text(), founder.text()}));
     plan.steps = pveJoinSteps(state, founder);
 }
 } // namespace
@@ -147,7 +148,7 @@ Stage pveClusterStage()
         .id = "cluster",
         .title = Message::tr("Cluster"),
         .purpose = Message::tr("Creates the cluster on one node and joins the other, which must "
-                               "have no guests. A running cluster gets its second link."),
+                               "have no guests. On an existing cluster, adds the second link."),
         .check
         = [](const SetupState &state) { return pveReadiness(state, pveClusterReport(state)); },
         .plan = planPveCluster,

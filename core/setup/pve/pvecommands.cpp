@@ -70,7 +70,7 @@ Step pveForgetStep(const SetupSpec &spec, const QStringList &names)
         tests.append({spec.nodes[1].name, commandLine({u"test"_s, u"!"_s, u"-e"_s, paths.last()}),
                       Message::tr("%1 was not removed. Check the quorum.", {paths.last()})});
     }
-    return testedStep({.title = Message::tr("Remove the record from the cluster")},
+    return testedStep({.title = Message::tr("Remove the stored setup status from the cluster")},
                       {{spec.nodes[0].name, commandLine(QStringList{u"rm"_s, u"-f"_s} + paths)}},
                       tests);
 }

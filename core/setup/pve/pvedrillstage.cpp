@@ -94,8 +94,8 @@ void planPveDrill(const StageRequest &request, ActionPlan &plan)
     plan.confirmation = {ConfirmationKind::TypeName, victim, false};
     plan.changes.nodes.insert(guest.node, NodeChange::Joins);
     warn(plan, "setup.drill.reset",
-         Message::tr("%1 is reset without a shutdown. Guest %2 crashes, and loses the changes that "
-                     "were not yet written and replicated.",
+         Message::tr("%1 will be reset without a clean shutdown. Guest %2 will lose any data that "
+                     "has not been replicated.",
                      {victim, guest.idText()}));
     checkRecovery(guest, state.spec.peerOf(guest.node).name, request.snapshot, plan);
     plan.steps = pveDrillSteps(state.spec, replicatedGuestOf(guest, state),

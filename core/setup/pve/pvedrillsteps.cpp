@@ -103,19 +103,20 @@ Step rejoinStep(const NodeName &victim, const NodeName &survivor, const QString 
 {
     const StateTest booted{
         victim, visibleScript(R"(! grep -xF "$1" /proc/sys/kernel/random/boot_id)", {bootId}),
-        Message::tr("%1 has not come back from its reset. Check its console.", {victim.text()})};
+        Message::tr("%1 did not respond after the reset. Check its console.", {victim.text()})};
     const Message apart = Message::tr("%1 has not rejoined the cluster. Check “systemctl status "
                                       "corosync corosync-qdevice” there.",
                                       {victim.text()});
     const Command votes = visibleScript(threeVotesScript);
-    Step step = testedStep(
-        {.title = Message::tr("Wait for %1 to boot, and let it rejoin", {victim.text()}),
-         .timeout = 20min,
-         .mayStopWatching = true},
-        {{victim, visibleScript(releaseScript, {holdPath})}},
-        {{survivor, votes, apart},
-         {victim, votes, apart},
-         {victim, visibleScript(R"(grep '"quorate": 1' /etc/pve/.members)"), apart}});
+    Step step
+        = testedStep({.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster",
+                                           {victim.text()}),
+                      .timeout = 20min,
+                      .mayStopWatching = true},
+                     {{victim, visibleScript(releaseScript, {holdPath})}},
+                     {{survivor, votes, apart},
+                      {victim, votes, apart},
+                      {victim, visibleScript(R"(grep '"quorate": 1' /etc/pve/.members)"), apart}});
     step.execute = [booted, release = step.execute](Shell &shell) {
         return awaitTests(shell, {booted}).and_then([&] { return release(shell); });
     };

@@ -51,8 +51,8 @@ StageReport waitingForCommand(const NodeName &node, StageReport report)
     for (Finding &finding : report.findings)
         finding.severity = std::min(finding.severity, Severity::Warning);
     report.note("setup.pve.busy",
-                Message::tr("%1 is still running a command of an earlier plan. To follow it, run "
-                            "“journalctl -fu binome-setup” there.",
+                Message::tr("A command from an earlier setup run is still running on %1. To view "
+                            "its output, run “journalctl -fu binome-setup” on that node.",
                             {node.text()}));
     return report.concluded(StageState::Waiting, Message::tr("A command is still running"));
 }

@@ -174,7 +174,7 @@ void undoPveGuest(const StageRequest &request, ActionPlan &plan)
     plan.title = Message::tr("Remove guest %1 from HA and replication", {guest->idText()});
     plan.confirmation = {ConfirmationKind::TypeName, guest->idText(), false};
     plan.changes.failoverUnpredicted = true;
-    note(plan, "setup.guest.kept", Message::tr("The guest and its own disks are kept."));
+    note(plan, "setup.guest.kept", Message::tr("The guest and its original disks are kept."));
 }
 
 std::vector<Step> allPveGuestSteps(const SetupSpec &spec)

@@ -53,7 +53,7 @@ Step createStep(const SetupSpec &spec, const SetupNode &founder)
 Step regainQuorumStep(const NodeName &founder)
 {
     return testedStep(
-        {.title = Message::tr("Restore quorum on %1 for the join", {founder.text()})},
+        {.title = Message::tr("Restore quorum on %1 before joining", {founder.text()})},
         {{founder, commandLine({u"pvecm"_s, u"expected"_s, u"1"_s})}},
         {{founder, visibleScript(quorateScript),
           Message::tr("%1 has no quorum. Check “journalctl -u corosync -u pve-cluster” there.",

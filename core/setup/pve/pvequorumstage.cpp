@@ -39,8 +39,9 @@ StageReport checkPveQuorum(const SetupState &state)
 Stage pveQuorumStage()
 {
     Stage stage = quorumStage();
-    stage.purpose = Message::tr("A third machine provides the vote that lets one node continue "
-                                "alone. HA requires it. Guests keep running while it is added.");
+    stage.purpose = Message::tr(
+        "A quorum server provides a third vote, so that the cluster keeps quorum when a node "
+        "fails. HA requires this vote. Guests keep running while the server is added.");
     stage.check = checkPveQuorum;
     stage.allSteps
         = [](const SetupSpec &spec) { return allQuorumSteps(spec, CorosyncHome::Pmxcfs); };

@@ -15,7 +15,7 @@ void checkPveServer(const SetupState &state, const NodeName &node, StageReport &
     const QString hostname = survey.value("hostname").section(u'.', 0, 0);
     if (hostname != node.text())
         report.block("setup.hostname",
-                     Message::tr("Proxmox VE calls this node “%2”, but the profile calls it %1. "
+                     Message::tr("This node is named “%2” in Proxmox VE, but %1 in the profile. "
                                  "Rename the node in the profile.",
                                  {node.text(), hostname}));
     else if (survey.interfaceWith(survey.value("own-address")).isEmpty())

@@ -25,8 +25,8 @@ void checkWatchdogOf(const SetupState &state, const NodeName &node, StageReport 
     const QString device = survey.value("watchdog");
     if (survey.has("watchdog-noboot") && (device.isEmpty() || device == u"Software Watchdog"))
         report.block("setup.watchdog.noboot",
-                     Message::tr("The watchdog of %1 would not reset it. Remove soft_noboot from "
-                                 "/etc/modprobe.d, and reboot the node.",
+                     Message::tr("The watchdog on %1 is configured not to reset the node. Remove "
+                                 "soft_noboot from /etc/modprobe.d, and reboot the node.",
                                  {node.text()}));
 }
 

@@ -28,9 +28,8 @@ const Setting netmaskSetting{.key = "bmcNetmask",
 const Setting addressSetting{.key = "bmcAddress",
                              .label = Message::tr("Existing BMC address"),
                              .defaultValue = "keep",
-                             .choices
-                             = {{"keep", Message::tr("Never replace it")},
-                                {"replace", Message::tr("Replace it, as the article does")}}};
+                             .choices = {{"keep", Message::tr("Keep the address")},
+                                         {"replace", Message::tr("Replace the address")}}};
 
 QMap<int, QString> usersOf(const MachineSurvey &survey)
 {
@@ -71,7 +70,7 @@ ipmitool lan set "$1" ipaddr "$2" && ipmitool lan set "$1" netmask "$3")";
         {{node.name, visibleScript(script, arguments)}},
         {{node.name,
           visibleScript(R"(ipmitool lan print "$1" | grep -x "IP Address  *: $2")", arguments),
-          Message::tr("The BMC of %1 did not take the new settings. Restart it with “ipmitool mc "
+          Message::tr("The BMC of %1 did not apply the new settings. Restart it with “ipmitool mc "
                       "reset cold”.",
                       {node.name.text()})}});
 }
@@ -94,7 +93,7 @@ ipmitool channel setaccess "$1" "$2" ipmi=on link=on privilege=3)";
          {node.name, visibleScript(script, {channel, slot})}},
         {{node.name,
           visibleScript(R"(ipmitool user list "$1" | grep "^$2 .*OPERATOR")", {channel, slot}),
-          Message::tr("The BMC of %1 did not take the new settings. Restart it with “ipmitool mc "
+          Message::tr("The BMC of %1 did not apply the new settings. Restart it with “ipmitool mc "
                       "reset cold”.",
                       {node.name.text()})}});
 }
@@ -147,10 +146,9 @@ void checkBmc(const SetupState &state, const SetupNode &node, StageReport &repor
             Message::tr("The address %1 is already in use. Give the BMC of %2 its own address.",
                         {node.bmcHost, node.name.text()}));
     if (slotFor(state, node) < 0)
-        report.block(
-            "setup.bmc.full",
-            Message::tr("The BMC of %1 has no room for another user. Enter an existing one.",
-                        {node.name.text()}));
+        report.block("setup.bmc.full",
+                     Message::tr("The BMC of %1 has no free user slot. Enter an existing user.",
+                                 {node.name.text()}));
     else if (slotFor(state, node) > 0)
         report.note("setup.bmc.new",
                     Message::tr("Setup creates the user %1 on the BMC of %2. Choose its password.",
@@ -160,11 +158,10 @@ void checkBmc(const SetupState &state, const SetupNode &node, StageReport &repor
                     Message::tr("The user %1 exists on the BMC of %2. Enter its current password.",
                                 {node.bmcUser, node.name.text()}));
     if (node.bmcUser == u"root")
-        report.warn(
-            "setup.bmc.root",
-            Message::tr(
-                "The password of the BMC's root user will be stored in cluster.conf. Enter "
-                "a new name instead, and setup creates a user that can only control the power."));
+        report.warn("setup.bmc.root",
+                    Message::tr("The password of the BMC's root user will be stored in "
+                                "cluster.conf. To avoid this, enter a new user name. Setup will "
+                                "create that user with power control privileges only."));
 }
 
 std::vector<Step> bmcSteps(const SetupState &state, const SetupNode &node, const Password &password)
@@ -176,7 +173,7 @@ std::vector<Step> bmcSteps(const SetupState &state, const SetupNode &node, const
     if (needsAddress(state, node))
         steps.push_back(addressStep(state.spec, node, channel));
     if (const int slot = slotFor(state, node); slot > 0) {
-        steps.push_back(recordStep(Message::tr("Record the start of this stage"), {node.name},
+        steps.push_back(recordStep(Message::tr("Mark this stage as started"), {node.name},
                                    u"bmc-user"_s, QString::number(slot)));
         steps.push_back(userStep(node, channel, QString::number(slot), password));
     }

@@ -81,17 +81,17 @@ StageReport checkCman(const SetupState &state)
         if (state.of(second).has("guest"))
             report.block(
                 "setup.cluster.guests",
-                Message::tr("%1 has guests, whose configuration it would lose by joining: %2. "
-                            "Back them up and remove them first.",
+                Message::tr("Joining the cluster would delete the configuration of these guests on "
+                            "%1: %2. Back them up and remove them first.",
                             {second.text(), state.of(second).values("guest").join(u", ")}));
-        return report.concluded(StageState::Ready, Message::tr("Cluster to create"));
+        return report.concluded(StageState::Ready, Message::tr("Cluster not created"));
     }
     if (!state.of(first).has("cluster-conf")
         || (cmanOf(state.of(first)) && cmanOf(state.of(second))))
         report.block("setup.cluster.apart",
-                     Message::tr("The nodes do not form one cluster. Check that the network passes "
-                                 "multicast, and compare cluster.conf on both."));
-    return report.concluded(StageState::Ready, Message::tr("Cluster services to start"));
+                     Message::tr("The nodes have not formed a cluster. Check that multicast works "
+                                 "on the network, and compare cluster.conf on both nodes."));
+    return report.concluded(StageState::Ready, Message::tr("Services not started"));
 }
 
 Step createStep(const SetupSpec &spec)
@@ -197,11 +197,11 @@ void planCman(const StageRequest &request, ActionPlan &plan)
         return;
     plan.title = Message::tr("Create the cluster %1", {state.spec.clusterName});
     plan.confirmation = {ConfirmationKind::TypeName, second.text(), false};
-    warn(
-        plan, "setup.cluster.join",
-        Message::tr("%1 will lose its own /etc/pve, including users, storage and root's authorized "
-                    "SSH keys, and take those of %2. This cannot be undone.",
-                    {second.text(), state.spec.nodes[0].name.text()}));
+    warn(plan, "setup.cluster.join",
+         Message::tr(
+             "The contents of /etc/pve on %1, including users, storage and root's authorized SSH "
+             "keys, will be replaced with those of %2. This cannot be undone.",
+             {second.text(), state.spec.nodes[0].name.text()}));
     warn(plan, "setup.cluster.quorum",
          Message::tr("%1 loses quorum for a few seconds while %2 joins. Its guests keep running.",
                      {state.spec.nodes[0].name.text(), second.text()}));

@@ -74,10 +74,10 @@ exit 7
 Setting drbdPolicySetting()
 {
     return {.key = "drbdFencing",
-            .label = Message::tr("When replication is cut"),
+            .label = Message::tr("If the replication link fails"),
             .defaultValue = "stonith",
             .choices = {{"stonith", Message::tr("Fence one node (recommended)")},
-                        {"none", Message::tr("Keep writing on both, as in the article")}}};
+                        {"none", Message::tr("Keep writing on both nodes (split-brain risk)")}}};
 }
 
 bool usesDrbdFencing(const SetupSpec &spec)

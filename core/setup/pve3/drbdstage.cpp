@@ -65,10 +65,11 @@ StageReport checkSharedResources(const SetupState &state)
         resources << resource;
         if (replicaStateOf(state, resource) == ReplicaState::InSync
             && !isDualPrimary(state, resource))
-            report.block("setup.drbd.degraded",
-                         Message::tr("%1 is not replicated between two Primary nodes. Repair it on "
-                                     "the Replication page.",
-                                     {resource}));
+            report.block(
+                "setup.drbd.degraded",
+                Message::tr(
+                    "%1 is not connected in dual-primary mode. Repair it on the Replication page.",
+                    {resource}));
     }
     return checkReplicas(state, resources, report, Message::tr("r1 and r2, dual-primary"));
 }
@@ -143,10 +144,11 @@ StageReport checkDrbd(const SetupState &state)
             Message::tr("A storage named drbd1 or drbd2 already exists. Remove it first."));
     checkNewStorage(state, report);
     if (mustConnectFirst(state))
-        return report.concluded(StageState::Ready, Message::tr("DRBD resources to connect"));
+        return report.concluded(StageState::Ready, Message::tr("DRBD resources not connected"));
     return report.concluded(StageState::Ready,
-                            nodesToPartition(state).isEmpty() ? Message::tr("Storage to complete")
-                                                              : Message::tr("Storage to create"));
+                            nodesToPartition(state).isEmpty()
+                                ? Message::tr("Storage setup incomplete")
+                                : Message::tr("Storage not created"));
 }
 
 std::vector<Step> allDrbdSteps(const SetupSpec &spec)

@@ -76,8 +76,8 @@ StageReport checkOtherDevices(const SetupState &state)
     else if (!isInDomain(state))
         report.warn("setup.fence.domain", outside);
     report.warn("setup.fence.existing",
-                Message::tr("These fence devices were not created by setup, which has not tested "
-                            "them. Test each one with the Fence action."));
+                Message::tr("Setup did not create or test these fence devices. Test each one with "
+                            "the Fence action."));
     return report.concluded(StageState::Done, Message::tr("Existing devices, not tested"));
 }
 
@@ -111,11 +111,11 @@ StageReport checkOwnDevices(const SetupState &state)
                             {node.name.text()}));
     }
     if (!isInDomain(state))
-        return report.concluded(StageState::Ready, Message::tr("Fence domain to join"));
+        return report.concluded(StageState::Ready, Message::tr("Fence domain not joined"));
     if (const NodeName victim = untestedNode(state); !victim.isEmpty())
         return report.concluded(StageState::Ready,
-                                Message::tr("Fence test of %1 to run", {victim.text()}));
-    return report.concluded(StageState::Done, Message::tr("IPMI, tested both ways"));
+                                Message::tr("Fencing of %1 not tested", {victim.text()}));
+    return report.concluded(StageState::Done, Message::tr("IPMI tested on both nodes"));
 }
 
 StageReport checkIpmi(const SetupState &state)
@@ -134,9 +134,9 @@ StageReport checkIpmi(const SetupState &state)
             checkBmc(state, node, report);
     }
     if (!nodesWithoutDriver(state).isEmpty())
-        return report.concluded(StageState::Ready, Message::tr("IPMI driver to load"));
+        return report.concluded(StageState::Ready, Message::tr("IPMI driver not loaded"));
     report.needsPasswords = true;
-    return report.concluded(StageState::Ready, Message::tr("Fence devices to configure"));
+    return report.concluded(StageState::Ready, Message::tr("Fencing not configured"));
 }
 
 Step joinDomainStep(const SetupSpec &spec)
@@ -150,8 +150,7 @@ Step joinDomainStep(const SetupSpec &spec)
 
 Step forgetTestsStep(const SetupSpec &spec)
 {
-    return recordStep(Message::tr("Delete the record of the tests"), spec.nodeNames(),
-                      u"fence-test"_s, {});
+    return recordStep(Message::tr("Clear the test results"), spec.nodeNames(), u"fence-test"_s, {});
 }
 
 void addDeviceSteps(const SetupState &state, const BmcPasswords &passwords, ActionPlan &plan)
@@ -183,7 +182,7 @@ std::vector<Step> testSteps(const SetupState &state, const NodeName &victim)
         victim,
         visibleScript(R"(! grep -Fx "$1" /proc/sys/kernel/random/boot_id)",
                       {state.of(victim).value("boot-id")}),
-        Message::tr("%1 has not come back from a reboot. Check its console.", {name})};
+        Message::tr("%1 did not respond after rebooting. Check its console.", {name})};
     return {proveBmcsStep(state.spec, storedPasswords(state)),
             testedStep({.title = Message::tr("Fence %1 and wait for it to rejoin", {name}),
                         .timeout = 15min,
@@ -191,7 +190,7 @@ std::vector<Step> testSteps(const SetupState &state, const NodeName &victim)
                         .mayStopWatching = true},
                        {{peer, commandLine({u"fence_node"_s, name})}},
                        {hasRebooted, seesBothNodes(victim), seesDomain(victim), seesDomain(peer)}),
-            recordStep(Message::tr("Record the test"), {peer}, u"fence-test"_s,
+            recordStep(Message::tr("Record the test result"), {peer}, u"fence-test"_s,
                        fenceTestRecord(state.spec.node(victim)))};
 }
 
@@ -254,7 +253,7 @@ void undoIpmi(const StageRequest &request, ActionPlan &plan)
     if (config.quorumDisk || !config.haGuests.isEmpty() || isRecorded(state, u"storage"_s)
         || state.of(state.spec.nodes[0].name).has("unmanaged-data"))
         block(plan, "setup.fence.needed",
-              Message::tr("The cluster has resources, and they require fencing."));
+              Message::tr("Fencing is required while the cluster has resources."));
     const QList<NodeName> nodes = state.spec.nodeNames();
     constexpr auto leave = R"(sed -i '/^FENCE_JOIN=/d' /etc/default/redhat-cluster-pve || exit
 ! fence_tool ls | grep -q '^members' || fence_tool leave -w 30)";
@@ -311,8 +310,7 @@ Stage ipmiStage()
 {
     return {.id = "fencing",
             .title = Message::tr("Fencing"),
-            .purpose = Message::tr("Lets each node power off the other through its BMC. Each node "
-                                   "is then fenced once as a test."),
+            .purpose = Message::tr("Configures IPMI fencing, then tests it once on each node."),
             .check = checkIpmi,
             .plan = planIpmi,
             .undo = undoIpmi,

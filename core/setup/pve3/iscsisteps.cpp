@@ -167,7 +167,7 @@ std::vector<Step> quorumDiskRemovalSteps(const SetupState &state)
             {{server,
               visibleScript(unexportScript, {target, targetFileOf(spec), targetImageOf(spec)})}},
             {{server, visibleScript(R"(! test -e "$1")", {targetImageOf(spec)}),
-              Message::tr("%1 still has the quorum disk.", {server.text()})}}));
+              Message::tr("The quorum disk still exists on %1.", {server.text()})}}));
     return steps;
 }
 } // namespace Core::Pve3

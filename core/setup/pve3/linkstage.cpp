@@ -85,7 +85,7 @@ StageReport checkLinks(const SetupState &state)
                 Message::tr("%1 has pending network changes, which would replace the address at "
                             "the next boot. Apply or revert them in Proxmox VE first.",
                             {node.name.text()}));
-        report = report.concluded(StageState::Ready, Message::tr("Replication link to configure"));
+        report = report.concluded(StageState::Ready, Message::tr("Replication link missing"));
     }
     return report;
 }
@@ -96,7 +96,7 @@ void planLinks(const StageRequest &request, ActionPlan &plan)
     for (const SetupNode &node : request.state.spec.nodes) {
         if (!needsSaving(request.state, node))
             continue;
-        plan.steps.push_back(recordStep(Message::tr("Record the start of this stage"), {node.name},
+        plan.steps.push_back(recordStep(Message::tr("Mark this stage as started"), {node.name},
                                         u"link"_s, linkRecord(node)));
         plan.steps.push_back(saveLinkStep(request.state, node));
     }
@@ -122,7 +122,7 @@ void addLinkRemoval(const SetupState &state, const SetupNode &node, ActionPlan &
             writeStep({node.name, u"/etc/network/interfaces"_s, after.toUtf8()}, before.toUtf8()));
     else if (!needsSaving(state, node))
         block(plan, "setup.interface.edited",
-              Message::tr("The settings of %2 on %1 were edited after setup. Remove them by hand.",
+              Message::tr("The settings of %2 on %1 were edited after setup. Remove them manually.",
                           {node.name.text(), node.replicationInterface}));
     const QString address = u"%1/%2"_s.arg(node.replicationAddress).arg(node.replicationPrefix);
     if (state.of(node.name).interfaceWith(node.replicationAddress) == node.replicationInterface)

@@ -35,19 +35,19 @@ StageReport checkNodes(const SetupState &state)
     const MachineSurvey &second = state.of(nodes[1]);
     const bool isNew = !state.isConfigured(nodes[0]) || !state.isConfigured(nodes[1]);
     if (first.has("boot-id") && first.value("boot-id") == second.value("boot-id"))
-        report.block("setup.same", Message::tr("Both node addresses lead to the same server."));
+        report.block("setup.same", Message::tr("Both node addresses point to the same server."));
     if (std::chrono::abs(first.clockOffset - second.clockOffset) > 5s)
         report.block("setup.clock",
                      Message::tr("The clocks of the nodes are more than 5 s apart. Enable time "
                                  "synchronization on both."));
     // On an existing cluster, each stage installs what it needs itself.
     if (!isNew)
-        return report.concluded(StageState::Done, Message::tr("Names, clocks and packages"));
+        return report.concluded(StageState::Done, Message::tr("Servers checked"));
     for (const SetupNode &node : state.spec.nodes)
         checkName(state, node, report);
     if (installSteps(state, allPackages).empty())
-        return report.concluded(StageState::Done, Message::tr("Names, clocks and packages"));
-    return report.concluded(StageState::Ready, Message::tr("Packages to install"));
+        return report.concluded(StageState::Done, Message::tr("Servers checked"));
+    return report.concluded(StageState::Ready, Message::tr("Packages not installed"));
 }
 
 void planNodes(const StageRequest &request, ActionPlan &plan)

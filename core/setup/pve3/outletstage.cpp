@@ -84,7 +84,7 @@ void checkOutletSettings(const SetupState &state, StageReport &report)
             + node.settings[pduOutletSetting()];
     };
     if (outlet(spec.nodes[0]) == outlet(spec.nodes[1]))
-        report.block("setup.pdu.same", Message::tr("Both nodes have the same outlet."));
+        report.block("setup.pdu.same", Message::tr("The same outlet is specified for both nodes."));
     static const QRegularExpression reserved(uR"(\b(agent|name|option)=)"_s);
     if (spec.settings[pduOptionsSetting()].contains(reserved))
         report.block("setup.pdu.options",
@@ -125,8 +125,7 @@ StageReport checkOutlets(const SetupState &state)
     if (hasSecondMethods(state) && !hasOwnOutlets(state)) {
         report.warn(
             "setup.pdu.existing",
-            Message::tr(
-                "Both nodes already have a second fence method, which setup has not tested."));
+            Message::tr("Both nodes already have a second fence method. Setup has not tested it."));
         return report.concluded(StageState::Skipped, Message::tr("Existing devices, not tested"));
     }
     checkOutletSettings(state, report);
@@ -138,13 +137,13 @@ StageReport checkOutlets(const SetupState &state)
             Message::tr(
                 "A node cannot log in to the PDU. Check the PDU, or enter its new password."));
     if (report.needsPasswords)
-        return report.concluded(StageState::Ready, Message::tr("PDU login to configure"));
+        return report.concluded(StageState::Ready, Message::tr("PDU login not configured"));
     if (const NodeName victim = untestedOutlet(state); !victim.isEmpty())
         return report.concluded(StageState::Ready,
-                                Message::tr("Outlet of %1 to test", {victim.text()}));
+                                Message::tr("Outlet of %1 not tested", {victim.text()}));
     if (!hasOwnOutlets(state))
-        return report.concluded(StageState::Ready, Message::tr("Second fence method to add"));
-    return report.concluded(StageState::Done, Message::tr("PDU, tested both ways"));
+        return report.concluded(StageState::Ready, Message::tr("Second fence method missing"));
+    return report.concluded(StageState::Done, Message::tr("Both PDU outlets tested"));
 }
 
 void addLoginSteps(const SetupState &state, const BmcPasswords &passwords, ActionPlan &plan)
@@ -184,7 +183,7 @@ std::vector<Step> outletTestSteps(const SetupState &state, const NodeName &victi
                     .timeout = 20min,
                     .mayStopWatching = true},
                    {}, {hasRebooted, seesBothNodes(victim), seesDomain(victim), seesDomain(peer)}));
-    steps.push_back(recordStep(Message::tr("Record the test"), {peer}, u"outlet-test"_s,
+    steps.push_back(recordStep(Message::tr("Record the test result"), {peer}, u"outlet-test"_s,
                                pduTestRecord(state.spec, victim)));
     if (state.of(victim).has("rgmanager"))
         steps.push_back(awaitManagerStep(victim));
@@ -198,8 +197,8 @@ void checkOutletTest(const SetupState &state, const NodeName &victim, ActionPlan
     warn(plan, "setup.fence.test",
          Message::tr("%1 will be powered off and on again, without a shutdown.", {name}));
     warn(plan, "setup.pdu.cable",
-         Message::tr("Follow the power cable first: if outlet %1 is not the one of %2, another "
-                     "device loses power.",
+         Message::tr("Check the cabling first. If outlet %1 does not supply %2, another device "
+                     "will lose power.",
                      {state.spec.node(victim).settings[pduOutletSetting()], name}));
     if (const QStringList guests = runningGuests(state.of(victim)); !guests.isEmpty())
         block(plan, "setup.fence.busy",
@@ -207,8 +206,9 @@ void checkOutletTest(const SetupState &state, const NodeName &victim, ActionPlan
                           {name, guests.join(u", ")}));
     if (const QStringList guests = runningGuests(state.of(peer)); !guests.isEmpty())
         warn(plan, "setup.pdu.swapped",
-             Message::tr("If the outlets are swapped, %1 loses power with these guests: %2",
-                         {peer.text(), guests.join(u", ")}));
+             Message::tr(
+                 "If the outlets are swapped, %1 will lose power and these guests will stop: %2",
+                 {peer.text(), guests.join(u", ")}));
     for (const QString &resource : state.of(victim).values("drbd-resource")) {
         if (replicaStateOf(state, resource) != ReplicaState::InSync)
             block(plan, "setup.pdu.drbd", Message::tr("%1 is not in sync yet.", {resource}));

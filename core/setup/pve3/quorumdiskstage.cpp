@@ -23,10 +23,10 @@ using namespace std::chrono_literals;
 namespace
 {
 const Setting voteSetting{.key = "quorumDiskVote",
-                          .label = Message::tr("Vote of the disk"),
+                          .label = Message::tr("Quorum disk vote after a network split"),
                           .defaultValue = "master",
-                          .choices = {{"master", Message::tr("For one node only (recommended)")},
-                                      {"both", Message::tr("For both nodes, as in the article")}}};
+                          .choices = {{"master", Message::tr("One node only (recommended)")},
+                                      {"both", Message::tr("Both nodes (risk of a fence race)")}}};
 
 // "cman reload" would lower the expected votes.
 constexpr auto restartScript = "service rgmanager stop; service cman stop && service cman start";
@@ -124,10 +124,10 @@ void checkInitiators(const SetupState &state, StageReport &report)
     if (!name.isEmpty() && name == state.of(state.spec.nodes[1].name).value("initiator"))
         report.warn(
             "setup.quorum.initiator",
-            Message::tr("Both nodes have the iSCSI initiator name %1, so their sessions can "
-                        "replace each other. Change it in /etc/iscsi/initiatorname.iscsi on one "
-                        "node, and restart open-iscsi.",
-                        {name}));
+            Message::tr(
+                "Both nodes have the iSCSI initiator name %1, so their sessions can conflict. "
+                "Change it in /etc/iscsi/initiatorname.iscsi on one node, and restart open-iscsi.",
+                {name}));
 }
 
 StageReport checkQuorumDisk(const SetupState &state)
@@ -151,14 +151,13 @@ StageReport checkQuorumDisk(const SetupState &state)
     checkTargetHost(state, report);
     checkInitiators(state, report);
     if (!isMasterWins(state.spec))
-        report.warn(
-            "setup.quorum.race",
-            Message::tr(
-                "If the nodes lose each other but both reach the disk, both keep quorum and "
-                "try to fence each other. A vote for one node only prevents this."));
+        report.warn("setup.quorum.race",
+                    Message::tr("If the cluster link fails and both nodes can still access the "
+                                "disk, both keep quorum and try to fence each other. To prevent "
+                                "this, give the vote to one node only."));
     return report.concluded(StageState::Ready,
-                            hasDisk ? Message::tr("Quorum disk to start")
-                                    : Message::tr("Quorum server to add"));
+                            hasDisk ? Message::tr("Quorum disk not started")
+                                    : Message::tr("Quorum server not added"));
 }
 
 StateTest seesDisk(const NodeName &node)
@@ -196,7 +195,7 @@ void checkRestartIsSafe(const SetupState &state, ActionPlan &plan)
     for (const NodeName &node : state.spec.nodeNames()) {
         if (state.of(node).value("fence-victims") != u"0")
             block(plan, "setup.quorum.fencing",
-                  Message::tr("A fence action is pending. Wait until it has ended."));
+                  Message::tr("A fence action is pending. Wait for it to finish."));
         for (const HaGuest &guest : configOf(state).haGuests) {
             if (runningGuests(state.of(node)).contains(QString::number(guest.vmid)))
                 running << QString::number(guest.vmid);
@@ -226,7 +225,7 @@ void planQuorumDisk(const StageRequest &request, ActionPlan &plan)
     if (!nodesToRestart(state).isEmpty())
         checkRestartIsSafe(state, plan);
     if (!configOf(state).quorumDisk && isTokenShort(state)) {
-        plan.steps.push_back(recordStep(Message::tr("Record that cman must restart"),
+        plan.steps.push_back(recordStep(Message::tr("Mark cman as requiring a restart"),
                                         spec.nodeNames(), u"quorum-disk"_s, u"restart"_s));
         append(plan.steps, confChangeSteps(state, withLongToken, plan));
         prepared = stateAfter(state, withLongToken);
@@ -255,7 +254,7 @@ start-stop-daemon --stop --oknodo --retry TERM/150 --name qdiskd)";
     return testedStep({.title = Message::tr("Stop qdiskd on %1", {node.text()}), .timeout = 5min},
                       {{node, visibleScript(script)}},
                       {{node, visibleScript("! cman_tool status | grep '^Quorum device votes:'"),
-                        Message::tr("%1 still counts the quorum disk.", {node.text()})},
+                        Message::tr("The quorum disk is still registered on %1.", {node.text()})},
                        seesBothNodes(node)});
 }
 
@@ -295,9 +294,8 @@ Stage quorumDiskStage()
 {
     return {.id = "quorum-server",
             .title = Message::tr("Quorum server"),
-            .purpose
-            = Message::tr("A third machine exports a small iSCSI disk, whose vote decides which "
-                          "node continues when the nodes lose contact."),
+            .purpose = Message::tr("A third machine exports a small iSCSI disk, which acts as the "
+                                   "tie-breaker after a network split."),
             .check = checkQuorumDisk,
             .plan = planQuorumDisk,
             .undo = undoQuorumDisk,

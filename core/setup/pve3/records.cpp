@@ -42,11 +42,11 @@ Step recordStep(Message title, const QList<NodeName> &nodes, const QString &name
 
 Step claimStep(const QList<NodeName> &nodes, const QString &name)
 {
-    return recordStep(Message::tr("Record the start of this stage"), nodes, name, u"yes"_s);
+    return recordStep(Message::tr("Mark this stage as started"), nodes, name, u"yes"_s);
 }
 
 Step forgetStep(const QList<NodeName> &nodes, const QString &name)
 {
-    return recordStep(Message::tr("Delete the record of this stage"), nodes, name, {});
+    return recordStep(Message::tr("Reset the status of this stage"), nodes, name, {});
 }
 } // namespace Core::Pve3

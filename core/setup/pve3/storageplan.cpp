@@ -64,10 +64,9 @@ std::vector<Step> partitionSteps(const SetupState &state, const NodeName &node)
              Message::tr("The partition %1 did not appear on %2.",
                          {partitionOf(disk, number), node.text()})});
     const Step partition = testedStep(
-        {.title = Message::tr("Create two partitions on %1 of %2", {disk, node.text()}),
-         .timeout = 1min},
+        {.title = Message::tr("Partition %1 on %2", {disk, node.text()}), .timeout = 1min},
         {{node, visibleScript(partitionScript, QStringList{disk} + ends)}}, tests);
-    return {recordStep(Message::tr("Record the start of this stage"), {node}, u"storage"_s,
+    return {recordStep(Message::tr("Mark this stage as started"), {node}, u"storage"_s,
                        disk.section(u'/', -1)),
             onUnusedDisk(state, node, partition)};
 }
@@ -122,11 +121,10 @@ std::vector<Step> sharingSteps(const SetupState &state, int number)
     const Command promote = commandLine({u"drbdadm"_s, u"primary"_s, resource});
     QList<StateTest> seeGroup;
     for (const NodeName &node : nodes)
-        seeGroup.append(
-            {node, visibleScript(seesGroupScript, {storage, group}),
-             Message::tr(
-                 "%1 does not see %2 through DRBD alone. Check the filter in /etc/lvm/lvm.conf.",
-                 {node.text(), group})});
+        seeGroup.append({node, visibleScript(seesGroupScript, {storage, group}),
+                         Message::tr("LVM on %1 must access %2 only through DRBD. Check the filter "
+                                     "in /etc/lvm/lvm.conf.",
+                                     {node.text(), group})});
     return {
         awaitDrbdSyncStep(nodes[0], resource),
         testedStep(

@@ -42,12 +42,12 @@ StageReport checkMigration(const SetupState &state)
     const QString record = migrationRecord(state.spec);
     if (!recordOn(state, state.spec.nodes[0].name, record).isEmpty()
         && !recordOn(state, state.spec.nodes[1].name, record).isEmpty())
-        return StageReport().concluded(StageState::Done, Message::tr("Tested both ways"));
+        return StageReport().concluded(StageState::Done, Message::tr("Tested in both directions"));
     if (const std::optional<StageReport> waiting = waitingForGuest(state))
         return *waiting;
-    return StageReport().concluded(
-        StageState::Ready,
-        Message::tr("Migration to %1 to test", {state.spec.peerOf(guestHost(state)).name.text()}));
+    return StageReport().concluded(StageState::Ready,
+                                   Message::tr("Migration to %1 not tested",
+                                               {state.spec.peerOf(guestHost(state)).name.text()}));
 }
 
 void planMigration(const StageRequest &request, ActionPlan &plan)
@@ -55,14 +55,14 @@ void planMigration(const StageRequest &request, ActionPlan &plan)
     const SetupSpec &spec = request.state.spec;
     const NodeName host = guestHost(request.state);
     const NodeName target = spec.peerOf(host).name;
-    takePlan(
-        {.kind = VerbKind::Migrate,
-         .node = host,
-         .target = target,
-         .vmid = guestIdOf(spec).toInt()},
-        request,
-        recordStep(Message::tr("Record the test"), {target}, migrationRecord(spec), u"passed"_s),
-        plan);
+    takePlan({.kind = VerbKind::Migrate,
+              .node = host,
+              .target = target,
+              .vmid = guestIdOf(spec).toInt()},
+             request,
+             recordStep(Message::tr("Record the test result"), {target}, migrationRecord(spec),
+                        u"passed"_s),
+             plan);
 }
 
 std::vector<Step> allMigrationSteps(const SetupSpec &spec)
@@ -86,21 +86,18 @@ StageReport checkDrill(const SetupState &state)
 {
     StageReport report;
     if (!hasSecondMethods(state))
-        report.note(
-            "setup.drill.mains",
-            Message::tr(
-                "The article's last test, pulling the power cord, cannot fail over and is not run. "
-                "The BMC loses power too, so fencing fails and no guest restarts until you "
-                "acknowledge the fence by hand. A second power supply or a switched PDU closes "
-                "this "
-                "gap."));
+        report.note("setup.drill.mains",
+                    Message::tr("Unplugging the power cord is not tested, because failover would "
+                                "fail. The BMC also loses power, so fencing fails and no guest "
+                                "restarts until you acknowledge the fencing manually. A second "
+                                "power supply or a switched PDU solves this problem."));
     if (hasPassedNetworkDrill(state) && isRecorded(state, u"power-drill"_s))
-        return report.concluded(StageState::Done, Message::tr("Two failovers passed"));
+        return report.concluded(StageState::Done, Message::tr("Both failover tests passed"));
     if (const std::optional<StageReport> waiting = waitingForGuest(state))
         return *waiting;
     return report.concluded(StageState::Ready,
-                            hasPassedNetworkDrill(state) ? Message::tr("Power-off to test")
-                                                         : Message::tr("Network loss to test"));
+                            hasPassedNetworkDrill(state) ? Message::tr("Power loss not tested")
+                                                         : Message::tr("Network loss not tested"));
 }
 
 void planDrills(const StageRequest &request, ActionPlan &plan)
@@ -110,7 +107,7 @@ void planDrills(const StageRequest &request, ActionPlan &plan)
     takePlan(
         {.kind = isPower ? VerbKind::DrillPowerLoss : VerbKind::DrillNetworkLoss, .node = victim},
         request,
-        recordStep(Message::tr("Record the test"), {request.state.spec.peerOf(victim).name},
+        recordStep(Message::tr("Record the test result"), {request.state.spec.peerOf(victim).name},
                    isPower ? u"power-drill"_s : u"network-drill"_s, u"passed"_s),
         plan);
     if (!plan.blocked())

@@ -128,13 +128,13 @@ StageReport checkVm(const SetupState &state)
     if (const std::optional<StageReport> waiting = waitingForFencing(state))
         return *waiting;
     if (isUnderHa(state))
-        return report.concluded(StageState::Ready, Message::tr("rgmanager to start"));
+        return report.concluded(StageState::Ready, Message::tr("rgmanager not started"));
     if (!firstOf(state).values("storage").contains(u"drbd1")
         || drbdStage().check(state).state != StageState::Done)
-        return {.state = StageState::Waiting, .summary = Message::tr("Requires the storage drbd1")};
+        return {.state = StageState::Waiting, .summary = Message::tr("Requires storage drbd1")};
     if (!isCreated(state)) {
         checkNewGuest(state, report);
-        return report.concluded(StageState::Ready, Message::tr("Guest to create"));
+        return report.concluded(StageState::Ready, Message::tr("Guest not created"));
     }
     if (hasCdImage(state))
         report.block(
@@ -143,7 +143,7 @@ StageReport checkVm(const SetupState &state)
                 "Guest %1 has a CD image, which prevents migration. Install its system from "
                 "the console, then remove the image with “qm set %1 --ide2 none,media=cdrom”.",
                 {id}));
-    return report.concluded(StageState::Ready, Message::tr("Guest to put under HA"));
+    return report.concluded(StageState::Ready, Message::tr("Guest not under HA"));
 }
 
 std::vector<Step> creationSteps(const SetupState &state)
@@ -155,8 +155,8 @@ std::vector<Step> creationSteps(const SetupState &state)
         steps.push_back(createVmStep(spec));
     if (isDiskImage(spec))
         steps.push_back(importStep(spec));
-    steps.push_back(recordStep(Message::tr("Record that the guest is complete"), {node},
-                               recordName(spec), u"created"_s));
+    steps.push_back(recordStep(Message::tr("Mark the guest as created"), {node}, recordName(spec),
+                               u"created"_s));
     if (isIso(spec))
         steps.push_back(startVmStep(node, guestIdOf(spec)));
     return steps;
@@ -285,7 +285,7 @@ std::optional<StageReport> waitingForGuest(const SetupState &state)
     if (guest.state == StageState::Done && !guestHost(state).isEmpty())
         return std::nullopt;
     return StageReport{.state = StageState::Waiting,
-                       .summary = Message::tr("Requires the running guest")};
+                       .summary = Message::tr("Requires a running guest")};
 }
 
 Step awaitManagerStep(const NodeName &node)
@@ -302,8 +302,8 @@ Stage vmStage()
 {
     return {.id = "guest",
             .title = Message::tr("First guest"),
-            .purpose = Message::tr("Creates a VM on the replicated storage, and has rgmanager "
-                                   "restart it when its node fails."),
+            .purpose = Message::tr("Creates a VM on the replicated storage and adds it to HA, so "
+                                   "that rgmanager restarts it if its node fails."),
             .check = checkVm,
             .plan = planVm,
             .undo = undoVm,

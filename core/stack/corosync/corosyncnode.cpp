@@ -41,12 +41,12 @@ void checkCut(NodeOrder &order)
     order.expect(NodeChange::Leaves);
     if (isLeftToPeople(order.node(), order.snapshot)) {
         order.plan.needs = UserRole::Administrator;
-        order.tell(Severity::Error, "power.unfenced",
-                   QT_TRANSLATE_NOOP(
-                       "Core",
-                       "No other node has quorum, so the cluster will not act and you will be "
-                       "fencing %1 manually. Everything still running on that node will stop"),
-                   "rules 6, 8");
+        order.tell(
+            Severity::Error, "power.unfenced",
+            QT_TRANSLATE_NOOP("Core",
+                              "No other node has quorum, so the cluster cannot fence %1. This "
+                              "action fences it manually and stops everything that runs on it"),
+            "rules 6, 8");
     } else {
         checkVotes(order.plan, order.node(), order.snapshot);
     }

@@ -129,7 +129,7 @@ Expected<void> awaitEndState(Shell &shell, const ExpectedState &expected)
         if (status && idlePolls >= idlePollsUntilFailed)
             return failure(
                 ErrorKind::CommandFailed,
-                Message::tr("Pacemaker settled in an unexpected state: %1",
+                Message::tr("The Pacemaker transition ended in an unexpected state: %1",
                             {MessageList{withFailedActions(difference, *status, expected)}}));
         if (!shell.sleepFor(pollInterval))
             return untold(difference.isEmpty()

@@ -83,8 +83,8 @@ void expectSimulatedChanges(ActionPlan &plan, const PacemakerTrial &trial,
     }
     if (!unsettled.isEmpty())
         warn(plan, "impact.unsettled",
-             Message::tr("Pacemaker will change its decision for %1 at the next cluster recheck. "
-                         "The plan shows the worse of the two outcomes.",
+             Message::tr("Pacemaker will recalculate the placement of %1 at the next cluster "
+                         "recheck. The plan shows the worst case.",
                          {unsettled.join(QStringLiteral(", "))}));
 }
 

@@ -84,10 +84,11 @@ void planEmptied(NodeDraft &draft)
                     Message::tr("%1 is already in standby", {draft.node().text()}));
     else if (!isArmed(draft.snapshot).value_or(true))
         blockWhileDisarmed(draft.plan);
-    draft.warn("node.alone",
-               Message::tr("No redundancy during standby: if %1 fails, nothing starts on %2",
-                           {peer.text(), draft.node().text()}),
-               "rule 20");
+    draft.warn(
+        "node.alone",
+        Message::tr("No redundancy during standby: if %1 fails, no resources will start on %2",
+                    {peer.text(), draft.node().text()}),
+        "rule 20");
     if (!moving.isEmpty())
         warnOfDualPrimary(draft);
     checkNode(draft.plan, peer, draft.snapshot);

@@ -243,7 +243,7 @@ Consequence PacemakerStack::memory(const QList<GuestView> &guests, const NodeNam
     if (needsMemory)
         return takeover.memoryFor(guests, to);
     return {VerdictState::Ok,
-            Message::tr("no VM or container needs memory on %1", {to.text()}),
+            Message::tr("no VMs or containers to restart on %1", {to.text()}),
             QStringLiteral("rule 20"),
             {machineOf(snapshot, to).pacemaker.evidence}};
 }

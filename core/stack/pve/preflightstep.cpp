@@ -93,7 +93,8 @@ MessageList notes(const MovePreflight &told, const Move &move, const ClusterSnap
         all << Message::tr("its local disks on %1 (%2) will be copied, which can take a long time",
                            {move.source.text(), copied});
     if (!told.followers.isEmpty())
-        all << Message::tr("HA also moves: %1", {told.followers.join(QStringLiteral(", "))});
+        all << Message::tr("HA will also migrate these guests: %1",
+                           {told.followers.join(QStringLiteral(", "))});
     if (!told.liveDevices.isEmpty())
         all << Message::tr(
             "its mapped devices (%1) will also be migrated, which is experimental in Proxmox VE",

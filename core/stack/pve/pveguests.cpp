@@ -114,7 +114,7 @@ HaGoal goalOfMove(ManagedDraft &draft, const NodeName &target, bool live)
     if (followers.isEmpty())
         return goal;
     const QString names = namesOf(guestsOfServices(followers, draft.snapshot));
-    draft.warn("service.followers", Message::tr("HA also moves: %1", {names}));
+    draft.warn("service.followers", Message::tr("HA will also migrate these guests: %1", {names}));
     for (HaServiceGoal follower : planHaMoves(draft.plan, followers, target, draft.snapshot)) {
         follower.staysUp = follower.staysUp && live;
         goal.services << follower;

@@ -91,7 +91,7 @@ HaGoal planEmptying(const LeavingNode &leaving)
              Message::tr("HA rules keep these guests running on %1: %2",
                          {node, leaving.namesOf(leaving.pinned)}));
     warn(plan, "node.alone",
-         Message::tr("No redundancy during standby: if %1 fails, nothing starts on %2",
+         Message::tr("No redundancy during standby: if %1 fails, no resources will start on %2",
                      {peer, node}),
          "rule 20");
     checkNode(plan, leaving.peer, leaving.snapshot);

@@ -143,8 +143,8 @@ void planStopBoth(BothDraft &draft)
     stopping.removeIf([](const GuestView &guest) { return guest.hosts.isEmpty(); });
     addFinding(draft.plan, Severity::Warning, "guests.all",
                message(QT_TRANSLATE_N_NOOP("Core",
-                                           "%n guest(s) will be shut down without failover: %1. "
-                                           "Note for the next start: %2 stops last"),
+                                           "%n guest(s) will be shut down without failover: %1. %2 "
+                                           "stops last, so start it first"),
                        {namesOf(stopping), draft.other.text()}, int(stopping.size())),
                "rule 4");
     reportForgotten(draft.plan, draft.snapshot);

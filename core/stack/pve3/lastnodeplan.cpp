@@ -105,7 +105,7 @@ void planLastUp(NodeDraft &draft)
     if (runsCman(draft) && inDomain && !(whole && lacksRgmanager(draft.node(), draft.snapshot)))
         draft.block(
             "node.member",
-            Message::tr("No other cluster service can be started on %1 while it is the only node",
+            Message::tr("No further cluster services can be started while %1 is the only node",
                         {draft.node().text()}),
             "rule 6");
     if (!runsCman(draft))

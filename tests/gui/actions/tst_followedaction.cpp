@@ -153,7 +153,7 @@ void TstFollowedAction::aCancelledActionNamesItsRemainingChanges()
     plan.steps[0].info.effect.kind = EffectKind::Check;
     Open open(plan);
     open.run()->end(OutcomeKind::Cancelled, 2);
-    QCOMPARE(open.notice()->sentence(), u"Completed and not undone: 2. Discard."_s);
+    QCOMPARE(open.notice()->sentence(), u"Completed steps (not rolled back): 2. Discard."_s);
 }
 
 void TstFollowedAction::enterDoesNotConfirmAPlanThatJustChanged()

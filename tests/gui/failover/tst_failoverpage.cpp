@@ -192,12 +192,12 @@ private slots:
     {
         Desk desk(Sample::proven());
         desk.select(node1Fails);
-        QVERIFY(desk.says(u"Nothing to fix"_s));
+        QVERIFY(desk.says(u"No action is required"_s));
         desk.source.evidenceAge = std::chrono::hours(1);
         desk.update();
         QCOMPARE(desk.tone(node1Fails, 0), Tone::Unknown);
         QCOMPARE(desk.page.selected()->tone(), Tone::Unknown);
-        QVERIFY(!desk.says(u"Nothing to fix"_s));
+        QVERIFY(!desk.says(u"No action is required"_s));
     }
 
     void anUnmetRequirementShowsItsEvidenceAndItsFix()
@@ -313,8 +313,8 @@ private slots:
         QVERIFY(desk.cells(u"n1 crashes or loses power"_s).contains(u"Stays down"_s));
         desk.select(u"n1 crashes or loses power"_s);
         QVERIFY(desk.sequence().toPlainText().contains(u"Placement"_s));
-        QVERIFY(desk.fix(u"prevents starting on n2"_s));
-        QCOMPARE(desk.fix(u"prevents starting on n2"_s)->text(), u"Show resources"_s);
+        QVERIFY(desk.fix(u"prevents a start on n2"_s));
+        QCOMPARE(desk.fix(u"prevents a start on n2"_s)->text(), u"Show resources"_s);
     }
 
     void manyGuestsAreGroupedAndFiltered()

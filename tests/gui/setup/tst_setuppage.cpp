@@ -147,7 +147,7 @@ private slots:
         QVERIFY(desk.part<QWidget>("stageNotes").findChild<QLabel *>());
         QVERIFY(desk.part<QWidget>("stageNotes").isVisible());
         auto &mode = desk.part<QComboBox>("drbdPrimaries");
-        QCOMPARE(mode.currentText(), u"Two Primaries: live migration"_s);
+        QCOMPARE(mode.currentText(), u"Dual-primary (live migration)"_s);
         mode.setCurrentIndex(1);
         Core::ClusterProfile profile = SetupSample::profile();
         desk.page.applySettingsTo(profile);

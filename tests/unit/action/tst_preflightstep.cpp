@@ -125,7 +125,8 @@ void TstPreflightStep::whatGoesAlongIsTold()
 "dependent-ha-resources":["vm:101"])"));
     QVERIFY2(!asked.error, asked.error ? qPrintable(logText(asked.error->what)) : "");
     QVERIFY2(asked.told.contains(u"local-zfs:vm-100-disk-0 (8.0 GiB)"_s), qPrintable(asked.told));
-    QVERIFY2(asked.told.contains(u"HA also moves: vm:101"_s), qPrintable(asked.told));
+    QVERIFY2(asked.told.contains(u"HA will also migrate these guests: vm:101"_s),
+             qPrintable(asked.told));
     const Answered plain(json(R"("local_disks":[],"local_resources":[])"));
     QVERIFY(!plain.error && plain.told.isEmpty());
 }

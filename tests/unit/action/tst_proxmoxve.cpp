@@ -269,7 +269,7 @@ void TstProxmoxVe::maintenanceSaysWhoMayNotFail()
     const ActionPlan plan = planVerb(verb, pair.snapshot());
     EXPLAINED(!plan.blocked(), pair.told(plan));
     QCOMPARE(plan.steps[0].info.preview, u"ha-manager crm-command node-maintenance enable pve2"_s);
-    QVERIFY(pair.told(plan).contains("if pve1 fails, nothing starts on"));
+    QVERIFY(pair.told(plan).contains("if pve1 fails, no resources will start on"));
     pair.nodeStates = {"online", "maintenance"};
     QVERIFY(planVerb(verb, pair.snapshot()).blocked());
     verb.kind = VerbKind::EndMaintenance;

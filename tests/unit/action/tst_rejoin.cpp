@@ -147,7 +147,7 @@ void TstRejoin::whatAnOverrideBecameIsLookedUp()
     QVERIFY(logText(aftermath(verb, whole())).contains(u"no fencing is pending on node1"_s));
     ClusterSnapshot s = whole();
     s.machines[node(1)].fenceDomain.value->victimNow = 2;
-    QVERIFY(logText(aftermath(verb, s)).contains(u"nothing was acknowledged"_s));
+    QVERIFY(logText(aftermath(verb, s)).contains(u"acknowledgement had no effect"_s));
     silence(s, 1);
     QVERIFY(logText(aftermath(verb, s)).startsWith(u"no node reports"_s));
     verb.kind = VerbKind::LowerVotes;

@@ -176,7 +176,7 @@ private slots:
             QString advice;
             for (const RepairNotice &notice : repairNotices(now()))
                 advice += rendered(notice.verdict.reason);
-            QCOMPARE(advice.contains(u"start it again"), stage == RepairStage::Saved);
+            QCOMPARE(advice.contains(u"Restart the repair"), stage == RepairStage::Saved);
             QVERIFY(!advice.contains(u"Finish it first"));
         }
     }

@@ -300,7 +300,7 @@ void TstSplitBrainStops::aChangedChecksumLeavesALastingWarning()
     VERIFY_DONE(shell.repair({.resource = r1}));
     const Verdict data = repairNotices(shell.picture).value(0).verdict;
     QCOMPARE(data.state, VerdictState::Bad);
-    QCOMPARE(rendered(data.headline), u"Retained copy of r1 changed"_s);
+    QCOMPARE(rendered(data.headline), u"Unexpected data change in r1"_s);
     QVERIFY(!savedVersions(shell.picture).constFirst().isRecommended());
 }
 

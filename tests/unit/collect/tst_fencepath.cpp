@@ -376,7 +376,7 @@ private slots:
         QCOMPARE(findings[0].severity, Severity::Error);
         QCOMPARE(rendered(findings[0].text),
                  QStringLiteral("node1 is currently unable to fence node2: The BMC 10.1.0.2:6230 "
-                                "refused the password."));
+                                "rejected the password."));
         s.machines[one].contact.state = ContactState::Lost;
         QVERIFY(fencePathFindings(s).isEmpty()); // what it said is old
     }

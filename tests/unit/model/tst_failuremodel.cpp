@@ -170,7 +170,7 @@ private slots:
             drbd(s, id, 1).peers[0].connection = DrbdConnection::WFConnection;
         QCOMPARE(verdictOf(s).state, VerdictState::Bad);
         QCOMPARE(headline(s),
-                 u"Unsafe failover if node1 fails: 100 and 101 would restart on old data"_s);
+                 u"Unsafe failover if node1 fails: 100 and 101 would restart with outdated data"_s);
     }
 
     void dataOnOneNodeAloneAreNoYesWhileNoGuestRunsOnThem()
@@ -366,8 +366,8 @@ private slots:
         QCOMPARE(
             told,
             QStringList({
-                u"first the replication link, then node1: 100 and 101 would restart on old data"_s,
-                u"first the replication link, then node2: 102 would restart on old data"_s,
+                u"first the replication link, then node1: 100 and 101 would restart with outdated data"_s,
+                u"first the replication link, then node2: 102 would restart with outdated data"_s,
                 u"first the quorum server, then node1: 100, 101 and 102 would stay down"_s,
                 u"first the quorum server, then node2: 100, 101 and 102 would stay down"_s,
                 u"first the BMC of node1, then node1: 100 and 101 would stay down"_s,

@@ -104,8 +104,10 @@ private slots:
                                      {Role::Secondary, DiskState::UpToDate, 6 * oneMebi});
         logOn(s, 1, line);
         QCOMPARE(healthOf(s).data.state, VerdictState::Bad);
-        QCOMPARE(headline(s),
-                 QStringLiteral("r1: diverged: 12.0 MiB only on node1, 6.0 MiB only on node2"));
+        QCOMPARE(
+            headline(s),
+            QStringLiteral(
+                "r1: copies have diverged: 12.0 MiB changed on node1, 6.0 MiB changed on node2"));
     }
 
     void generationsProveADivergence()
@@ -124,7 +126,7 @@ private slots:
         const ClusterSnapshot s = partedAt(1, {Role::Primary, DiskState::UpToDate, 3 * oneMebi},
                                            {Role::Primary, DiskState::Inconsistent, 2 * oneMebi});
         QCOMPARE(healthOf(s).data.state, VerdictState::Bad);
-        QVERIFY(headline(s).contains(QStringLiteral("node2 is Primary on an incomplete copy")));
+        QVERIFY(headline(s).contains(QStringLiteral("node2 is Primary, but its copy is")));
     }
 
     void aVerificationTellsWhatItFoundAtOnce()
@@ -152,10 +154,11 @@ private slots:
         QStringList told;
         for (const Finding &finding : health.findings) {
             if (finding.id == QStringLiteral("health.data"))
-                told << rendered(finding.text).left(12);
+                told << rendered(finding.text).left(24);
         }
         QCOMPARE(told,
-                 QStringList({QStringLiteral("r1: diverged"), QStringLiteral("r2: diverged")}));
+                 QStringList({QStringLiteral("r1: copies have diverged"),
+                              QStringLiteral("r2: copies have diverged")}));
     }
 
     void resyncNamesTheSideBehind()
@@ -184,8 +187,10 @@ private slots:
         part(s, DrbdConnection::StandAlone, 1024 * 1024, 2048);
         const Verdict verdict = healthOf(s).data;
         QCOMPARE(verdict.state, VerdictState::Bad);
-        QCOMPARE(rendered(verdict.headline, QLocale::c()),
-                 QStringLiteral("r2: diverged: 1.0 MiB only on node1, 2.0 KiB only on node2"));
+        QCOMPARE(
+            rendered(verdict.headline, QLocale::c()),
+            QStringLiteral(
+                "r2: copies have diverged: 1.0 MiB changed on node1, 2.0 KiB changed on node2"));
     }
 
     void dualPrimaryApartIsBadEvenWithoutWrites()
@@ -208,8 +213,9 @@ private slots:
         silence(s, 2);
         const Verdict verdict = healthOf(s).data;
         QCOMPARE(verdict.state, VerdictState::Bad);
-        QCOMPARE(rendered(verdict.headline, QLocale::c()),
-                 QStringLiteral("r2: split brain: 4.0 KiB only on node1, node2 is unreachable"));
+        QCOMPARE(
+            rendered(verdict.headline, QLocale::c()),
+            QStringLiteral("r2: split brain: 4.0 KiB changed on node1, and node2 is unreachable"));
     }
 
     void aLoneSideWithoutProofIsAWarning()

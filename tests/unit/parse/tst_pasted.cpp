@@ -136,9 +136,9 @@ void TstPasted::cleanTextIsNotCopied()
 void TstPasted::twoAnswersAreRefused()
 {
     const QByteArray text = "jo@n1:~$ show rows\nrow 1\njo@n2:~$ show rows\nrow 2\n";
-    QCOMPARE(
-        mended(text, rows),
-        QByteArray("line 4, column 1: expected a single output, but a second one starts here"));
+    QCOMPARE(mended(text, rows),
+             QByteArray("line 4, column 1: expected the end of the input (the output of a second "
+                        "command starts here)"));
 }
 
 void TstPasted::secondNameIsOfAnotherMachine()
@@ -146,8 +146,7 @@ void TstPasted::secondNameIsOfAnotherMachine()
     QCOMPARE(mended("pve\nreeds\n", names), QByteArray("pve\nreeds\n"));
     QCOMPARE(
         mended("pve\nreeds\n\npve\n", names),
-        QByteArray(
-            "line 4, column 1: expected output from one machine, but “pve” appears a second time"));
+        QByteArray("line 4, column 1: expected output from a single machine (duplicate “pve”)"));
 }
 
 void TstPasted::logsMayFollowEachOther()

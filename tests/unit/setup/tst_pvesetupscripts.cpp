@@ -219,7 +219,7 @@ private slots:
         nodes.write(pve1, "/var/run/qemu-server/100.pid", "1\n");
         QCOMPARE(nodes.outcomeOf(steps[0]), "done");
         QCOMPARE(nodes.log(pve1).count("sysrq-trigger"), 1);
-        QVERIFY(nodes.outcomeOf(steps[2]).startsWith("pve1 has not come back"));
+        QVERIFY(nodes.outcomeOf(steps[2]).startsWith("pve1 did not respond"));
         QVERIFY(nodes.read(pve1, holdFile).contains("ExecStartPre"));
         nodes.write(pve1, "/proc/sys/kernel/random/boot_id", "second\n");
         nodes.write(pve1, "/etc/pve/.members", "\"quorate\": 1");

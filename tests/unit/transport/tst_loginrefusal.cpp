@@ -25,7 +25,7 @@ private slots:
         QTest::newRow("nothing to try") << QStringList() << NotNeeded << u""_s << u"key file"_s;
         QTest::newRow("key") << key << NotNeeded << u""_s << u"authorized_keys"_s;
         QTest::newRow("password") << password << NotNeeded << u""_s << u"PermitRootLogin"_s;
-        QTest::newRow("old server") << key << NotAllowed << u""_s << u"Allow old algorithms"_s;
+        QTest::newRow("old server") << key << NotAllowed << u""_s << u"Allow legacy algorithms"_s;
         QTest::newRow("Fedora") << key << PerhapsForbidden << u""_s << u"DEFAULT:SHA1"_s;
         QTest::newRow("Fedora, then a password")
             << key + password << PerhapsForbidden << u""_s << u"DEFAULT:SHA1"_s;
