@@ -13903,6 +13903,270 @@
         <source>no reachable node is a cluster member</source>
         <translation>aucun nœud joignable n’est membre du cluster</translation>
     </message>
+    <message>
+        <source>Action completed: %1</source>
+        <translation>Action terminée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Action not confirmed: %1</source>
+        <translation>Action non confirmée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Action failed: %1</source>
+        <translation>Échec de l’action&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Action cancelled: %1</source>
+        <translation>Action annulée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Action refused: %1</source>
+        <translation>Action refusée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Action interrupted: %1</source>
+        <translation>Action interrompue&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Action started: %1</source>
+        <translation>Action lancée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The quorum service stopped, or the nodes lost their connection to the quorum server</source>
+        <translation>Le service de quorum s’est arrêté, ou les nœuds ont perdu leur connexion au serveur de quorum</translation>
+    </message>
+    <message>
+        <source>%1 is down or disconnected</source>
+        <translation>%1 est arrêté ou déconnecté</translation>
+    </message>
+    <message>
+        <source>%1 has no vote from the quorum server</source>
+        <translation>%1 n’a pas le vote du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>%1 of %2 on %3</source>
+        <translation>%1 de %2 sur %3</translation>
+    </message>
+    <message>
+        <source>A repair discards the changes of one node</source>
+        <translation>La réparation sacrifie les modifications d’un des nœuds</translation>
+    </message>
+    <message>
+        <source>A repair discards the changes of one node. Changed: %1</source>
+        <translation>La réparation sacrifie les modifications d’un des nœuds. Données modifiées&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Both nodes changed the data while replication was interrupted</source>
+        <translation>Les deux nœuds ont modifié les données pendant l’interruption de la réplication</translation>
+    </message>
+    <message>
+        <source>%1 was started on a second node while it was still running</source>
+        <translation>Démarrage de %1 sur un second nœud alors que la première instance tournait encore</translation>
+    </message>
+    <message>
+        <source>Both instances wrote to the same disk</source>
+        <translation>Les deux instances ont écrit sur le même disque</translation>
+    </message>
+    <message>
+        <source>A disk of %1 reported an error</source>
+        <translation>Un disque de %1 a signalé une erreur</translation>
+    </message>
+    <message>
+        <source>%1 failed, and %2 could not recover it</source>
+        <translation>Panne de %1, que %2 n’a pas pu relancer</translation>
+    </message>
+    <message>
+        <source>%1 stopped, and %2 did not restart it</source>
+        <translation>Arrêt de %1, sans redémarrage par %2</translation>
+    </message>
+    <message>
+        <source>State of %1 according to %2</source>
+        <translation>État de %1 selon %2</translation>
+    </message>
+    <message>
+        <source>HA was suspended for the whole cluster</source>
+        <translation>La HA a été suspendue sur tout le cluster</translation>
+    </message>
+    <message>
+        <source>%1 was put in standby or maintenance mode</source>
+        <translation>%1 a été mis en standby ou en mode maintenance</translation>
+    </message>
+    <message>
+        <source>No node can be reached from this computer. The cluster may be down, or only the connection to it</source>
+        <translation>Aucun nœud n’est joignable depuis cet ordinateur. La panne peut venir du cluster ou seulement de la connexion</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>injoignable</translation>
+    </message>
+    <message>
+        <source>The incident file is damaged</source>
+        <translation>Le fichier des incidents est endommagé</translation>
+    </message>
+    <message>
+        <source>Cannot store incidents: %1</source>
+        <translation>Impossible d’enregistrer les incidents&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The incident has no valid &quot;%1&quot; field</source>
+        <translation>L’incident n’a pas de champ «&#xa0;%1&#xa0;» valide</translation>
+    </message>
+    <message>
+        <source>There is no incident %1</source>
+        <translation>L’incident %1 n’existe pas</translation>
+    </message>
+    <message>
+        <source>The note is too long: the limit is %1 characters</source>
+        <translation>La note est trop longue&#xa0;: la limite est de %1 caractères</translation>
+    </message>
+    <message>
+        <source>The incident file was damaged or written by a newer version. It was renamed to %1</source>
+        <translation>Le fichier des incidents était endommagé ou provenait d’une version plus récente. Il a été renommé en %1</translation>
+    </message>
+    <message>
+        <source>Node %1 lost</source>
+        <translation>Perte du nœud %1</translation>
+    </message>
+    <message>
+        <source>Nodes separated without fencing</source>
+        <translation>Nœuds séparés sans fencing</translation>
+    </message>
+    <message>
+        <source>Fencing of %1 failed</source>
+        <translation>Échec du fencing de %1</translation>
+    </message>
+    <message>
+        <source>Fence loop</source>
+        <translation>Boucle de fencing</translation>
+    </message>
+    <message>
+        <source>Quorum lost</source>
+        <translation>Quorum perdu</translation>
+    </message>
+    <message>
+        <source>Quorum server lost</source>
+        <translation>Perte du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Split brain on %1</source>
+        <translation>Split-brain sur %1</translation>
+    </message>
+    <message>
+        <source>Replication of %1 interrupted</source>
+        <translation>Réplication de %1 interrompue</translation>
+    </message>
+    <message>
+        <source>Failure of %1</source>
+        <translation>Panne de %1</translation>
+    </message>
+    <message>
+        <source>%1 running on both nodes</source>
+        <translation>%1 tourne sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Failover not ready</source>
+        <translation>Bascule non assurée</translation>
+    </message>
+    <message>
+        <source>Cluster unreachable</source>
+        <translation>Cluster injoignable</translation>
+    </message>
+    <message>
+        <source>Cluster maintenance</source>
+        <translation>Maintenance du cluster</translation>
+    </message>
+    <message>
+        <source>Maintenance of %1</source>
+        <translation>Maintenance de %1</translation>
+    </message>
+    <message>
+        <source>powered off</source>
+        <translation>éteint</translation>
+    </message>
+    <message>
+        <source>online</source>
+        <translation>en ligne</translation>
+    </message>
+    <message>
+        <source>reachable, state unknown</source>
+        <translation>joignable, état inconnu</translation>
+    </message>
+    <message>
+        <source>reachable, degraded</source>
+        <translation>joignable, dégradé</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>en marche</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pause</translation>
+    </message>
+    <message>
+        <source>%1. %2 could not fence it</source>
+        <translation>%1. %2 n’a pas pu le fencer</translation>
+    </message>
+    <message>
+        <source>The cluster services on %1 stopped</source>
+        <translation>Les services du cluster se sont arrêtés sur %1</translation>
+    </message>
+    <message>
+        <source>The cluster link between %1 and %2 failed</source>
+        <translation>Le lien du cluster entre %1 et %2 est tombé</translation>
+    </message>
+    <message>
+        <source>%1 lost power or was powered off</source>
+        <translation>%1 a perdu son alimentation ou a été éteint</translation>
+    </message>
+    <message>
+        <source>%1 and its BMC both stopped responding, probably because of a power failure</source>
+        <translation>%1 et son BMC ont cessé de répondre, probablement à cause d’une coupure de courant</translation>
+    </message>
+    <message>
+        <source>%1 stopped responding: it crashed, or lost power or its network</source>
+        <translation>%1 a cessé de répondre&#xa0;: plantage, coupure de courant ou perte du réseau</translation>
+    </message>
+    <message>
+        <source>The nodes lost contact, and neither has enough votes</source>
+        <translation>Les nœuds ont perdu le contact, et aucun n’a assez de votes</translation>
+    </message>
+    <message>
+        <source>%1 was lost while %2 had no vote from the quorum server</source>
+        <translation>%1 a été perdu alors que %2 n’avait pas le vote du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>%1 was lost, and %2 has too few votes alone</source>
+        <translation>%1 a été perdu, et %2 seul n’a pas assez de votes</translation>
+    </message>
+    <message>
+        <source>The cluster services stopped on all nodes</source>
+        <translation>Les services du cluster se sont arrêtés sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>The cluster link failed, and neither node fenced the other</source>
+        <translation>Le lien du cluster est tombé, et aucun nœud n’a fencé l’autre</translation>
+    </message>
+    <message>
+        <source>The cluster link is down, so each node fences the other after it restarts</source>
+        <translation>Le lien du cluster est coupé&#xa0;: chaque nœud fence l’autre après son redémarrage</translation>
+    </message>
+    <message>
+        <source>Action by %1: %2</source>
+        <translation>Action de %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Node %1 taken offline</source>
+        <translation>Mise hors ligne du nœud %1</translation>
+    </message>
+    <message>
+        <source>Monitoring stopped</source>
+        <translation>Arrêt de la surveillance</translation>
+    </message>
+    <message>
+        <source>The end was not observed. The incident was over by %1</source>
+        <translation>La fin n’a pas été observée. L’incident était terminé au plus tard le %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/guestoutages.h"
 
+#include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
 #include "core/model/membership.h"
+#include "core/model/powerproof.h"
 
 #include <algorithm>
 
@@ -11,19 +13,51 @@ namespace Core
 {
 void GuestOutages::record(const ClusterSnapshot &snapshot, const QDateTime &at)
 {
-    for (const GuestView &guest : guestsOf(snapshot))
+    record(guestsOf(snapshot), snapshot, at);
+}
+
+void GuestOutages::record(const QList<GuestView> &guests, const ClusterSnapshot &snapshot,
+                          const QDateTime &at)
+{
+    for (const GuestView &guest : guests)
         follow(guest, snapshot, at);
+    if (!haView(snapshot))
+        return;
+    for (const int id : m_hosts.keys()) {
+        if (firstWith(guests, &GuestView::id, id))
+            continue;
+        m_hosts.remove(id); // deleted
+        m_absent.remove(id);
+    }
+}
+
+void GuestOutages::forgetEndedBefore(const QDateTime &time)
+{
+    m_ended.removeIf([&time](const GuestOutage &outage) { return outage.until < time; });
+}
+
+bool GuestOutages::counts(const GuestView &guest, const ClusterSnapshot &snapshot) const
+{
+    if (shouldRun(guest))
+        return true;
+    if (m_scope != Scope::AllGuests || guest.highlyAvailable)
+        return false;
+    return guest.state == GuestState::IoError || m_absent.contains(guest.id)
+        || !answers(machineOf(snapshot, m_hosts.value(guest.id)));
 }
 
 void GuestOutages::follow(const GuestView &guest, const ClusterSnapshot &snapshot,
                           const QDateTime &at)
 {
-    if (!guest.hosts.isEmpty()) {
+    const bool isBlocked = m_scope == Scope::AllGuests && guest.state == GuestState::IoError;
+    if (!guest.hosts.isEmpty() && !isBlocked) {
         end(guest, at);
         m_hosts[guest.id] = guest.hosts.first();
         return;
     }
-    if (!shouldRun(guest)) {
+    if (!counts(guest, snapshot)) {
+        if (m_scope == Scope::AllGuests)
+            m_hosts.remove(guest.id); // stopped on purpose, so the loss of its node changes nothing
         m_absent.remove(guest.id);
         return;
     }
@@ -34,7 +68,8 @@ void GuestOutages::follow(const GuestView &guest, const ClusterSnapshot &snapsho
     const QDateTime gone = answers(host) ? at : host.contact.since.value_or(at);
     if (!m_absent.contains(guest.id))
         m_absent.insert(guest.id, {gone, host.name, guest.name, false});
-    if (guest.state == GuestState::Stopped || isDeniedByPeer(host, snapshot))
+    const bool isOff = m_scope == Scope::AllGuests && isProvenOff(host, snapshot);
+    if (guest.state == GuestState::Stopped || isBlocked || isOff || isDeniedByPeer(host, snapshot))
         m_absent[guest.id].certain = true;
 }
 
@@ -44,7 +79,7 @@ void GuestOutages::end(const GuestView &guest, const QDateTime &at)
     if (absent == m_absent.cend())
         return;
     if (absent->certain || absent->lastHost != guest.hosts.first())
-        m_ended << GuestOutage{guest.id, absent->from, at, guest.name};
+        m_ended << GuestOutage{guest.id, absent->from, at, guest.name, absent->lastHost};
     m_absent.erase(absent);
 }
 
@@ -53,7 +88,7 @@ QList<GuestOutage> GuestOutages::all() const
     QList<GuestOutage> outages = m_ended;
     for (auto absent = m_absent.cbegin(); absent != m_absent.cend(); ++absent) {
         if (absent->certain)
-            outages << GuestOutage{absent.key(), absent->from, {}, absent->name};
+            outages << GuestOutage{absent.key(), absent->from, {}, absent->name, absent->lastHost};
     }
     std::ranges::stable_sort(
         outages, [](const GuestOutage &a, const GuestOutage &b) { return a.guest < b.guest; });

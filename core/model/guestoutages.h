@@ -13,6 +13,7 @@ struct GuestOutage {
     QDateTime from; // UTC; if its node was lost, the node's last sign of life
     QDateTime until; // invalid: ongoing
     VmName name = {}; // set if the id means nothing to users; see shortGuestName()
+    NodeName host = {}; // where it ran before
     friend bool operator==(const GuestOutage &, const GuestOutage &) = default;
 };
 
@@ -21,7 +22,16 @@ struct GuestOutage {
 class GuestOutages
 {
 public:
+    enum class Scope : quint8 {
+        GuestsThatShouldRun,
+        AllGuests // also any guest that went down with its node, or that a disk error paused
+    };
+    explicit GuestOutages(Scope scope = Scope::GuestsThatShouldRun) : m_scope(scope) { }
+
     void record(const ClusterSnapshot &snapshot, const QDateTime &at);
+    void record(const QList<GuestView> &guests, const ClusterSnapshot &snapshot,
+                const QDateTime &at);
+    void forgetEndedBefore(const QDateTime &time);
     QList<GuestOutage> all() const; // by guest, including ongoing ones
     const QList<GuestOutage> &ended() const { return m_ended; }
     void forgetEnded() { m_ended.clear(); }
@@ -38,8 +48,10 @@ private:
         bool certain = false; // confirmed down, not merely unobservable
     };
     void follow(const GuestView &guest, const ClusterSnapshot &snapshot, const QDateTime &at);
+    bool counts(const GuestView &guest, const ClusterSnapshot &snapshot) const;
     void end(const GuestView &guest, const QDateTime &at);
 
+    Scope m_scope;
     QMap<int, NodeName> m_hosts; // where each guest was seen last
     QMap<int, Absence> m_absent;
     QList<GuestOutage> m_ended;

@@ -5,6 +5,9 @@
 #include "core/collect/snapshotstore.h"
 #include "core/model/designrisks.h"
 #include "core/model/nextfailure.h"
+#include "core/monitor/incidentstore.h"
+#include "core/monitor/incidentsummary.h"
+#include "core/monitor/incidenttracker.h"
 #include "core/monitor/pastnotes.h"
 #include "core/monitor/pastrecorder.h"
 
@@ -14,18 +17,68 @@ namespace Core
 {
 ClusterMonitor::ClusterMonitor(const SnapshotStore &store, const Clock &clock)
     : ClusterMonitor(
-        store.current(), [&clock] { return clock.now(); }, store.ages())
+        store.current(), [&clock] { return clock.now(); }, store.ages(),
+        [&store](const EvidenceRef &evidence) {
+            const ProbeResult result = store.evidence(evidence.machine, evidence.probe);
+            return result.output + result.errors;
+        })
 {
     connect(&store, &SnapshotStore::published, this, &ClusterMonitor::update);
 }
 
-ClusterMonitor::ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime()> now, AgeOf age)
-    : m_now(std::move(now)), m_age(std::move(age)), m_opened(m_now())
+ClusterMonitor::ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime()> now, AgeOf age,
+                               std::function<QByteArray(const EvidenceRef &)> output)
+    : m_now(std::move(now)), m_age(std::move(age)), m_output(std::move(output)), m_opened(m_now()),
+      m_incidents(std::make_unique<IncidentStore>())
 {
+    m_incidentTimer.setInterval(std::chrono::seconds(1));
+    connect(&m_incidentTimer, &QTimer::timeout, this, &ClusterMonitor::advanceIncidents);
+    // An open incident from the file or from the logs has to be continued or ended.
+    connect(m_incidents.get(), &IncidentStore::changed, this, [this] {
+        if (!m_incidentTimer.isActive())
+            m_incidentTimer.start();
+    });
+    startTracking();
     update(first, {});
 }
 
-ClusterMonitor::~ClusterMonitor() = default;
+ClusterMonitor::~ClusterMonitor()
+{
+    const QSignalBlocker quiet(*m_incidents); // its listeners may be half destroyed
+    m_tracker->stop();
+}
+
+void ClusterMonitor::startTracking()
+{
+    m_tracker = std::make_unique<IncidentTracker>(
+        *m_incidents, IncidentTracker::Sources{m_view, m_past.log, m_fenceLoop, m_now, m_output});
+}
+
+void ClusterMonitor::followAuditLog(Journal &journal, const QString &cluster)
+{
+    m_tracker->followAuditLog(journal, cluster);
+}
+
+void ClusterMonitor::advanceIncidents()
+{
+    refreshAges();
+    m_tracker->evaluate();
+    if (!m_tracker->isBusy())
+        m_incidentTimer.stop();
+}
+
+std::optional<IncidentRecord> ClusterMonitor::resolvedIncident() const
+{
+    const IncidentRecord *latest = nullptr;
+    for (const IncidentRecord &record : m_incidents->records()) {
+        if (deservesSummary(record) && (!latest || record.until > latest->until))
+            latest = &record;
+    }
+    if (!latest || latest->acknowledgement
+        || latest->until.secsTo(m_now()) > ClusterPast::restored.count())
+        return std::nullopt;
+    return *latest;
+}
 
 std::optional<Incident> ClusterMonitor::incident() const
 {
@@ -37,6 +90,8 @@ void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &eve
 {
     if (events.isEmpty() && m_view.snapshot && sameButCounters(*m_view.snapshot, *snapshot)) {
         m_view.snapshot = snapshot; // readers poll it for ages and counters
+        if (m_tracker->isBusy())
+            m_tracker->evaluate();
         storeChanges();
         return;
     }
@@ -47,6 +102,9 @@ void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &eve
     m_past.lanes.record(m_view, now);
     m_past.log.add(events, now);
     m_fenceLoop.record(*snapshot, now);
+    m_tracker->takeSnapshot();
+    if (m_tracker->isBusy() && !m_incidentTimer.isActive())
+        m_incidentTimer.start();
     if (m_past.incidents.record(*snapshot, now)) {
         const PastIncident &ended = m_past.incidents.incidents().last();
         m_past.lanes.amend(ended);
@@ -67,6 +125,8 @@ void ClusterMonitor::restart(const SnapshotPtr &snapshot)
     m_past.incidents = {};
     m_past.homes = {};
     m_fenceLoop = {};
+    m_incidents->clear();
+    startTracking();
     m_view = {};
     update(snapshot, {});
 }

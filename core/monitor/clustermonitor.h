@@ -7,6 +7,7 @@
 #include "core/monitor/fenceloop.h"
 
 #include <QObject>
+#include <QTimer>
 
 #include <functional>
 #include <memory>
@@ -16,8 +17,12 @@ namespace Core
 {
 class Clock;
 class History;
+class IncidentStore;
+class IncidentTracker;
+class Journal;
 class PastRecorder;
 class SnapshotStore;
+struct IncidentRecord;
 struct Past;
 
 // Turns the snapshots of one cluster into its current view and its history of events, incidents and
@@ -28,19 +33,26 @@ class ClusterMonitor : public QObject
 public:
     // Follows the store. Both outlive the monitor.
     ClusterMonitor(const SnapshotStore &store, const Clock &clock);
-    // For snapshots that are passed to update(). `now` returns UTC.
-    ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime()> now, AgeOf age);
+    // For snapshots that are passed to update(). `now` returns UTC, and `output` the last output of
+    // a probe.
+    ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime()> now, AgeOf age,
+                   std::function<QByteArray(const EvidenceRef &)> output = {});
     ~ClusterMonitor() override;
 
     // These references stay valid as long as the monitor.
     const ClusterView &view() const { return m_view; }
     const ClusterPast &past() const { return m_past; }
-    std::optional<Incident> incident() const; // the one in progress
+    std::optional<Incident> incident() const; // the most urgent problem, for the banner
+    IncidentStore &incidents() { return *m_incidents; }
+    const IncidentStore &incidents() const { return *m_incidents; }
+    // The latest incident that deserves a summary, unless it is acknowledged or over a week old.
+    std::optional<IncidentRecord> resolvedIncident() const;
 
     void update(const SnapshotPtr &snapshot, const QList<Event> &events);
     void restart(const SnapshotPtr &snapshot); // forgets the past, after a seek in a recording
     void refreshAges(); // re-evaluates the Failover verdict, which depends on the age of facts
     void markIncidentRead();
+    void followAuditLog(Journal &journal, const QString &cluster); // for what people did
 
     // Restores the past from an open history, then stores every change there. Null stops that,
     // and is required before the history is destroyed.
@@ -52,14 +64,20 @@ signals:
     void changed(const QList<Core::Event> &events);
 
 private:
+    void startTracking();
+    void advanceIncidents();
     void storeChanges();
 
     const std::function<QDateTime()> m_now;
     const AgeOf m_age;
+    const std::function<QByteArray(const EvidenceRef &)> m_output;
     const QDateTime m_opened;
     ClusterView m_view;
     ClusterPast m_past;
     FenceLoop m_fenceLoop;
+    const std::unique_ptr<IncidentStore> m_incidents;
+    std::unique_ptr<IncidentTracker> m_tracker;
+    QTimer m_incidentTimer;
     std::unique_ptr<PastRecorder> m_recorder;
     bool m_restored = false;
 };

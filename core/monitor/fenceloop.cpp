@@ -47,10 +47,15 @@ void FenceLoop::record(const ClusterSnapshot &snapshot, const QDateTime &now)
         m_losses.removeFirst();
 }
 
+bool FenceLoop::isLooping(const QDateTime &now) const
+{
+    return m_losses.size() >= lossesInLoop && isWithinOneTurn(m_losses.last().at, now);
+}
+
 std::optional<Incident> FenceLoop::explain(const std::optional<Incident> &current,
                                            const QDateTime &now) const
 {
-    if (m_losses.size() < lossesInLoop || !isWithinOneTurn(m_losses.last().at, now))
+    if (!isLooping(now))
         return current;
     const NodeName victim = m_losses.last().node;
     const bool hasOwnRemedy

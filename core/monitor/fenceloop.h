@@ -12,6 +12,7 @@ class FenceLoop
 {
 public:
     void record(const ClusterSnapshot &snapshot, const QDateTime &now); // in chronological order
+    bool isLooping(const QDateTime &now) const;
     // The loop as an incident, or `current` if there is no loop or `current` is more urgent.
     std::optional<Incident> explain(const std::optional<Incident> &current,
                                     const QDateTime &now) const;

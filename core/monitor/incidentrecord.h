@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/verdict.h"
+#include "core/monitor/incidenttopology.h"
 
 #include <chrono>
 #include <optional>
@@ -49,7 +50,7 @@ struct TimelineEntry {
 struct IncidentOutage {
     QString guest; // the name that users know
     QDateTime from;
-    QDateTime until = {}; // invalid: ongoing, or the end is unknown
+    QDateTime until = {}; // invalid: ongoing or, once the incident has ended, unknown
     TimeBasis fromBasis = TimeBasis::Measured;
     TimeBasis untilBasis = TimeBasis::Measured;
     std::optional<std::chrono::milliseconds> predicted = {};
@@ -83,6 +84,9 @@ struct IncidentRecord {
     QList<TimelineEntry> timeline = {}; // oldest first
     QList<IncidentNote> notes = {};
     std::optional<IncidentNote> acknowledgement = {};
+    IncidentTopology before = {};
+    IncidentTopology during = {};
+    IncidentTopology after = {};
     friend bool operator==(const IncidentRecord &, const IncidentRecord &) = default;
 };
 } // namespace Core

@@ -11,6 +11,7 @@
 #include "core/bmc/ipmierrors.h"
 #include "core/clusterconf/redactedconf.h"
 #include "core/config/writtenaddress.h"
+#include "core/monitor/incidentstore.h"
 #include "core/session/endpoints.h"
 #include "core/session/profileparts.h"
 #include "core/stack/stacks.h"
@@ -62,6 +63,11 @@ QString journalPath()
 QString historyPath(const QString &cluster)
 {
     return fileOf(cluster, QStringLiteral("history"));
+}
+
+QString incidentsPath(const QString &cluster)
+{
+    return fileOf(cluster, QStringLiteral("incidents"));
 }
 
 QString confHistoryPath(const QString &cluster)
@@ -199,8 +205,15 @@ void Session::record()
     });
 }
 
+void Session::keepIncidents()
+{
+    m_monitor.incidents().open(incidentsPath(m_profile.name), historyPath(m_profile.name));
+    m_monitor.followAuditLog(m_journal, m_profile.name);
+}
+
 void Session::keepHistory(HistoryPriority priority)
 {
+    keepIncidents();
     m_historyKeeper.reset();
     m_historyKeeper = std::make_unique<HistoryKeeper>(
         historyPath(m_profile.name), priority, HistoryKeeper::Sources{m_store, m_clock, m_monitor});

@@ -20,7 +20,8 @@
 namespace Core
 {
 QString journalPath(); // of this workstation's user
-QString historyPath(const QString &cluster); // events, incidents and graphs
+QString historyPath(const QString &cluster); // events, states and graphs
+QString incidentsPath(const QString &cluster);
 // Where the versions of a cluster's cluster.conf are kept on this workstation.
 QString confHistoryPath(const QString &cluster);
 
@@ -50,8 +51,10 @@ public:
     QFuture<Expected<PowerState>> power(const BmcWay &way);
     // Keeps what is seen from now on in recordings below stateFolder(), a bounded ring of files.
     void record();
-    // Restores and stores the events, incidents and graphs of this cluster, in a file of its own
-    // below stateFolder().
+    // Restores and stores the incidents of this cluster, in a file of their own below
+    // stateFolder().
+    void keepIncidents();
+    // The same, and also its events and graphs.
     void keepHistory(HistoryPriority priority = HistoryPriority::Foreground);
     // For a one-shot command: gives the monitor the stored history without writing to the file,
     // then calls `done`. A file that cannot be read is reported by historyFailed().

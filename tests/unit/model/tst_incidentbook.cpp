@@ -52,8 +52,8 @@ private slots:
         QCOMPARE(incident.from, lostAt);
         QCOMPARE(incident.until, lostAt.addSecs(180));
         QCOMPARE(incident.gravest.kind, IncidentKind::FencingFails);
-        const QList<GuestOutage> wanted{{100, lostAt, lostAt.addSecs(180)},
-                                        {101, lostAt, lostAt.addSecs(180)}};
+        const QList<GuestOutage> wanted{{100, lostAt, lostAt.addSecs(180), {}, node(1)},
+                                        {101, lostAt, lostAt.addSecs(180), {}, node(1)}};
         QCOMPARE(incident.outages, wanted);
         QVERIFY(rendered(summaryOf(incident), QLocale::c())
                     .endsWith(QStringLiteral("Downtime: 100 for 3 min, 101 for 3 min")));
@@ -77,8 +77,8 @@ private slots:
         QCOMPARE(book.incidents().last().from, lostAt);
         QCOMPARE(book.incidents().last().until, lostAt.addSecs(250));
         QCOMPARE(book.incidents().last().gravest.kind, IncidentKind::FencingFails);
-        const QList<GuestOutage> wanted{{100, lostAt, lostAt.addSecs(180)},
-                                        {101, lostAt, lostAt.addSecs(180)}};
+        const QList<GuestOutage> wanted{{100, lostAt, lostAt.addSecs(180), {}, node(1)},
+                                        {101, lostAt, lostAt.addSecs(180), {}, node(1)}};
         QCOMPARE(book.incidents().last().outages, wanted);
     }
 

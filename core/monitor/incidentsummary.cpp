@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/incidentsummary.h"
+
+#include <algorithm>
+
+namespace Core
+{
+Message incidentTitle(IncidentType type, const QString &subject)
+{
+    switch (type) {
+    case IncidentType::NodeFailure:
+        return Message::tr("Node %1 lost", {subject});
+    case IncidentType::FencingFailure:
+        return subject.isEmpty() ? Message::tr("Nodes separated without fencing")
+                                 : Message::tr("Fencing of %1 failed", {subject});
+    case IncidentType::FenceLoop:
+        return Message::tr("Fence loop");
+    case IncidentType::QuorumLost:
+        return Message::tr("Quorum lost");
+    case IncidentType::QuorumServerLost:
+        return Message::tr("Quorum server lost");
+    case IncidentType::SplitBrain:
+        return Message::tr("Split brain on %1", {subject});
+    case IncidentType::ReplicationLost:
+        return Message::tr("Replication of %1 interrupted", {subject});
+    case IncidentType::GuestFailure:
+        return Message::tr("Failure of %1", {subject});
+    case IncidentType::GuestRunsTwice:
+        return Message::tr("%1 running on both nodes", {subject});
+    case IncidentType::FailoverNotReady:
+        return Message::tr("Failover not ready");
+    case IncidentType::ClusterUnreachable:
+        return Message::tr("Cluster unreachable");
+    case IncidentType::Maintenance:
+        break;
+    }
+    return subject.isEmpty() ? Message::tr("Cluster maintenance")
+                             : Message::tr("Maintenance of %1", {subject});
+}
+
+TimelineEntry timelineEntryOf(const Event &event, const QDateTime &at)
+{
+    return {.at = at,
+            .actor = event.kind == EventKind::Power ? Actor::Hardware : Actor::Cluster,
+            .text = event.text,
+            .source = event.evidence.probe.text(),
+            .machine = event.machine.text()};
+}
+
+Message summaryOf(const IncidentRecord &record)
+{
+    MessageList downtime;
+    for (const IncidentOutage &outage : record.outages) {
+        const bool ended = outage.until.isValid();
+        const qint64 ms = outage.from.msecsTo(ended ? outage.until : record.until);
+        downtime << message(ended ? QT_TRANSLATE_NOOP("Core", "%1 for %2")
+                                  : QT_TRANSLATE_NOOP("Core", "%1 for more than %2"),
+                            {outage.guest, std::chrono::milliseconds(std::max<qint64>(ms, 0))});
+    }
+    const QList<Argument> words{record.from, record.until, MessageList{record.title}, downtime};
+    return message(downtime.isEmpty()
+                       ? QT_TRANSLATE_NOOP("Core", "Resolved (%1 to %2): %3. No downtime")
+                       : QT_TRANSLATE_NOOP("Core", "Resolved (%1 to %2): %3. Downtime: %4"),
+                   words);
+}
+
+bool deservesSummary(const IncidentRecord &record)
+{
+    return record.until.isValid() && !record.planned
+        && (record.severity == VerdictState::Bad || !record.outages.isEmpty());
+}
+} // namespace Core

@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/snapshotdiff.h"
+#include "core/monitor/incidentrecord.h"
+
+// The wording of incident records.
+namespace Core
+{
+Message incidentTitle(IncidentType type, const QString &subject);
+TimelineEntry timelineEntryOf(const Event &event, const QDateTime &at);
+// Describes the period of an incident that has ended, and each guest's downtime.
+Message summaryOf(const IncidentRecord &record);
+// Whether users should be shown the summary: the incident was unplanned, and critical or with
+// downtime.
+bool deservesSummary(const IncidentRecord &record);
+} // namespace Core

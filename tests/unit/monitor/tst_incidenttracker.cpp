@@ -1,0 +1,392 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/incidenttracker.h"
+
+#include "core/monitor/clustermonitor.h"
+#include "core/monitor/incidentstore.h"
+#include "core/monitor/incidentsummary.h"
+#include "core/plan/verbs.h"
+#include "core/store/journal.h"
+#include "tests/testmain.h"
+#include "tests/unit/monitor/incidentsample.h"
+#include "tests/unit/provensample.h"
+
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Core;
+using namespace Sample;
+
+namespace
+{
+using IncidentSample::at;
+
+// A monitor with a clock that the test advances.
+class TrackedCluster
+{
+public:
+    explicit TrackedCluster(const ClusterSnapshot &first = proven(), qint64 second = 0)
+        : m_second(second), m_snapshot(std::make_shared<const ClusterSnapshot>(first))
+    {
+        const auto log = [this](const QString &word) {
+            return [this, word](const IncidentRecord &record) {
+                messages << word + u' ' + logText(record.title);
+            };
+        };
+        QObject::connect(&store(), &IncidentStore::opened, &monitor, log(u"opened"_s));
+        QObject::connect(&store(), &IncidentStore::worsened, &monitor, log(u"worsened"_s));
+        QObject::connect(&store(), &IncidentStore::ended, &monitor, log(u"ended"_s));
+    }
+
+    // The state appears now, and lasts for the given time.
+    void show(const ClusterSnapshot &state, qint64 seconds = 1)
+    {
+        const auto next = std::make_shared<const ClusterSnapshot>(applied(state, QList<Patch>()));
+        monitor.update(next, diff(*std::exchange(m_snapshot, next), *next));
+        for (qint64 i = 1; i < seconds; ++i) {
+            ++m_second;
+            monitor.update(m_snapshot, {});
+        }
+        ++m_second;
+    }
+
+    bool open(const QString &file)
+    {
+        QSignalSpy loaded(&store(), &IncidentStore::loaded);
+        store().open(file);
+        return loaded.wait();
+    }
+
+    IncidentStore &store() { return monitor.incidents(); }
+    IncidentRecord latest() { return store().records().value(0); }
+    qint64 second() const { return m_second; }
+
+private:
+    qint64 m_second;
+    SnapshotPtr m_snapshot;
+
+public:
+    QStringList messages;
+    ClusterMonitor monitor{
+        m_snapshot, [this] { return at(m_second); },
+        [](const EvidenceRef &) { return std::optional(std::chrono::milliseconds(0)); },
+        [](const EvidenceRef &) { return QByteArray("1 X 4 node1\n2 M 8 node2\n"); }};
+};
+
+ClusterSnapshot withSilentNode(int id, qint64 since, ClusterSnapshot s = proven())
+{
+    silence(s, id);
+    s.machines[node(id)].contact.since = at(since);
+    return s;
+}
+
+// The other node has noticed, and is fencing it.
+ClusterSnapshot withLostNode(int id, qint64 since, const ClusterSnapshot &before = proven())
+{
+    ClusterSnapshot s = withSilentNode(id, since, before);
+    Machine &survivor = s.machines[node(3 - id)];
+    (*survivor.members.value)[id - 1].state = MemberState::Dead;
+    survivor.quorum.value->memberCount = 1;
+    --survivor.quorum.value->totalVotes;
+    *survivor.fenceDomain.value = {1, 1, id, 3 - id, FenceWait::Fencing, {3 - id}};
+    return s;
+}
+
+ClusterSnapshot afterFailover(int id, qint64 since)
+{
+    ClusterSnapshot s = withLostNode(id, since);
+    Machine &survivor = s.machines[node(3 - id)];
+    *survivor.fenceDomain.value = {1, 0, 0, 3 - id, FenceWait::None, {3 - id}};
+    for (HaService &one : survivor.ha.value->services)
+        one.owner = survivor.name;
+    survivor.running.value->ids = {100, 101, 102};
+    return s;
+}
+
+ClusterSnapshot withSilentBmc(const ClusterSnapshot &s, int id)
+{
+    Observed<BmcState> silent;
+    silent.error = Error{ErrorKind::Unreachable, message("no answer"), {}};
+    return applied(s, Patch{node(id), node(3 - id), {BmcFact{silent}}});
+}
+
+ClusterSnapshot withoutServerVote()
+{
+    ClusterSnapshot s = proven();
+    loseThirdVote(s);
+    return s;
+}
+
+ClusterSnapshot withDisconnectedDrbd()
+{
+    ClusterSnapshot s = proven();
+    for (const int id : {1, 2})
+        drbd(s, id, 1).peers[0]
+            = {node(3 - id), DrbdConnection::WFConnection, Role::Unknown, DiskState::DUnknown, {}};
+    return s;
+}
+
+ClusterSnapshot withStoppedGuest(ServiceState state)
+{
+    ClusterSnapshot s = proven();
+    s.machines[node(1)].running.value->ids = {100};
+    for (const int id : {1, 2})
+        s.machines[node(id)].ha.value->services[1].state = state;
+    return s;
+}
+
+ClusterSnapshot withoutAnyContact(qint64 since)
+{
+    return withSilentNode(2, since, withSilentNode(1, since));
+}
+} // namespace
+
+class TstIncidentTracker : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aFailoverIsOneIncidentWithMeasuredOutages()
+    {
+        TrackedCluster cluster;
+        cluster.show(proven(), 10);
+        cluster.show(withSilentNode(1, 9), 10);
+        QVERIFY(cluster.messages.isEmpty());
+        cluster.show(withLostNode(1, 9), 20);
+        cluster.show(afterFailover(1, 9), 100);
+        QVERIFY(!cluster.monitor.resolvedIncident());
+        cluster.show(proven());
+        QCOMPARE(cluster.messages,
+                 (QStringList{u"opened Node node1 lost"_s, u"ended Node node1 lost"_s}));
+        const IncidentRecord record = cluster.monitor.resolvedIncident().value();
+        QCOMPARE(record.from, at(9));
+        QCOMPARE(record.until, at(140));
+        QVERIFY(logText(summaryOf(record)).endsWith(u"Downtime: 100 for 31 s, 101 for 31 s"));
+        QVERIFY(record.outages.first().predicted);
+        QCOMPARE(record.dataLoss, DataLoss::None);
+        QVERIFY(record.causeEvidence.last().quote.contains(u"X 4 node1"));
+        QVERIFY(std::ranges::any_of(record.timeline, [](const TimelineEntry &entry) {
+            return logText(entry.text) == u"node2 is fencing node1";
+        }));
+        QVERIFY(record.before.at.isValid() && record.after.at.isValid());
+        QVERIFY(cluster.store().acknowledge(record.id, {at(141), u"root"_s}));
+        QVERIFY(!cluster.monitor.resolvedIncident());
+    }
+
+    void failuresSecondsApartAreSeparateIncidents()
+    {
+        TrackedCluster cluster;
+        for (const int id : {1, 2, 2}) {
+            cluster.show(proven(), 2);
+            const qint64 since = cluster.second() - 1;
+            cluster.show(withLostNode(id, since), 5);
+            cluster.show(afterFailover(id, since), 5);
+        }
+        QStringList subjects;
+        for (const IncidentRecord &record : cluster.store().records())
+            subjects << record.subject + u':' + QString::number(record.outages.size());
+        QCOMPARE(subjects, (QStringList{u"node2:1"_s, u"node2:1"_s, u"node1:2"_s}));
+    }
+
+    void failedFencingWorsensTheIncident()
+    {
+        TrackedCluster cluster;
+        cluster.show(withLostNode(1, 0), 5);
+        cluster.show(withSilentBmc(withLostNode(1, 0), 1), 60);
+        QCOMPARE(cluster.messages,
+                 (QStringList{u"opened Node node1 lost"_s, u"worsened Fencing of node1 failed"_s}));
+        QVERIFY(logText(cluster.latest().cause).contains(u"node1 and its BMC both stopped"));
+    }
+
+    void theQuorumServerAndThenANodeAreTwoIncidents()
+    {
+        TrackedCluster cluster;
+        cluster.show(withoutServerVote(), 100);
+        ClusterSnapshot s = withLostNode(1, 99, withoutServerVote());
+        s.machines[node(2)].quorum.value->quorate = false;
+        cluster.show(s, 100);
+        QCOMPARE(cluster.store().records().size(), 2);
+        QCOMPARE(cluster.store().records().last().type, IncidentType::QuorumServerLost);
+        QVERIFY(cluster.store().records().last().outages.isEmpty());
+        QCOMPARE(cluster.latest().type, IncidentType::QuorumLost);
+        QCOMPARE(logText(cluster.latest().cause),
+                 u"node1 was lost while node2 had no vote from the quorum server"_s);
+        cluster.show(proven(), 20);
+        QCOMPARE(cluster.messages.filter(u"ended"_s).size(), 2);
+    }
+
+    void aFenceLoopIsOneIncidentWithThatName()
+    {
+        TrackedCluster cluster;
+        for (const int id : {1, 2, 1, 2}) {
+            const qint64 since = cluster.second();
+            cluster.show(withLostNode(id, since), 10);
+            cluster.show(afterFailover(id, since), 80);
+        }
+        QCOMPARE(cluster.store().records().size(), 1);
+        QCOMPARE(cluster.latest().type, IncidentType::FenceLoop);
+        QCOMPARE(cluster.latest().from, at(0));
+    }
+
+    void aStateOpensAnIncidentOnlyIfItLasts()
+    {
+        const QList<std::pair<ClusterSnapshot, IncidentType>> cases{
+            {withoutServerVote(), IncidentType::QuorumServerLost},
+            {withDisconnectedDrbd(), IncidentType::ReplicationLost},
+            {withStoppedGuest(ServiceState::Failed), IncidentType::GuestFailure},
+            {withStoppedGuest(ServiceState::Started), IncidentType::GuestFailure},
+            {withSilentBmc(proven(), 1), IncidentType::FailoverNotReady},
+            {withoutAnyContact(0), IncidentType::ClusterUnreachable}};
+        for (const auto &[state, type] : cases) {
+            TrackedCluster cluster;
+            cluster.show(state, 4);
+            cluster.show(proven(), 60);
+            QCOMPARE(cluster.messages, QStringList());
+            cluster.show(state, 120);
+            cluster.show(proven(), 15);
+            QCOMPARE(cluster.store().records().size(), 1);
+            QCOMPARE(cluster.latest().type, type);
+            QCOMPARE(cluster.latest().from, at(64));
+            QCOMPARE(cluster.latest().until, at(184));
+            QCOMPARE(cluster.messages.size(), 2);
+        }
+    }
+
+    void losingSightEndsNoIncident()
+    {
+        TrackedCluster cluster;
+        cluster.show(withoutServerVote(), 20);
+        cluster.show(withoutAnyContact(19), 300);
+        QCOMPARE(cluster.messages,
+                 (QStringList{u"opened Quorum server lost"_s, u"opened Cluster unreachable"_s}));
+        QVERIFY(cluster.latest().outages.isEmpty());
+    }
+
+    void aNodeThatOnlyThisComputerCannotReachIsNoIncident()
+    {
+        TrackedCluster cluster;
+        cluster.show(withSilentNode(1, 0), 300);
+        cluster.show(proven(), 60);
+        QCOMPARE(cluster.messages, QStringList());
+    }
+
+    void aClusterThatWasNeverReadyIsNoIncident()
+    {
+        TrackedCluster cluster(withSilentBmc(proven(), 1));
+        cluster.show(withSilentBmc(proven(), 1), 300);
+        QCOMPARE(cluster.monitor.view().health.nextFailure.state, VerdictState::Warning);
+        QCOMPARE(cluster.messages, QStringList());
+    }
+
+    void aDeletedGuestIsNotDowntime()
+    {
+        TrackedCluster cluster;
+        ClusterSnapshot s = withStoppedGuest(ServiceState::Stopping);
+        cluster.show(s, 2);
+        for (Machine &one : s.machines) {
+            if (one.kind != MachineKind::Node)
+                continue;
+            one.ha.value->services.removeAt(1);
+            one.placements.value->removeAt(1);
+            if (one.configuration.value)
+                one.configuration.value->haGuests.removeAt(1);
+        }
+        cluster.show(s, 5);
+        cluster.show(withLostNode(1, 6, s), 60);
+        QCOMPARE(cluster.store().records().size(), 1);
+        QCOMPARE(cluster.latest().outages.size(), 1);
+        QCOMPARE(cluster.latest().outages.first().guest, u"100"_s);
+    }
+
+    void suspendedHaIsPlanned()
+    {
+        TrackedCluster cluster;
+        ClusterSnapshot s = proven();
+        for (const int id : {1, 2})
+            s.machines[node(id)].ha.value->disarmed = true;
+        cluster.show(s, 120);
+        QCOMPARE(cluster.messages, QStringList{u"opened Cluster maintenance"_s});
+        QVERIFY(cluster.latest().planned);
+    }
+
+    void anActionIsPlannedOnlyIfItPrecedesTheFailure_data()
+    {
+        QTest::addColumn<int>("actionAt");
+        QTest::addColumn<bool>("planned");
+        QTest::newRow("before") << 8 << true;
+        QTest::newRow("in response") << 18 << false;
+    }
+
+    void anActionIsPlannedOnlyIfItPrecedesTheFailure()
+    {
+        QFETCH(const int, actionAt);
+        QFETCH(const bool, planned);
+        const QTemporaryDir folder;
+        Journal journal(folder.filePath(u"journal.db"_s));
+        TrackedCluster cluster;
+        cluster.monitor.followAuditLog(journal, u"lab"_s);
+        cluster.show(proven(), 10);
+        cluster.show(withSilentNode(1, 9), 10);
+        const JournalEntry action{.user = u"root"_s,
+                                  .cluster = u"lab"_s,
+                                  .at = at(actionAt),
+                                  .title = message("Fence node1"),
+                                  .steps = {{message("Fence"), u"fence_node node1"_s}},
+                                  .reason = u"test"_s,
+                                  .wish = wishJson({.kind = VerbKind::Fence, .node = node(1)})};
+        const qint64 id = journal.intend(action).result().value();
+        journal.add(id, {.event = JournalEvent::StepBegan, .at = at(actionAt), .step = 0});
+        QVERIFY(journal.conclude(id, {.kind = OutcomeKind::Done}, at(19)).result());
+        cluster.show(withLostNode(1, 9));
+        QTRY_COMPARE(cluster.messages.size(), 1);
+        QCOMPARE(cluster.latest().planned, planned);
+        QList<TimelineEntry> entries = cluster.latest().timeline;
+        entries.removeIf([](const TimelineEntry &entry) { return entry.actor != Actor::Person; });
+        QCOMPARE(entries.size(), 2);
+        QCOMPARE(entries.first().source, u"root"_s);
+        QCOMPARE(entries.first().quote, u"test"_s);
+        QCOMPARE(entries.last().commands, QStringList{u"fence_node node1"_s});
+    }
+
+    void anOpenIncidentContinuesAfterARestart()
+    {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"lab.db"_s);
+        {
+            TrackedCluster evening;
+            QVERIFY(evening.open(file));
+            evening.show(withLostNode(1, 0), 20);
+        }
+        TrackedCluster morning(withLostNode(1, 100), 100);
+        QVERIFY(morning.open(file));
+        morning.show(withLostNode(1, 100), 10);
+        morning.show(afterFailover(1, 100), 10);
+        morning.show(proven());
+        QCOMPARE(morning.messages, QStringList{u"ended Node node1 lost"_s});
+        QCOMPARE(morning.store().records().size(), 1);
+        QCOMPARE(morning.latest().outages.first().until, at(110));
+        QCOMPARE(morning.latest().until, at(120));
+    }
+
+    void anEndThatNobodySawIsNotInvented()
+    {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"lab.db"_s);
+        {
+            TrackedCluster evening;
+            QVERIFY(evening.open(file));
+            evening.show(withLostNode(1, 0), 20);
+        }
+        TrackedCluster morning(proven(), 40'000);
+        QVERIFY(morning.open(file));
+        QCOMPARE(morning.messages, QStringList{u"ended Node node1 lost"_s});
+        const IncidentRecord record = morning.latest();
+        QCOMPARE(record.until, at(20));
+        QCOMPARE(record.timeline.last().basis, TimeBasis::Inferred);
+        QCOMPARE(record.dataLoss, DataLoss::Unknown);
+        QVERIFY(logText(summaryOf(record)).contains(u"100 for more than 20 s"));
+    }
+};
+
+BINOME_TEST(TstIncidentTracker)
+#include "tst_incidenttracker.moc"
