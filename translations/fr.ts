@@ -14167,6 +14167,286 @@
         <source>The end was not observed. The incident was over by %1</source>
         <translation>La fin n’a pas été observée. L’incident était terminé au plus tard le %1</translation>
     </message>
+    <message>
+        <source>the time on the node</source>
+        <translation>l’heure du nœud</translation>
+    </message>
+    <message>
+        <source>Event on the BMC of %1 (%2)</source>
+        <translation>Événement sur la carte IPMI de %1 (%2)</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>Panne de %1</translation>
+    </message>
+    <message>
+        <source>%1 stopped unexpectedly while %2 kept running.</source>
+        <translation>Arrêt inattendu de %1, alors que %2 fonctionnait toujours.</translation>
+    </message>
+    <message>
+        <source>The log of %1 was not available at %2</source>
+        <translation>Journal de %1 indisponible lors de la lecture (%2)</translation>
+    </message>
+    <message>
+        <source>Times from %1 are corrected for its clock offset</source>
+        <translation>Les heures de %1 sont corrigées du décalage de son horloge</translation>
+    </message>
+    <message>
+        <source>%1 booted</source>
+        <translation>%1 a démarré</translation>
+    </message>
+    <message>
+        <source>%1 booted after an unclean stop</source>
+        <translation>%1 a démarré après un arrêt brutal</translation>
+    </message>
+    <message>
+        <source>Cluster service started on %1</source>
+        <translation>Service de cluster démarré sur %1</translation>
+    </message>
+    <message>
+        <source>Cluster service stopped on %1</source>
+        <translation>Service de cluster arrêté sur %1</translation>
+    </message>
+    <message>
+        <source>%1 lost quorum</source>
+        <translation>%1 a perdu le quorum</translation>
+    </message>
+    <message>
+        <source>%1 has quorum</source>
+        <translation>%1 a le quorum</translation>
+    </message>
+    <message>
+        <source>%1 could not reach the quorum server</source>
+        <translation>%1 n’a pas pu joindre le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>%1 lost the quorum disk</source>
+        <translation>%1 a perdu le disque de quorum</translation>
+    </message>
+    <message>
+        <source>%1 reached the quorum disk</source>
+        <translation>%1 accède au disque de quorum</translation>
+    </message>
+    <message>
+        <source>The fence agent failed on %1</source>
+        <translation>L’agent de fencing a échoué sur %1</translation>
+    </message>
+    <message>
+        <source>The watchdog of %1 expired</source>
+        <translation>Le watchdog de %1 a expiré</translation>
+    </message>
+    <message>
+        <source>%1 lost a cluster link to %2</source>
+        <translation>%1 a perdu un lien de cluster vers %2</translation>
+    </message>
+    <message>
+        <source>%1 stopped receiving the token from %2</source>
+        <translation>%1 ne reçoit plus le token de %2</translation>
+    </message>
+    <message>
+        <source>%1 is the only cluster member</source>
+        <translation>%1 est le seul membre du cluster</translation>
+    </message>
+    <message>
+        <source>%1 and %2 formed a cluster again</source>
+        <translation>%1 et %2 forment de nouveau un cluster</translation>
+    </message>
+    <message>
+        <source>An administrator requested fencing of %1</source>
+        <translation>Un administrateur a demandé le fencing de %1</translation>
+    </message>
+    <message>
+        <source>%1 started fencing %2</source>
+        <translation>%1 a lancé le fencing de %2</translation>
+    </message>
+    <message>
+        <source>%1 failed to fence %2</source>
+        <translation>%1 n’a pas réussi à fencer %2</translation>
+    </message>
+    <message>
+        <source>%1 was fenced</source>
+        <translation>%1 a été fencé</translation>
+    </message>
+    <message>
+        <source>An administrator confirmed that %1 is powered off</source>
+        <translation>Un administrateur a confirmé que %1 est éteint</translation>
+    </message>
+    <message>
+        <source>%1 started on %2</source>
+        <translation>Démarrage de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 stopped on %2</source>
+        <translation>Arrêt de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 failed on %2</source>
+        <translation>Panne de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>The HA manager is starting %1 on %2</source>
+        <translation>Le gestionnaire HA démarre %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 lost its DRBD connection on %2</source>
+        <translation>%1 a perdu sa connexion DRBD sur %2</translation>
+    </message>
+    <message>
+        <source>%1 was disconnected on %2</source>
+        <translation>Déconnexion de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 reconnected on %2</source>
+        <translation>Reconnexion de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%2 detected a split brain on %1</source>
+        <translation>%2 a détecté un split-brain sur %1</translation>
+    </message>
+    <message>
+        <source>%2 resolved the split brain on %1</source>
+        <translation>%2 a résolu le split-brain sur %1</translation>
+    </message>
+    <message>
+        <source>A shutdown of %1 was requested</source>
+        <translation>L’arrêt de %1 a été demandé</translation>
+    </message>
+    <message>
+        <source>The logs do not show when this ended</source>
+        <translation>Les journaux n’indiquent pas l’heure de fin</translation>
+    </message>
+    <message>
+        <source>%1 left the cluster in an orderly shutdown.</source>
+        <translation>%1 a quitté le cluster lors d’un arrêt propre.</translation>
+    </message>
+    <message>
+        <source>The cluster network failed while both nodes were running.</source>
+        <translation>Le réseau du cluster est tombé alors que les deux nœuds fonctionnaient.</translation>
+    </message>
+    <message>
+        <source>An administrator fenced %1.</source>
+        <translation>Un administrateur a fencé %1.</translation>
+    </message>
+    <message>
+        <source>%1 dropped out of the cluster, although it kept running.</source>
+        <translation>%1 est sorti du cluster alors qu’il fonctionnait toujours.</translation>
+    </message>
+    <message>
+        <source>%1 lost power.</source>
+        <translation>%1 a perdu son alimentation.</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 recorded a hardware event.</source>
+        <translation>La carte IPMI de %1 a enregistré un événement matériel.</translation>
+    </message>
+    <message>
+        <source>%1 stopped responding without a shutdown.</source>
+        <translation>%1 a cessé de répondre sans avoir été arrêté.</translation>
+    </message>
+    <message>
+        <source>Both nodes restarted without a shutdown, which suggests a power outage.</source>
+        <translation>Les deux nœuds ont redémarré sans arrêt propre, ce qui évoque une coupure de courant.</translation>
+    </message>
+    <message>
+        <source>%1 restarted without a shutdown.</source>
+        <translation>%1 a redémarré sans arrêt propre.</translation>
+    </message>
+    <message>
+        <source>The fence agent reported an error.</source>
+        <translation>L’agent de fencing a signalé une erreur.</translation>
+    </message>
+    <message>
+        <source>The fence agent failed at once, which suggests wrong credentials or settings.</source>
+        <translation>L’agent de fencing a échoué immédiatement, ce qui évoque des identifiants ou des réglages erronés.</translation>
+    </message>
+    <message>
+        <source>Its fence device did not respond either, which suggests that both lost power.</source>
+        <translation>Son équipement de fencing ne répondait pas non plus&#xa0;: tous deux ont probablement perdu leur alimentation.</translation>
+    </message>
+    <message>
+        <source>The fence device did not respond.</source>
+        <translation>L’équipement de fencing n’a pas répondu.</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>After booting, each node had quorum alone and fenced the other.</source>
+        <translation>À chaque démarrage, un nœud obtenait seul le quorum et fençait l’autre.</translation>
+    </message>
+    <message>
+        <source>%1 alone had too few votes for quorum.</source>
+        <translation>Seul, %1 n’avait pas assez de voix pour le quorum.</translation>
+    </message>
+    <message>
+        <source>The quorum server was unreachable, so %1 lost quorum.</source>
+        <translation>Le serveur de quorum étant injoignable, %1 a perdu le quorum.</translation>
+    </message>
+    <message>
+        <source>The quorum server gave no vote, so %1 lost quorum.</source>
+        <translation>Sans la voix du serveur de quorum, %1 a perdu le quorum.</translation>
+    </message>
+    <message>
+        <source>Planned shutdown of %1</source>
+        <translation>Arrêt planifié de %1</translation>
+    </message>
+    <message>
+        <source>Both nodes failed</source>
+        <translation>Panne des deux nœuds</translation>
+    </message>
+    <message>
+        <source>Cluster network failure</source>
+        <translation>Panne du réseau du cluster</translation>
+    </message>
+    <message>
+        <source>Last contact between the nodes</source>
+        <translation>Dernier contact entre les nœuds</translation>
+    </message>
+    <message>
+        <source>Last sign of life from %1</source>
+        <translation>Dernier signe de vie de %1</translation>
+    </message>
+    <message>
+        <source>%1 lost contact with the quorum server.</source>
+        <translation>%1 a perdu le contact avec le serveur de quorum.</translation>
+    </message>
+    <message>
+        <source>Both nodes lost contact with the quorum server, so the server or its network probably failed.</source>
+        <translation>Les deux nœuds ont perdu le contact avec le serveur de quorum&#xa0;: le serveur ou son réseau est probablement tombé.</translation>
+    </message>
+    <message>
+        <source>Last contact with the quorum server</source>
+        <translation>Dernier contact avec le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Connections to the quorum server stopped failing</source>
+        <translation>Fin des échecs de connexion au serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Both nodes were Primary for %1 while replication was disconnected.</source>
+        <translation>Les deux nœuds étaient Primary pour %1 pendant que la réplication était déconnectée.</translation>
+    </message>
+    <message>
+        <source>DRBD discarded the changes that %2 had made to %1.</source>
+        <translation>DRBD a abandonné les modifications faites par %2 sur %1.</translation>
+    </message>
+    <message>
+        <source>Replication disconnected</source>
+        <translation>Réplication déconnectée</translation>
+    </message>
+    <message>
+        <source>An administrator or a script disconnected %1.</source>
+        <translation>Un administrateur ou un script a déconnecté %1.</translation>
+    </message>
+    <message>
+        <source>Replication interrupted</source>
+        <translation>Réplication interrompue</translation>
+    </message>
+    <message>
+        <source>The replication link failed while both nodes were running.</source>
+        <translation>Le lien de réplication est tombé alors que les deux nœuds fonctionnaient.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -8,23 +8,42 @@ namespace
 {
 // $1 is the root. Each leaves what is to be run in the positional parameters. A file name gets
 // "./" before it: it may begin with a dash.
-constexpr auto clusterLogs = R"(cd "$1/var/log/cluster" || exit 1
+//
+// Proxmox VE 3 has a log folder. Later clusters log to the journal, unless it has no line from
+// corosync; under a root prefix the journal would be the workstation's.
+constexpr auto clusterLogs = R"sh(r=$1
+cd "$r/var/log" || exit 1
 set --
-for f in *.log; do [ -r "$f" ] && set -- "$@" "./$f"; done
-[ $# -gt 0 ] || { echo 'no readable *.log in /var/log/cluster' >&2; exit 1; }
-set -- tail -n 200 -F "$@"
-)";
+if [ ! -r cluster/fenced.log ] && [ -z "$r" ] \
+    && [ -n "$(journalctl -q -n 1 SYSLOG_IDENTIFIER=corosync 2>/dev/null)" ]; then
+    for p in corosync corosync-qdevice pmxcfs pve-ha-crm pve-ha-lrm watchdog-mux pacemakerd \
+        pacemaker-attrd pacemaker-based pacemaker-controld pacemaker-execd pacemaker-fenced \
+        pacemaker-schedulerd; do set -- "$@" "SYSLOG_IDENTIFIER=$p"; done
+    set -- journalctl -q --no-pager -n 400 -f "$@"
+else
+    for f in cluster/*.log corosync/*.log pacemaker/pacemaker.log; do
+        [ -r "$f" ] && set -- "$@" "./$f"
+    done
+    [ $# -gt 0 ] || {
+        echo 'no cluster log in the journal, /var/log/cluster, corosync/ or pacemaker/' >&2
+        exit 1
+    }
+    set -- tail -n 200 -F "$@"
+fi
+)sh";
 constexpr auto systemLog = R"(r=$1
 if [ -r "$r/var/log/syslog" ]; then set -- tail -n 400 -F "$r/var/log/syslog"
 elif [ -r "$r/var/log/messages" ]; then set -- tail -n 400 -F "$r/var/log/messages"
 elif command -v journalctl >/dev/null; then set -- journalctl --no-pager -n 400 -f
 else echo 'neither /var/log/syslog nor /var/log/messages can be read' >&2; exit 1; fi
 )";
-constexpr auto kernelLog = R"(r=$1
+constexpr auto kernelLog = R"sh(r=$1
 if [ -r "$r/var/log/kern.log" ]; then set -- tail -n 400 -F "$r/var/log/kern.log"
+elif [ -z "$r" ] && [ -n "$(journalctl -q -k -n 1 2>/dev/null)" ]; then
+    set -- journalctl -q --no-pager -n 400 -f _TRANSPORT=kernel
 elif dmesg --help 2>&1 | grep -q -e --follow; then set -- dmesg --follow
 else set -- dmesg; fi
-)";
+)sh";
 // A console that vanishes closes the input, which `tail` alone would never notice on a quiet log;
 // `read` is the shell's own, so that the watcher has no child to be left behind.
 constexpr auto untilInputEnds = R"(exec 3<&0

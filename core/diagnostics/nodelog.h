@@ -9,7 +9,7 @@
 namespace Core
 {
 enum class NodeLog : quint8 {
-    Cluster, // every *.log of /var/log/cluster, where corosync and the cluster's daemons write
+    Cluster, // corosync and the HA manager: their journal entries, or their own files
     System, // syslog, or what stands for it
     Kernel, // kern.log, or the kernel's own memory
 };

@@ -63,11 +63,13 @@ inline const QList<Arrow> arrows{
     {u"core/diagnostics"_s, {u"core/access"_s, u"core/bmc"_s, u"core/store"_s}},
     // The current view of a cluster and its events, incidents and states over time.
     {u"core/monitor"_s, {u"core/store"_s, u"core/collect/snapshotstore.h"_s}},
+    // Incidents that nobody watched, from the nodes' logs and the BMCs' event logs.
+    {u"core/reconstruct"_s, {u"core/monitor"_s, u"core/parse"_s, u"core/diagnostics"_s}},
     // Builds a cluster, so it names the tools of the stack that it builds.
     {u"core/setup"_s, {u"core/action"_s, u"core/config"_s, u"core/stack"_s}},
     {u"core/session"_s,
      {u"core/monitor"_s, u"core/collect"_s, u"core/plan"_s, u"core/action"_s, u"core/config"_s,
-      u"core/diagnostics"_s, u"core/setup"_s}},
+      u"core/diagnostics"_s, u"core/reconstruct"_s, u"core/setup"_s}},
     {u"core/ctl"_s, {u"core/session"_s}},
     // What every room of the window may see of core.
     {u"gui/base"_s,

@@ -174,6 +174,7 @@ boot()
 }
 services()
 {
+    [ ! -x /etc/before-services ] || /etc/before-services # from a test
     /usr/sbin/sshd -f /dev/null -h /etc/ssh/key -o AuthorizedKeysFile=/etc/ssh/key.pub -o StrictModes=no
     if [ -d /etc/pve ]; then
         : # its tools answer by themselves: see pvetools.sh

@@ -68,9 +68,13 @@ void DaemonLog::membership(const Node &node, const Seen &before)
         say(node.id, "corosync", "[SERV  ] Unloading all Corosync service engines.");
     if (!now.cman || now.members == before.members)
         return;
+    // A node that leaves in order says so, and no token is lost.
     bool lost = false;
-    for (int member : before.members)
-        lost = lost || !now.members.count(member);
+    for (const auto &[member, record] : node.view.records) {
+        lost = lost
+            || (before.members.count(member) && !now.members.count(member)
+                && record.lostStart >= 0);
+    }
     if (lost && before.cman)
         say(node.id, "corosync", "[TOTEM ] A processor failed, forming new configuration.");
     say(node.id, "corosync",
@@ -168,7 +172,9 @@ void DaemonLog::reviewService(const Service &service)
             "Migration of " + name + " to " + m_world.nameOf(service.owner) + " completed");
     else if (service.state == ServiceState::Started && service.owner)
         say(service.owner, "rgmanager", "Service " + name + " started");
-    if (service.state == ServiceState::Stopped && before.owner)
+    // The emergency stop after a loss of quorum cannot record a state, and logs none.
+    if (service.state == ServiceState::Stopped && before.owner
+        && m_world.node(before.owner).view.quorate)
         say(before.owner, "rgmanager", "Service " + name + " is stopped");
     if (service.state == ServiceState::Disabled && before.owner)
         say(before.owner, "rgmanager", "Service " + name + " is disabled");

@@ -182,7 +182,7 @@ void GuestHost::shutDown(int vmid, int node)
     auto &end = m_shutdowns[{vmid, node}];
     end = std::make_unique<Alarm>(m_queue);
     end->setAfter(m_world.settings.guestShutdownTime, [this, vmid, node] {
-        m_queue.after(Time{0}, [this, vmid, node] { stop(vmid, node); });
+        m_queue.after(Time{0}, [this, vmid, node] { finishShutdown(vmid, node); });
     });
 }
 
@@ -194,8 +194,15 @@ void GuestHost::endWithin(int vmid, int node, Time limit)
     auto &end = m_endings[{vmid, node}];
     end = std::make_unique<Alarm>(m_queue);
     end->setAfter(limit, [this, vmid, node] {
-        m_queue.after(Time{0}, [this, vmid, node] { stop(vmid, node); });
+        m_queue.after(Time{0}, [this, vmid, node] { finishShutdown(vmid, node); });
     });
+}
+
+void GuestHost::finishShutdown(int vmid, int node)
+{
+    if (m_endings.count({vmid, node}))
+        logShutdownTask(m_world, node, m_queue.now(), vmid);
+    stop(vmid, node);
 }
 
 bool GuestHost::isEnding(int vmid) const

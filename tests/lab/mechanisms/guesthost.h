@@ -44,6 +44,7 @@ public:
     void handOver(int vmid, int from, int to, Time silence);
 
 private:
+    void finishShutdown(int vmid, int node);
     std::string diskRefusal(const GuestDisk &disk, int node) const;
     void logStart(int vmid, int node, const std::string &refusal);
     Time bootTime(int node);

@@ -19,14 +19,15 @@ constexpr std::size_t mostActive = 25;
 constexpr std::size_t mostKept
     = 100; // the laboratory's own limit: each file is compared all the time
 
-std::string nameOfTask(World &world, int node, Time now, const std::string &type, int vmid)
+std::string nameOfTask(const World &world, int node, Time now, const std::string &type, int vmid,
+                       int pid)
 {
     std::array<char, 128> text{};
     const auto ticks = static_cast<unsigned>((now - world.node(node).upSince).count() / 10);
     std::snprintf(text.data(), text.size(),
                   "UPID:%s:%08X:%08X:%08X:%s:%d:root@pam:", world.nameOf(node).c_str(),
-                  static_cast<unsigned>(world.nextPid += 37), ticks,
-                  static_cast<unsigned>(world.wallOn(node, now)), type.c_str(), vmid);
+                  static_cast<unsigned>(pid), ticks, static_cast<unsigned>(world.wallOn(node, now)),
+                  type.c_str(), vmid);
     return text.data();
 }
 
@@ -92,7 +93,7 @@ std::string taskFile(const std::string &task)
 std::string beginTask(World &world, int id, Time now, const std::string &type, int vmid)
 {
     Node &node = world.node(id);
-    const std::string name = nameOfTask(world, id, now, type, vmid);
+    const std::string name = nameOfTask(world, id, now, type, vmid, world.nextPid += 37);
     node.tasks.push_back({name, node.boots, Time{-1}, {}, false});
     if (!node.rootFull) {
         node.logs[taskFile(name)];
@@ -121,6 +122,12 @@ void endTask(World &world, int id, Time now, const std::string &name, const std:
     if (!node.rootFull)
         keepIndex(world, node, now);
     logLine(world, id, now, "qm", "<root@pam> end task " + name + " " + status);
+}
+
+void logShutdownTask(World &world, int id, Time now, int vmid)
+{
+    const std::string name = nameOfTask(world, id, now, "qmshutdown", vmid, world.nextPid);
+    logLine(world, id, now, "qm", "<root@pam> end task " + name + " OK");
 }
 
 } // namespace Lab

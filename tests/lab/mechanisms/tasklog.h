@@ -17,6 +17,8 @@ std::string beginTask(World &world, int node, Time now, const std::string &type,
 void taskSays(World &world, int node, const std::string &task, const std::string &line);
 // With "OK", or with the reason why it failed.
 void endTask(World &world, int node, Time now, const std::string &task, const std::string &status);
+// Only the system log's line for the end of a shutdown by HA or by the init script.
+void logShutdownTask(World &world, int node, Time now, int vmid);
 // Below the node's root.
 std::string taskFile(const std::string &task);
 

@@ -67,6 +67,7 @@ class TstNodeLog : public QObject
 private slots:
     void newLinesOfEveryClusterLogArrive_data();
     void newLinesOfEveryClusterLogArrive();
+    void corosyncAndPacemakerFilesAreFollowed();
     void aRotatedLogIsFollowed();
     void messagesStandForSyslog();
     void whatIsMissingIsSaid();
@@ -107,6 +108,16 @@ void TstNodeLog::newLinesOfEveryClusterLogArrive()
     QVERIFY(machine.shows(u"three"_s));
     QVERIFY(!machine.lines.contains(u"not this"_s));
     QVERIFY2(!machine.lines.join(u'\n').contains(u"==>"_s), qPrintable(machine.lines.join(u'\n')));
+}
+
+void TstNodeLog::corosyncAndPacemakerFilesAreFollowed()
+{
+    LoggingMachine machine(ShellKind::Dash);
+    machine.write(u"/var/log/corosync/corosync.log"_s, "membership\n");
+    machine.write(u"/var/log/pacemaker/pacemaker.log"_s, "resources\n");
+    machine.follow(NodeLog::Cluster);
+    QVERIFY(machine.shows(u"membership"_s));
+    QVERIFY(machine.shows(u"resources"_s));
 }
 
 void TstNodeLog::aRotatedLogIsFollowed()

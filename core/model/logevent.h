@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/message.h"
+
+namespace Core
+{
+// The meaning of a log line, independent of the program that wrote it.
+enum class LogEventKind : quint8 {
+    Alive, // any line; only its time is known
+    Booted,
+    BootedAfterCrash, // derived from Booted; `duration` is the time since the last line
+    LoggingStopped,
+    ShutdownRequested, // of `node`, or of the reporting machine
+
+    MembershipStarted,
+    MembershipStopped,
+    LinkDown,
+    TokenLost, // `duration` is the token timeout, if the line has it
+    PeerLeft,
+    PeerFailed, // it left without announcing it
+    Alone, // the membership has one node
+    Together,
+
+    QuorumLost,
+    QuorumRegained,
+    QuorumServerFailed, // repeated for as long as the server is unreachable
+    QuorumDiskLost,
+    QuorumDiskBack,
+
+    FenceOrdered, // by a person
+    FenceRequested,
+    FenceDelayed, // by `duration`
+    FenceAgentError,
+    FenceFailed,
+    Fenced,
+    FenceConfirmed, // by a person
+    WatchdogExpired,
+    WatchdogFenced, // the peer's watchdog must have reset it by now
+
+    GuestStranded, // it was on the lost peer
+    GuestStarting, // the HA manager found it stopped
+    GuestStarted,
+    GuestStartFailed,
+    GuestStopped,
+    GuestFailed,
+    GuestMigrating,
+    GuestMigrated, // to `node`, or to the peer
+
+    ReplicationLost,
+    ReplicationDisconnected, // on request
+    ReplicationConnected,
+    SplitBrain,
+    SplitBrainResolved,
+
+    PowerLost, // from a BMC
+    HardwareFault,
+};
+
+struct LogEvent {
+    LogEventKind kind = LogEventKind::Alive;
+    QDateTime at = {}; // UTC, by the workstation's clock
+    QDateTime written = {}; // UTC, by the clock of `machine`
+    NodeName machine = {};
+    QString program = {};
+    QString text = {}; // untrusted
+    NodeName node = {}; // the node that the line names
+    QString subject = {}; // a guest's id or resource name, or a DRBD resource or device
+    std::chrono::milliseconds duration{0};
+    bool afterRepeats = false; // similar lines before this one were omitted
+    Message meaning = {}; // of a BMC event
+};
+using LogEvents = QList<LogEvent>; // oldest first
+
+inline bool isGuestEvent(const LogEvent &event)
+{
+    return event.kind >= LogEventKind::GuestStranded && event.kind <= LogEventKind::GuestMigrated;
+}
+
+inline bool isReplicationEvent(const LogEvent &event)
+{
+    return event.kind >= LogEventKind::ReplicationLost
+        && event.kind <= LogEventKind::SplitBrainResolved;
+}
+} // namespace Core

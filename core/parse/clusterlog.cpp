@@ -1,0 +1,198 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/parse/clusterlog.h"
+
+#include "core/parse/cursor.h"
+#include "core/parse/logrules.h"
+#include "core/parse/logtime.h"
+
+#include <QHash>
+#include <QRegularExpression>
+#include <QTimeZone>
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+
+namespace Core
+{
+namespace
+{
+constexpr qsizetype longestLogLine = 600; // bytes
+constexpr auto clockTolerance = 2s; // a smaller offset is within the error of measuring it
+constexpr auto sameLogMoment = 2s; // between the stamps of one message in two sources
+constexpr auto earlyBoot = 5s; // lines of a new boot can precede the kernel's first line
+
+struct NodeClock {
+    QDateTime now;
+    QTimeZone zone;
+};
+
+// The zone's name gives the right offset for lines from before a daylight saving change.
+std::optional<NodeClock> nodeClockIn(QByteArrayView line)
+{
+    static const QRegularExpression header(
+        uR"(^now (\d{1,11}) ([+-])(0\d|1[0-3])([0-5]\d)(?: \S*zoneinfo/([\w/+-]{1,60}))?)"_s);
+    const QRegularExpressionMatch match = header.match(QString::fromLatin1(line));
+    if (!match.hasMatch())
+        return std::nullopt;
+    const QDateTime now = QDateTime::fromSecsSinceEpoch(match.captured(1).toLongLong(), Qt::UTC);
+    const int size = match.captured(3).toInt() * 3600 + match.captured(4).toInt() * 60;
+    const int offset = match.captured(2) == u"-" ? -size : size;
+    const QByteArray name = match.captured(5).toLatin1();
+    if (const QTimeZone named(name);
+        !name.isEmpty() && named.isValid() && named.offsetFromUtc(now) == offset)
+        return NodeClock{now, named};
+    return NodeClock{now, QTimeZone(offset)};
+}
+
+std::chrono::milliseconds clockAheadOf(const NodeClock &clock, const LogReadTimes &times)
+{
+    if (clock.now >= times.sent - clockTolerance && clock.now <= times.answered + clockTolerance)
+        return 0ms;
+    return clock.now + 500ms - times.answered; // the node reports whole seconds
+}
+
+// A syslog stamp has no year, so this takes the last such date that is not in the future.
+QDateTime logStampTime(QByteArrayView stamp, const NodeClock &clock)
+{
+    Cursor cursor(stamp);
+    const QByteArrayView first = cursor.word();
+    const int month = monthOf(first);
+    if (month == 0)
+        return QDateTime::fromString(QString::fromLatin1(first), Qt::ISODateWithMs).toUTC();
+    cursor.skipBlanks();
+    const int day = number<int>(cursor.word()).value_or(0);
+    cursor.skipBlanks();
+    const QTime time = QTime::fromString(QString::fromLatin1(cursor.word()), Qt::ISODateWithMs);
+    const QDate latest = clock.now.date().addDays(2);
+    QDate date(latest.year(), month, day);
+    if (!date.isValid() || date > latest)
+        date = QDate(latest.year() - 1, month, day);
+    return date.isValid() && time.isValid() ? QDateTime(date, time, clock.zone).toUTC()
+                                            : QDateTime();
+}
+
+QString printableLogText(QString text)
+{
+    // Pacemaker's own log file appends internal details.
+    static const QRegularExpression details(uR"(\s+\| .*)"_s);
+    text.remove(details);
+    for (QChar &character : text) {
+        if (!character.isPrint() && !character.isSurrogate())
+            character = u' ';
+    }
+    return text.trimmed();
+}
+
+std::optional<LogEvent> logMessageIn(QByteArrayView afterStamp)
+{
+    static const QRegularExpression layout(
+        uR"(^(?|(corosync|fenced|qdiskd|rgmanager) )" // /var/log/cluster
+        uR"(|\[\d+\] \S+ (corosync) \w+ )" // corosync.log
+        uR"(|\S+ (pacemaker[\w-]*) *\[\d+\] \([^)]*\))" // pacemaker.log
+        uR"(|\S+ ([\w.-]+)(?:\[\d+\])?:)(.*))"_s); // syslog and the journal
+    const QRegularExpressionMatch match = layout.match(QString::fromUtf8(afterStamp));
+    if (!match.hasMatch())
+        return std::nullopt;
+    const QString text = printableLogText(match.captured(2));
+    std::optional<LogEvent> event = classifiedLogLine(match.captured(1), text);
+    if (event) {
+        event->program = match.captured(1);
+        event->text = text;
+    }
+    return event;
+}
+
+std::optional<LogEvent> logEventIn(QByteArrayView line, const NodeClock &clock)
+{
+    Cursor cursor(line.first(std::min(line.size(), longestLogLine)));
+    const bool onlyTime = cursor.skip('~');
+    const bool afterRepeats = cursor.skip('+');
+    const qsizetype stampSize = timeBefore(cursor.rest());
+    if (stampSize == 0)
+        return std::nullopt;
+    std::optional<LogEvent> event
+        = onlyTime ? LogEvent() : logMessageIn(cursor.rest().sliced(stampSize));
+    if (!event)
+        return std::nullopt;
+    event->afterRepeats = afterRepeats;
+    event->written = logStampTime(cursor.rest().first(stampSize), clock);
+    if (!event->written.isValid() || event->written > clock.now + 1min)
+        return std::nullopt;
+    return event;
+}
+
+// Tracks the period that earlier sources cover, for each program.
+class LogCoverage
+{
+public:
+    void beginSource() { m_earlier = m_all; }
+
+    bool accepts(const LogEvent &event)
+    {
+        if (event.kind == LogEventKind::Alive)
+            return true;
+        const auto earlier = m_earlier.constFind(event.program);
+        if (earlier != m_earlier.cend() && event.written >= earlier->from - sameLogMoment
+            && event.written <= earlier->until + sameLogMoment)
+            return false;
+        Period &period = m_all[event.program];
+        period.from = period.from.isValid() ? std::min(period.from, event.written) : event.written;
+        period.until = std::max(period.until, event.written);
+        return true;
+    }
+
+private:
+    struct Period {
+        QDateTime from;
+        QDateTime until;
+    };
+    QHash<QString, Period> m_earlier;
+    QHash<QString, Period> m_all;
+};
+
+// Such a line would pass for the last sign of life of the previous boot.
+LogEvents withoutEarlyBootLines(const LogEvents &events)
+{
+    LogEvents kept;
+    QDateTime nextBoot;
+    for (auto event = events.crbegin(); event != events.crend(); ++event) {
+        if (event->kind == LogEventKind::Booted)
+            nextBoot = event->at;
+        const bool isEarly = nextBoot.isValid() && event->at >= nextBoot - earlyBoot;
+        if (event->kind != LogEventKind::Alive || !isEarly)
+            kept.prepend(*event);
+    }
+    return kept;
+}
+} // namespace
+
+Expected<ClusterLog> parseClusterLog(QByteArrayView text, const NodeName &machine,
+                                     const LogReadTimes &times)
+{
+    Lines lines(text);
+    std::optional<NodeClock> clock;
+    while (!clock && lines.next()) // a login script may print something first
+        clock = nodeClockIn(lines.line());
+    if (!clock)
+        return parseFailure(1, 1, Message::tr("the time on the node"), Cursor(text).until('\n'));
+
+    ClusterLog log{.events = {}, .clockAhead = clockAheadOf(*clock, times)};
+    LogCoverage coverage;
+    while (lines.next() && log.events.size() < mostLogEvents) {
+        if (lines.line() == QByteArrayView("=="))
+            coverage.beginSource();
+        std::optional<LogEvent> event = logEventIn(lines.line(), *clock);
+        if (!event || !coverage.accepts(*event))
+            continue;
+        event->machine = machine;
+        event->at = event->written - log.clockAhead;
+        log.events << *event;
+    }
+    std::ranges::stable_sort(log.events, std::less(), &LogEvent::at);
+    log.events = withoutEarlyBootLines(log.events);
+    return log;
+}
+} // namespace Core

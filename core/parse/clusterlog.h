@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/error.h"
+#include "core/model/logevent.h"
+
+#include <QByteArrayView>
+
+namespace Core
+{
+// By the workstation's clock. The node read its own clock between these two times.
+struct LogReadTimes {
+    QDateTime sent;
+    QDateTime answered;
+};
+
+constexpr qsizetype mostLogEvents = 50'000; // of one node
+
+struct ClusterLog {
+    LogEvents events;
+    std::chrono::milliseconds clockAhead{0}; // already subtracted from the events
+};
+
+// Parses a node's logs. The first line is "now EPOCH OFFSET [ZONE]". Each source then begins with
+// a line "==", the most trusted first; a later source only adds the periods that the earlier ones
+// do not cover. A line may be prefixed with "+" (similar lines were omitted before it) or "~"
+// (only its time is given). Other lines are ignored. ParseFailed without the first line.
+Expected<ClusterLog> parseClusterLog(QByteArrayView text, const NodeName &machine,
+                                     const LogReadTimes &times);
+} // namespace Core

@@ -1,0 +1,221 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/parse/logrules.h"
+
+#include "core/parse/drbdlog.h"
+
+#include <QRegularExpression>
+
+#include <vector>
+
+namespace Core
+{
+namespace
+{
+using Logged = LogEventKind;
+
+struct LogRule {
+    const char *programs; // separated by spaces
+    const char *fragment;
+    Logged kind;
+    // Must match too. Its named groups are `node`, `guest`, and `ms` or `s` for a duration.
+    const char *pattern = "";
+};
+
+constexpr auto taskRunners = "qm pct pvesh pvevm pvedaemon pve-guests pve-manager pve-ha-lrm";
+constexpr auto pacemakerController = "pacemaker-controld";
+constexpr auto pacemakerScheduler = "pacemaker-schedulerd";
+constexpr auto pacemakerFencer = "pacemaker-fenced";
+
+// The first match wins.
+constexpr LogRule logRules[] = {
+    {"kernel", "Linux version ", Logged::Booted, R"(^(\[[ \d.]+\] )?Linux version )"},
+    {"systemd-journald", "Journal stopped", Logged::LoggingStopped},
+    {"rsyslogd", "exiting on signal 15", Logged::LoggingStopped},
+
+    {"corosync", "Corosync Cluster Engine", Logged::MembershipStarted, "starting up|started and"},
+    {"corosync", "Unloading all Corosync", Logged::MembershipStopped},
+    {"corosync", "shut down by sysadmin", Logged::ShutdownRequested},
+    {"corosync", "link: host:", Logged::LinkDown, "is down"},
+    {"corosync", "A processor failed", Logged::TokenLost,
+     R"(configuration(: token timed out \((?<ms>\d{1,7})ms)?)"},
+    {"corosync", "was formed. Members", Logged::PeerLeft, " left: "},
+    {"corosync", "Failed to receive the leave message", Logged::PeerFailed},
+    {"corosync", "] Members[1]:", Logged::Alone},
+    {"corosync", "] Members[2]:", Logged::Together},
+    {"corosync", "the non-primary component", Logged::QuorumLost},
+    {"corosync", "the primary component", Logged::QuorumRegained},
+
+    {"corosync-qdevice", "didn't send echo reply", Logged::QuorumServerFailed},
+    {"corosync-qdevice", "Connect timeout", Logged::QuorumServerFailed},
+    {"corosync-qdevice", "connect to qnetd", Logged::QuorumServerFailed},
+    {"corosync", "lost contact with quorum device", Logged::QuorumDiskLost},
+    {"corosync", "quorum device re-registered", Logged::QuorumDiskBack},
+    {"qdiskd", "Assuming master role", Logged::QuorumDiskBack},
+    {"qdiskd", " is the master", Logged::QuorumDiskBack},
+
+    {"fenced", "fencing node ", Logged::FenceRequested, R"(^fencing node (?<node>\S+))"},
+    {"fenced", " result: error", Logged::FenceAgentError, R"(^fence (?<node>\S+) dev )"},
+    {"fenced", " overridden by admin", Logged::FenceConfirmed, R"(^fence (?<node>\S+) )"},
+    {"fenced", "fence ", Logged::FenceFailed, R"(^fence (?<node>\S+) failed$)"},
+    {"fenced", "fence ", Logged::Fenced, R"(^fence (?<node>\S+) success$)"},
+    {"fence_node", "fence ", Logged::FenceOrdered, R"(^fence (?<node>\S+) success$)"},
+    {"rgmanager", " from down member ", Logged::GuestStranded, R"( pvevm:(?<guest>\d+) from)"},
+    {"rgmanager", "Service pvevm:", Logged::GuestStarted, R"(pvevm:(?<guest>\d+) started)"},
+    {"rgmanager", "Service pvevm:", Logged::GuestStopped,
+     R"(pvevm:(?<guest>\d+) is (stopped|disabled))"},
+    {"rgmanager", "status on pvevm ", Logged::GuestFailed, R"re("(?<guest>\d+)" returned)re"},
+    {"rgmanager", "Migrating pvevm:", Logged::GuestMigrating, R"(pvevm:(?<guest>\d+) to)"},
+    {"rgmanager", "Migration of pvevm:", Logged::GuestMigrated,
+     R"(pvevm:(?<guest>\d+) to (?<node>\S+) completed)"},
+
+    {"pacemaker-attrd", "Setting shutdown[", Logged::ShutdownRequested,
+     R"(shutdown\[(?<node>[^\]]+)\].* -> [1-9])"},
+    {pacemakerFencer, " wants to fence ", Logged::FenceOrdered,
+     R"(Client stonith_admin\S* wants to fence \((reboot|off)\) '?(?<node>[^\s']+))"},
+    {pacemakerController, "Requesting fencing (", Logged::FenceRequested,
+     R"( node (?<node>[^\s|]+))"},
+    {pacemakerFencer, "Delaying '", Logged::FenceDelayed, R"( for (?<s>\d{1,4})s)"},
+    {pacemakerFencer, " ERROR: ", Logged::FenceAgentError, R"(fence_\w+\[\d+\] )"},
+    {pacemakerController, " was not terminated (", Logged::FenceFailed, R"(Peer (?<node>\S+) )"},
+    {pacemakerController, " was terminated (", Logged::FenceConfirmed,
+     R"(Peer (?<node>\S+) .* by a human)"},
+    {pacemakerController, " was terminated (", Logged::Fenced, R"(Peer (?<node>\S+) )"},
+    {pacemakerScheduler, " is unrunnable", Logged::GuestStranded,
+     R"((?<guest>\S+)_stop_0 on \S+ is unrunnable)"},
+    {pacemakerController, "Result of start op", Logged::GuestStarted,
+     R"(for (?<guest>\S+) on \S+: (0 \()?(ok|OK))"},
+    {pacemakerController, "Result of stop op", Logged::GuestStopped,
+     R"(for (?<guest>\S+) on \S+: (0 \()?(ok|OK))"},
+    {pacemakerController, "Result of migrate_to op", Logged::GuestMigrated,
+     R"(for (?<guest>\S+) on \S+: (0 \()?(ok|OK))"},
+    {pacemakerController, "Result of migrate_from op", Logged::GuestMigrated,
+     R"(for (?<guest>\S+) on (?<node>\S+): (0 \()?(ok|OK))"},
+    {pacemakerController, "Result of monitor op", Logged::GuestFailed,
+     R"(for (?<guest>\S+) on \S+: (7 \()?[Nn]ot running)"},
+
+    {"pve-ha-lrm", "got shutdown request", Logged::ShutdownRequested},
+    {"watchdog-mux", "watchdog expired", Logged::WatchdogExpired},
+    {"pve-ha-crm", "=> 'fence'", Logged::FenceRequested, "^node '(?<node>[^']+)'"},
+    {"pve-ha-crm", "fencing: acknowledged", Logged::WatchdogFenced,
+     "^fencing: .* for node '(?<node>[^']+)'"},
+    {"pve-ha-crm", "from 'started' to 'fence'", Logged::GuestStranded,
+     R"(^service '\w+:(?<guest>\d+)')"},
+    {"pve-ha-crm", "from 'migrate' to 'started'", Logged::GuestMigrated,
+     R"(^service '\w+:(?<guest>\d+)'.*\(node = (?<node>[^)]+)\))"},
+    {"pve-ha-lrm", "starting service ", Logged::GuestStarting, R"(service \w+:(?<guest>\d+))"},
+    {"pve-ha-lrm", "service status ", Logged::GuestStarted, R"( \w+:(?<guest>\d+) started)"},
+    {"pve-ha-lrm", "service status ", Logged::GuestStopped, R"( \w+:(?<guest>\d+) stopped)"},
+
+    // A start counts from the beginning of its task, until the end reports a failure.
+    {taskRunners, "start:", Logged::GuestStarted,
+     R"(starting task UPID:\S+:(qm|vz)start:(?<guest>\d+):)"},
+    {taskRunners, "start:", Logged::GuestStartFailed,
+     R"(end task UPID:\S+:(qm|vz)start:(?<guest>\d+):\S+ (?!OK|WARNINGS))"},
+    {taskRunners, "stop:", Logged::GuestStopped,
+     R"(end task UPID:\S+:(qm|vz)stop:(?<guest>\d+):\S+ OK)"},
+    {taskRunners, "shutdown:", Logged::GuestStopped,
+     R"(end task UPID:\S+:(qm|vz)shutdown:(?<guest>\d+):\S+ OK)"},
+    {taskRunners, ":qmigrate:", Logged::GuestMigrating,
+     R"(starting task UPID:\S+:qmigrate:(?<guest>\d+):)"},
+    {taskRunners, ":qmigrate:", Logged::GuestMigrated,
+     R"(end task UPID:\S+:qmigrate:(?<guest>\d+):\S+ OK)"},
+};
+
+struct CompiledLogRule {
+    QStringList programs;
+    QString fragment;
+    Logged kind;
+    QRegularExpression pattern;
+};
+
+const std::vector<CompiledLogRule> &compiledLogRules()
+{
+    static const std::vector<CompiledLogRule> compiled = [] {
+        std::vector<CompiledLogRule> rules;
+        for (const LogRule &rule : logRules) {
+            rules.push_back({QString::fromLatin1(rule.programs).split(u' '),
+                             QString::fromLatin1(rule.fragment), rule.kind,
+                             QRegularExpression(QString::fromLatin1(rule.pattern))});
+        }
+        return rules;
+    }();
+    return compiled;
+}
+
+std::optional<Logged> replicationEventOf(const DrbdLogEntry &entry)
+{
+    switch (entry.kind) {
+    case DrbdLogKind::ConnectionLost:
+        // TearDown means that the peer asked to disconnect.
+        return entry.text.contains(u"-> TearDown") ? Logged::ReplicationDisconnected
+                                                   : Logged::ReplicationLost;
+    case DrbdLogKind::Disconnecting:
+        return Logged::ReplicationDisconnected;
+    case DrbdLogKind::Connected:
+        return Logged::ReplicationConnected;
+    case DrbdLogKind::SplitBrain:
+        return Logged::SplitBrain;
+    case DrbdLogKind::SplitBrainSolved:
+        return Logged::SplitBrainResolved;
+    default:
+        return std::nullopt;
+    }
+}
+
+std::optional<LogEvent> classifiedDrbdLine(const QString &text)
+{
+    const Expected<DrbdLog> log = parseDrbdLog(QByteArray("kernel: " + text.toUtf8()));
+    if (!log || log->entries.isEmpty())
+        return std::nullopt;
+    const DrbdLogEntry &entry = log->entries.first();
+    const std::optional<Logged> kind = replicationEventOf(entry);
+    if (!kind)
+        return std::nullopt;
+    return LogEvent{.kind = *kind,
+                    .subject = entry.resource.isEmpty() ? QStringLiteral("drbd%1").arg(entry.minor)
+                                                        : entry.resource.text()};
+}
+} // namespace
+
+std::optional<LogEvent> classifiedLogLine(const QString &program, const QString &text)
+{
+    for (const CompiledLogRule &rule : compiledLogRules()) {
+        if (!rule.programs.contains(program) || !text.contains(rule.fragment))
+            continue;
+        const QRegularExpressionMatch match = rule.pattern.match(text);
+        if (!match.hasMatch())
+            continue;
+        return LogEvent{.kind = rule.kind,
+                        .node = NodeName(match.captured(u"node")),
+                        .subject = match.captured(u"guest"),
+                        .duration = std::chrono::milliseconds(match.captured(u"ms").toInt())
+                            + std::chrono::seconds(match.captured(u"s").toInt())};
+    }
+    return program == u"kernel" ? classifiedDrbdLine(text) : std::nullopt;
+}
+
+QStringList loggingPrograms()
+{
+    QStringList programs;
+    for (const CompiledLogRule &rule : compiledLogRules())
+        programs += rule.programs;
+    programs.removeDuplicates();
+    return programs;
+}
+
+QStringList logFragments()
+{
+    QStringList fragments{QStringLiteral(" conn( "), QStringLiteral("Split-Brain detected")};
+    for (const CompiledLogRule &rule : compiledLogRules())
+        fragments << rule.fragment;
+    fragments.removeDuplicates();
+    return fragments;
+}
+
+QString repeatedLogLines()
+{
+    return QStringLiteral("Connect timeout|connect to qnetd|fencing node |fence [^ ]* (dev|failed)"
+                          "|conn[(] (Unconnected|WFConnection|NetworkFailure|BrokenPipe) ");
+}
+} // namespace Core

@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/logevent.h"
+
+#include <QStringList>
+
+#include <optional>
+
+// The log lines of the cluster programs that matter for an incident. Any thread.
+namespace Core
+{
+// Sets the kind, node, subject and duration. None: the line does not matter.
+std::optional<LogEvent> classifiedLogLine(const QString &program, const QString &text);
+
+QStringList loggingPrograms(); // their syslog identifiers
+// Every line that matters contains one of these, so a node can filter its log with `grep -F`.
+QStringList logFragments();
+// An extended regular expression for the lines that a program repeats while it retries.
+QString repeatedLogLines();
+} // namespace Core

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/reconstruct/logcontext.h"
+
+#include "core/model/clusterkind.h"
+#include "core/model/freshfacts.h"
+#include "core/model/guests.h"
+
+namespace Core
+{
+namespace
+{
+void addGuestsTo(LogContext &context, const ClusterSnapshot &snapshot)
+{
+    for (const GuestView &guest : guestsOf(snapshot)) {
+        const QString name = shortGuestName(guest.id, guest.name);
+        const bool isDown = guest.hosts.isEmpty() && !answers(machineOf(snapshot, guest.home));
+        context.guests.insert(
+            name, {.shouldRun = shouldRun(guest), .downOn = isDown ? guest.home : NodeName()});
+    }
+}
+
+void addReplicationTo(LogContext &context, const ClusterSnapshot &snapshot)
+{
+    for (const Machine &machine : snapshot.machines) {
+        for (const DrbdName &named : machine.drbdNames.value.value_or(DrbdNames()))
+            context.drbdResources.insert(QStringLiteral("drbd%1").arg(named.minor),
+                                         named.name.text());
+    }
+    for (const Teller<DrbdStatus> &node : tellersOf(snapshot, &Machine::drbd)) {
+        for (const DrbdResource &resource : node.told.resources) {
+            if (isConnected(connectionOf(resource)))
+                context.connectedResources << nameOf(resource).text();
+        }
+    }
+}
+} // namespace
+
+NodeName LogContext::peerOf(const NodeName &node) const
+{
+    return nodes.value(0) == node ? nodes.value(1) : nodes.value(0);
+}
+
+LogContext logContextOf(const ClusterSnapshot &snapshot, const QDateTime &now)
+{
+    const ClusterKind &kind = kindOf(snapshot);
+    LogContext context{.now = now, .nodes = nodesOf(snapshot)};
+    context.fencesByWatchdog = !kind.fencesByBmc();
+    if (const std::optional<ClusterConfig> &configuration = snapshot.configuration) {
+        context.token = configuration->totemToken.value_or(
+            kind.times(snapshot).value_or(FailoverTimes()).noticed.least);
+        context.hasQuorumServer = configuration->quorumDisk || configuration->quorumServer;
+    }
+    for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum)) {
+        context.nodesTogether |= node.told.memberCount > 1;
+        context.quorumServerVotes |= node.told.quorumDeviceVotes.value_or(0) > 0;
+    }
+    addGuestsTo(context, snapshot);
+    addReplicationTo(context, snapshot);
+    return context;
+}
+} // namespace Core

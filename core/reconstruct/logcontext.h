@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/clustersnapshot.h"
+
+#include <QSet>
+
+namespace Core
+{
+// The facts about a cluster that its logs do not contain.
+struct LogContext {
+    struct Guest {
+        bool shouldRun = false;
+        NodeName downOn = {}; // its node, if that is unreachable and the guest runs nowhere
+    };
+
+    QDateTime now;
+    QList<NodeName> nodes;
+    std::chrono::milliseconds token{0}; // for log lines that do not state it
+    bool fencesByWatchdog = false;
+    bool hasQuorumServer = false;
+    QMap<QString, Guest> guests = {}; // by shortGuestName(), which the logs use too
+    QMap<QString, QString> drbdResources = {}; // by device: "drbd1"
+
+    // The current state ends an incident whose end is not in the logs.
+    bool nodesTogether = false;
+    bool quorumServerVotes = false;
+    QSet<QString> connectedResources = {};
+
+    QMap<NodeName, std::chrono::milliseconds> clocksAhead = {}; // of the nodes whose logs were read
+
+    NodeName peerOf(const NodeName &node) const;
+    bool wasRead(const NodeName &node) const { return clocksAhead.contains(node); }
+};
+
+LogContext logContextOf(const ClusterSnapshot &snapshot, const QDateTime &now);
+} // namespace Core

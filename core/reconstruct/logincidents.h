@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/logevent.h"
+#include "core/monitor/incidentrecord.h"
+#include "core/reconstruct/logcontext.h"
+
+namespace Core
+{
+// Reconstructs incidents from the events of all nodes and BMCs, given in any order of machines.
+// Returns the oldest first. Pure; any thread.
+QList<IncidentRecord> incidentsFromLogs(LogEvents events, const LogContext &context);
+} // namespace Core

@@ -1,0 +1,8 @@
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+if(WIN32) # the training cluster and the shell are POSIX only
+    binome_test_folder(reconstruct LIBS binome_core POSIX_ONLY tst_logcommand tst_simulatednights)
+else()
+    binome_test_folder(reconstruct SOURCES ../prediction/labview.cpp
+        LIBS binome_core binome_labscenario binome_labmech)
+endif()

@@ -1,0 +1,177 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/firstof.h"
+#include "core/reconstruct/bmcevents.h"
+#include "tests/reconstruct/capturedlogs.h"
+#include "tests/reconstruct/incidenttext.h"
+#include "tests/testmain.h"
+
+#include <QTest>
+#include <QtEndian>
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+LoggedCluster capturedCluster(const QString &capture)
+{
+    const bool isProxmox = capture == u"pve"_s;
+    LoggedCluster cluster = isProxmox
+        ? LoggedCluster(u"pve1"_s, u"pve2"_s, {u"100"_s, u"101"_s})
+        : LoggedCluster(u"n1"_s, u"n2"_s, {u"vm-100"_s, u"vm-101"_s, u"web"_s});
+    cluster.context.fencesByWatchdog = isProxmox;
+    for (const NodeName &node : std::as_const(cluster.context.nodes))
+        cluster.read(node.text(), capturedLog(capture + u'-' + node.text()));
+    return cluster;
+}
+
+QByteArray nodeLossLines(const char *node)
+{
+    return QByteArray("2026-12-30T02:00:03+0000 NODE corosync[9]:   [TOTEM ] A processor failed, "
+                      "forming new "
+                      "configuration: token timed out (3000ms), waiting 3600ms for consensus.\n"
+                      "2026-12-30T02:00:07+0000 NODE corosync[9]:   [QUORUM] Members[1]: 1\n"
+                      "2026-12-30T02:10:00+0000 NODE corosync[9]:   [QUORUM] Members[2]: 1 2\n")
+        .replace("NODE", node);
+}
+
+QByteArray rebootLines(const char *node, const QByteArray &before = {})
+{
+    return QByteArray("~2026-12-30T01:59:58+0000 \n" + before
+                      + "2026-12-30T02:09:00+0000 NODE kernel: Linux version 6.8.12-4-pve\n"
+                        "2026-12-30T02:09:58+0000 NODE corosync[9]:   [MAIN  ] Corosync Cluster "
+                        "Engine 3.1.7 starting up\n"
+                        "2026-12-30T02:10:00+0000 NODE corosync[9]:   [QUORUM] Members[2]: 1 2\n")
+        .replace("NODE", node);
+}
+
+// Entries of 16 bytes as a BMC stores them, the newest first.
+BmcReport reportWithInputLost(qint64 at)
+{
+    QByteArray entry = QByteArray::fromHex("0100020000000020000408316f03ffff");
+    qToLittleEndian(quint32(at), entry.data() + 3);
+    BmcReport report;
+    report.events << selRecord(entry).value();
+    report.names.insert(0x31, u"PS1 Status"_s);
+    return report;
+}
+} // namespace
+
+class TstRealJournals : public QObject
+{
+    Q_OBJECT
+private slots:
+    void rebuildsEveryIncident_data()
+    {
+        QTest::addColumn<QString>("capture");
+        for (const char *capture : {"pacemaker2", "pacemaker3", "pve", "files"})
+            QTest::newRow(capture) << QString::fromLatin1(capture);
+    }
+
+    void rebuildsEveryIncident()
+    {
+        QFETCH(QString, capture);
+        const QString found = incidentsText(capturedCluster(capture).incidents());
+        QFile expected(source(u"tests/reconstruct/journals/%1.expected"_s.arg(capture)));
+        if (qEnvironmentVariableIsSet("BINOME_FIXTURE_UPDATE")
+            && expected.open(QIODevice::WriteOnly)) {
+            expected.write(found.toUtf8());
+            expected.close();
+        }
+        QVERIFY(expected.open(QIODevice::ReadOnly));
+        QCOMPARE(found.split(u'\n'), QString::fromUtf8(expected.readAll()).split(u'\n'));
+    }
+
+    void idsAreUnique()
+    {
+        const QList<IncidentRecord> records = capturedCluster(u"pacemaker2"_s).incidents();
+        QSet<QString> ids;
+        for (const IncidentRecord &record : records)
+            ids << record.id;
+        QVERIFY(records.size() > 5);
+        QCOMPARE(ids.size(), records.size());
+    }
+
+    void aWrongClockChangesTheTimesButNotTheId()
+    {
+        LoggedCluster right(u"n1"_s, u"n2"_s);
+        right.read(u"n1"_s, nodeLossLines("n1"));
+        LoggedCluster ahead(u"n1"_s, u"n2"_s);
+        ahead.read(u"n1"_s, nodeLossLines("n1"), 3 * 3600);
+        const IncidentRecord corrected = ahead.incidents().constFirst();
+        QCOMPARE(timeText(corrected.from), u"22:59:59"_s);
+        QCOMPARE(corrected.id, right.incidents().constFirst().id);
+        QVERIFY(firstWith(corrected.timeline, &TimelineEntry::quote, u"+10800 s"_s));
+    }
+
+    void aMissingLogIsMentioned()
+    {
+        LoggedCluster cluster(u"n1"_s, u"n2"_s);
+        cluster.read(u"n1"_s, nodeLossLines("n1"));
+        const QList<IncidentRecord> records = cluster.incidents();
+        QCOMPARE(titlesAndCauses(records),
+                 {u"n2 failed: n2 stopped responding without a shutdown."_s});
+        QVERIFY(firstOf(records.first().timeline, [](const TimelineEntry &entry) {
+            return logText(entry.text).startsWith(u"The log of n2 was not available");
+        }));
+    }
+
+    void nodesThatBlameEachOtherWerePartitioned()
+    {
+        LoggedCluster cluster(u"n1"_s, u"n2"_s);
+        cluster.read(u"n1"_s, nodeLossLines("n1"));
+        cluster.read(u"n2"_s, nodeLossLines("n2"));
+        QCOMPARE(
+            titlesAndCauses(cluster.incidents()),
+            {u"Cluster network failure: The cluster network failed while both nodes were running."_s});
+    }
+
+    void twoUncleanBootsAreOnePowerOutage()
+    {
+        LoggedCluster cluster(u"n1"_s, u"n2"_s);
+        cluster.read(u"n1"_s, rebootLines("n1"));
+        cluster.read(u"n2"_s, rebootLines("n2"));
+        const QList<IncidentRecord> records = cluster.incidents();
+        QCOMPARE(
+            titlesAndCauses(records),
+            {u"Both nodes failed: Both nodes restarted without a shutdown, which suggests a power outage."_s});
+        QCOMPARE(timeText(records.first().from), u"01:59:58"_s);
+    }
+
+    void aCleanRebootIsNoCrash()
+    {
+        LoggedCluster cluster(u"n1"_s, u"n2"_s);
+        cluster.read(
+            u"n1"_s,
+            rebootLines("n1",
+                        "2026-12-30T01:59:59+0000 n1 systemd-journald[3]: Journal stopped\n"));
+        QCOMPARE(titlesAndCauses(cluster.incidents()), QStringList());
+    }
+
+    void theBmcExplainsAFailureWhateverItsClock()
+    {
+        LoggedCluster cluster(u"n1"_s, u"n2"_s);
+        cluster.read(u"n1"_s, nodeLossLines("n1"));
+        const QDateTime now = cluster.context.now;
+        const qint64 bmcNow = now.toSecsSinceEpoch() - 5 * 3600;
+        const qint64 age = QDateTime(QDate(2026, 12, 30), QTime(2, 0), Qt::UTC).secsTo(now);
+        const LogEvents logged = cluster.events;
+
+        cluster.events
+            += failureEventsIn(reportWithInputLost(bmcNow - age), NodeName(u"n2"_s), bmcNow, now);
+        const IncidentRecord record = cluster.incidents().constFirst();
+        QCOMPARE(logText(record.cause), u"n2 lost power."_s);
+        QCOMPARE(record.causeEvidence.first().quote, u"PS1 Status: Power Supply input lost"_s);
+
+        cluster.events = logged
+            + failureEventsIn(reportWithInputLost(bmcNow - age - 3600), NodeName(u"n2"_s), bmcNow,
+                              now);
+        QCOMPARE(logText(cluster.incidents().constFirst().cause),
+                 u"n2 stopped responding without a shutdown."_s);
+    }
+};
+
+BINOME_TEST(TstRealJournals)
+#include "tst_realjournals.moc"

@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/parse/clusterlog.h"
+#include "core/reconstruct/logcommand.h"
+#include "core/reconstruct/logincidents.h"
+#include "scenario/player.h"
+#include "scenario/virtualstage.h"
+#include "tests/prediction/labview.h"
+#include "tests/reconstruct/incidenttext.h"
+#include "tests/testmain.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr double outageTolerance = 5; // seconds
+
+struct TrueOutage {
+    double from = 0;
+    std::optional<double> until = {};
+};
+
+// From the first lost ping until the guest is started again.
+QMap<QString, QList<TrueOutage>> trueOutagesIn(const std::string &log)
+{
+    static const QRegularExpression change(
+        u"^ *([0-9.]+)  (?:ping (\\d+): no answer|\\w+: qm: guest (\\d+) starts)"_s,
+        QRegularExpression::MultilineOption);
+    QMap<QString, QList<TrueOutage>> outages;
+    for (const QRegularExpressionMatch &match : change.globalMatch(QString::fromStdString(log))) {
+        QList<TrueOutage> &ofGuest = outages[match.captured(2) + match.captured(3)];
+        if (!match.captured(2).isEmpty())
+            ofGuest << TrueOutage{match.captured(1).toDouble()};
+        else if (!ofGuest.isEmpty() && !ofGuest.last().until)
+            ofGuest.last().until = match.captured(1).toDouble();
+    }
+    return outages;
+}
+
+// Runs the product's command on a copy of the node's files, with the simulated time.
+QByteArray outputOfLogCommand(const Lab::Node &node, qint64 nodeTime)
+{
+    const QTemporaryDir root;
+    for (const auto &[path, text] : node.logs) {
+        QFile file(root.filePath(QString::fromStdString(path)));
+        if (QDir().mkpath(QFileInfo(file).path()) && file.open(QIODevice::WriteOnly))
+            file.write(QByteArray::fromStdString(text));
+    }
+    const Command command = clusterLogCommand(std::chrono::hours(1), root.path());
+    QProcess shell;
+    shell.start(command.program, command.arguments);
+    shell.waitForFinished();
+    shell.readLine();
+    const int minutesEast = QDateTime::fromSecsSinceEpoch(nodeTime).offsetFromUtc() / 60;
+    const QString offset = QString::asprintf("%+05d", minutesEast / 60 * 100 + minutesEast % 60);
+    return "now " + QByteArray::number(nodeTime) + ' ' + offset.toLatin1() + '\n' + shell.readAll();
+}
+
+// A scenario that nobody watches, and what the console makes of it afterwards.
+struct Night {
+    explicit Night(const std::string &text)
+    {
+        Lab::Script script;
+        if (const auto error = Lab::parseScript(text, script))
+            qFatal("%s", error->c_str());
+        Lab::VirtualStage stage(1);
+        performance = Lab::Player(stage).play(script);
+        const Lab::World &world = stage.world();
+        start = QDateTime::fromSecsSinceEpoch(world.wallStart, Qt::UTC);
+        const ClusterSnapshot snapshot = Predicting::seen(stage);
+        const QDateTime now = start.addMSecs(stage.now().count());
+        LogContext context = logContextOf(snapshot, now);
+        // The snapshot lacks the slow probes.
+        for (const Lab::Resource &resource : world.resources)
+            context.drbdResources.insert(u"drbd%1"_s.arg(resource.minor),
+                                         QString::fromStdString(resource.name));
+        for (const Lab::Guest &guest : world.guests)
+            context.guests[QString::number(guest.vmid)].shouldRun |= guest.onboot;
+        LogEvents events;
+        for (const Lab::Node &node : world.nodes) {
+            if (!node.running())
+                continue;
+            const NodeName name(QString::fromStdString(node.name));
+            const QByteArray output = outputOfLogCommand(node, world.wallOn(node.id, stage.now()));
+            const ClusterLog log = parseClusterLog(output, name, {now, now}).value();
+            context.clocksAhead.insert(name, log.clockAhead);
+            events += log.events;
+        }
+        records = incidentsFromLogs(events, context);
+    }
+
+    // The largest error of a start, an end or a duration. None: the outages are different ones.
+    std::optional<double> worstError() const
+    {
+        QMap<QString, QList<TrueOutage>> truth = trueOutagesIn(performance.log);
+        double worst = 0;
+        for (const IncidentRecord &record : records) {
+            for (const IncidentOutage &outage : record.outages) {
+                if (truth[outage.guest].isEmpty())
+                    return std::nullopt;
+                const TrueOutage real = truth[outage.guest].takeFirst();
+                if (real.until.has_value() != outage.until.isValid())
+                    return std::nullopt;
+                const double early = double(start.msecsTo(outage.from)) / 1000 - real.from;
+                const double late
+                    = real.until ? double(start.msecsTo(outage.until)) / 1000 - *real.until : 0;
+                worst = std::max({worst, std::abs(early), std::abs(late), std::abs(late - early)});
+            }
+        }
+        const bool missesOne
+            = std::ranges::any_of(truth, [](const auto &rest) { return !rest.isEmpty(); });
+        return missesOne ? std::nullopt : std::optional(worst);
+    }
+
+    Lab::Performance performance;
+    QDateTime start;
+    QList<IncidentRecord> records;
+};
+
+std::string scenarioOf(const QString &steps)
+{
+    return "title: A night\nrule: test: nobody watches.\n"
+        + QString(steps).replace(u"; "_s, u"\n"_s).toStdString() + "\nend quorum\n";
+}
+} // namespace
+
+// Incidents are caused on the training cluster in virtual time, then rebuilt from its logs alone.
+class TstSimulatedNights : public QObject
+{
+    Q_OBJECT
+private slots:
+    void findsCauseAndOutages_data();
+    void findsCauseAndOutages();
+};
+
+void TstSimulatedNights::findsCauseAndOutages_data()
+{
+    QTest::addColumn<QString>("steps");
+    QTest::addColumn<QStringList>("incidents");
+    const QString powerLoss
+        = u"Fencing of node1 failed: node1 stopped responding without a shutdown. "
+          "Its fence device did not respond either, which suggests that both lost power."_s;
+    QTest::newRow("split brain")
+        << u"at 60 cut drbd; wait 60; heal drbd; wait 60"_s
+        << QStringList{
+               u"Split brain on r1: Both nodes were Primary for r1 while replication was disconnected."_s};
+    QTest::newRow("power loss with a dead BMC, still down")
+        << u"at 60 power-cut node1 --with-bmc; wait 7200"_s << QStringList{powerLoss};
+    QTest::newRow("power loss with a dead BMC, power restored")
+        << u"at 60 power-cut node1 --with-bmc; wait 600; boot node1; wait 400"_s
+        << QStringList{powerLoss};
+    QTest::newRow("clocks hours apart")
+        << u"clock node1 -18000; clock node2 10800; at 60 power-cut node1 --with-bmc; wait 600; "
+           "boot node1; wait 400"_s
+        << QStringList{powerLoss};
+    QTest::newRow("quorum server, then a node")
+        << u"at 60 power-cut quorum; wait 900; power-cut node1; wait 300; boot quorum; boot node1; wait 400"_s
+        << QStringList{
+               u"Quorum server lost: Both nodes lost contact with the quorum server, so the "
+               "server or its network probably failed."_s,
+               u"Quorum lost: node1 stopped responding without a shutdown. The quorum "
+               "server was unreachable, so node2 lost quorum."_s};
+    QTest::newRow("broken fencing")
+        << u"bmc-password node1 other; at 60 hang node1; wait 600; power-cut node1; "
+           "node2$ fence_ack_manual node1 <<< absolutely; wait 60; boot node1; wait 300"_s
+        << QStringList{
+               u"Fencing of node1 failed: node1 stopped responding without a shutdown. The "
+               "fence agent failed at once, which suggests wrong credentials or settings."_s};
+    QTest::newRow("fence loop")
+        << u"set two-node 1; set expected-votes 1; set qdisk-votes 0; at 60 cut lan; wait 400; heal lan; wait 400"_s
+        << QStringList{u"Fence loop: The cluster network failed while both nodes were running. "
+                       "After booting, each node had quorum alone and fenced the other."_s};
+    QTest::newRow("planned shutdown")
+        << u"at 60 shutdown node2; wait 200; boot node2; wait 300"_s
+        << QStringList{
+               u"Planned shutdown of node2: node2 left the cluster in an orderly shutdown."_s};
+    QTest::newRow("two failures close in time")
+        << u"at 60 kill node1; wait 240; kill node2; wait 300"_s
+        << QStringList{u"node1 failed: node1 stopped responding without a shutdown."_s,
+                       u"node2 failed: node2 stopped responding without a shutdown."_s};
+    QTest::newRow("the source of a migration dies")
+        << u"set migration-rate 20000; at 60 guest-migrate 103 node1; wait 5; kill node2; wait 300"_s
+        << QStringList{u"node2 failed: node2 stopped responding without a shutdown."_s};
+    QTest::newRow("a quiet night") << u"wait 3600"_s << QStringList();
+}
+
+void TstSimulatedNights::findsCauseAndOutages()
+{
+    QFETCH(QString, steps);
+    QFETCH(QStringList, incidents);
+    const Night night(scenarioOf(steps));
+    const QByteArray report = Testing::incidentsText(night.records).toUtf8();
+    QVERIFY2(Testing::titlesAndCauses(night.records) == incidents, report.constData());
+    const std::optional<double> error = night.worstError();
+    QVERIFY2(error, report.constData());
+    qInfo("Largest outage error: %.1f s", *error);
+    QVERIFY(*error <= outageTolerance);
+}
+
+BINOME_TEST(TstSimulatedNights)
+#include "tst_simulatednights.moc"
