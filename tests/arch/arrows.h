@@ -62,7 +62,8 @@ inline const QList<Arrow> arrows{
     // What is looked at there on request: logs, a BMC's records, the bundle.
     {u"core/diagnostics"_s, {u"core/access"_s, u"core/bmc"_s, u"core/store"_s}},
     // The current view of a cluster and its events, incidents and states over time.
-    {u"core/monitor"_s, {u"core/store"_s, u"core/collect/snapshotstore.h"_s}},
+    {u"core/monitor"_s,
+     {u"core/store"_s, u"core/collect/snapshotstore.h"_s, u"core/plan/verbs.h"_s}},
     // Incidents that nobody watched, from the nodes' logs and the BMCs' event logs.
     {u"core/reconstruct"_s, {u"core/monitor"_s, u"core/parse"_s, u"core/diagnostics"_s}},
     // Builds a cluster, so it names the tools of the stack that it builds.
