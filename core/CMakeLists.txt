@@ -18,6 +18,7 @@ file(GLOB binome_core_sources CONFIGURE_DEPENDS
     base/*.h base/*.cpp model/*.h model/*.cpp parse/*.h parse/*.cpp clusterconf/*.h clusterconf/*.cpp
     plan/*.h plan/*.cpp provider/*.h provider/*.cpp transport/*.h transport/*.cpp bmc/*.h bmc/*.cpp
     store/*.h store/*.cpp collect/*.h collect/*.cpp action/*/*.h action/*/*.cpp config/*.h config/*.cpp
+    report/*.h report/*.cpp
     stack/*.h stack/*.cpp stack/*/*.h stack/*/*.cpp session/*.h session/*.cpp access/*.h access/*.cpp
     diagnostics/*.h diagnostics/*.cpp monitor/*.h monitor/*.cpp setup/*.h setup/*.cpp
     setup/*/*.h setup/*/*.cpp reconstruct/*.h reconstruct/*.cpp)

@@ -342,6 +342,13 @@
             <numerusform>Pacemaker failed to recover %n resources (%1): down until the failures are cleaned up</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>It interrupted %n guest(s).</source>
+        <translation>
+            <numerusform>It interrupted %n guest.</numerusform>
+            <numerusform>It interrupted %n guests.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::CardFacts</name>

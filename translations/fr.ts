@@ -14447,6 +14447,353 @@
         <source>The replication link failed while both nodes were running.</source>
         <translation>Le lien de réplication est tombé alors que les deux nœuds fonctionnaient.</translation>
     </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 min %2 s</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 h %2 min</translation>
+    </message>
+    <message>
+        <source>Ongoing</source>
+        <translation>En cours</translation>
+    </message>
+    <message>
+        <source>Planned</source>
+        <translation>Planifié</translation>
+    </message>
+    <message>
+        <source>Resolved</source>
+        <translation>Résolu</translation>
+    </message>
+    <message>
+        <source>Planned work</source>
+        <translation>Intervention planifiée</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Aucune</translation>
+    </message>
+    <message>
+        <source>Yes, amount unknown</source>
+        <translation>Oui, volume inconnu</translation>
+    </message>
+    <message>
+        <source>measured</source>
+        <translation>mesuré</translation>
+    </message>
+    <message>
+        <source>inferred</source>
+        <translation>déduit</translation>
+    </message>
+    <message>
+        <source>end unknown</source>
+        <translation>fin inconnue</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>%1 à ce stade</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>environ %1</translation>
+    </message>
+    <message>
+        <source>No outage recorded</source>
+        <translation>Aucune coupure enregistrée</translation>
+    </message>
+    <message>
+        <source>Nothing to compare</source>
+        <translation>Rien à comparer</translation>
+    </message>
+    <message>
+        <source>Check the hardware, power supplies and cluster network of the failed node before moving guests back to it.</source>
+        <translation>Vérifiez le matériel, les alimentations et le réseau du cluster du nœud en panne avant d’y replacer des VM.</translation>
+    </message>
+    <message>
+        <source>Repair the fence device and test it from the other node. Add a second fencing method with its own power supply, such as a switched PDU.</source>
+        <translation>Réparez l’équipement de fencing et testez-le depuis l’autre nœud. Ajoutez une seconde méthode de fencing alimentée séparément, par exemple une PDU.</translation>
+    </message>
+    <message>
+        <source>Repair the cluster network and add a second link. Configure fencing to power a node off instead of rebooting it.</source>
+        <translation>Réparez le réseau du cluster et ajoutez un second lien. Configurez le fencing pour qu’il éteigne le nœud au lieu de le redémarrer.</translation>
+    </message>
+    <message>
+        <source>Make sure that the quorum server shares no power supply or switch with a node, and repair it at once whenever it fails.</source>
+        <translation>Assurez-vous que le serveur de quorum ne partage ni alimentation ni commutateur avec un nœud, et réparez-le sans attendre à chaque panne.</translation>
+    </message>
+    <message>
+        <source>Treat the loss of the quorum server as urgent: until it is back, the failure of one node can stop every guest.</source>
+        <translation>Traitez la perte du serveur de quorum comme une urgence&#xa0;: jusqu’à son retour, la panne d’un seul nœud peut arrêter toutes les VM.</translation>
+    </message>
+    <message>
+        <source>Enable fencing for the replicated storage and make the replication link redundant, so that the nodes cannot write separately.</source>
+        <translation>Activez le fencing pour le stockage répliqué et doublez le lien de réplication, afin que les nœuds ne puissent pas écrire chacun de leur côté.</translation>
+    </message>
+    <message>
+        <source>Check the replication link and the disks, and consider a redundant link. Without replication, only one node has current data.</source>
+        <translation>Vérifiez le lien de réplication et les disques, et envisagez de doubler le lien. Sans réplication, un seul nœud a des données à jour.</translation>
+    </message>
+    <message>
+        <source>Find the error in the guest’s log, and check that its storage, network and memory are available on both nodes.</source>
+        <translation>Cherchez l’erreur dans le journal de la VM, et vérifiez que son stockage, son réseau et sa mémoire sont disponibles sur les deux nœuds.</translation>
+    </message>
+    <message>
+        <source>Check the guest’s file systems, and test fencing. Never confirm a fencing manually before the node is known to be off.</source>
+        <translation>Vérifiez les systèmes de fichiers de la VM et testez le fencing. N’acquittez jamais un fencing à la main sans avoir constaté que le nœud est éteint.</translation>
+    </message>
+    <message>
+        <source>Fix the gaps that the Failover page lists, then run a drill.</source>
+        <translation>Corrigez les points signalés sur la page Bascule, puis lancez un test de bascule.</translation>
+    </message>
+    <message>
+        <source>Check the network and the SSH access between the monitoring machine and the nodes.</source>
+        <translation>Vérifiez le réseau et l’accès SSH entre la machine de surveillance et les nœuds.</translation>
+    </message>
+    <message>
+        <source>Migrate the guests to the other node before planned work.</source>
+        <translation>Migrez les VM vers l’autre nœud avant une intervention planifiée.</translation>
+    </message>
+    <message>
+        <source>Find the cause in the logs of both nodes and in their BMC event logs, and add it to the incident as a note.</source>
+        <translation>Cherchez la cause dans les journaux des deux nœuds et de leurs cartes IPMI, puis consignez-la dans une note de l’incident.</translation>
+    </message>
+    <message>
+        <source>Check the affected guests’ data, and restore what is missing from a backup.</source>
+        <translation>Vérifiez les données des VM touchées et restaurez ce qui manque depuis une sauvegarde.</translation>
+    </message>
+    <message>
+        <source>Recovery took longer than predicted for %1. Find the slow step in the timeline, then run a drill.</source>
+        <translation>La reprise a été plus longue que prévu pour %1. Repérez l’étape lente dans la chronologie, puis lancez un test de bascule.</translation>
+    </message>
+    <message>
+        <source>This incident was only found afterwards. Run binomectl watch on a machine outside the cluster to be alerted at once.</source>
+        <translation>Cet incident n’a été découvert qu’après coup. Lancez binomectl watch sur une machine extérieure au cluster pour être alerté immédiatement.</translation>
+    </message>
+    <message>
+        <source>The incident was reconstructed afterwards from the logs.</source>
+        <translation>L’incident a été reconstitué après coup à partir des journaux.</translation>
+    </message>
+    <message>
+        <source>A watcher observed the incident as it happened.</source>
+        <translation>Un service de surveillance a observé l’incident en direct.</translation>
+    </message>
+    <message>
+        <source>Binôme observed the incident as it happened.</source>
+        <translation>Binôme a observé l’incident en direct.</translation>
+    </message>
+    <message>
+        <source>No data was lost.</source>
+        <translation>Aucune donnée n’a été perdue.</translation>
+    </message>
+    <message>
+        <source>Data was lost.</source>
+        <translation>Des données ont été perdues.</translation>
+    </message>
+    <message>
+        <source>It is not known whether data was lost.</source>
+        <translation>On ne sait pas si des données ont été perdues.</translation>
+    </message>
+    <message>
+        <source>The incident on cluster %1 began on %2 and is still ongoing.</source>
+        <translation>L’incident du cluster %1 a commencé le %2 et est toujours en cours.</translation>
+    </message>
+    <message>
+        <source>The incident on cluster %1 began on %2 and lasted %3.</source>
+        <translation>L’incident du cluster %1 a commencé le %2 et a duré %3.</translation>
+    </message>
+    <message numerus="yes">
+        <source>It interrupted %n guest(s).</source>
+        <translation>
+            <numerusform>Il a interrompu %n VM.</numerusform>
+            <numerusform>Il a interrompu %n VM.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The state of the guests was unknown during that time.</source>
+        <translation>L’état des VM était inconnu pendant cette période.</translation>
+    </message>
+    <message>
+        <source>No guest outage was recorded.</source>
+        <translation>Aucune coupure de VM n’a été enregistrée.</translation>
+    </message>
+    <message>
+        <source>Report on incident %1, written on %2. Times are in the time zone %3.</source>
+        <translation>Rapport de l’incident %1, établi le %2. Fuseau horaire&#xa0;: %3.</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Résumé</translation>
+    </message>
+    <message>
+        <source>This was planned work.</source>
+        <translation>Il s’agissait d’une intervention planifiée.</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Statut</translation>
+    </message>
+    <message>
+        <source>Likely cause</source>
+        <translation>Cause probable</translation>
+    </message>
+    <message>
+        <source>Longest outage</source>
+        <translation>Plus longue coupure</translation>
+    </message>
+    <message>
+        <source>Data lost</source>
+        <translation>Perte de données</translation>
+    </message>
+    <message>
+        <source>Impact</source>
+        <translation>Impact</translation>
+    </message>
+    <message>
+        <source>Guest</source>
+        <translation>VM</translation>
+    </message>
+    <message>
+        <source>Down since</source>
+        <translation>Début de la coupure</translation>
+    </message>
+    <message>
+        <source>Running again</source>
+        <translation>Reprise</translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>Coupure</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Heure</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Événement</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Source</translation>
+    </message>
+    <message>
+        <source>What to change</source>
+        <translation>Mesures à prendre</translation>
+    </message>
+    <message>
+        <source>No change is recommended.</source>
+        <translation>Aucune mesure n’est recommandée.</translation>
+    </message>
+    <message>
+        <source>within the prediction</source>
+        <translation>conforme à la prévision</translation>
+    </message>
+    <message>
+        <source>%1 longer</source>
+        <translation>%1 de plus</translation>
+    </message>
+    <message>
+        <source>Predicted and measured outages</source>
+        <translation>Coupures prévues et mesurées</translation>
+    </message>
+    <message>
+        <source>Predicted</source>
+        <translation>Prévue</translation>
+    </message>
+    <message>
+        <source>Measured</source>
+        <translation>Mesurée</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Écart</translation>
+    </message>
+    <message>
+        <source>No prediction was recorded for this incident.</source>
+        <translation>Aucune prévision n’a été enregistrée pour cet incident.</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Chronologie</translation>
+    </message>
+    <message>
+        <source>A measured time was observed or logged. An inferred time was derived from other events.</source>
+        <translation>Un instant mesuré a été observé ou journalisé. Un instant déduit a été calculé à partir d’autres événements.</translation>
+    </message>
+    <message>
+        <source>No events were recorded.</source>
+        <translation>Aucun événement n’a été enregistré.</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>Topologie</translation>
+    </message>
+    <message>
+        <source>Before the incident</source>
+        <translation>Avant l’incident</translation>
+    </message>
+    <message>
+        <source>During the incident</source>
+        <translation>Pendant l’incident</translation>
+    </message>
+    <message>
+        <source>After the incident</source>
+        <translation>Après l’incident</translation>
+    </message>
+    <message>
+        <source>Commands run</source>
+        <translation>Commandes exécutées</translation>
+    </message>
+    <message>
+        <source>%1, %2: %3</source>
+        <translation>%1, %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>No commands were recorded.</source>
+        <translation>Aucune commande n’a été enregistrée.</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Notes</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Note</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <translation>Auteur</translation>
+    </message>
+    <message>
+        <source>No notes.</source>
+        <translation>Aucune note.</translation>
+    </message>
+    <message>
+        <source>The incident has not been acknowledged.</source>
+        <translation>L’incident n’a pas été acquitté.</translation>
+    </message>
+    <message>
+        <source>Acknowledged by %1 on %2.</source>
+        <translation>Acquitté par %1 le %2.</translation>
+    </message>
+    <message>
+        <source>Not seen running</source>
+        <translation>VM arrêtées ou non localisées</translation>
+    </message>
+    <message>
+        <source>Not observed.</source>
+        <translation>Pas d’observation.</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>Réplication</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -66,19 +66,20 @@ inline const QList<Arrow> arrows{
      {u"core/store"_s, u"core/collect/snapshotstore.h"_s, u"core/plan/verbs.h"_s}},
     // Incidents that nobody watched, from the nodes' logs and the BMCs' event logs.
     {u"core/reconstruct"_s, {u"core/monitor"_s, u"core/parse"_s, u"core/diagnostics"_s}},
+    {u"core/report"_s, {u"core/monitor"_s}},
     // Builds a cluster, so it names the tools of the stack that it builds.
     {u"core/setup"_s, {u"core/action"_s, u"core/config"_s, u"core/stack"_s}},
     {u"core/session"_s,
      {u"core/monitor"_s, u"core/collect"_s, u"core/plan"_s, u"core/action"_s, u"core/config"_s,
       u"core/diagnostics"_s, u"core/reconstruct"_s, u"core/setup"_s}},
-    {u"core/ctl"_s, {u"core/session"_s}},
+    {u"core/ctl"_s, {u"core/report"_s, u"core/session"_s}},
     // What every room of the window may see of core.
     {u"gui/base"_s,
      {u"core/base"_s, u"core/model"_s, u"core/plan"_s, u"core/action"_s, u"core/stack/stacks.h"_s,
       u"core/stack/resourcetree.h"_s, u"core/stack/otherresources.h"_s, u"core/clusterconf"_s,
       u"core/store"_s, u"core/config"_s, u"core/access"_s, u"core/diagnostics"_s, u"core/monitor"_s,
       u"core/collect/snapshotstore.h"_s, u"core/collect/forecasts.h"_s, u"core/setup"_s,
-      u"core/transport/questions.h"_s},
+      u"core/transport/questions.h"_s, u"core/report"_s},
      false},
     {u"gui/inspector"_s, {u"gui/base"_s}},
     {u"gui/machines"_s, {u"gui/base"_s}},

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/monitor/tone.h"
+
+#include <QStringList>
+
+#include <variant>
+
+// A report, independent of its file format. Every string is plain text that may come from a node
+// or a user, so each writer escapes all of them.
+namespace Core::Report
+{
+struct Heading {
+    enum Level : quint8 { Section = 2, Subsection = 3 };
+    QString text;
+    Level level = Section;
+};
+
+struct Paragraph {
+    QString text;
+};
+
+struct Bullets {
+    QStringList items;
+};
+
+struct Code {
+    QString text;
+};
+
+struct Cell {
+    QString text;
+    QString quote = {}; // a log line, shown below the text
+    Tone tone = Tone::Neutral; // only repeats what the text says
+};
+
+struct Column {
+    QString heading;
+    int share = 1; // of the width of a page
+};
+
+struct Table {
+    QList<Column> columns;
+    QList<QList<Cell>> rows = {}; // each has one cell per column
+};
+
+using Block = std::variant<Heading, Paragraph, Bullets, Code, Table>;
+
+struct Document {
+    QString title;
+    QString language; // "en" or "fr"
+    QList<Block> blocks = {};
+};
+
+// Replaces the characters that could move the cursor of a terminal or reorder the text around
+// them. Line feeds are kept.
+QString printable(QString text);
+
+quint32 fillOf(Tone tone); // 0xRRGGBB, light enough for black text
+} // namespace Core::Report
