@@ -2,41 +2,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/recorder.h"
 
+#include "core/base/log.h"
+#include "core/collect/recordindex.h"
+#include "core/collect/recordingedit.h"
+
 #include <QDir>
 
 #include <utility>
 
 namespace Core
 {
-using namespace std::chrono_literals;
-
-namespace
-{
-const QString suffix = QStringLiteral(".binrec");
-
-// A cluster may be called anything; a file may not.
-QString fileName(const RecordingHeader &header, const QDateTime &now)
-{
-    QString name = header.cluster;
-    for (QChar &c : name) {
-        if (!c.isLetterOrNumber() && c != u'-' && c != u'_')
-            c = u'_';
-    }
-    return name + now.toString(QStringLiteral("-yyyyMMdd-HHmmss")) + suffix;
-}
-
-void makeRoom(const QString &folder, qint64 limit, const QString &keep)
-{
-    QFileInfoList files = QDir(folder).entryInfoList({u'*' + suffix}, QDir::Files, QDir::Time);
-    qint64 total = 0;
-    for (const QFileInfo &file : files) {
-        total += file.size();
-        if (total > limit && file.fileName() != keep)
-            QFile::remove(file.filePath());
-    }
-}
-} // namespace
-
 class Recorder::Writer : public QObject
 {
 public:
@@ -44,12 +19,13 @@ public:
         : m_folder(std::move(folder)), m_header(std::move(header)), m_limits(limits),
           m_owner(owner), m_flusher(this)
     {
-        // What a crash of the workstation may cost.
-        m_flusher.setInterval(5s);
+        m_flusher.setInterval(m_limits.upkeep);
         connect(&m_flusher, &QTimer::timeout, this, [this] {
-            if (m_recording)
+            if (m_recording) {
                 check(m_recording->flush());
-            m_file.flush();
+                m_file.flush();
+            }
+            thinOneFile();
         });
     }
 
@@ -58,18 +34,30 @@ public:
     {
         if (m_ended)
             return;
-        if (m_recording && m_recording->size() >= m_limits.fileBytes)
+        if (m_recording
+            && (m_recording->size() >= m_limits.fileBytes
+                || record.at - m_offset >= m_limits.fileTime))
             finish();
         if (!m_recording && !startFile(now))
             return;
-        Record shifted = record;
-        shifted.at -= m_offset;
-        check(m_recording->add(shifted));
+        check(m_recording->add({record.at - m_offset, record.what}));
+        m_latest.add(record);
+        m_lastRecorded = now;
+    }
+    void keep(const QList<RecordedPeriod> &periods)
+    {
+        const Expected<void> stored = m_folder.keep(m_header.cluster, periods);
+        m_mayThin = stored.has_value();
+        if (!stored)
+            qCWarning(lcStore) << logText(stored.error().what) << stored.error().detail;
     }
     void finish()
     {
-        if (m_recording)
+        if (m_recording) {
             check(m_recording->finish());
+            m_file.flush();
+            m_file.setFileTime(m_lastRecorded, QFileDevice::FileModificationTime);
+        }
         m_recording.reset();
         m_file.close();
     }
@@ -80,13 +68,10 @@ private:
         RecordingHeader header = m_header;
         m_offset = std::chrono::milliseconds(m_header.started.msecsTo(now));
         header.started = now;
-        QString name = fileName(header, now);
-        for (int i = 2; QFile::exists(m_folder + u'/' + name); ++i) // two in one second
-            name
-                = fileName(header, now).chopped(suffix.size()) + u'-' + QString::number(i) + suffix;
-        m_file.setFileName(m_folder + u'/' + name);
-        makeRoom(m_folder, m_limits.folderBytes - m_limits.fileBytes, name);
-        if (!QDir().mkpath(m_folder) || !m_file.open(QIODevice::WriteOnly)) {
+        m_folder.prune(m_limits.folderBytes - m_limits.fileBytes);
+        findFilesToThin(now);
+        m_file.setFileName(m_folder.unusedPath(header.cluster, now));
+        if (!QDir().mkpath(m_folder.path()) || !m_file.open(QIODevice::WriteOnly)) {
             fail({ErrorKind::Storage,
                   Message::tr("The recording cannot be written: %1", {m_file.errorString()}),
                   m_file.fileName()});
@@ -94,7 +79,25 @@ private:
         }
         m_file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
         m_recording = std::make_unique<RecordingWriter>(m_file, header);
+        for (const Record &record : m_latest.stateAt({}))
+            check(m_recording->add(record));
         return true;
+    }
+    void findFilesToThin(const QDateTime &now)
+    {
+        m_toThin = m_folder.files(m_header.cluster);
+        m_toThin.removeIf([&](const RecordingFile &file) {
+            // Closing a cluster waits for this thread, so it reads no very large file.
+            return file.isThinned() || file.bytes > 2 * m_limits.fileBytes
+                || file.period.until.msecsTo(now) < m_limits.fullDetail.count();
+        });
+    }
+    void thinOneFile()
+    {
+        if (!m_mayThin || m_toThin.isEmpty())
+            return;
+        if (const Expected<void> done = thinFile(m_folder, m_toThin.takeFirst()); !done)
+            qCWarning(lcStore) << logText(done.error().what) << done.error().detail;
     }
     void check(const Expected<void> &written)
     {
@@ -109,7 +112,7 @@ private:
         emit m_owner->failed(error);
     }
 
-    const QString m_folder;
+    const RecordingFolder m_folder;
     const RecordingHeader m_header;
     const RecorderLimits m_limits;
     Recorder *m_owner;
@@ -117,6 +120,10 @@ private:
     QFile m_file;
     std::unique_ptr<RecordingWriter> m_recording;
     std::chrono::milliseconds m_offset{0}; // of this file's start
+    LatestRecords m_latest;
+    QDateTime m_lastRecorded;
+    QList<RecordingFile> m_toThin;
+    bool m_mayThin = false;
     bool m_ended = false;
 };
 
@@ -154,6 +161,11 @@ void Recorder::add(const ProbeResult &result)
 void Recorder::add(const NodeName &machine, const Contact &contact)
 {
     post({{}, RecordedContact{machine, contact}});
+}
+
+void Recorder::keep(const QList<RecordedPeriod> &periods)
+{
+    QMetaObject::invokeMethod(m_writer, [writer = m_writer, periods] { writer->keep(periods); });
 }
 
 void Recorder::post(Record record)

@@ -4,6 +4,7 @@
 
 #include "core/base/clock.h"
 #include "core/collect/recording.h"
+#include "core/store/recordingfolder.h"
 
 #include <QFile>
 #include <QObject>
@@ -13,13 +14,17 @@
 namespace Core
 {
 struct RecorderLimits {
-    qint64 fileBytes = 16 * 1024 * 1024; // then the next file
-    qint64 folderBytes = 128 * 1024 * 1024; // of all recordings there; the oldest go
+    qint64 fileBytes = 4 * 1024 * 1024; // then the next file
+    qint64 folderBytes = 448 * 1024 * 1024; // of all recordings there; the oldest are deleted
+    std::chrono::milliseconds fileTime = std::chrono::hours(1); // then the next file
+    std::chrono::milliseconds fullDetail = std::chrono::hours(24); // older files are thinned
+    // How often the file is flushed, which is what a crash may lose, and one old file is thinned.
+    std::chrono::milliseconds upkeep = std::chrono::seconds(5);
 };
 
-// Always recording: what is recorded only after a bad night began too late. Files
-// "CLUSTER-yyyyMMdd-HHmmss.binrec" in a folder, written in a thread of its own; a full disk ends
-// the recording and nothing else. Main thread.
+// Records a cluster into a RecordingFolder, on a thread of its own. Each file starts with the state
+// so far, so that it replays on its own. A full disk ends the recording and nothing else. Main
+// thread.
 class Recorder : public QObject
 {
     Q_OBJECT
@@ -30,6 +35,8 @@ public:
 
     void add(const ProbeResult &result);
     void add(const NodeName &machine, const Contact &contact);
+    // The periods that are neither thinned nor pruned. Nothing is thinned before the first call.
+    void keep(const QList<RecordedPeriod> &periods);
 
 signals:
     void failed(const Core::Error &error); // once

@@ -5,8 +5,6 @@
 #include "core/collect/poweranswer.h"
 #include "core/stack/stacks.h"
 
-#include <QSet>
-
 namespace Core
 {
 RecordPlayer::RecordPlayer(SnapshotStore &store, const RecordingHeader &header)
@@ -93,32 +91,11 @@ void RecordPlayer::publish()
     m_store.apply(std::exchange(m_patches, {}));
 }
 
-void RecordPlayer::jumpTo(const QList<Record> &records, qsizetype count)
+void RecordPlayer::jumpTo(const QList<Record> &records, const QList<qsizetype> &positions)
 {
     reset();
-    QSet<std::pair<NodeName, ProbeId>> good; // the newest answer that is no error was found
-    QSet<std::pair<NodeName, ProbeId>> any;
-    QSet<NodeName> contacts;
-    QList<qsizetype> needed;
-    for (qsizetype i = count - 1; i >= 0; --i) {
-        const auto *result = std::get_if<ProbeResult>(&records[i].what);
-        if (!result) {
-            const NodeName &machine = std::get<RecordedContact>(records[i].what).machine;
-            if (!contacts.contains(machine))
-                needed << i;
-            contacts << machine;
-            continue;
-        }
-        const std::pair key(result->machine, result->probe);
-        const bool answered = !result->error && result->exitCode == 0;
-        if (!any.contains(key) || (answered && !good.contains(key)))
-            needed << i;
-        any << key;
-        if (answered)
-            good << key;
-    }
-    for (auto i = needed.crbegin(); i != needed.crend(); ++i)
-        add(records[*i]);
+    for (const qsizetype position : positions)
+        add(records[position]);
     publish();
 }
 } // namespace Core

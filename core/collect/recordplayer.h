@@ -17,9 +17,8 @@ public:
     void reset(); // as before the first record
     void add(const Record &record); // seen at publish()
     void publish(); // one publication, if a fact changed
-    // As if all records up to `count` had been added: the last answer of each probe, the last good
-    // one before an error, the last contact. Then publishes.
-    void jumpTo(const QList<Record> &records, qsizetype count);
+    // Starts again with only the records at these positions (see RecordIndex), and publishes.
+    void jumpTo(const QList<Record> &records, const QList<qsizetype> &positions);
 
 private:
     struct Known {

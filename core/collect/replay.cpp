@@ -10,9 +10,14 @@ namespace Core
 using namespace std::chrono_literals;
 using Milliseconds = std::chrono::milliseconds;
 
-Replay::Replay(std::shared_ptr<const Recording> recording, QObject *parent)
-    : QObject(parent), m_recording(std::move(recording)), m_clock(m_recording->header.started),
-      m_store(m_clock), m_player(m_store, m_recording->header)
+Replay::Replay(const std::shared_ptr<const Recording> &recording)
+    : Replay(recording, RecordIndex(recording->records))
+{
+}
+
+Replay::Replay(std::shared_ptr<const Recording> recording, RecordIndex index)
+    : m_recording(std::move(recording)), m_index(std::move(index)),
+      m_clock(m_recording->header.started), m_store(m_clock), m_player(m_store, m_recording->header)
 {
     playUntil(0ms);
     m_timer.setInterval(100ms);
@@ -58,7 +63,7 @@ void Replay::seek(Milliseconds position)
                            [](Milliseconds at, const Record &record) { return at < record.at; });
     m_next = behind - records.begin();
     m_clock.set(to);
-    m_player.jumpTo(records, m_next);
+    m_player.jumpTo(records, m_index.stateAfter(m_next));
     emit jumped();
     emit moved(to);
 }

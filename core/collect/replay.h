@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/clock.h"
+#include "core/collect/recordindex.h"
 #include "core/collect/recordplayer.h"
 
 #include <QElapsedTimer>
@@ -32,7 +33,9 @@ public:
     static constexpr double slowest = 0.1;
     static constexpr double quickest = 600;
 
-    explicit Replay(std::shared_ptr<const Recording> recording, QObject *parent = nullptr);
+    explicit Replay(const std::shared_ptr<const Recording> &recording);
+    // With an index that was built on another thread.
+    Replay(std::shared_ptr<const Recording> recording, RecordIndex index);
 
     SnapshotStore &store() { return m_store; }
     const Clock &clock() const { return m_clock; }
@@ -58,6 +61,7 @@ private:
     void playUntil(std::chrono::milliseconds position);
 
     const std::shared_ptr<const Recording> m_recording;
+    const RecordIndex m_index;
     ReplayClock m_clock;
     SnapshotStore m_store;
     RecordPlayer m_player;

@@ -4,6 +4,7 @@
 
 #include "core/base/whendone.h"
 #include "core/collect/historyfeed.h"
+#include "core/collect/recordingedit.h"
 
 #include <QFile>
 #include <QThreadPool>
@@ -12,17 +13,36 @@ namespace Core
 {
 namespace
 {
-using Read = Expected<std::shared_ptr<const Recording>>;
+struct IndexedRecording {
+    std::shared_ptr<const Recording> recording;
+    RecordIndex index;
+};
 
-Read read(const QString &name)
+Expected<Recording> readRecordingFile(const QString &name)
 {
     QFile file(name);
     if (!file.open(QIODevice::ReadOnly))
         return failure(ErrorKind::Storage,
                        Message::tr("%1 cannot be read: %2", {name, file.errorString()}));
-    return readRecording(file).map([](Recording &&recording) {
-        return std::make_shared<const Recording>(std::move(recording));
-    });
+    return readRecording(file);
+}
+
+Expected<IndexedRecording> readRecordingFiles(const QStringList &names)
+{
+    Expected<Recording> joined = readRecordingFile(names.value(0));
+    for (const QString &name : names.mid(1)) {
+        Expected<Recording> next = readRecordingFile(name);
+        if (!joined)
+            joined = std::move(next);
+        else if (next)
+            appendRecording(*joined, *next);
+        else
+            joined->complete = false;
+    }
+    if (!joined)
+        return tl::unexpected(joined.error());
+    const auto recording = std::make_shared<const Recording>(std::move(*joined));
+    return IndexedRecording{recording, RecordIndex(recording->records)};
 }
 
 template <typename Job> auto inBackground(Job job)
@@ -31,8 +51,8 @@ template <typename Job> auto inBackground(Job job)
 }
 } // namespace
 
-ReplaySession::ReplaySession(QString file)
-    : m_file(std::move(file)), m_stop(std::make_shared<std::atomic_bool>(false))
+ReplaySession::ReplaySession(QStringList files)
+    : m_files(std::move(files)), m_stop(std::make_shared<std::atomic_bool>(false))
 {
 }
 
@@ -47,17 +67,19 @@ ReplaySession::~ReplaySession()
 
 void ReplaySession::open()
 {
-    whenDone(inBackground([file = m_file] { return read(file); }), this, [this](const Read &done) {
+    const auto reading = inBackground([files = m_files] { return readRecordingFiles(files); });
+    whenDone(reading, this, [this](const Expected<IndexedRecording> &done) {
         if (done)
-            take(*done);
+            take(done->recording, done->index);
         else
             emit failed(done.error());
     });
 }
 
-void ReplaySession::take(const std::shared_ptr<const Recording> &recording)
+void ReplaySession::take(const std::shared_ptr<const Recording> &recording,
+                         const RecordIndex &index)
 {
-    m_replay = std::make_unique<Replay>(recording);
+    m_replay = std::make_unique<Replay>(recording, index);
     m_forecasts = std::make_unique<Forecasts>(m_replay->store(), m_replay->clock());
     connect(m_replay.get(), &Replay::moved, m_forecasts.get(), &Forecasts::sample);
     connect(m_replay.get(), &Replay::jumped, m_forecasts.get(), &Forecasts::jumped);

@@ -20,7 +20,9 @@ class ReplaySession : public QObject
 {
     Q_OBJECT
 public:
-    explicit ReplaySession(QString file);
+    explicit ReplaySession(const QString &file) : ReplaySession(QStringList{file}) { }
+    // Consecutive files, oldest first, played as one. It fails only if none can be read.
+    explicit ReplaySession(QStringList files);
     ~ReplaySession() override;
 
     void open(); // then opened() or failed()
@@ -37,9 +39,9 @@ signals:
     void curvesFailed(const Core::Error &error); // the recording plays all the same
 
 private:
-    void take(const std::shared_ptr<const Recording> &recording);
+    void take(const std::shared_ptr<const Recording> &recording, const RecordIndex &index);
 
-    const QString m_file;
+    const QStringList m_files;
     QTemporaryDir m_folder;
     std::unique_ptr<History> m_history;
     std::unique_ptr<Replay> m_replay;

@@ -13,6 +13,7 @@
 #include "core/config/writtenaddress.h"
 #include "core/monitor/incidentstore.h"
 #include "core/session/endpoints.h"
+#include "core/session/incidentrecordings.h"
 #include "core/session/profileparts.h"
 #include "core/stack/stacks.h"
 
@@ -190,9 +191,10 @@ ConfReader Session::confReader()
 
 void Session::record()
 {
-    m_recorder = std::make_unique<Recorder>(stateFolder() + QStringLiteral("/recordings"),
+    m_recorder = std::make_unique<Recorder>(RecordingFolder::standardPath(),
                                             momentOf(m_store, {}, m_clock).header, m_clock);
     Recorder *recorder = m_recorder.get();
+    keepIncidentRecordings(m_monitor.incidents(), *recorder);
     connect(&m_collector, &Collector::observed, recorder,
             [recorder](const ProbeResult &result) { recorder->add(result); });
     connect(&m_collector, &Collector::contactChanged, recorder,

@@ -17,6 +17,10 @@ add_executable(bench_replay replay.cpp)
 target_include_directories(bench_replay PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(bench_replay PRIVATE binome_core)
 
+add_executable(bench_recordings recordings.cpp)
+target_include_directories(bench_recordings PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(bench_recordings PRIVATE binome_core)
+
 add_executable(bench_ipmi_latency ipmi_latency.cpp ../bmc/ipmisim.cpp)
 target_include_directories(bench_ipmi_latency PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(bench_ipmi_latency PRIVATE binome_core Qt6::Test)

@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/collect/recording.h"
+
+// The state at one moment of a recording is made of a few records: the last contact with each
+// machine, the last output of each probe, and its last good output if that one is an error.
+namespace Core
+{
+// Finds those records for any moment, without reading the records in between.
+class RecordIndex
+{
+public:
+    explicit RecordIndex(const QList<Record> &records);
+    QList<qsizetype> stateAfter(qsizetype count) const; // positions, ascending
+
+private:
+    QList<QList<qsizetype>> m_series;
+};
+
+// Keeps those records while they come in.
+class LatestRecords
+{
+public:
+    void add(const Record &record);
+    QList<Record> stateAt(std::chrono::milliseconds at) const; // each output keeps its own time
+
+private:
+    struct Numbered {
+        qint64 number;
+        Record record;
+    };
+    QHash<std::pair<NodeName, ProbeId>, Numbered> m_last;
+    QHash<std::pair<NodeName, ProbeId>, Numbered> m_lastGood;
+    qint64 m_count = 0;
+};
+} // namespace Core

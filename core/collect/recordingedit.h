@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/collect/recording.h"
+#include "core/store/recordingfolder.h"
+
+namespace Core
+{
+// Appends a later recording. One of another cluster or of other machines is left out, and so are
+// the records that overlap.
+void appendRecording(Recording &recording, const Recording &later);
+
+// Every record within the kept periods. Elsewhere, the state every five minutes and whenever the
+// contact with a machine changed.
+Recording thinned(const Recording &recording, const QList<RecordedPeriod> &kept);
+
+// Replaces the file by its thinned form. After an error it is as it was.
+Expected<void> thinFile(const RecordingFolder &folder, const RecordingFile &file);
+} // namespace Core
