@@ -15,7 +15,8 @@ inline IncidentTopology topology(const QDateTime &at, bool node2Up)
     const Message online = message("online");
     const Message running = message("running");
     IncidentTopology all{.at = at,
-                         .machines = {{u"node1"_s, Tone::Ok, online}, {u"node2"_s, Tone::Ok, online}},
+                         .machines
+                         = {{u"node1"_s, Tone::Ok, online}, {u"node2"_s, Tone::Ok, online}},
                          .guests = {{u"102 files"_s, Tone::Ok, running, u"node1"_s},
                                     {u"103 testing"_s, Tone::Ok, running, u"node2"_s}},
                          .replication = {{u"r1"_s, Tone::Ok, message("In sync")}}};

@@ -14794,6 +14794,10 @@
         <source>State</source>
         <translation>État</translation>
     </message>
+    <message>
+        <source>Cannot read the logs of %1</source>
+        <translation>Impossible de lire les journaux de %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

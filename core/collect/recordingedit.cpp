@@ -59,7 +59,8 @@ Recording thinned(const Recording &recording, const QList<RecordedPeriod> &kept)
         const Record &record = recording.records[i];
         pending.add(record);
         const bool last = i + 1 == recording.records.size();
-        const bool due = record.at >= nextSample && !last && recording.records[i + 1].at > record.at;
+        const bool due
+            = record.at >= nextSample && !last && recording.records[i + 1].at > record.at;
         const bool isKept = std::ranges::any_of(whole, [&record](const auto &span) {
             return span.first <= record.at && record.at <= span.second;
         });

@@ -117,7 +117,7 @@ Explanation NodeIncident::trigger() const
         return {Message::tr("The cluster network failed while both nodes were running."),
                 m_separation.eventsOf(LogEventKind::TokenLost).mid(0, 2)};
     if (const LogEvent *order = fenceOrder())
-        return {Message::tr("An administrator fenced %1.", {m_node}), {*order}};
+        return {Message::tr("An administrator fenced %1.", {m_node}), {*order, opening}};
     if (m_separation.kind == SeparationKind::Unresponsive)
         return {Message::tr("%1 dropped out of the cluster, although it kept running.", {m_node}),
                 {opening}};

@@ -77,9 +77,10 @@ Message outageDuration(const IncidentOutage &outage, const IncidentRecord &incid
 
 const IncidentOutage *longestOutage(const IncidentRecord &incident, const QDateTime &now)
 {
-    const auto longest = std::ranges::max_element(
-        incident.outages, {},
-        [&](const IncidentOutage &outage) { return outageLength(outage, incident, now); });
+    const auto longest
+        = std::ranges::max_element(incident.outages, {}, [&](const IncidentOutage &outage) {
+              return outageLength(outage, incident, now);
+          });
     return longest == incident.outages.end() ? nullptr : &*longest;
 }
 

@@ -20,7 +20,8 @@ std::chrono::milliseconds outageLength(const IncidentOutage &outage, const Incid
 // "74 s", "about 74 s" if a time was inferred, "74 s so far", or "end unknown".
 Message outageDuration(const IncidentOutage &outage, const IncidentRecord &incident,
                        const QDateTime &now);
-const IncidentOutage *longestOutage(const IncidentRecord &incident, const QDateTime &now); // or null
+const IncidentOutage *longestOutage(const IncidentRecord &incident,
+                                    const QDateTime &now); // or null
 Message longestOutageOf(const IncidentRecord &incident, const QDateTime &now); // "103: 8 min 10 s"
 
 // How much longer than predicted an outage was; negative if it was shorter. Requires a prediction

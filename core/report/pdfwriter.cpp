@@ -141,8 +141,9 @@ public:
                                      + QByteArray::number(m_file.pageCount()),
                                  cellFont, mutedColour};
             m_file.turnTo(page);
-            drawLine(number, {pageMargin + bodyWidth - widthOf(number.text, number.font),
-                              bodyBottom + 2 * blockGap});
+            drawLine(number,
+                     {pageMargin + bodyWidth - widthOf(number.text, number.font),
+                      bodyBottom + 2 * blockGap});
         }
         return m_file;
     }

@@ -46,8 +46,8 @@ QList<Block> topologyBlocks(const IncidentTopology &topology)
     if (topology.machines.isEmpty())
         return {Paragraph{rendered(Message::tr("Not observed."))}};
     QList<Block> blocks{machineTable(topology)};
-    Table replication{.columns = {{rendered(Message::tr("Replication"))},
-                                  {rendered(Message::tr("State")), 2}}};
+    Table replication{
+        .columns = {{rendered(Message::tr("Replication"))}, {rendered(Message::tr("State")), 2}}};
     for (const TopologyItem &resource : topology.replication) {
         replication.rows << QList<Cell>{{.text = resource.name},
                                         {.text = rendered(resource.state), .tone = resource.tone}};

@@ -13,6 +13,7 @@
 #include "core/config/writtenaddress.h"
 #include "core/monitor/incidentstore.h"
 #include "core/session/endpoints.h"
+#include "core/session/incidentlogreader.h"
 #include "core/session/incidentrecordings.h"
 #include "core/session/profileparts.h"
 #include "core/stack/stacks.h"
@@ -211,6 +212,29 @@ void Session::keepIncidents()
 {
     m_monitor.incidents().open(incidentsPath(m_profile.name), historyPath(m_profile.name));
     m_monitor.followAuditLog(m_journal, m_profile.name);
+    logReader().follow();
+}
+
+void Session::readLogs(std::function<void(const QList<Error> &)> done)
+{
+    connect(&logReader(), &IncidentLogReader::finished, this, std::move(done),
+            Qt::SingleShotConnection);
+    logReader().read();
+}
+
+IncidentLogReader &Session::logReader()
+{
+    if (!m_logReader) {
+        m_logReader = std::make_unique<IncidentLogReader>(IncidentLogReader::Parts{
+            .reach = m_reach,
+            .tools = m_machineTools,
+            .snapshots = m_store,
+            .incidents = m_monitor.incidents(),
+            .clock = m_clock,
+            .settled = [this] { return settled(); },
+            .redactor = [this] { return Redactor(secretsIn(m_conf.texts())); }});
+    }
+    return *m_logReader;
 }
 
 void Session::keepHistory(HistoryPriority priority)

@@ -19,6 +19,8 @@
 
 namespace Core
 {
+class IncidentLogReader;
+
 QString journalPath(); // of this workstation's user
 QString historyPath(const QString &cluster); // events, states and graphs
 QString incidentsPath(const QString &cluster);
@@ -52,8 +54,11 @@ public:
     // Keeps what is seen from now on in recordings below stateFolder(), a bounded ring of files.
     void record();
     // Restores and stores the incidents of this cluster, in a file of their own below
-    // stateFolder().
+    // stateFolder(). Also rebuilds from the nodes' logs the incidents that nobody watched.
     void keepIncidents();
+    // For a one-shot command: rebuilds them now, then calls `done` with an error for each node
+    // whose logs could not be read.
+    void readLogs(std::function<void(const QList<Error> &)> done);
     // The same, and also its events and graphs.
     void keepHistory(HistoryPriority priority = HistoryPriority::Foreground);
     // For a one-shot command: gives the monitor the stored history without writing to the file,
@@ -95,6 +100,7 @@ signals:
 
 private:
     ActionSetup actionSetup();
+    IncidentLogReader &logReader();
     void follow(const ActionRunPtr &run);
 
     const ClusterProfile m_profile;
@@ -116,5 +122,6 @@ private:
         {m_profile, m_reach, m_store, m_monitor, m_conf, m_journal, m_clock}};
     ActionRunner m_actions{m_reach, actionSetup()}; // before everything it uses is gone, it is
     ActionTraces m_traces{m_actions, m_store, m_clock};
+    std::unique_ptr<IncidentLogReader> m_logReader;
 };
 } // namespace Core

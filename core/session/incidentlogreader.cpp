@@ -1,0 +1,252 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/session/incidentlogreader.h"
+
+#include "core/action/engine/actionreach.h"
+#include "core/action/engine/actionshell.h"
+#include "core/base/clock.h"
+#include "core/base/log.h"
+#include "core/base/whendone.h"
+#include "core/bmc/bmc.h"
+#include "core/collect/snapshotstore.h"
+#include "core/diagnostics/machinetools.h"
+#include "core/model/freshfacts.h"
+#include "core/monitor/incidentmerge.h"
+#include "core/monitor/incidentstore.h"
+#include "core/reconstruct/bmcevents.h"
+#include "core/reconstruct/logcommand.h"
+#include "core/reconstruct/logincidents.h"
+
+#include <QThreadPool>
+#include <QtEndian>
+
+using namespace std::chrono_literals;
+
+namespace Core
+{
+namespace
+{
+constexpr auto logReadAfterConnecting = 500ms;
+constexpr auto logReadAfterIncident = 10s; // the cluster's reaction is logged by then
+constexpr auto logReadOverlap = 5min;
+
+// IPMI 2.0, section 31.10
+constexpr quint8 ipmiStorageFunction = 0x0a;
+constexpr quint8 ipmiGetSelTime = 0x48;
+
+Expected<ClusterLog> logInOutput(const Expected<CommandOutput> &output, const NodeName &node,
+                                 const LogReadTimes &times, const Redactor &redactor)
+{
+    if (!output)
+        return tl::unexpected(output.error());
+    if (output->exitCode != 0)
+        return failure(ErrorKind::CommandFailed, {}, QString::fromUtf8(redactor(output->err)));
+    Expected<ClusterLog> log = parseClusterLog(output->out, node, times);
+    if (log) {
+        for (LogEvent &event : log->events)
+            event.text = QString::fromUtf8(redactor(event.text.toUtf8()));
+    }
+    return log;
+}
+
+Error unreadLog(const NodeName &node, const Error &why)
+{
+    return {why.kind, Message::tr("Cannot read the logs of %1", {node.text()}),
+            why.detail.isEmpty() ? logText(why.what) : why.detail};
+}
+} // namespace
+
+IncidentLogReader::IncidentLogReader(Parts parts) : m_parts(std::move(parts))
+{
+    m_due.setSingleShot(true);
+    connect(&m_due, &QTimer::timeout, this, [this] {
+        if (m_parts.settled())
+            read();
+        else
+            readAfter(logReadAfterConnecting);
+    });
+}
+
+void IncidentLogReader::follow()
+{
+    if (std::exchange(m_following, true))
+        return;
+    connect(&m_parts.snapshots, &SnapshotStore::published, this,
+            &IncidentLogReader::noticeConnections);
+    for (const auto change :
+         {&IncidentStore::opened, &IncidentStore::worsened, &IncidentStore::ended})
+        connect(&m_parts.incidents, change, this, [this] { readAfter(logReadAfterIncident); });
+    noticeConnections();
+}
+
+void IncidentLogReader::noticeConnections()
+{
+    const SnapshotPtr snapshot = m_parts.snapshots.current();
+    QSet<NodeName> connected;
+    for (const NodeName &node : nodesOf(*snapshot)) {
+        if (answers(machineOf(*snapshot, node)))
+            connected << node;
+    }
+    // The delay for later reads also limits the cost of a flapping connection.
+    if (!m_connected.contains(connected))
+        readAfter(m_nodes.isEmpty() ? logReadAfterConnecting : logReadAfterIncident);
+    m_connected = connected;
+}
+
+void IncidentLogReader::readAfter(std::chrono::milliseconds delay)
+{
+    if (!m_due.isActive() || m_due.remainingTimeAsDuration() > delay)
+        m_due.start(delay);
+}
+
+void IncidentLogReader::read()
+{
+    m_readAgain = m_reading;
+    if (std::exchange(m_reading, true))
+        return;
+    m_due.stop();
+    m_problems.clear();
+    const QList<NodeName> nodes = nodesOf(*m_parts.snapshots.current());
+    m_pending = nodes.size();
+    for (const NodeName &node : nodes)
+        readNode(node);
+    if (nodes.isEmpty())
+        reconstruct(&IncidentLogReader::finish);
+}
+
+void IncidentLogReader::readNode(const NodeName &node)
+{
+    const QDateTime now = m_parts.clock.now();
+    std::chrono::minutes unread = period;
+    if (m_nodes.contains(node))
+        unread = std::chrono::ceil<std::chrono::minutes>(std::max(now - m_nodes[node].readAt, 0ms))
+            + 2 * logReadOverlap;
+    const MachineContext context = m_parts.reach.context(node);
+    const Command command = elevated(clusterLogCommand(unread, context.rootPrefix), context,
+                                     m_parts.reach.sudo(node));
+    const auto times = std::make_shared<LogReadTimes>(LogReadTimes{now, {}});
+    const auto noteAnswer = [times, clock = &m_parts.clock](const QByteArray &) {
+        if (!times->answered.isValid())
+            times->answered = clock->now();
+    };
+    // A silent connection would hold up the other node's incidents until the timeout.
+    QFuture<Expected<CommandOutput>> output = answers(machineOf(*m_parts.snapshots.current(), node))
+        ? m_parts.reach.transport(node)->run(command, {}, noteAnswer)
+        : QtFuture::makeReadyFuture(Expected<CommandOutput>(
+            failure(ErrorKind::Unreachable, Message::tr("%1 is unreachable", {node.text()}))));
+    const auto parse
+        = [node, times, redactor = m_parts.redactor()](const Expected<CommandOutput> &text) {
+              return logInOutput(text, node, *times, redactor);
+          };
+    whenDone(output.then(QThreadPool::globalInstance(), parse), this,
+             [this, node, now](const Expected<ClusterLog> &log) {
+                 if (log)
+                     keep(node, *log, now);
+                 else
+                     m_problems << unreadLog(node, log.error());
+                 if (--m_pending == 0)
+                     reconstruct(&IncidentLogReader::readBmcs);
+             });
+}
+
+// Earlier events keep the clock correction of their own read.
+void IncidentLogReader::keep(const NodeName &node, const ClusterLog &log, const QDateTime &readAt)
+{
+    NodeEvents &known = m_nodes[node];
+    const QDateTime oldest = readAt - period;
+    const QDateTime cut = known.readAt.isValid() ? known.readAt - logReadOverlap : oldest;
+    LogEvents &events = known.log.events;
+    events.removeIf([&](const LogEvent &event) { return event.at < oldest || event.at >= cut; });
+    for (const LogEvent &event : log.events) {
+        if (event.at >= cut)
+            events << event;
+    }
+    events.remove(0, std::max<qsizetype>(events.size() - mostLogEvents, 0));
+    known.log.clockAhead = log.clockAhead;
+    known.readAt = readAt;
+}
+
+void IncidentLogReader::reconstruct(void (IncidentLogReader::*then)(const QList<IncidentRecord> &))
+{
+    LogContext context = logContextOf(*m_parts.snapshots.current(), m_parts.clock.now());
+    QList<LogEvents> sources;
+    for (const auto &[node, known] : m_nodes.asKeyValueRange()) {
+        context.clocksAhead.insert(node, known.log.clockAhead);
+        sources << known.log.events;
+    }
+    for (const NodeEvents &known : std::as_const(m_bmcs))
+        sources << known.log.events;
+    const auto work = [sources, context] {
+        LogEvents events;
+        for (const LogEvents &source : sources)
+            events += source;
+        return incidentsFromLogs(events, context);
+    };
+    whenDone(QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), work), this,
+             [this, then](const QList<IncidentRecord> &records) {
+                 m_parts.incidents.merge(records);
+                 (this->*then)(records);
+             });
+}
+
+// A BMC is slow, so it is read only for a node failure that it has not been read for.
+void IncidentLogReader::readBmcs(const QList<IncidentRecord> &records)
+{
+    const SnapshotPtr snapshot = m_parts.snapshots.current();
+    QSet<NodeName> failed;
+    for (const IncidentRecord &record : records) {
+        const NodeName node(record.subject);
+        const bool isNew = !record.until.isValid() || record.until > m_bmcs.value(node).readAt;
+        if (familyOf(record.type) == IncidentFamily::Membership && !record.planned && isNew
+            && machineOf(*snapshot, node).bmc.value(Workstation()).known())
+            failed << node;
+    }
+    m_pending = failed.size();
+    if (failed.isEmpty())
+        finish(records);
+    for (const NodeName &node : std::as_const(failed))
+        readBmc(node);
+}
+
+void IncidentLogReader::readBmc(const NodeName &node)
+{
+    Bmc *bmc = m_parts.reach.bmc(node);
+    if (!bmc)
+        return bmcFinished();
+    whenDone(bmc->query(ipmiStorageFunction, ipmiGetSelTime, {}), this,
+             [this, node](const Expected<QByteArray> &answer) {
+                 if (!answer || answer->size() < 5 || answer->front() != '\0')
+                     return bmcFinished();
+                 const qint64 bmcNow = qFromLittleEndian<quint32>(answer->constData() + 1);
+                 BmcReader *reader = m_parts.tools.bmcReader(node).release();
+                 reader->setParent(this);
+                 connect(
+                     reader, &BmcReader::done, this,
+                     [this, node, reader, bmcNow,
+                      now = m_parts.clock.now()](const Expected<BmcReport> &report) {
+                         if (report)
+                             m_bmcs[node] = {{failureEventsIn(*report, node, bmcNow, now)}, now};
+                         reader->deleteLater();
+                         bmcFinished();
+                     });
+                 reader->start();
+             });
+}
+
+void IncidentLogReader::bmcFinished()
+{
+    if (--m_pending == 0)
+        reconstruct(&IncidentLogReader::finish);
+}
+
+void IncidentLogReader::finish(const QList<IncidentRecord> &records)
+{
+    qCDebug(lcStore) << records.size() << "incidents in the logs," << m_problems.size()
+                     << "nodes not read";
+    m_reading = false;
+    if (m_readAgain)
+        read();
+    else
+        emit finished(m_problems);
+}
+} // namespace Core

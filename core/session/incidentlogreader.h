@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/diagnostics/redactor.h"
+#include "core/parse/clusterlog.h"
+
+#include <QMap>
+#include <QSet>
+#include <QTimer>
+
+#include <functional>
+
+namespace Core
+{
+class ActionReach;
+class Clock;
+class IncidentStore;
+class MachineTools;
+class SnapshotStore;
+struct IncidentRecord;
+
+// Reads the nodes' logs and the BMCs' event logs, and merges the incidents found there into the
+// store. Read-only on the cluster. Main thread; parsing and reconstruction run on the thread pool.
+class IncidentLogReader : public QObject
+{
+    Q_OBJECT
+public:
+    static constexpr std::chrono::days period{30};
+
+    // All outlive the reader.
+    struct Parts {
+        ActionReach &reach;
+        MachineTools &tools;
+        const SnapshotStore &snapshots;
+        IncidentStore &incidents;
+        const Clock &clock;
+        std::function<bool()> settled; // the first probes have finished
+        std::function<Redactor()> redactor;
+    };
+    explicit IncidentLogReader(Parts parts);
+
+    // From now on, reads when a node becomes reachable and when a live incident changes.
+    void follow();
+    // Reads now, or after the read in progress. finished() follows.
+    void read();
+
+signals:
+    // The incidents are in the store. `problems`: the nodes whose logs could not be read.
+    void finished(const QList<Core::Error> &problems);
+
+private:
+    struct NodeEvents {
+        ClusterLog log;
+        QDateTime readAt;
+    };
+
+    void noticeConnections();
+    void readAfter(std::chrono::milliseconds delay);
+    void readNode(const NodeName &node);
+    void keep(const NodeName &node, const ClusterLog &log, const QDateTime &readAt);
+    void reconstruct(void (IncidentLogReader::*then)(const QList<IncidentRecord> &));
+    void readBmcs(const QList<IncidentRecord> &records);
+    void readBmc(const NodeName &node);
+    void bmcFinished();
+    void finish(const QList<IncidentRecord> &records);
+
+    const Parts m_parts;
+    QTimer m_due;
+    QSet<NodeName> m_connected;
+    QMap<NodeName, NodeEvents> m_nodes;
+    QMap<NodeName, NodeEvents> m_bmcs;
+    QList<Error> m_problems;
+    qsizetype m_pending = 0; // nodes or BMCs
+    bool m_following = false;
+    bool m_reading = false;
+    bool m_readAgain = false;
+};
+} // namespace Core
