@@ -10,13 +10,13 @@ namespace Core
 {
 namespace
 {
-// Input from `grep -n -B`. Of the context lines, only the times of those before a boot are kept.
+// Input from `grep -n -B`. Of other programs' lines, only the times before a boot are kept.
 // A run of retries is cut to its first 30 lines and its last, or a long outage would displace its
 // own beginning.
 constexpr auto thinningProgram = R"(
 function flush() { if (held != "") print "+" held; held = "" }
 /^--$/ { n = 0; next }
-{ context = /^[0-9]+-/; sub(/^[0-9]+./, ""); $0 = substr($0, 1, 400) }
+{ context = /^[0-9]+-/ || $0 !~ " (" programs ")[ :[]"; sub(/^[0-9]+./, ""); $0 = substr($0, 1, 400) }
 context { before[n++ % 12] = $1 " " (/^[0-9]/ ? "" : $2 " " $3); next }
 /Linux version / { for (i = 0; i < n && i < 12; i++) print "~" before[i] }
 { n = 0 }
@@ -33,14 +33,16 @@ END { flush() }
 
 // The journal is read backwards so that the limit drops the oldest entries. It is skipped under a
 // root prefix, where it would be the workstation's.
-constexpr auto readingScript = R"sh(root=$1 minutes=$2 fragments=$3 repeated=$4 thinning=$5
-shift 5
+constexpr auto readingScript
+    = R"sh(root=$1 minutes=$2 fragments=$3 repeated=$4 thinning=$5 programs=$6
+shift 6
 export LC_ALL=C
 echo "now $(date '+%s %z') $(readlink "$root/etc/localtime")"
 renice -n 19 -p $$ >/dev/null 2>&1
 relevant() {
     echo ==
-    grep -a -n -B 12 -F -e "$fragments" | awk -v "repeated=$repeated" "$thinning" | tail -n 10000
+    grep -a -n -B 12 -F -e "$fragments" \
+        | awk -v "repeated=$repeated" -v "programs=$programs" "$thinning" | tail -n 10000
 }
 rotated() {
     ls -dtr "$1" "$1".[0-9]* "$1"-[0-9]* 2>/dev/null | tail -n 10 | while read -r file; do
@@ -58,7 +60,8 @@ if [ -z "$root" ] && command -v journalctl >/dev/null; then
     journalctl -q -n 0 -o $format >/dev/null 2>&1 || format=short-iso
     journalctl -q -r -o $format "--since=-${minutes}min" "$@" | head -n 200000 | tac | relevant
     for boot in 1 2 3 4 5 6 7 8; do
-        journalctl -q -o $format -b -$boot -n 1 2>/dev/null | sed -n '1s/\([^ ]*\).*/~\1 /p'
+        line=$(journalctl -q -o $format -b -$boot -n 1 2>/dev/null) || break
+        echo "~${line%% *} "
     done
 fi
 cd "$root/var/log" || exit 0
@@ -70,8 +73,9 @@ done
 
 Command clusterLogCommand(std::chrono::minutes period, const QString &rootPrefix)
 {
-    QStringList arguments{rootPrefix, QString::number(period.count()), logFragments().join(u'\n'),
-                          repeatedLogLines(), QString::fromLatin1(thinningProgram)};
+    QStringList arguments{
+        rootPrefix,         QString::number(period.count()),      logFragments().join(u'\n'),
+        repeatedLogLines(), QString::fromLatin1(thinningProgram), loggingPrograms().join(u'|')};
     for (const QString &program : loggingPrograms())
         arguments << QStringLiteral("SYSLOG_IDENTIFIER=") + program;
     Command command = scriptCommand(QString::fromLatin1(readingScript), arguments);

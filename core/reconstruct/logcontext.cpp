@@ -10,6 +10,10 @@ namespace Core
 {
 namespace
 {
+// The first is that of Proxmox VE 3. Since 3.1, corosync logs its token timeout.
+constexpr std::chrono::seconds defaultTokenOfCorosync1{10};
+constexpr std::chrono::seconds defaultTokenOfCorosync2{1};
+
 void addGuestsTo(LogContext &context, const ClusterSnapshot &snapshot)
 {
     for (const GuestView &guest : guestsOf(snapshot)) {
@@ -46,9 +50,9 @@ LogContext logContextOf(const ClusterSnapshot &snapshot, const QDateTime &now)
     const ClusterKind &kind = kindOf(snapshot);
     LogContext context{.now = now, .nodes = nodesOf(snapshot)};
     context.fencesByWatchdog = !kind.fencesByBmc();
+    context.token = kind.hasFenceDomain() ? defaultTokenOfCorosync1 : defaultTokenOfCorosync2;
     if (const std::optional<ClusterConfig> &configuration = snapshot.configuration) {
-        context.token = configuration->totemToken.value_or(
-            kind.times(snapshot).value_or(FailoverTimes()).noticed.least);
+        context.token = configuration->totemToken.value_or(context.token);
         context.hasQuorumServer = configuration->quorumDisk || configuration->quorumServer;
     }
     for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum)) {

@@ -116,6 +116,14 @@ private slots:
         QCOMPARE(ages.last(), 10);
     }
 
+    void otherProgramsDoNotDisplaceClusterLines()
+    {
+        const LogFolder node;
+        const QByteArray noise = node.stamp(500) + "n1 backup[3]: job ERROR: no space\n";
+        node.write(u"syslog"_s, node.stamp(900) + membersLine + noise.repeated(20'000));
+        QCOMPARE(node.ages(), QList<qint64>{900});
+    }
+
     void otherLinesLeaveOnlyTheirTimeBeforeABoot()
     {
         const LogFolder node;

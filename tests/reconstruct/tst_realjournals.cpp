@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/firstof.h"
 #include "core/reconstruct/bmcevents.h"
+#include "core/stack/stacks.h"
 #include "tests/reconstruct/capturedlogs.h"
 #include "tests/reconstruct/incidenttext.h"
 #include "tests/testmain.h"
@@ -104,6 +105,35 @@ private slots:
         QCOMPARE(timeText(corrected.from), u"22:59:59"_s);
         QCOMPARE(corrected.id, right.incidents().constFirst().id);
         QVERIFY(firstWith(corrected.timeline, &TimelineEntry::quote, u"+10800 s"_s));
+    }
+
+    // Before 3.1, corosync does not log its token timeout.
+    void theDefaultTokenIsThatOfTheStack()
+    {
+        ClusterSnapshot snapshot;
+        snapshot.configuration = ClusterConfig();
+        QList<qint64> tokens;
+        for (const Stack *stack : allStacks()) {
+            snapshot.kind = stack;
+            tokens << logContextOf(snapshot, {}).token.count();
+        }
+        QCOMPARE(tokens, (QList<qint64>{10'000, 1000, 1000}));
+    }
+
+    void aFlappingClusterListsItsNewestIncidents()
+    {
+        QByteArray lines;
+        for (int hour = 0; hour < 600; ++hour) {
+            const QDateTime time(QDate(2026, 12, 1).addDays(hour / 24), QTime(hour % 24, 0),
+                                 Qt::UTC);
+            lines += nodeLossLines("n1").replace("2026-12-30T02",
+                                                 time.toString(Qt::ISODate).first(13).toLatin1());
+        }
+        LoggedCluster cluster(u"n1"_s, u"n2"_s);
+        cluster.read(u"n1"_s, lines);
+        const QList<IncidentRecord> records = cluster.incidents();
+        QCOMPARE(records.size(), mostLoggedIncidents);
+        QCOMPARE(records.last().from, QDateTime(QDate(2026, 12, 25), QTime(23, 0), Qt::UTC));
     }
 
     void aMissingLogIsMentioned()
