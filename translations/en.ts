@@ -349,6 +349,13 @@
             <numerusform>It interrupted %n guests.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Watching %n cluster(s).</source>
+        <translation>
+            <numerusform>Watching %n cluster.</numerusform>
+            <numerusform>Watching %n clusters.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::CardFacts</name>

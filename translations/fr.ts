@@ -14798,6 +14798,309 @@
         <source>Cannot read the logs of %1</source>
         <translation>Impossible de lire les journaux de %1</translation>
     </message>
+    <message>
+        <source>invalid option: %1</source>
+        <translation>option non valide&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>--only takes one of: %1</source>
+        <translation>--only accepte l’une de ces valeurs&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>--timeout takes 1 to %1 seconds</source>
+        <translation>--timeout accepte de 1 à %1 secondes</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Machines</translation>
+    </message>
+    <message>
+        <source>all reachable</source>
+        <translation>toutes joignables</translation>
+    </message>
+    <message>
+        <source>check a cluster for Nagios, Icinga or Checkmk</source>
+        <translation>contrôler un cluster pour Nagios, Icinga ou Checkmk</translation>
+    </message>
+    <message>
+        <source>Exit status: 0 OK, 1 warning, 2 critical, 3 unknown. ITEM is service, data, failover or machines. --checkmk prints one local check per item and exits with 0.</source>
+        <translation>Code de sortie&#xa0;: 0 OK, 1 avertissement, 2 critique, 3 inconnu. ITEM vaut service, data, failover ou machines. --checkmk affiche un contrôle local par élément et renvoie 0.</translation>
+    </message>
+    <message>
+        <source>monitor clusters, send alerts and export metrics</source>
+        <translation>surveiller des clusters, envoyer des alertes et exposer des métriques</translation>
+    </message>
+    <message>
+        <source>Monitors the clusters listed in FILE until it is stopped, and never changes them. Linux only; see binomectl-watch(1). --validate checks FILE. --test sends a test message to every target, or to TARGET.</source>
+        <translation>Surveille en continu les clusters listés dans FILE, sans jamais les modifier. Sous Linux uniquement&#xa0;; voir binomectl-watch(1). --validate vérifie FILE. --test envoie un message de test à chaque destination, ou à TARGET.</translation>
+    </message>
+    <message>
+        <source>%1: test sent</source>
+        <translation>%1&#xa0;: test envoyé</translation>
+    </message>
+    <message>
+        <source>%1: test failed: %2</source>
+        <translation>%1&#xa0;: échec du test&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>the configuration has no target</source>
+        <translation>la configuration ne contient aucune destination</translation>
+    </message>
+    <message>
+        <source>no target named %1</source>
+        <translation>aucune destination nommée %1</translation>
+    </message>
+    <message>
+        <source>expected a FILE, and at most one of --validate and --test</source>
+        <translation>indiquez un FILE, et au plus une des options --validate et --test</translation>
+    </message>
+    <message>
+        <source>The configuration is valid.</source>
+        <translation>La configuration est valide.</translation>
+    </message>
+    <message>
+        <source>The watch command requires Linux. Run it on a Linux machine outside the cluster.</source>
+        <translation>La commande watch nécessite Linux. Exécutez-la sur une machine Linux extérieure au cluster.</translation>
+    </message>
+    <message>
+        <source>%1: down since %2</source>
+        <translation>%1&#xa0;: indisponible depuis le %2</translation>
+    </message>
+    <message>
+        <source>%1: was down for %2</source>
+        <translation>%1&#xa0;: indisponible pendant %2</translation>
+    </message>
+    <message>
+        <source>[%1] Resolved: %2</source>
+        <translation>[%1] Résolu&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>[%1] Worse: %2</source>
+        <translation>[%1] Aggravation&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>[%1] Critical: %2</source>
+        <translation>[%1] Critique&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>[%1] Warning: %2</source>
+        <translation>[%1] Avertissement&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Likely cause: %1</source>
+        <translation>Cause probable&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Start time: %1</source>
+        <translation>Début&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>End time: %1, after %2</source>
+        <translation>Fin&#xa0;: %1, après %2</translation>
+    </message>
+    <message>
+        <source>Data loss: %1</source>
+        <translation>Perte de données&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Other outages: %1</source>
+        <translation>Autres interruptions&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Incident: %1</source>
+        <translation>Incident&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Test message from Binôme</source>
+        <translation>Message de test de Binôme</translation>
+    </message>
+    <message>
+        <source>The watcher on %1 can send alerts to this target.</source>
+        <translation>Le service de surveillance de %1 peut envoyer des alertes à cette destination.</translation>
+    </message>
+    <message>
+        <source>A template must be a JSON object.</source>
+        <translation>Un modèle doit être un objet JSON.</translation>
+    </message>
+    <message>
+        <source>Unknown placeholder %1.</source>
+        <translation>Variable inconnue&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>$choose requires exactly these keys: %1.</source>
+        <translation>$choose exige exactement ces clés&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>the command cannot be started (%1)</source>
+        <translation>impossible de lancer la commande (%1)</translation>
+    </message>
+    <message>
+        <source>the command did not finish within %1</source>
+        <translation>la commande ne s’est pas terminée en %1</translation>
+    </message>
+    <message>
+        <source>the command was ended by a signal</source>
+        <translation>la commande a été interrompue par un signal</translation>
+    </message>
+    <message>
+        <source>the command exited with status %1</source>
+        <translation>la commande a renvoyé le code %1</translation>
+    </message>
+    <message>
+        <source>The file does not exist or cannot be read.</source>
+        <translation>Le fichier n’existe pas ou est illisible.</translation>
+    </message>
+    <message>
+        <source>%1 must contain exactly one line.</source>
+        <translation>%1 doit contenir exactement une ligne.</translation>
+    </message>
+    <message>
+        <source>Cannot be combined with “%1”.</source>
+        <translation>Incompatible avec «&#xa0;%1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>An http or https URL is required.</source>
+        <translation>Une URL http ou https est requise.</translation>
+    </message>
+    <message>
+        <source>Unknown key.</source>
+        <translation>Clé inconnue.</translation>
+    </message>
+    <message>
+        <source>Target %1 accepts alerts again.</source>
+        <translation>La destination %1 accepte de nouveau les alertes.</translation>
+    </message>
+    <message>
+        <source>Cannot send to target %1: %2. Retrying.</source>
+        <translation>Envoi impossible à la destination %1&#xa0;: %2. L’envoi sera retenté.</translation>
+    </message>
+    <message>
+        <source>it is suspended while no target accepts alerts</source>
+        <translation>il est suspendu tant qu’aucune destination n’accepte les alertes</translation>
+    </message>
+    <message>
+        <source>The heartbeat is sent again.</source>
+        <translation>Le heartbeat est de nouveau envoyé.</translation>
+    </message>
+    <message>
+        <source>The heartbeat is not sent: %1.</source>
+        <translation>Le heartbeat n’est pas envoyé&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Cannot serve the metrics on %1, port %2 (%3). Set metrics.listen to another address.</source>
+        <translation>Impossible de servir les métriques sur %1, port %2 (%3). Indiquez une autre adresse dans metrics.listen.</translation>
+    </message>
+    <message>
+        <source>Cannot store the alert queue: %1</source>
+        <translation>Impossible d’enregistrer la file des alertes&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The alert queue was written by a newer release.</source>
+        <translation>La file des alertes a été écrite par une version plus récente.</translation>
+    </message>
+    <message>
+        <source>The alert queue was damaged and was renamed to %1.</source>
+        <translation>La file des alertes était endommagée et a été renommée en %1.</translation>
+    </message>
+    <message>
+        <source>Alerts are queued for target %1, which is not configured. They are sent when a target has that name again.</source>
+        <translation>Des alertes attendent la destination %1, qui n’est pas configurée. Elles seront envoyées dès qu’une destination portera de nouveau ce nom.</translation>
+    </message>
+    <message>
+        <source>The alert queue is stored again.</source>
+        <translation>La file des alertes est de nouveau enregistrée.</translation>
+    </message>
+    <message>
+        <source>A login requires both “user” and “passwordFile”.</source>
+        <translation>L’authentification nécessite à la fois «&#xa0;user&#xa0;» et «&#xa0;passwordFile&#xa0;».</translation>
+    </message>
+    <message>
+        <source>An address such as ops@example.org is required.</source>
+        <translation>Une adresse de la forme ops@example.org est requise.</translation>
+    </message>
+    <message>
+        <source>A host name or an IP address is required.</source>
+        <translation>Un nom d’hôte ou une adresse IP est requis.</translation>
+    </message>
+    <message>
+        <source>A mail login requires starttls or tls.</source>
+        <translation>L’authentification SMTP nécessite starttls ou tls.</translation>
+    </message>
+    <message>
+        <source>The first item must be the absolute path of a program.</source>
+        <translation>Le premier élément doit être le chemin absolu d’un programme.</translation>
+    </message>
+    <message>
+        <source>Must be one of: %1.</source>
+        <translation>Valeurs possibles&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>no reply within %1</source>
+        <translation>aucune réponse en %1</translation>
+    </message>
+    <message>
+        <source>the server replied with status %1 (%2)</source>
+        <translation>le serveur a répondu par le code %1 (%2)</translation>
+    </message>
+    <message>
+        <source>the connection failed (%1)</source>
+        <translation>la connexion a échoué (%1)</translation>
+    </message>
+    <message>
+        <source>the server replied with status %1</source>
+        <translation>le serveur a répondu par le code %1</translation>
+    </message>
+    <message>
+        <source>The name %1 is already in use.</source>
+        <translation>Le nom %1 est déjà utilisé.</translation>
+    </message>
+    <message>
+        <source>An absolute path is required.</source>
+        <translation>Un chemin absolu est requis.</translation>
+    </message>
+    <message>
+        <source>An IP address and a port are required, as in 127.0.0.1:9834.</source>
+        <translation>Une adresse IP et un port sont requis, par exemple 127.0.0.1:9834.</translation>
+    </message>
+    <message>
+        <source>The list takes %1 to %2 items.</source>
+        <translation>La liste accepte de %1 à %2 éléments.</translation>
+    </message>
+    <message>
+        <source>%1: unknown host key %2; compare it with the machine&apos;s own, then add it to hostKeys</source>
+        <translation>%1&#xa0;: clé d’hôte inconnue %2&#xa0;; comparez-la à celle de la machine, puis ajoutez-la à hostKeys</translation>
+    </message>
+    <message>
+        <source>%1: the password is missing or was refused; check %2</source>
+        <translation>%1&#xa0;: le mot de passe est absent ou a été refusé&#xa0;; vérifiez %2</translation>
+    </message>
+    <message>
+        <source>a console is running an action; alerts that it may cause are held back</source>
+        <translation>une console exécute une action&#xa0;; les alertes qu’elle peut provoquer sont retenues</translation>
+    </message>
+    <message>
+        <source>Alert: %1</source>
+        <translation>Alerte&#xa0;: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Watching %n cluster(s).</source>
+        <translation>
+            <numerusform>%n cluster surveillé.</numerusform>
+            <numerusform>%n clusters surveillés.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Another watcher is using %1. Stop it, or set BINOME_DATA to another folder.</source>
+        <translation>Un autre service de surveillance utilise %1. Arrêtez-le, ou indiquez un autre dossier dans BINOME_DATA.</translation>
+    </message>
+    <message>
+        <source>Cannot write to %1. Check its permissions and free space.</source>
+        <translation>Impossible d’écrire dans %1. Vérifiez ses droits et l’espace libre.</translation>
+    </message>
+    <message>
+        <source>Metrics: %1</source>
+        <translation>Métriques&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

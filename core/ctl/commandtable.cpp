@@ -5,6 +5,7 @@
 #include "core/base/terminal.h"
 #include "core/ctl/addcluster.h"
 #include "core/ctl/bundle.h"
+#include "core/ctl/check.h"
 #include "core/ctl/conf.h"
 #include "core/ctl/formats.h"
 #include "core/ctl/journal.h"
@@ -15,6 +16,7 @@
 #include "core/ctl/splitbrain.h"
 #include "core/ctl/status.h"
 #include "core/ctl/verbs.h"
+#include "core/ctl/watch.h"
 
 #include <array>
 
@@ -63,6 +65,21 @@ constexpr std::array commands{
                                  "CLUSTER is the name of a saved cluster or the path of its "
                                  "profile. --watch keeps running and prints one JSON line per "
                                  "change. Exit status: 0 if healthy, 1 otherwise.")},
+    Subcommand{"check", runCheck,
+               QT_TRANSLATE_NOOP("Core", "check a cluster for Nagios, Icinga or Checkmk"),
+               "check CLUSTER [--checkmk] [--only ITEM] [--timeout SECONDS]",
+               QT_TRANSLATE_NOOP("Core",
+                                 "Exit status: 0 OK, 1 warning, 2 critical, 3 unknown. ITEM is "
+                                 "service, data, failover or machines. --checkmk prints one local "
+                                 "check per item and exits with 0.")},
+    Subcommand{"watch", runWatch,
+               QT_TRANSLATE_NOOP("Core", "monitor clusters, send alerts and export metrics"),
+               "watch FILE [--validate | --test [TARGET]]",
+               QT_TRANSLATE_NOOP("Core",
+                                 "Monitors the clusters listed in FILE until it is stopped, and "
+                                 "never changes them. Linux only; see binomectl-watch(1). "
+                                 "--validate checks FILE. --test sends a test message to every "
+                                 "target, or to TARGET.")},
     Subcommand{"risk", runRisk, QT_TRANSLATE_NOOP("Core", "accept or reopen a design risk"),
                "risk CLUSTER accept|reopen ID",
                QT_TRANSLATE_NOOP(

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/terminal.h"
 #include "core/ctl/commandtable.h"
+#include "core/ctl/language.h"
 
 #include <QCoreApplication>
-#include <QTranslator>
 
 using namespace Ctl;
 
@@ -12,22 +12,6 @@ namespace
 {
 using Core::message;
 using Core::rendered;
-
-// The words of the language, and its numbers. Called once, before anything is said.
-bool speak(const QString &language)
-{
-    static QTranslator words;
-    const bool known = language.isEmpty() || language == QStringLiteral("en")
-        || language == QStringLiteral("fr");
-    const QLocale locale = language.isEmpty() ? QLocale::system() : QLocale(language);
-    if (!known)
-        return false;
-    QLocale::setDefault(locale);
-    const bool french = locale.language() == QLocale::French;
-    if (words.load(french ? QStringLiteral(":/i18n/fr.qm") : QStringLiteral(":/i18n/en.qm")))
-        QCoreApplication::installTranslator(&words);
-    return true;
-}
 
 // Takes "--lang fr" or "--lang=fr" out of the arguments, wherever it stands; empty: not given.
 QString takeLanguage(QStringList &arguments)
@@ -95,7 +79,7 @@ int main(int argc, char **argv)
     QCoreApplication::setApplicationVersion(QStringLiteral(BINOME_VERSION));
     QStringList arguments = QCoreApplication::arguments().mid(1);
     const QString language = takeLanguage(arguments);
-    if (!speak(language))
+    if (!setLanguage(language))
         return wrongUsage(Core::Message::tr("--lang takes fr or en, not %1", {language}));
     return dispatch(arguments);
 }

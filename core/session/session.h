@@ -67,6 +67,7 @@ public:
     ActionRunner &actions() { return m_actions; } // what is done to it, one thing at a time
     // What the person here may do from now on; the profile as it is to be kept.
     ClusterProfile setRole(UserRole role);
+    ActionReach &reach() { return m_reach; } // the connections, for read-only commands
     MachineTools &machineTools() { return m_machineTools; } // logs and the like, on request
     Journal &journal() { return m_journal; } // of all actions of this workstation's user
     // Null until keepHistory(); its own calls tell when it cannot be used.

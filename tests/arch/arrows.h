@@ -72,7 +72,9 @@ inline const QList<Arrow> arrows{
     {u"core/session"_s,
      {u"core/monitor"_s, u"core/collect"_s, u"core/plan"_s, u"core/action"_s, u"core/config"_s,
       u"core/diagnostics"_s, u"core/reconstruct"_s, u"core/setup"_s}},
-    {u"core/ctl"_s, {u"core/report"_s, u"core/session"_s}},
+    // The service behind `binomectl watch`.
+    {u"core/watch"_s, {u"core/session"_s}},
+    {u"core/ctl"_s, {u"core/report"_s, u"core/session"_s, u"core/watch"_s}},
     // What every room of the window may see of core.
     {u"gui/base"_s,
      {u"core/base"_s, u"core/model"_s, u"core/plan"_s, u"core/action"_s, u"core/stack/stacks.h"_s,
@@ -131,11 +133,9 @@ struct Library {
     QString part;
 };
 inline const QList<Library> libraries{
-    {u"libssh/"_s, u"core/transport"_s},
-    {u"OpenIPMI/"_s, u"core/bmc"_s},
-    {u"qt6keychain/"_s, u"core/config"_s},
-    {u"tl/expected"_s, u"core/base"_s},
-    {u"Qsci/"_s, u"gui/configuration/confeditor"_s},
+    {u"libssh/"_s, u"core/transport"_s},   {u"OpenIPMI/"_s, u"core/bmc"_s},
+    {u"qt6keychain/"_s, u"core/config"_s}, {u"curl/"_s, u"core/watch/transfer"_s},
+    {u"tl/expected"_s, u"core/base"_s},    {u"Qsci/"_s, u"gui/configuration/confeditor"_s},
 };
 
 // The system's own interface stays in files chosen by CMake for their platform.

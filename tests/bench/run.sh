@@ -55,4 +55,5 @@ for bench in bench_history bench_ssh_latency bench_ipmi_latency bench_collect be
     run "$bench" "$build/bin/$bench"
 done
 run bench_recordings "$build/bin/bench_recordings" "$(dirname "$0")/../../resources/training/failover.binrec"
+run binomectl python3 "$(dirname "${BASH_SOURCE[0]}")/watch.py" "$build/bin"
 [ ${#failed[@]} -eq 0 ] || { printf '\nrun.sh: no whole answer from %s\n' "${failed[*]}" >&2; exit 1; }

@@ -49,6 +49,13 @@ if [ "$3" = unused ]; then
 fi
 rm -f "$f"; exit 0)");
 
+// $1 path.
+const QString leaseHeldScript = QStringLiteral(R"([ -e "$1" ] || exit 1
+{ IFS= read -r k; IFS= read -r e; } <"$1"
+read u r </proc/uptime; u=${u%.*}
+case $e in ''|*[!0-9]*) exit 1;; esac
+[ "$e" -gt "$u" ] && [ $((e-u)) -le 600 ])");
+
 Command leaseScriptCommand(const QString &script, const QStringList &arguments)
 {
     Command command = scriptCommand(script, arguments);
@@ -84,6 +91,13 @@ Command releaseCommand(const QString &path, const LeaseHolder &holder, LeaseRele
     return leaseScriptCommand(
         releaseScript,
         {path, holder.key, used ? QStringLiteral("used") : QStringLiteral("unused")});
+}
+
+Command leaseHeldCommand(const QString &path)
+{
+    Command command = scriptCommand(leaseHeldScript, {path});
+    command.timeout = leaseCommandTimeout;
+    return command;
 }
 
 LeaseReply parseLeaseReply(const QByteArray &output)

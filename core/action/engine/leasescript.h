@@ -33,6 +33,9 @@ enum class LeaseRelease : quint8 {
 };
 Command releaseCommand(const QString &path, const LeaseHolder &holder, LeaseRelease release);
 
+// Exits with 0 if any console has an unexpired lease. Writes nothing.
+Command leaseHeldCommand(const QString &path);
+
 struct LeaseReply {
     enum class Kind : quint8 {
         Failed, // the command did not run, or the lease file cannot be written

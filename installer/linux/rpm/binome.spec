@@ -17,7 +17,7 @@ Source0:        binome-%{version}.tar.gz
 %if 0%{?_with_sources}
 BuildRequires:  cmake >= 3.25, ninja-build, gcc-c++
 BuildRequires:  cmake(Qt6Core) >= 6.4, cmake(Qt6Svg), cmake(Qt6LinguistTools), cmake(Qt6Keychain)
-BuildRequires:  cmake(tl-expected), pkgconfig(libssh), pkgconfig(OpenIPMI)
+BuildRequires:  cmake(tl-expected), pkgconfig(libssh), pkgconfig(OpenIPMI), pkgconfig(libcurl)
 BuildRequires:  qcustomplot-qt6-devel, qscintilla-qt6-devel
 %endif
 Recommends:     openssh-clients
@@ -53,6 +53,8 @@ DESTDIR=%{buildroot} cmake --install %{?built}%{!?built:build} --prefix /usr --s
 %files
 /usr/bin/binome
 /usr/bin/binomectl
+/usr/lib/systemd/system/binome-watch.service
+/usr/share/binome
 /usr/share/applications/binome.desktop
 /usr/share/icons/hicolor/scalable/apps/binome.svg
 /usr/share/metainfo/example.binome.Binome.metainfo.xml

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/health.h"
+
+// The output of `binomectl check`, by the conventions of Nagios plugins and Checkmk local checks.
+namespace Ctl
+{
+enum class CheckState : quint8 { Ok = 0, Warning = 1, Critical = 2, Unknown = 3 }; // exit codes
+
+struct CheckItem {
+    QString key; // for --only
+    QString name; // of the Checkmk service; the same in every language
+    Core::Message label;
+    CheckState state = CheckState::Unknown;
+    QString text;
+    QStringList metrics = {}; // "name=value;warn;crit;min;max"; an unknown value is left out
+};
+
+QStringList checkKeys();
+QList<CheckItem> checkItems(const Core::ClusterSnapshot &snapshot, const Core::Health &health);
+// A known problem ranks above Unknown, which ranks above Ok.
+CheckState worstCheckState(const QList<CheckItem> &items);
+
+QString nagiosText(const QList<CheckItem> &items);
+QString nagiosUnknown(const QString &reason);
+QString checkmkText(const QString &cluster, const QList<CheckItem> &items);
+QString checkmkUnknown(const QString &cluster, const QString &reason); // for every service
+} // namespace Ctl

@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/watch.h"
+
+namespace Ctl
+{
+int runWatch(const QStringList &)
+{
+    return ended(WrongUsage,
+                 Core::Message::tr("The watch command requires Linux. Run it on a Linux machine "
+                                   "outside the cluster."));
+}
+} // namespace Ctl

@@ -1,0 +1,176 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/watch/alert.h"
+
+#include "core/monitor/incidentjson.h"
+
+#include <QSysInfo>
+#include <QUuid>
+
+namespace Watch
+{
+namespace
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+// Together these keep a message below ntfy's limit of 4096 bytes.
+constexpr qsizetype longestAlertLine = 300;
+constexpr qsizetype longestAlertMessage = 3500; // bytes
+constexpr qsizetype mostGuestLines = 12;
+
+const QStringList eventCodes{u"opened"_s, u"worsened"_s, u"ended"_s, u"test"_s};
+
+// Text from a node must not start a new line or a new mail header.
+QString oneLine(QString text)
+{
+    for (QChar &character : text) {
+        if (character.category() == QChar::Other_Control)
+            character = u' ';
+    }
+    text = text.simplified();
+    if (text.size() <= longestAlertLine)
+        return text;
+    const bool splitsPair = text.at(longestAlertLine - 1).isHighSurrogate();
+    return text.left(longestAlertLine - (splitsPair ? 1 : 0)) + u'…';
+}
+
+QString joinedLines(const MessageList &lines)
+{
+    QString text;
+    for (const Message &line : lines) {
+        const QString next = oneLine(rendered(line)) + u'\n';
+        if ((text + next).toUtf8().size() > longestAlertMessage)
+            break;
+        text += next;
+    }
+    return text.trimmed();
+}
+
+QString localTimeText(const QDateTime &at)
+{
+    return at.toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss t"_s);
+}
+
+std::chrono::milliseconds wholeSeconds(const QDateTime &from, const QDateTime &until)
+{
+    return std::chrono::seconds(std::max<qint64>(1, (from.msecsTo(until) + 500) / 1000));
+}
+
+Message outageLine(const IncidentOutage &outage)
+{
+    if (!outage.until.isValid())
+        return Message::tr("%1: down since %2", {outage.guest, localTimeText(outage.from)});
+    return Message::tr("%1: was down for %2",
+                       {outage.guest, wholeSeconds(outage.from, outage.until)});
+}
+
+Message alertTitle(AlertEvent event, const QString &cluster, const IncidentRecord &record)
+{
+    const QList<Argument> arguments{cluster, MessageList{record.title}};
+    if (event == AlertEvent::Ended)
+        return Message::tr("[%1] Resolved: %2", arguments);
+    if (event == AlertEvent::Worsened)
+        return Message::tr("[%1] Worse: %2", arguments);
+    return record.severity == VerdictState::Bad ? Message::tr("[%1] Critical: %2", arguments)
+                                                : Message::tr("[%1] Warning: %2", arguments);
+}
+
+MessageList alertLines(const IncidentRecord &record)
+{
+    MessageList lines;
+    if (!record.cause.isEmpty())
+        lines << Message::tr("Likely cause: %1", {MessageList{record.cause}});
+    lines << Message::tr("Start time: %1", {localTimeText(record.from)});
+    if (record.until.isValid())
+        lines << Message::tr(
+            "End time: %1, after %2",
+            {localTimeText(record.until), wholeSeconds(record.from, record.until)});
+    if (record.dataLoss == DataLoss::Some)
+        lines << Message::tr("Data loss: %1", {MessageList{record.dataLossDetail}});
+    for (const IncidentOutage &outage : record.outages.mid(0, mostGuestLines))
+        lines << outageLine(outage);
+    if (const qsizetype more = record.outages.size() - mostGuestLines; more > 0)
+        lines << Message::tr("Other outages: %1", {qint64(more)});
+    lines << Message::tr("Incident: %1", {record.id});
+    return lines;
+}
+
+QString newAlertId()
+{
+    return QUuid::createUuid().toString(QUuid::Id128);
+}
+} // namespace
+
+QString severityCode(VerdictState severity)
+{
+    return severity == VerdictState::Bad ? u"critical"_s : u"warning"_s;
+}
+
+Alert alertOf(AlertEvent event, const QString &cluster, const IncidentRecord &record,
+              const QDateTime &now)
+{
+    return {.id = newAlertId(),
+            .event = event,
+            .at = now,
+            .cluster = cluster,
+            .incident = record.id,
+            .type = incidentTypeCode(record.type),
+            .subject = oneLine(record.subject),
+            .severity = severityCode(record.severity),
+            .from = record.from,
+            .until = record.until,
+            .title = oneLine(rendered(alertTitle(event, cluster, record))),
+            .message = joinedLines(alertLines(record))};
+}
+
+Alert testAlert(const QDateTime &now)
+{
+    return {.id = newAlertId(),
+            .event = AlertEvent::Test,
+            .at = now,
+            .severity = u"info"_s,
+            .from = now,
+            .title = rendered(Message::tr("Test message from Binôme")),
+            .message = rendered(Message::tr("The watcher on %1 can send alerts to this target.",
+                                            {QSysInfo::machineHostName()}))};
+}
+
+QJsonObject toJson(const Alert &alert)
+{
+    const auto time = [](const QDateTime &at) { return at.toUTC().toString(Qt::ISODateWithMs); };
+    return {{u"id"_s, alert.id},
+            {u"event"_s, eventCodes.at(int(alert.event))},
+            {u"at"_s, time(alert.at)},
+            {u"cluster"_s, alert.cluster},
+            {u"incident"_s, alert.incident},
+            {u"type"_s, alert.type},
+            {u"subject"_s, alert.subject},
+            {u"severity"_s, alert.severity},
+            {u"previousSeverity"_s, alert.previousSeverity},
+            {u"from"_s, time(alert.from)},
+            {u"until"_s, time(alert.until)},
+            {u"title"_s, alert.title},
+            {u"message"_s, alert.message}};
+}
+
+Alert alertFromJson(const QJsonObject &json)
+{
+    const auto text = [&json](QStringView key) { return json.value(key).toString(); };
+    const auto time
+        = [&text](QStringView key) { return QDateTime::fromString(text(key), Qt::ISODateWithMs); };
+    return {.id = text(u"id"),
+            .event = AlertEvent(std::max<qsizetype>(0, eventCodes.indexOf(text(u"event")))),
+            .at = time(u"at"),
+            .cluster = text(u"cluster"),
+            .incident = text(u"incident"),
+            .type = text(u"type"),
+            .subject = text(u"subject"),
+            .severity = text(u"severity"),
+            .previousSeverity = text(u"previousSeverity"),
+            .from = time(u"from"),
+            .until = time(u"until"),
+            .title = text(u"title"),
+            .message = text(u"message")};
+}
+} // namespace Watch

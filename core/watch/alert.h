@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/monitor/incidentrecord.h"
+
+#include <QJsonObject>
+
+namespace Watch
+{
+enum class AlertEvent : quint8 { Opened, Worsened, Ended, Test };
+
+// One message for the targets. Its text is already translated, so any thread can send it.
+struct Alert {
+    QString id; // unique, and the same in every attempt to send it
+    AlertEvent event = AlertEvent::Test;
+    QDateTime at;
+    QString cluster = {};
+    QString incident = {};
+    QString type = {};
+    QString subject = {};
+    QString severity = {}; // "warning" or "critical"; "info" for a test
+    QString previousSeverity = {}; // in the previous alert about this incident, if any
+    QDateTime from = {};
+    QDateTime until = {};
+    QString title = {}; // one line
+    QString message = {};
+    friend bool operator==(const Alert &, const Alert &) = default;
+};
+
+QString severityCode(Core::VerdictState severity);
+
+// These use the installed translators. Main thread.
+Alert alertOf(AlertEvent event, const QString &cluster, const Core::IncidentRecord &record,
+              const QDateTime &now);
+Alert testAlert(const QDateTime &now);
+
+// A flat object of strings: the stored form, the default webhook body, and the values that
+// templates and commands receive. The keys are a public interface, see binomectl-watch(1).
+QJsonObject toJson(const Alert &alert);
+Alert alertFromJson(const QJsonObject &json);
+} // namespace Watch

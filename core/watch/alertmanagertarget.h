@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/watch/transfer.h"
+
+#include <QJsonArray>
+
+namespace Watch
+{
+class AlertmanagerTarget final : public Target
+{
+public:
+    explicit AlertmanagerTarget(Server server); // with Alertmanager's base URL
+    Core::Expected<void> send(const Alert &alert, const SendLimits &limits) const override;
+    bool needsRefresh() const override { return true; }
+
+private:
+    Server m_server;
+};
+
+// The body of POST /api/v2/alerts.
+QJsonArray alertmanagerAlerts(const Alert &alert, const QDateTime &now);
+} // namespace Watch

@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/watch/announcer.h"
+
+#include "core/model/firstof.h"
+#include "core/monitor/incidentmerge.h"
+
+namespace Watch
+{
+namespace
+{
+using namespace Core;
+
+constexpr qint64 longestHoldSeconds = 15 * 60;
+
+// No action is meant to split the data or to break fencing, so those are never held back.
+bool mayBeCausedByAction(const IncidentRecord &record, const QDateTime &now)
+{
+    constexpr std::array alwaysAnnounced{IncidentType::SplitBrain, IncidentType::GuestRunsTwice,
+                                         IncidentType::FencingFailure, IncidentType::FenceLoop};
+    return record.origin == IncidentOrigin::Observed
+        && std::ranges::count(alwaysAnnounced, record.type) == 0
+        && record.from.secsTo(now) < longestHoldSeconds;
+}
+
+std::optional<AlertEvent> nextEvent(const IncidentRecord &announced, const IncidentRecord &record)
+{
+    const bool wasOpen = !announced.until.isValid();
+    if (record.until.isValid())
+        return wasOpen ? std::optional(AlertEvent::Ended) : std::nullopt;
+    if (record.planned)
+        return std::nullopt;
+    if (!wasOpen)
+        return AlertEvent::Opened;
+    return isWorse(announced, record) ? std::optional(AlertEvent::Worsened) : std::nullopt;
+}
+} // namespace
+
+Announcer::Announcer(QString cluster, Outbox &outbox, const QDateTime &now)
+    : m_cluster(std::move(cluster)), m_outbox(outbox),
+      m_watchedSince(outbox.watchedSince(m_cluster, now))
+{
+}
+
+bool Announcer::dependsOnAction(const QList<IncidentRecord> &records, const QDateTime &now) const
+{
+    const QList<Announcement> announcements = m_outbox.announcements(m_cluster);
+    return std::ranges::any_of(records, [&](const IncidentRecord &record) {
+        return mayBeCausedByAction(record, now) && firstEvent(record, now)
+            && !firstWith(announcements, &Announcement::storeId, record.id);
+    });
+}
+
+QList<Alert> Announcer::update(const QList<IncidentRecord> &records, const QDateTime &now,
+                               ConsoleAction action)
+{
+    reattachLost(records);
+    const QList<Announcement> announcements = m_outbox.announcements(m_cluster);
+    QList<Alert> alerts;
+    for (auto record = records.crbegin(); record != records.crend(); ++record) { // oldest first
+        const Announcement *previous = firstWith(announcements, &Announcement::storeId, record->id);
+        const std::optional<AlertEvent> event
+            = previous ? nextEvent(previous->record, *record) : firstEvent(*record, now);
+        if (!event)
+            continue;
+        if (previous || action == ConsoleAction::None || !mayBeCausedByAction(*record, now))
+            alerts << queue(*event, *record, previous, now);
+        else if (event == AlertEvent::Ended)
+            m_outbox.announce({m_cluster, record->id, *record}, std::nullopt);
+    }
+    return alerts;
+}
+
+QList<Alert> Announcer::endLostIncidents(const QList<IncidentRecord> &records, const QDateTime &now)
+{
+    QList<Alert> alerts;
+    for (const Announcement &lost : lostAnnouncements(records)) {
+        IncidentRecord record = lost.record;
+        record.id = lost.storeId;
+        record.until = now;
+        record.outages.clear(); // their ends are unknown
+        alerts << queue(AlertEvent::Ended, record, &lost, now);
+    }
+    return alerts;
+}
+
+QList<Alert> Announcer::openAlerts(const QDateTime &now) const
+{
+    QList<Alert> alerts;
+    for (const Announcement &one : m_outbox.announcements(m_cluster)) {
+        if (!one.record.until.isValid())
+            alerts << alertOf(AlertEvent::Opened, m_cluster, one.record, now);
+    }
+    return alerts;
+}
+
+// The store loses an incident if its file is damaged, or if the watcher is killed before the write.
+QList<Announcement> Announcer::lostAnnouncements(const QList<IncidentRecord> &records) const
+{
+    QList<Announcement> lost;
+    for (const Announcement &one : m_outbox.announcements(m_cluster)) {
+        if (!one.record.until.isValid() && !firstWith(records, &IncidentRecord::id, one.storeId))
+            lost << one;
+    }
+    return lost;
+}
+
+// A lost incident that is still going on is detected again, under a new id.
+void Announcer::reattachLost(const QList<IncidentRecord> &records)
+{
+    for (Announcement lost : lostAnnouncements(records)) {
+        const QList<Announcement> announcements = m_outbox.announcements(m_cluster);
+        const IncidentRecord *same = firstOf(records, [&](const IncidentRecord &record) {
+            return !record.until.isValid() && familyOf(record.type) == familyOf(lost.record.type)
+                && record.subject == lost.record.subject
+                && !firstWith(announcements, &Announcement::storeId, record.id);
+        });
+        if (!same)
+            continue;
+        lost.storeId = same->id;
+        m_outbox.announce(lost, std::nullopt);
+    }
+}
+
+std::optional<AlertEvent> Announcer::firstEvent(const IncidentRecord &record,
+                                                const QDateTime &now) const
+{
+    if (record.planned)
+        return std::nullopt;
+    if (!record.until.isValid()) // only an observed incident is followed to its end
+        return record.origin == IncidentOrigin::Observed ? std::optional(AlertEvent::Opened)
+                                                         : std::nullopt;
+    // It ended while the watcher was stopped. The limit is well within the time for which
+    // announcements are kept.
+    const bool missed = record.until > std::max(m_watchedSince, now.addDays(-Outbox::keptDays / 2));
+    return missed ? std::optional(AlertEvent::Ended) : std::nullopt;
+}
+
+Alert Announcer::queue(AlertEvent event, const IncidentRecord &record, const Announcement *previous,
+                       const QDateTime &now)
+{
+    Announcement announcement{m_cluster, record.id, record};
+    if (previous) {
+        announcement.record.id = previous->record.id;
+        announcement.record.from = std::min(record.from, previous->record.from);
+    }
+    Alert alert = alertOf(event, m_cluster, announcement.record, now);
+    if (previous)
+        alert.previousSeverity = severityCode(previous->record.severity);
+    m_outbox.announce(announcement, alert);
+    return alert;
+}
+} // namespace Watch

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/watch/outbox.h"
+
+namespace Watch
+{
+enum class ConsoleAction : quint8 { None, Running };
+
+// Decides which alerts the incidents of one cluster cause. It compares them with the outbox's
+// announcements instead of following signals, so that a crash at any point neither repeats nor
+// skips an alert. Main thread.
+class Announcer
+{
+public:
+    Announcer(QString cluster, Outbox &outbox, const QDateTime &now);
+
+    // Whether update() would announce a new incident that an action may have caused.
+    bool dependsOnAction(const QList<Core::IncidentRecord> &records, const QDateTime &now) const;
+    // Returns the alerts that it queued. During an action, such an incident is held back, and is
+    // never announced if it ends meanwhile.
+    QList<Alert> update(const QList<Core::IncidentRecord> &records, const QDateTime &now,
+                        ConsoleAction action = ConsoleAction::None);
+    // Ends the announced incidents that the store has lost. Only for a cluster proven healthy.
+    QList<Alert> endLostIncidents(const QList<Core::IncidentRecord> &records, const QDateTime &now);
+    QList<Alert> openAlerts(const QDateTime &now) const; // for targets that need a refresh
+
+private:
+    QList<Announcement> lostAnnouncements(const QList<Core::IncidentRecord> &records) const;
+    void reattachLost(const QList<Core::IncidentRecord> &records);
+    std::optional<AlertEvent> firstEvent(const Core::IncidentRecord &record,
+                                         const QDateTime &now) const;
+    Alert queue(AlertEvent event, const Core::IncidentRecord &record, const Announcement *previous,
+                const QDateTime &now);
+
+    const QString m_cluster;
+    Outbox &m_outbox;
+    const QDateTime m_watchedSince;
+};
+} // namespace Watch

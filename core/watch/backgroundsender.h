@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/watch/target.h"
+
+#include <QFuture>
+#include <QThreadPool>
+
+namespace Watch
+{
+// Runs blocking requests on a thread of its own, so that a server that hangs delays no other.
+class BackgroundSender
+{
+public:
+    using Request = std::function<Core::Expected<void>(const SendLimits &)>;
+
+    explicit BackgroundSender(std::chrono::seconds timeout);
+    ~BackgroundSender();
+
+    QFuture<Core::Expected<void>> start(Request request);
+    void stop(); // gives a running request a moment to finish, then cancels it
+
+private:
+    const std::chrono::seconds m_timeout;
+    std::atomic_bool m_cancelled = false;
+    QThreadPool m_thread;
+};
+} // namespace Watch

@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/watch/transfer.h"
+
+namespace Watch
+{
+class MailTarget final : public Target
+{
+public:
+    MailTarget(Server server, MailSecurity security, Envelope envelope);
+    Core::Expected<void> send(const Alert &alert, const SendLimits &limits) const override;
+
+private:
+    const Server m_server;
+    const MailSecurity m_security;
+    const Envelope m_envelope;
+};
+
+bool isMailAddress(const QString &text); // a plain "name@domain"
+QByteArray mailOf(const Alert &alert, const Envelope &envelope); // RFC 5322, 7 bits
+} // namespace Watch

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/error.h"
+#include "core/watch/alert.h"
+
+#include <atomic>
+
+namespace Watch
+{
+// Limits one attempt to send.
+struct SendLimits {
+    std::chrono::seconds timeout;
+    const std::atomic_bool &cancelled;
+};
+
+// A destination of alerts.
+class Target
+{
+public:
+    virtual ~Target() = default;
+    // Blocks; any thread. The error never contains a secret or a URL.
+    virtual Core::Expected<void> send(const Alert &alert, const SendLimits &limits) const = 0;
+    // Whether the target forgets an open incident unless it is sent again regularly.
+    virtual bool needsRefresh() const { return false; }
+};
+
+struct NamedTarget {
+    QString name;
+    std::shared_ptr<const Target> target;
+    std::chrono::seconds timeout{15};
+};
+} // namespace Watch

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/watch/target.h"
+
+// HTTP and SMTP requests, through libcurl. They block; any thread.
+namespace Watch
+{
+struct Server {
+    QString url;
+    QString user = {};
+    QString password = {};
+    QString token = {}; // an HTTP bearer token
+    QString caFile = {}; // empty: the system's certificates
+};
+
+// These succeed for a 2xx status only, and follow no redirect.
+Core::Expected<void> httpGet(const Server &server, const SendLimits &limits);
+Core::Expected<void> httpPostJson(const Server &server, const QByteArray &json,
+                                  const SendLimits &limits);
+
+enum class MailSecurity : quint8 { StartTls, Tls, None };
+struct Envelope {
+    QString from;
+    QStringList to;
+};
+Core::Expected<void> smtpSend(const Server &server, MailSecurity security, const Envelope &envelope,
+                              const QByteArray &mail, const SendLimits &limits);
+} // namespace Watch

@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/config/clusterprofile.h"
+#include "core/watch/configsection.h"
+#include "core/watch/transfer.h"
+
+#include <QHostAddress>
+
+namespace Watch
+{
+struct WatchedClusterConfig {
+    Core::ClusterProfile profile; // always with the read-only role
+    QStringList hostKeys = {}; // fingerprints of unknown host keys to accept
+    QString password = {}; // of the SSH login or of its key
+    QString bmcPassword = {};
+};
+
+struct HeartbeatConfig {
+    Server server;
+    std::chrono::seconds interval{60};
+};
+
+struct MetricsConfig {
+    QHostAddress address = QHostAddress::LocalHost; // null: no listening port
+    quint16 port = 9834;
+    QString file = {};
+};
+
+// The configuration of `binomectl watch`, with the content of the files that it names.
+struct WatchConfig {
+    QString language; // empty: not set
+    QList<WatchedClusterConfig> clusters;
+    QList<NamedTarget> targets;
+    std::optional<HeartbeatConfig> heartbeat;
+    MetricsConfig metrics;
+};
+
+// Error::what names the key and contains no secret.
+Core::Expected<WatchConfig> parseWatchConfig(const QByteArray &json, const ConfigFolders &folders);
+Core::Expected<WatchConfig> loadWatchConfig(const QString &file);
+} // namespace Watch

@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/watch/watchedcluster.h"
+
+#include "core/monitor/incidentstore.h"
+#include "core/watch/clustermetrics.h"
+
+namespace Watch
+{
+namespace
+{
+using namespace Core;
+
+// Long enough that repeated refused logins do not trigger fail2ban's defaults.
+constexpr std::chrono::minutes recoveryInterval{5};
+constexpr std::chrono::seconds leasePollInterval{3};
+constexpr std::chrono::seconds settlesAfterAction{30};
+constexpr Gauge incidentsStored{"binome_incidents_stored",
+                                "Whether the watcher can write the incident file of the cluster."};
+} // namespace
+
+WatchedCluster::WatchedCluster(WatchedClusterConfig config, Outbox &outbox)
+    : m_config(std::move(config)), m_session(m_config.profile),
+      m_announcer(m_config.profile.name, outbox, QDateTime::currentDateTimeUtc()),
+      m_leaseCheck(m_session.reach())
+{
+    const IncidentStore &incidents = m_session.monitor().incidents();
+    connect(&incidents, &IncidentStore::loaded, this, &WatchedCluster::followIncidents);
+    connect(&incidents, &IncidentStore::changed, this, &WatchedCluster::followIncidents);
+    connect(&m_leaseCheck, &LeaseCheck::finished, this, &WatchedCluster::takeLease);
+    m_leasePoll.setSingleShot(true);
+    connect(&m_leasePoll, &QTimer::timeout, this, &WatchedCluster::followIncidents);
+    connect(&m_session, &Session::hostKeyAsked, this, &WatchedCluster::answerHostKey);
+    connect(&m_session, &Session::secretAsked, this, &WatchedCluster::answerSecret);
+    connect(&m_session.monitor(), &ClusterMonitor::changed, this, &WatchedCluster::reportContacts);
+    connect(&m_recovery, &QTimer::timeout, this, &WatchedCluster::recover);
+}
+
+WatchedCluster::~WatchedCluster()
+{
+    // The session outlives the members that these slots use.
+    m_session.monitor().incidents().disconnect(this);
+    m_session.monitor().disconnect(this);
+}
+
+void WatchedCluster::open()
+{
+    m_session.keepIncidents();
+    m_session.open();
+    m_session.tryFencePathsWhenSettled();
+    m_recovery.start(recoveryInterval);
+}
+
+void WatchedCluster::addMetrics(MetricSet &metrics)
+{
+    const QString &name = m_config.profile.name;
+    ClusterMonitor &monitor = m_session.monitor();
+    monitor.refreshAges();
+    addStateMetrics(metrics, name, monitor.view(), m_session.store());
+    if (monitor.incidents().isLoading())
+        return;
+    addIncidentMetrics(metrics, name, monitor.incidents().records());
+    metrics.set(incidentsStored, {{"cluster", name}},
+                monitor.incidents().storageProblem().isEmpty());
+}
+
+QList<Alert> WatchedCluster::openAlerts() const
+{
+    return m_announcer.openAlerts(QDateTime::currentDateTimeUtc());
+}
+
+void WatchedCluster::answerHostKey(const HostKeyQuestion &question)
+{
+    const bool trusted = m_config.hostKeys.contains(question.sha256);
+    if (!trusted)
+        report(Message::tr("%1: unknown host key %2; compare it with the machine's own, then add "
+                           "it to hostKeys",
+                           {question.machine.text(), question.sha256}));
+    m_session.answerHostKey(question.id, trusted);
+}
+
+// A secret that was refused is not tried again, and a password never answers a one-time code.
+void WatchedCluster::answerSecret(const SecretQuestion &question)
+{
+    const bool bmc = question.kind == SecretKind::BmcPassword;
+    const QString &secret = bmc ? m_config.bmcPassword : m_config.password;
+    if (!secret.isEmpty() && question.attempt == 1 && !question.forOnce)
+        return m_session.answerSecret(question.id, secret, false);
+    report(Message::tr("%1: the password is missing or was refused; check %2",
+                       {question.machine.text(),
+                        bmc ? QStringLiteral("bmcPasswordFile") : QStringLiteral("passwordFile")}));
+    m_session.answerSecret(question.id, std::nullopt, false);
+}
+
+void WatchedCluster::followIncidents()
+{
+    const IncidentStore &incidents = m_session.monitor().incidents();
+    if (incidents.isLoading())
+        return;
+    const Message problem = incidents.storageProblem();
+    if (std::exchange(m_reportedStorageProblem, problem) != problem && !problem.isEmpty())
+        report(problem);
+    if (!m_announcer.dependsOnAction(incidents.records(), QDateTime::currentDateTimeUtc()))
+        return announce();
+    m_leaseCheck.start(m_actionEffects.hasExpired() ? LeaseCheck::Replies::First
+                                                    : LeaseCheck::Replies::All);
+}
+
+void WatchedCluster::takeLease(bool held)
+{
+    if (held && m_actionEffects.hasExpired())
+        report(
+            Message::tr("a console is running an action; alerts that it may cause are held back"));
+    if (held)
+        m_actionEffects.setRemainingTime(settlesAfterAction);
+    announce();
+}
+
+void WatchedCluster::announce()
+{
+    const ConsoleAction action
+        = m_actionEffects.hasExpired() ? ConsoleAction::None : ConsoleAction::Running;
+    reportAlerts(m_announcer.update(m_session.monitor().incidents().records(),
+                                    QDateTime::currentDateTimeUtc(), action));
+    if (action == ConsoleAction::Running)
+        m_leasePoll.start(leasePollInterval);
+}
+
+void WatchedCluster::reportContacts()
+{
+    for (const Machine &machine : m_session.monitor().view().snapshot->machines) {
+        const Contact &contact = machine.contact;
+        Message state;
+        if (contact.state == ContactState::Connected)
+            state = Message::tr("connected");
+        else if (contact.error && contact.state != ContactState::Silent)
+            state = contact.error->what;
+        if (!state.isEmpty() && std::exchange(m_reportedContacts[machine.name], state) != state)
+            report(Message::tr("%1: %2", {machine.name.text(), MessageList{state}}));
+    }
+}
+
+// A console leaves a refused login to its user, but a service has to try again by itself.
+void WatchedCluster::recover()
+{
+    ClusterMonitor &monitor = m_session.monitor();
+    const SnapshotPtr snapshot = monitor.view().snapshot;
+    for (const Machine &machine : snapshot->machines) {
+        if (machine.contact.state == ContactState::Refused)
+            m_session.reconnect(machine.name);
+    }
+    monitor.refreshAges();
+    const Health &health = monitor.view().health;
+    const bool healthy = health.service.state == VerdictState::Ok
+        && health.data.state == VerdictState::Ok && health.nextFailure.state == VerdictState::Ok;
+    if (healthy && !monitor.incidents().isLoading())
+        reportAlerts(m_announcer.endLostIncidents(monitor.incidents().records(),
+                                                  QDateTime::currentDateTimeUtc()));
+}
+
+void WatchedCluster::reportAlerts(const QList<Alert> &alerts)
+{
+    for (const Alert &alert : alerts)
+        emit notice(Message::tr("Alert: %1", {alert.title}));
+}
+
+void WatchedCluster::report(const Message &text)
+{
+    emit notice(Message::tr("%1: %2", {m_config.profile.name, MessageList{text}}));
+}
+} // namespace Watch

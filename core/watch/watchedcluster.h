@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/session/session.h"
+#include "core/watch/announcer.h"
+#include "core/watch/leasecheck.h"
+#include "core/watch/metricset.h"
+#include "core/watch/watchconfig.h"
+
+#include <QDeadlineTimer>
+
+namespace Watch
+{
+// Polls one cluster, stores its incidents and queues their alerts. Main thread.
+class WatchedCluster : public QObject
+{
+    Q_OBJECT
+public:
+    WatchedCluster(WatchedClusterConfig config, Outbox &outbox);
+    ~WatchedCluster() override;
+
+    void open();
+    void addMetrics(MetricSet &metrics);
+    QList<Alert> openAlerts() const;
+
+signals:
+    void notice(const Core::Message &text);
+
+private:
+    void answerHostKey(const Core::HostKeyQuestion &question);
+    void answerSecret(const Core::SecretQuestion &question);
+    void followIncidents();
+    void takeLease(bool held);
+    void announce();
+    void reportContacts();
+    void recover();
+    void reportAlerts(const QList<Alert> &alerts);
+    void report(const Core::Message &text);
+
+    const WatchedClusterConfig m_config;
+    Core::Session m_session;
+    Announcer m_announcer;
+    QHash<Core::NodeName, Core::Message> m_reportedContacts;
+    Core::Message m_reportedStorageProblem;
+    LeaseCheck m_leaseCheck;
+    QDeadlineTimer m_actionEffects{0}; // until when a console's action explains new incidents
+    QTimer m_leasePoll; // while an incident is held back
+    QTimer m_recovery;
+};
+} // namespace Watch

@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/watch/watcher.h"
+
+#include "core/base/paths.h"
+#include "core/base/wholefile.h"
+#include "core/watch/courier.h"
+#include "core/watch/heartbeat.h"
+#include "core/watch/metricsserver.h"
+#include "core/watch/watchedcluster.h"
+
+#include <QFile>
+
+namespace Watch
+{
+namespace
+{
+using namespace Core;
+using namespace std::chrono_literals;
+
+constexpr auto refreshInterval = 60s;
+constexpr auto metricsFileInterval = 15s;
+constexpr auto stuckAfter = 300s;
+
+constexpr Gauge generatedAt{"binome_watch_timestamp_seconds", "When these metrics were generated."};
+constexpr Gauge queueStored{"binome_watch_queue_stored",
+                            "Whether the watcher can write its alert queue to disk."};
+constexpr Gauge queuedAlerts{"binome_watch_queued_alerts",
+                             "Alerts that the target has not accepted yet."};
+constexpr Gauge targetUp{"binome_watch_target_up",
+                         "Whether the last attempt to send to the target succeeded."};
+
+QStringList namesOf(const QList<NamedTarget> &targets)
+{
+    QStringList names;
+    for (const NamedTarget &target : targets)
+        names << target.name;
+    return names;
+}
+} // namespace
+
+Watcher::Watcher(WatchConfig config)
+    : m_config(std::move(config)), m_lock(stateFolder() + QStringLiteral("/watch.lock")),
+      m_outbox(stateFolder() + QStringLiteral("/alerts.db"), namesOf(m_config.targets))
+{
+    connect(&m_outbox, &Outbox::notice, this, &Watcher::notice);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &Watcher::refreshTargets);
+    connect(&m_metricsFileTimer, &QTimer::timeout, this, &Watcher::writeMetricsFile);
+}
+
+Watcher::~Watcher() = default;
+
+Expected<void> Watcher::start()
+{
+    const Expected<void> ready
+        = lock().and_then([this] { return m_outbox.open(); }).and_then([this] {
+              return serveMetrics();
+          });
+    if (!ready)
+        return ready;
+    startDelivery();
+    for (const WatchedClusterConfig &config : m_config.clusters) {
+        auto &cluster = m_clusters.emplace_back(std::make_unique<WatchedCluster>(config, m_outbox));
+        connect(cluster.get(), &WatchedCluster::notice, this, &Watcher::notice);
+        cluster->open();
+    }
+    if (!m_config.metrics.file.isEmpty()) {
+        writeMetricsFile();
+        m_metricsFileTimer.start(metricsFileInterval);
+    }
+    emit notice(message(QT_TRANSLATE_N_NOOP("Core", "Watching %n cluster(s)."), {},
+                        int(m_clusters.size())));
+    return {};
+}
+
+Expected<void> Watcher::lock()
+{
+    m_lock.setStaleLockTime(0); // stale only when its process is gone
+    if (m_lock.tryLock())
+        return {};
+    if (m_lock.error() == QLockFile::LockFailedError)
+        return failure(ErrorKind::Refused,
+                       Message::tr("Another watcher is using %1. Stop it, or set BINOME_DATA to "
+                                   "another folder.",
+                                   {stateFolder()}));
+    return failure(
+        ErrorKind::Storage,
+        Message::tr("Cannot write to %1. Check its permissions and free space.", {stateFolder()}));
+}
+
+Expected<void> Watcher::serveMetrics()
+{
+    if (m_config.metrics.address.isNull())
+        return {};
+    m_metricsServer = std::make_unique<MetricsServer>([this] { return metricsText(); });
+    return m_metricsServer->listen(m_config.metrics.address, m_config.metrics.port).map([this] {
+        emit notice(Message::tr("Metrics: %1", {m_metricsServer->url()}));
+    });
+}
+
+void Watcher::startDelivery()
+{
+    for (const NamedTarget &target : m_config.targets) {
+        auto &courier = m_couriers.emplace_back(std::make_unique<Courier>(target, m_outbox));
+        connect(courier.get(), &Courier::notice, this, &Watcher::notice);
+    }
+    m_refreshTimer.start(refreshInterval);
+    if (!m_config.heartbeat)
+        return;
+    m_heartbeat = std::make_unique<Heartbeat>(*m_config.heartbeat, [this] { return canDeliver(); });
+    connect(m_heartbeat.get(), &Heartbeat::notice, this, &Watcher::notice);
+}
+
+void Watcher::refreshTargets()
+{
+    m_outbox.forgetOldAnnouncements(QDateTime::currentDateTimeUtc());
+    QList<Alert> open;
+    for (const auto &cluster : m_clusters)
+        open << cluster->openAlerts();
+    for (const auto &courier : m_couriers)
+        courier->refresh(open);
+}
+
+// When every target is stuck, a missing heartbeat is the only way left to raise an alarm.
+bool Watcher::canDeliver() const
+{
+    const QDateTime limit = QDateTime::currentDateTimeUtc().addSecs(-stuckAfter.count());
+    const auto isStuck = [&](const NamedTarget &target) {
+        const QList<Alert> queue = m_outbox.queue(target.name);
+        return !queue.isEmpty() && queue.first().at < limit;
+    };
+    return m_config.targets.isEmpty() || !std::ranges::all_of(m_config.targets, isStuck);
+}
+
+QByteArray Watcher::metricsText()
+{
+    MetricSet metrics;
+    for (const auto &cluster : m_clusters)
+        cluster->addMetrics(metrics);
+    for (const auto &courier : m_couriers) {
+        const Labels labels{{"target", courier->name()}};
+        metrics.set(queuedAlerts, labels, m_outbox.queue(courier->name()).size());
+        if (const std::optional<bool> succeeded = courier->lastAttemptSucceeded())
+            metrics.set(targetUp, labels, *succeeded);
+    }
+    metrics.set(queueStored, {}, m_outbox.isSaved());
+    metrics.set(generatedAt, {}, QDateTime::currentSecsSinceEpoch());
+    return metrics.text();
+}
+
+void Watcher::writeMetricsFile()
+{
+    const auto readable
+        = QFile::ReadOwner | QFile::WriteOwner | QFile::ReadGroup | QFile::ReadOther;
+    const Expected<void> written = writeWhole(m_config.metrics.file, metricsText(), readable);
+    if (!std::exchange(m_metricsFileFails, !written) && !written)
+        emit notice(written.error().what);
+}
+} // namespace Watch

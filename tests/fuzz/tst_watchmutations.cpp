@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/wholefile.h"
+#include "core/config/safefile.h"
+#include "core/watch/bodytemplate.h"
+#include "core/watch/watchconfig.h"
+#include "tests/place.h"
+#include "tests/testmain.h"
+
+#include <QRandomGenerator>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Core;
+using namespace Watch;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr quint32 seed = 20260302; // the same mutations on every run
+constexpr int rounds = 2000;
+
+QByteArray mutated(QByteArray text, QRandomGenerator &random)
+{
+    static const QByteArrayList pieces{"\"",      "{{",     "}}",    "|",      "[",    "\\u0000",
+                                       "\\ud800", "\xFF",   "-1",    "@",      "null", "{}",
+                                       "[]",      "\\r\\n", "1e999", "$choose"};
+    for (quint32 i = random.bounded(1u, 4u); i > 0; --i) {
+        const auto at = qsizetype(random.bounded(quint32(text.size())));
+        text.replace(at, std::min<qsizetype>(text.size() - at, random.bounded(4)),
+                     pieces.at(random.bounded(int(pieces.size()))));
+    }
+    return text;
+}
+} // namespace
+
+// A damaged configuration or template is either usable or refused with a reason.
+class TstWatchMutations : public QObject
+{
+    Q_OBJECT
+private slots:
+    void configuration()
+    {
+        const QTemporaryDir folder;
+        for (const QString &name :
+             {u"ssh-key"_s, u"smtp-password"_s, u"slack-url"_s, u"heartbeat-url"_s})
+            QVERIFY(writeWhole(folder.filePath(name), "https://example.org/hunter2"));
+        QVERIFY(writeWhole(folder.filePath(u"production.json"_s),
+                           "{\"formatVersion\":1,\"name\":\"duo\",\"machines\":[{\"name\":\"n1\","
+                           "\"address\":\"127.0.0.1\"}]}"));
+        const QByteArray sample
+            = readSmallFile(Testing::source(u"resources/watch/watch.example.json"_s)).value();
+        QVERIFY(parseWatchConfig(sample, {folder.path()}));
+        QRandomGenerator random(seed);
+        for (int round = 0; round < rounds; ++round) {
+            const QByteArray text = mutated(sample, random);
+            if (const Expected<WatchConfig> config = parseWatchConfig(text, {folder.path()})) {
+                QVERIFY2(!config->clusters.isEmpty(), text.constData());
+                QVERIFY2(std::ranges::count(config->targets, nullptr, &NamedTarget::target) == 0,
+                         text.constData());
+            } else {
+                const QString reason = logText(config.error().what);
+                QVERIFY2(!reason.isEmpty() && !reason.contains(u"hunter2"), text.constData());
+            }
+        }
+    }
+
+    void bodyTemplate()
+    {
+        const QByteArray sample = readSmallFile(BodyTemplate::builtInPath(u"ntfy"_s)).value();
+        const Alert alert = testAlert(QDateTime::currentDateTimeUtc());
+        QRandomGenerator random(seed);
+        for (int round = 0; round < rounds; ++round) {
+            const QByteArray text = mutated(sample, random);
+            const Expected<BodyTemplate> body = BodyTemplate::parse(text);
+            QVERIFY2(body ? !body->render(alert, {}).isEmpty() : !body.error().what.isEmpty(),
+                     text.constData());
+        }
+    }
+};
+
+BINOME_TEST(TstWatchMutations)
+#include "tst_watchmutations.moc"

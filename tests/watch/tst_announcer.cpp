@@ -1,0 +1,203 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/watch/announcer.h"
+#include "tests/testmain.h"
+#include "tests/unit/fulldisk.h"
+#include "tests/watch/watchsample.h"
+
+#include <QDir>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Core;
+using namespace Testing;
+using namespace Watch;
+using namespace Qt::StringLiterals;
+
+// Which alerts an incident causes, and that they survive a restart.
+class TstAnnouncer : public QObject
+{
+    Q_OBJECT
+    QString file() const { return m_folder->filePath(u"alerts.db"_s); }
+    void restart()
+    {
+        m_announcer.reset();
+        m_outbox = std::make_unique<Outbox>(file(), QStringList{u"mail"_s, u"chat"_s});
+        QVERIFY(m_outbox->open());
+        m_announcer = std::make_unique<Announcer>(u"duo"_s, *m_outbox, m_now);
+    }
+    void see(const QList<IncidentRecord> &records) { m_announcer->update(records, m_now); }
+    QString queued(const QString &target = u"mail"_s) const
+    {
+        QStringList words;
+        for (const Alert &alert : m_outbox->queue(target))
+            words << toJson(alert).value(u"event").toString() + u':' + alert.incident;
+        return words.join(u' ');
+    }
+
+    QDateTime m_now;
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<Outbox> m_outbox;
+    std::unique_ptr<Announcer> m_announcer;
+
+private slots:
+    void init()
+    {
+        m_now = nightAt(0);
+        m_folder = std::make_unique<QTemporaryDir>();
+        restart();
+        m_now = nightAt(100);
+    }
+
+    void eachStageIsAnnouncedOnceAcrossRestarts()
+    {
+        IncidentRecord record = nodeFailure();
+        const auto seeAndRestart = [&] {
+            see({record});
+            see({record});
+            restart();
+            see({record});
+        };
+        seeAndRestart();
+        record.notes << IncidentNote{m_now, u"root"_s, u"looking"_s};
+        seeAndRestart();
+        QCOMPARE(queued(), u"opened:first"_s);
+        record.severity = VerdictState::Bad;
+        record.outages << IncidentOutage{u"100 web"_s, nightAt(10)};
+        seeAndRestart();
+        record.until = record.outages[0].until = nightAt(55);
+        seeAndRestart();
+        QCOMPARE(queued(), u"opened:first worsened:first ended:first"_s);
+        const QList<Alert> alerts = m_outbox->queue(u"chat"_s);
+        QCOMPARE(alerts, m_outbox->queue(u"mail"_s));
+        QCOMPARE(alerts[1].previousSeverity, u"warning"_s);
+        QCOMPARE(alerts[1].severity, u"critical"_s);
+        QVERIFY2(alerts[2].message.contains(u"100 web: was down for 45"),
+                 qPrintable(alerts[2].message));
+        QVERIFY(m_announcer->openAlerts(m_now).isEmpty());
+    }
+
+    void aDeliveredAlertLeavesOnlyTheQueueOfItsTarget()
+    {
+        see({nodeFailure()});
+        m_outbox->remove(u"mail"_s, m_outbox->queue(u"mail"_s).first().id);
+        restart();
+        see({nodeFailure()});
+        QCOMPARE(queued(), QString());
+        QCOMPARE(queued(u"chat"_s), u"opened:first"_s);
+        QCOMPARE(m_announcer->openAlerts(m_now).size(), 1);
+    }
+
+    void plannedWorkIsSilentUntilItGoesWrong()
+    {
+        IncidentRecord finished = nodeFailure(u"finished"_s);
+        IncidentRecord record = nodeFailure();
+        finished.planned = record.planned = true;
+        finished.until = nightAt(20);
+        see({record, finished});
+        QCOMPARE(queued(), QString());
+        record.planned = false;
+        see({record, finished});
+        QCOMPARE(queued(), u"opened:first"_s);
+    }
+
+    void anActionSilencesWhatEndsWithIt()
+    {
+        IncidentRecord drill = nodeFailure(u"drill"_s);
+        const IncidentRecord lasting = nodeFailure(u"lasting"_s, u"node2"_s);
+        IncidentRecord splitBrain = nodeFailure(u"split"_s, u"r1"_s);
+        splitBrain.type = IncidentType::SplitBrain;
+        QVERIFY(m_announcer->dependsOnAction({drill}, m_now));
+        QVERIFY(!m_announcer->dependsOnAction({splitBrain}, m_now));
+        m_announcer->update({drill, lasting, splitBrain}, m_now, ConsoleAction::Running);
+        drill.until = nightAt(90);
+        m_announcer->update({drill, lasting, splitBrain}, m_now, ConsoleAction::Running);
+        QCOMPARE(queued(), u"opened:split"_s);
+        restart();
+        see({drill, lasting, splitBrain});
+        QCOMPARE(queued(), u"opened:split opened:lasting"_s);
+    }
+
+    void aLongActionDoesNotHideAnIncident()
+    {
+        m_announcer->update({nodeFailure()}, nightAt(16 * 60), ConsoleAction::Running);
+        QCOMPARE(queued(), u"opened:first"_s);
+    }
+
+    void onlyIncidentsSinceTheFirstStartAreCaughtUp()
+    {
+        IncidentRecord before = nodeFailure(u"before"_s);
+        before.until = nightAt(-1);
+        IncidentRecord missed = nodeFailure(u"missed"_s);
+        missed.origin = IncidentOrigin::Logs;
+        missed.until = nightAt(50);
+        restart();
+        see({missed, before});
+        QCOMPARE(queued(), u"ended:missed"_s);
+        m_now = m_now.addDays(Outbox::keptDays + 1);
+        m_outbox->forgetOldAnnouncements(m_now);
+        restart();
+        QVERIFY(m_outbox->announcements(u"duo"_s).isEmpty());
+        see({missed, before});
+        QCOMPARE(queued(), u"ended:missed"_s);
+    }
+
+    void anIncidentDetectedAgainUnderANewIdIsNotRepeated()
+    {
+        see({nodeFailure()});
+        restart();
+        see({});
+        IncidentRecord again = nodeFailure(u"again"_s);
+        see({again});
+        QVERIFY(m_announcer->endLostIncidents({again}, m_now).isEmpty());
+        again.until = nightAt(90);
+        see({again});
+        QCOMPARE(queued(), u"opened:first ended:first"_s);
+    }
+
+    void aLostIncidentEndsOnce()
+    {
+        see({nodeFailure()});
+        m_announcer->endLostIncidents({}, m_now);
+        m_announcer->endLostIncidents({}, m_now);
+        QCOMPARE(queued(), u"opened:first ended:first"_s);
+    }
+
+    void aFullDiskDelaysOnlyTheWrite()
+    {
+        {
+            const FullDisk full(1);
+            see({nodeFailure()});
+        }
+        QVERIFY(!m_outbox->isSaved());
+        QCOMPARE(queued(), u"opened:first"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(m_outbox->isSaved(), 60'000);
+        restart();
+        see({nodeFailure()});
+        QCOMPARE(queued(), u"opened:first"_s);
+    }
+
+    void aDamagedQueueIsSetAside()
+    {
+        QFile damaged(file());
+        QVERIFY(damaged.open(QIODevice::WriteOnly));
+        damaged.write(QByteArray(5000, 'x'));
+        damaged.close();
+        restart();
+        QCOMPARE(QDir(m_folder->path()).entryList({u"alerts.db.bad-*"_s}).size(), 1);
+        see({nodeFailure()});
+        QCOMPARE(queued(), u"opened:first"_s);
+    }
+
+    void aQueueOfANewerReleaseIsRefused()
+    {
+        Sqlite database(file(), "%1");
+        QVERIFY(database.open({}));
+        QVERIFY(database.run(u"PRAGMA user_version=99"_s));
+        QVERIFY(!Outbox(file(), {}).open());
+        QCOMPARE(database.number(u"PRAGMA user_version"_s).value_or(0), 99);
+    }
+};
+
+BINOME_TEST(TstAnnouncer)
+#include "tst_announcer.moc"

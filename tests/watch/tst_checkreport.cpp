@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/checkreport.h"
+#include "tests/testmain.h"
+#include "tests/unit/pvepair.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Ctl;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+Health healthWith(VerdictState service, VerdictState failover)
+{
+    Health health;
+    health.service = {service, message("%1", {u"a|b\n0 \"c\" - \\n"_s}), message("why"), {}};
+    health.data = {VerdictState::Ok, message("in sync"), {}, {}};
+    health.nextFailure = {failover, message("failover"), {}, {}};
+    return health;
+}
+} // namespace
+
+class TstCheckReport : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aKnownProblemOutranksUnknown()
+    {
+        const auto state = [](VerdictState service, VerdictState failover) {
+            return worstCheckState(checkItems(PvePair().snapshot(), healthWith(service, failover)));
+        };
+        QCOMPARE(state(VerdictState::Ok, VerdictState::Ok), CheckState::Ok);
+        QCOMPARE(state(VerdictState::Ok, VerdictState::Unknown), CheckState::Unknown);
+        QCOMPARE(state(VerdictState::Unknown, VerdictState::Warning), CheckState::Warning);
+        QCOMPARE(state(VerdictState::Bad, VerdictState::Warning), CheckState::Critical);
+    }
+
+    void anUnreachableClusterIsUnknownAndHasNoGuestCount()
+    {
+        ClusterSnapshot snapshot = PvePair().snapshot();
+        for (Machine &machine : snapshot.machines)
+            machine.contact.state = ContactState::Lost;
+        const QString line
+            = nagiosText(checkItems(snapshot, healthOf(snapshot))).section(u'\n', 0, 0);
+        QVERIFY2(line.startsWith(u"BINOME UNKNOWN - "), qPrintable(line));
+        QVERIFY2(line.endsWith(u" | machines_reachable=0;;;0;3"), qPrintable(line));
+    }
+
+    void nodeTextStartsNoFieldOrLine()
+    {
+        const QList<CheckItem> items
+            = checkItems(PvePair().snapshot(), healthWith(VerdictState::Bad, VerdictState::Ok));
+        QCOMPARE(nagiosText(items).section(u'\n', 0, 0),
+                 u"BINOME CRITICAL - Service: a/b 0 \"c\" - /n (why) | guests_running=2;;;0;2 "
+                 "machines_reachable=3;;;0;3"_s);
+        QCOMPARE(checkmkText(u"d\"uo"_s, items),
+                 u"2 \"Binome d_uo Service\" guests_running=2;;;0;2 a/b 0 \"c\" - /n (why)\n"
+                 "0 \"Binome d_uo Data\" - in sync\n"
+                 "0 \"Binome d_uo Failover\" - failover\n"
+                 "0 \"Binome d_uo Machines\" machines_reachable=3;;;0;3 all reachable\n"_s);
+    }
+};
+
+BINOME_TEST(TstCheckReport)
+#include "tst_checkreport.moc"
