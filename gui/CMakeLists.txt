@@ -2,8 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 find_package(Qt6 6.4 REQUIRED COMPONENTS Gui Widgets PrintSupport Network)
 if(NOT WIN32)
-    find_package(Qt6 6.4 REQUIRED COMPONENTS Svg)
+    find_package(Qt6 6.4 REQUIRED COMPONENTS Svg DBus)
     set(svg Qt6::Svg)
+    # Only linked: its definitions would not match the precompiled header.
+    set(dbus $<LINK_ONLY:Qt6::DBus>)
 endif()
 find_package(QCustomPlotQt6 QUIET)
 if(NOT QCustomPlotQt6_FOUND) # Fedora's has no CMake package
@@ -57,7 +59,7 @@ add_library(binome_app STATIC ${app_sources})
 binome_automoc(binome_app)
 binome_together(binome_app)
 target_precompile_headers(binome_app REUSE_FROM binome_gui)
-target_link_libraries(binome_app PUBLIC binome_gui PRIVATE project_qt_options)
+target_link_libraries(binome_app PUBLIC binome_gui INTERFACE ${dbus} PRIVATE project_qt_options)
 
 add_executable(binome WIN32 app/main.cpp)
 target_compile_definitions(binome PRIVATE BINOME_VERSION="${PROJECT_VERSION}")

@@ -356,6 +356,13 @@
             <numerusform>Watching %n clusters.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>While you were away: %n incident(s)</source>
+        <translation>
+            <numerusform>While you were away: %n incident</numerusform>
+            <numerusform>While you were away: %n incidents</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::CardFacts</name>
@@ -547,6 +554,16 @@
         <translation>
             <numerusform>%n restart not confirmed.</numerusform>
             <numerusform>%n restarts not confirmed.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::IncidentLanes</name>
+    <message numerus="yes">
+        <source>%n outage(s)</source>
+        <translation>
+            <numerusform>%n outage</numerusform>
+            <numerusform>%n outages</numerusform>
         </translation>
     </message>
 </context>

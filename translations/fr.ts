@@ -5380,22 +5380,27 @@
     </message>
     <message>
         <source>%1: since %2, still down</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1&#xa0;: depuis %2, encore à l’arrêt</translation>
     </message>
     <message>
         <source>%1: from %2 to %3 (%4)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1&#xa0;: de %2 à %3 (%4)</translation>
     </message>
     <message>
         <source>Incident on cluster %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Incident sur le cluster %1</translation>
     </message>
     <message>
         <source>From %1 to %2 (%3)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Du %1 au %2 (%3)</translation>
     </message>
     <message>
         <source>Events:</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Événements&#xa0;:</translation>
     </message>
     <message>
@@ -13469,10 +13474,12 @@
     </message>
     <message>
         <source>No downtime.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucune interruption de service.</translation>
     </message>
     <message>
         <source>Downtime:</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Interruptions de service&#xa0;:</translation>
     </message>
     <message>
@@ -15101,6 +15108,37 @@
         <source>Metrics: %1</source>
         <translation>Métriques&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>Note: %1</source>
+        <translation>Note&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Incident acknowledged</source>
+        <translation>Incident acquitté</translation>
+    </message>
+    <message>
+        <source>%1 (%2).</source>
+        <translation>%1 (%2).</translation>
+    </message>
+    <message>
+        <source>%1 (%2). Longest outage: %3.</source>
+        <translation>%1 (%2). Plus longue coupure&#xa0;: %3.</translation>
+    </message>
+    <message numerus="yes">
+        <source>While you were away: %n incident(s)</source>
+        <translation>
+            <numerusform>Pendant votre absence&#xa0;: %n incident</numerusform>
+            <numerusform>Pendant votre absence&#xa0;: %n incidents</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Incident resolved</source>
+        <translation>Incident résolu</translation>
+    </message>
+    <message>
+        <source>The report was not exported. Use a file name that ends in .pdf, .html or .md.</source>
+        <translation>Le rapport n’a pas été exporté. Choisissez un nom de fichier qui se termine par .pdf, .html ou .md.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -15812,6 +15850,29 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Powered on</source>
         <translation>Sous tension</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ChronologyModel</name>
+    <message>
+        <source>Time</source>
+        <translation>Heure</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Événement</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Source</translation>
+    </message>
+    <message>
+        <source>Timing</source>
+        <translation>Instant</translation>
+    </message>
+    <message>
+        <source>%1 (evidence for the likely cause)</source>
+        <translation>%1 (constat à l’appui de la cause probable)</translation>
     </message>
 </context>
 <context>
@@ -17075,6 +17136,13 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
 </context>
 <context>
+    <name>Gui::DesktopNotifier</name>
+    <message>
+        <source>View incident</source>
+        <translation>Voir l’incident</translation>
+    </message>
+</context>
+<context>
     <name>Gui::DrawnLinks</name>
     <message>
         <source>Fencing paths OK</source>
@@ -18060,24 +18128,24 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Bascule</translation>
     </message>
     <message>
-        <source>Dismiss</source>
-        <translation>Masquer</translation>
-    </message>
-    <message>
-        <source>Copy report</source>
-        <translation>Copier le rapport</translation>
-    </message>
-    <message>
-        <source>Incident resolved</source>
-        <translation>Incident résolu</translation>
-    </message>
-    <message>
         <source>Power off %1…</source>
         <translation>Éteindre %1…</translation>
     </message>
     <message>
         <source>Force quorum on %1…</source>
         <translation>Forcer le quorum sur %1…</translation>
+    </message>
+    <message>
+        <source>Acknowledge all</source>
+        <translation>Tout acquitter</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Acquitter</translation>
+    </message>
+    <message>
+        <source>View incident</source>
+        <translation>Voir l’incident</translation>
     </message>
 </context>
 <context>
@@ -18159,6 +18227,209 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Resource</source>
         <translation>Ressource</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::IncidentAlerts</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 (getting worse)</source>
+        <translation>%1&#xa0;: %2 (aggravation)</translation>
+    </message>
+    <message>
+        <source>%1: %2 (resolved)</source>
+        <translation>%1&#xa0;: %2 (résolu)</translation>
+    </message>
+    <message>
+        <source>Likely cause: %1</source>
+        <translation>Cause probable&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Longest outage: %1</source>
+        <translation>Plus longue coupure&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Down: %1</source>
+        <translation>À l’arrêt&#xa0;: %1</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::IncidentDetails</name>
+    <message>
+        <source>Timeline</source>
+        <translation>Chronologie</translation>
+    </message>
+    <message>
+        <source>No events were recorded for this incident.</source>
+        <translation>Aucun événement n’a été enregistré pour cet incident.</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Constat</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Note</translation>
+    </message>
+    <message>
+        <source>Add a note, then press Enter</source>
+        <translation>Ajouter une note, puis appuyer sur Entrée</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::IncidentHeader</name>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Acquitter</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>Rejouer</translation>
+    </message>
+    <message>
+        <source>Export report…</source>
+        <translation>Exporter le rapport…</translation>
+    </message>
+    <message>
+        <source>Show the whole window as it was at %1.</source>
+        <translation>Afficher toute la fenêtre telle qu’elle était à %1.</translation>
+    </message>
+    <message>
+        <source>This workstation has no recording of %1. It records only while the cluster is open.</source>
+        <translation>Ce poste n’a rien enregistré à %1. Il n’enregistre que lorsque le cluster est ouvert.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::IncidentLanes</name>
+    <message>
+        <source>Incident</source>
+        <translation>Incident</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Outages</source>
+        <translation>Coupures</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n outage(s)</source>
+        <translation>
+            <numerusform>%n coupure</numerusform>
+            <numerusform>%n coupures</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::IncidentList</name>
+    <message>
+        <source>Search</source>
+        <translation>Rechercher</translation>
+    </message>
+    <message>
+        <source>Search the incidents</source>
+        <translation>Rechercher dans les incidents</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>Incidents</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::IncidentTiles</name>
+    <message>
+        <source>Likely cause</source>
+        <translation>Cause probable</translation>
+    </message>
+    <message>
+        <source>Longest outage</source>
+        <translation>Plus longue coupure</translation>
+    </message>
+    <message>
+        <source>Data lost</source>
+        <translation>Perte de données</translation>
+    </message>
+    <message>
+        <source>Failover time</source>
+        <translation>Durée de bascule</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::IncidentWords</name>
+    <message>
+        <source>Today %1</source>
+        <translation>Aujourd’hui %1</translation>
+    </message>
+    <message>
+        <source>d MMM yyyy HH:mm</source>
+        <translation>d MMM yyyy HH:mm</translation>
+    </message>
+    <message>
+        <source>ongoing</source>
+        <translation>en cours</translation>
+    </message>
+    <message>
+        <source>planned</source>
+        <translation>planifié</translation>
+    </message>
+    <message>
+        <source>acknowledged</source>
+        <translation>acquitté</translation>
+    </message>
+    <message>
+        <source>while you were away</source>
+        <translation>en votre absence</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::IncidentsPage</name>
+    <message>
+        <source>Incident storage problem</source>
+        <translation>Problème de stockage des incidents</translation>
+    </message>
+    <message>
+        <source>No incident matches “%1”.
+Change or clear the search.</source>
+        <translation>Aucun incident ne correspond à «&#xa0;%1&#xa0;».
+Modifiez ou effacez la recherche.</translation>
+    </message>
+    <message>
+        <source>Loading the incidents…</source>
+        <translation>Chargement des incidents…</translation>
+    </message>
+    <message>
+        <source>No incidents.
+Failures and planned work are listed here with their cause, outages and timeline.</source>
+        <translation>Aucun incident.
+Les pannes et les interventions planifiées sont listées ici avec leur cause, leurs coupures et leur chronologie.</translation>
+    </message>
+    <message>
+        <source>Export the incident report</source>
+        <translation>Exporter le rapport d’incident</translation>
+    </message>
+    <message>
+        <source>PDF document (*.pdf)</source>
+        <translation>Document PDF (*.pdf)</translation>
+    </message>
+    <message>
+        <source>HTML page (*.html)</source>
+        <translation>Page HTML (*.html)</translation>
+    </message>
+    <message>
+        <source>Markdown text (*.md)</source>
+        <translation>Texte Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>Incidents</translation>
+    </message>
+    <message>
+        <source>A replay lists only the incidents that occur while it plays.</source>
+        <translation>Une relecture ne liste que les incidents qui surviennent pendant la lecture.</translation>
     </message>
 </context>
 <context>
@@ -19698,6 +19969,53 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
 </context>
 <context>
+    <name>Gui::NotificationChoices</name>
+    <message>
+        <source>Node failure</source>
+        <translation>Panne d’un nœud</translation>
+    </message>
+    <message>
+        <source>Fencing failure</source>
+        <translation>Échec du fencing</translation>
+    </message>
+    <message>
+        <source>Fence loop</source>
+        <translation>Fencing en boucle</translation>
+    </message>
+    <message>
+        <source>Quorum lost</source>
+        <translation>Quorum perdu</translation>
+    </message>
+    <message>
+        <source>Quorum server lost</source>
+        <translation>Serveur de quorum perdu</translation>
+    </message>
+    <message>
+        <source>Split brain</source>
+        <translation>Split-brain</translation>
+    </message>
+    <message>
+        <source>Replication lost</source>
+        <translation>Réplication interrompue</translation>
+    </message>
+    <message>
+        <source>Guest failure</source>
+        <translation>Panne d’une VM</translation>
+    </message>
+    <message>
+        <source>Guest on both nodes</source>
+        <translation>VM sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Failover not ready</source>
+        <translation>Bascule non assurée</translation>
+    </message>
+    <message>
+        <source>Cluster unreachable</source>
+        <translation>Cluster injoignable</translation>
+    </message>
+</context>
+<context>
     <name>Gui::OpenClusters</name>
     <message>
         <source>No cluster is open.</source>
@@ -19962,6 +20280,14 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <message>
         <source>Set&amp;up</source>
         <translation>I&amp;nstallation</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>Incidents</translation>
+    </message>
+    <message>
+        <source>&amp;Incidents</source>
+        <translation>&amp;Incidents</translation>
     </message>
 </context>
 <context>
@@ -20379,16 +20705,8 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>Les zones hachurées n’ont pas été enregistrées</translation>
     </message>
     <message>
-        <source>Actions are not available.</source>
-        <translation>Les actions ne sont pas disponibles.</translation>
-    </message>
-    <message>
         <source>Computing the graphs…</source>
         <translation>Calcul des graphiques…</translation>
-    </message>
-    <message>
-        <source>Recording</source>
-        <translation>Enregistrement</translation>
     </message>
     <message>
         <source>Pause</source>
@@ -20399,16 +20717,28 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <translation>Lecture</translation>
     </message>
     <message>
-        <source>%1, %2 of %3</source>
-        <translation>%1, %2 sur %3</translation>
-    </message>
-    <message>
         <source>d MMM yyyy</source>
         <translation>d MMM yyyy</translation>
     </message>
     <message>
         <source>The recording is still being written, or was cut short.</source>
         <translation>L’enregistrement est encore en cours d’écriture, ou a été interrompu.</translation>
+    </message>
+    <message>
+        <source>Close the replay</source>
+        <translation>Fermer la relecture</translation>
+    </message>
+    <message>
+        <source>This is the past. Actions are not available.</source>
+        <translation>Vous consultez le passé. Les actions sont indisponibles.</translation>
+    </message>
+    <message>
+        <source>Replay of %1</source>
+        <translation>Relecture du %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 sur %2</translation>
     </message>
 </context>
 <context>
@@ -20923,6 +21253,10 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>This desktop has no system tray.</source>
         <translation>Cet environnement de bureau n’a pas de zone de notification.</translation>
+    </message>
+    <message>
+        <source>&amp;Notifications</source>
+        <translation>&amp;Notifications</translation>
     </message>
 </context>
 <context>
@@ -22101,6 +22435,10 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <source>Show the current &amp;task</source>
         <translation>Afficher la &amp;tâche en cours</translation>
     </message>
+    <message>
+        <source>Export the i&amp;ncident report…</source>
+        <translation>Exporter le rapport d’i&amp;ncident…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::WindowCommands</name>
@@ -22171,6 +22509,10 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>The overview stays in the main window.</source>
         <translation>La vue d’ensemble reste dans la fenêtre principale.</translation>
+    </message>
+    <message>
+        <source>This cluster has no incidents.</source>
+        <translation>Ce cluster n’a aucun incident.</translation>
     </message>
 </context>
 <context>

@@ -29,6 +29,7 @@ const QList<SettingRow> &settingRows()
         {.key = LastCluster, .name = "lastCluster", .fallback = noText},
         {.key = OpenLastCluster, .name = "openLastCluster", .fallback = true},
         {.key = TrayIcon, .name = "trayIcon", .fallback = false},
+        {.key = MutedIncidents, .name = "mutedIncidents", .fallback = noText},
         {.key = LockPassphrase, .name = "lockPassphrase", .fallback = noText},
         {.key = Locked, .name = "locked", .fallback = false},
         {.key = LookForUpdates, .name = "lookForUpdates", .fallback = false},

@@ -24,6 +24,7 @@ enum class SettingKey : quint8 {
     LastCluster, // name of the profile opened last; empty: none
     OpenLastCluster, // at start
     TrayIcon, // the worst verdict in the system's tray
+    MutedIncidents, // the kinds without a desktop notification, as codes separated by spaces
     LockPassphrase, // of the program's lock, as sealedPassphrase() keeps it; empty: none chosen
     Locked, // everybody is an observer until it is typed
     LookForUpdates, // for a newer version at start, once a day at most
@@ -47,6 +48,6 @@ const QList<SettingRow> &settingRows();
 
 // What each value is, in the order of the keys.
 using SettingTypes = std::tuple<Language, Theme, bool, QString, int, QString, bool, bool, QString,
-                                bool, bool, QString, QString, QByteArray, QByteArray>;
+                                QString, bool, bool, QString, QString, QByteArray, QByteArray>;
 template <SettingKey key> using SettingType = std::tuple_element_t<size_t(key), SettingTypes>;
 } // namespace Core

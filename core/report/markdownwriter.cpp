@@ -22,7 +22,7 @@ QString markdownText(const QString &plain)
     const bool isDate = !marker.captured(1).isEmpty() && marker.captured(2) == u"-";
     if (marker.hasMatch() && !isDate)
         text.insert(marker.capturedStart(2), u'\\');
-    return text.replace(u'\n', u"<br>"_s);
+    return text.replace(u'\n', u"<br/>"_s);
 }
 
 QString markdownRow(const QStringList &cells)
@@ -67,7 +67,7 @@ struct MarkdownBlock {
             for (const Cell &cell : row) {
                 cells << markdownText(cell.text);
                 if (!cell.quote.isEmpty())
-                    cells.last() += u"<br><code>"_s + markdownText(cell.quote) + u"</code>"_s;
+                    cells.last() += u"<br/>“"_s + markdownText(cell.quote) + u'”';
             }
             lines << markdownRow(cells);
         }

@@ -45,6 +45,7 @@ Application::Application(Options options, QObject *parent)
         m_window.actions().setNote(ActionId::ExportPicture, whyNoSvg());
     });
     connectWindow();
+    connectNotifications();
     connectTraining();
     followSettings();
     m_appearance.applyTheme();
@@ -74,6 +75,21 @@ void Application::connectWindow()
     connect(&m_tray, &TrayIcon::windowWanted, this, &Application::comeToFront);
     connect(&m_tray, &TrayIcon::quitWanted, &m_window, &QWidget::close);
     connect(&m_sessions, &OpenSessions::notRead, this, &Application::endTour);
+}
+
+void Application::connectNotifications()
+{
+    if (!m_options.tour.isEmpty())
+        return;
+    connect(&m_alerts, &IncidentAlerts::raised, &m_notifier, &DesktopNotifier::show);
+    connect(&m_notifier, &DesktopNotifier::clicked, this,
+            [this](const QString &cluster, const QString &incident) {
+                comeToFront();
+                if (!m_window.clusters().find(cluster))
+                    return;
+                m_window.setCurrentCluster(cluster);
+                m_window.page().showIncident(incident);
+            });
 }
 
 void Application::followSettings()

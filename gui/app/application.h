@@ -4,6 +4,7 @@
 
 #include "gui/app/appearance.h"
 #include "gui/app/enterkey.h"
+#include "gui/app/incidentalerts.h"
 #include "gui/app/knownclusters.h"
 #include "gui/app/plaintextguard.h"
 #include "gui/app/trayicon.h"
@@ -26,6 +27,7 @@ public:
 
 private:
     void connectWindow();
+    void connectNotifications();
     void connectTraining();
     void openTraining(const QString &profile);
     void followSettings();
@@ -46,6 +48,8 @@ private:
     ProgramLock m_lock{m_settings, m_window};
     UpdateWatch m_updates{m_settings, m_window};
     TrayIcon m_tray{m_appearance.theme(), m_window.clusters()};
+    IncidentAlerts m_alerts{m_window.clusters(), m_settings};
+    DesktopNotifier m_notifier;
     Training m_training;
     LabControl m_lab;
     const Core::SharedSecrets m_secrets = std::make_shared<Core::SecretCache>(); // that were typed

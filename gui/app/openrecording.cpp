@@ -8,8 +8,8 @@ namespace Gui
 {
 using namespace std::chrono_literals;
 
-OpenRecording::OpenRecording(const QString &file, QObject *parent)
-    : ReplayControl(parent), m_file(file), m_session(file)
+OpenRecording::OpenRecording(const QStringList &files, QDateTime moment)
+    : m_file(files.value(0)), m_moment(std::move(moment)), m_session(files)
 {
     using Core::ReplaySession;
     connect(&m_session, &ReplaySession::opened, this, &OpenRecording::take);
@@ -42,6 +42,8 @@ void OpenRecording::take(bool complete)
     Core::Replay &replay = *m_session.replay();
     m_complete = complete;
     m_gaps = gapsOf(replay.recording());
+    if (m_moment.isValid())
+        replay.seek(std::chrono::milliseconds(replay.recording().header.started.msecsTo(m_moment)));
     m_source = std::make_unique<StoreSource>(replay.store(), *m_session.monitor(), replay.clock());
     m_source->setForecasts(m_session.forecasts());
     m_source->setHistory(m_session.history());
@@ -51,10 +53,14 @@ void OpenRecording::take(bool complete)
     emit opened();
 }
 
+QString OpenRecording::cluster() const
+{
+    return m_session.replay()->recording().header.cluster;
+}
+
 QString OpenRecording::name() const
 {
-    const QString cluster = m_session.replay()->recording().header.cluster;
-    return tr("%1, recording").arg(cluster.isEmpty() ? QFileInfo(m_file).fileName() : cluster);
+    return tr("%1, recording").arg(cluster().isEmpty() ? QFileInfo(m_file).fileName() : cluster());
 }
 
 ReplayState OpenRecording::state() const

@@ -15,7 +15,9 @@ class OpenRecording : public ReplayControl
 {
     Q_OBJECT
 public:
-    explicit OpenRecording(const QString &file, QObject *parent = nullptr);
+    explicit OpenRecording(const QString &file) : OpenRecording({file}, {}) { }
+    // Consecutive files, opened at that moment (UTC); invalid: at their start.
+    OpenRecording(const QStringList &files, QDateTime moment);
     ~OpenRecording() override;
 
     void open() { m_session.open(); } // then opened() or failed()
@@ -24,7 +26,8 @@ public:
     gapsOf(const Core::Recording &recording);
     QString name() const; // how the window calls it; after opened()
     StoreSource *source() const { return m_source.get(); } // null before opened()
-    const QString &file() const { return m_file; }
+    QString cluster() const; // that was recorded; after opened()
+    const QString &file() const { return m_file; } // the first one
 
     ReplayState state() const override;
     void setPlaying(bool playing) override;
@@ -40,6 +43,7 @@ private:
     void take(bool complete);
 
     const QString m_file;
+    const QDateTime m_moment;
     Core::ReplaySession m_session;
     std::unique_ptr<StoreSource> m_source;
     QList<std::pair<std::chrono::milliseconds, std::chrono::milliseconds>> m_gaps;

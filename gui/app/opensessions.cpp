@@ -8,6 +8,7 @@
 #include "gui/actions/tasklist.h"
 #include "gui/app/answers.h"
 #include "gui/failover/failoverpage.h"
+#include "gui/incidents/incidentspage.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/training.h"
 #include "gui/window/mainwindow.h"
@@ -23,6 +24,8 @@ OpenSessions::OpenSessions(const Options &options, Core::Settings &settings, Mai
       m_secrets(std::move(secrets))
 {
     connect(&m_window, &MainWindow::recordingRequested, this, &OpenSessions::openRecording);
+    connect(&m_window.page().incidents(), &IncidentsPage::replayRequested, this,
+            &OpenSessions::openReplay);
     connect(&m_window, &MainWindow::closeClusterRequested, this, &OpenSessions::close);
     connect(&m_window, &MainWindow::roleChosen, this, &OpenSessions::chooseRole);
     connect(&m_window.topology().whatIf(), &WhatIf::partsDrawn, this, &OpenSessions::takeParts);
@@ -117,6 +120,9 @@ void OpenSessions::close(const QString &name)
 {
     // It may be the key of the entry that goes. NOLINTNEXTLINE(performance-unnecessary-copy-*)
     const QString closed = name;
+    const auto replay = m_recordings.find(closed);
+    if (replay != m_recordings.end() && m_open.contains(replay->second->cluster()))
+        m_window.setCurrentCluster(replay->second->cluster());
     m_window.removeCluster(closed);
     m_open.erase(closed);
     m_recordings.erase(closed);
@@ -162,21 +168,30 @@ void OpenSessions::restoreWindow(const QString &cluster)
 
 // ---- recordings
 
-// One file is read at a time; the last one wanted wins.
 void OpenSessions::openRecording(const QString &file)
 {
-    m_reading = std::make_unique<OpenRecording>(file);
+    openReplay({file}, {});
+}
+
+// One replay is read at a time; the last request wins.
+void OpenSessions::openReplay(const QStringList &files, const QDateTime &moment)
+{
+    m_reading = std::make_unique<OpenRecording>(files, moment);
     OpenRecording *recording = m_reading.get();
     connect(recording, &OpenRecording::curvesFailed, this,
             [this](const Core::Error &error) { m_notices.say(error); });
-    connect(recording, &OpenRecording::opened, this,
-            [this, recording] { showRecording(recording); });
-    connect(recording, &OpenRecording::failed, this, [this, file](const Core::Error &error) {
-        m_notices.say(tr("%1 cannot be opened: %2").arg(file, Core::rendered(error.what)),
-                      error.detail);
-        m_reading.release()->deleteLater(); // it is who tells
-        emit notRead();
+    connect(recording, &OpenRecording::opened, this, [this, recording, moment] {
+        showRecording(recording);
+        if (moment.isValid())
+            m_window.showPanel(PageStack::overviewId);
     });
+    connect(recording, &OpenRecording::failed, this,
+            [this, file = recording->file()](const Core::Error &error) {
+                m_notices.say(tr("%1 cannot be opened: %2").arg(file, Core::rendered(error.what)),
+                              error.detail);
+                m_reading.release()->deleteLater(); // it is who tells
+                emit notRead();
+            });
     recording->open();
 }
 

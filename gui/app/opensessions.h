@@ -48,6 +48,7 @@ private:
     };
     void addSetup(OpenSession &open);
     void restoreWindow(const QString &cluster);
+    void openReplay(const QStringList &files, const QDateTime &moment);
     void showRecording(OpenRecording *recording);
     void chooseRole(const QString &cluster, Core::UserRole role);
     // Of the cluster that is shown: what its machines hang on.

@@ -54,10 +54,17 @@ bool TrayIcon::shown() const
     return m_icon && m_icon->isVisible();
 }
 
+QStringList TrayIcon::liveClusters() const
+{
+    QStringList names = m_clusters.names();
+    names.removeIf([this](const QString &name) { return m_clusters.find(name)->source->replay(); });
+    return names;
+}
+
 Tone TrayIcon::tone() const
 {
     Tone worst = Tone::Neutral;
-    for (const QString &name : m_clusters.names())
+    for (const QString &name : liveClusters())
         worst = worse(worst, m_clusters.tone(name));
     return worst;
 }
@@ -65,7 +72,7 @@ Tone TrayIcon::tone() const
 QString TrayIcon::words() const
 {
     QStringList lines;
-    for (const QString &name : m_clusters.names()) {
+    for (const QString &name : liveClusters()) {
         const QString trouble = m_clusters.trouble(name);
         lines << tr("%1: %2").arg(name, toneWord(m_clusters.tone(name)))
                 + (trouble.isEmpty() ? QString() : QStringLiteral(" — ") + trouble);

@@ -33,6 +33,7 @@ signals:
 
 private:
     void refresh();
+    QStringList liveClusters() const; // a replay shows the past
 
     const Theme &m_theme;
     const OpenClusters &m_clusters;

@@ -6,6 +6,7 @@
 #include "gui/base/languagechange.h"
 #include "gui/base/systemtheme.h"
 #include "gui/base/widgets.h"
+#include "gui/settings/mutedincidents.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -56,6 +57,8 @@ SettingsDialog::SettingsDialog(Core::Settings &settings, QWidget *parent)
     QCheckBox *tray
         = addSwitch<SettingKey::TrayIcon>([] { return tr("Show the status in the system tray"); });
     tray->setEnabled(QSystemTrayIcon::isSystemTrayAvailable());
+    auto *notifications = new NotificationChoices(settings);
+    m_form->addRow(labelFor(notifications, [] { return tr("&Notifications"); }), notifications);
     addUpdates();
     QLabel *whole = noteBelow();
     auto *buttons = new QDialogButtonBox;

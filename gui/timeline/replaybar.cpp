@@ -12,6 +12,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QSignalBlocker>
+#include <QToolButton>
 
 #include <array>
 
@@ -102,11 +103,13 @@ ReplayBar::ReplayBar(const Theme &theme, QWidget *parent)
     m_title->setProperty("role", QStringLiteral("title"));
     m_note->setProperty("role", QStringLiteral("muted"));
     m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    QToolButton *close = worded(linkButton(this), [] { return tr("Close the replay"); });
+    connect(close, &QToolButton::clicked, this, &ReplayBar::closeRequested);
     m_play->setCheckable(true);
     m_play->setMinimumWidth(88);
-    setLayout(inColumn(
-        {inRow({m_title, {m_note, 1}}, 16), inRow({m_play, m_speed, {m_slider, 1}, m_clock})}, 4,
-        {16, 8, 16, 8}));
+    setLayout(inColumn({inRow({m_title, {m_note, 1}, close}, 16),
+                        inRow({m_play, m_speed, {m_slider, 1}, m_clock})},
+                       4, {16, 8, 16, 8}));
     connect(m_play, &QPushButton::clicked, this, [this](bool playing) {
         if (m_control)
             m_control->setPlaying(playing);
@@ -125,7 +128,6 @@ ReplayBar::ReplayBar(const Theme &theme, QWidget *parent)
             m_speed->addItem(tr("× %1").arg(QLocale().toString(speed)));
         m_speed->setAccessibleName(tr("Speed"));
         m_play->setAccessibleName(tr("Play"));
-        m_title->setText(tr("Recording"));
         m_slider->setAccessibleName(tr("Position in the recording"));
         m_slider->setToolTip(tr("Hatched areas were not recorded"));
         refresh();
@@ -148,7 +150,7 @@ void ReplayBar::setControl(ReplayControl *control)
 
 QString ReplayBar::sentence(const ReplayState &state) const
 {
-    QStringList parts{tr("Actions are not available.")};
+    QStringList parts{tr("This is the past. Actions are not available.")};
     if (!state.complete)
         parts << tr("The recording is still being written, or was cut short.");
     if (!state.curvesReady)
@@ -171,10 +173,10 @@ void ReplayBar::refresh()
     m_speed->setCurrentIndex(speed == speeds.end() ? normalSpeed : int(speed - speeds.begin()));
     m_slider->show(state);
     const QDateTime now = state.started.addMSecs(state.position.count());
-    m_clock->setText(tr("%1, %2 of %3")
+    m_title->setText(tr("Replay of %1")
                          .arg(QLocale().toString(now.toLocalTime().date(), tr("d MMM yyyy")) + u' '
-                                  + Words::clock(now),
-                              Core::durationText(state.position),
-                              Core::durationText(state.duration)));
+                              + Words::clock(now)));
+    m_clock->setText(
+        tr("%1 of %2").arg(Core::durationText(state.position), Core::durationText(state.duration)));
 }
 } // namespace Gui

@@ -49,6 +49,9 @@ public:
     explicit ReplayBar(const Theme &theme, QWidget *parent = nullptr);
     void setControl(ReplayControl *control); // null: no recording, the bar hides
 
+signals:
+    void closeRequested();
+
 private:
     void refresh();
     QString sentence(const ReplayState &state) const;

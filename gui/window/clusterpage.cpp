@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/clusterpage.h"
 
-#include "core/monitor/incidentreport.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalpanel.h"
@@ -12,6 +11,7 @@
 #include "gui/configuration/confpanel.h"
 #include "gui/failover/failovercontrol.h"
 #include "gui/failover/failoverpage.h"
+#include "gui/incidents/incidentspage.h"
 #include "gui/inspector/inspector.h"
 #include "gui/replication/curvepanel.h"
 #include "gui/replication/replicationpanel.h"
@@ -27,7 +27,6 @@
 #include "gui/window/inspectorcard.h"
 #include "gui/window/panel.h"
 
-#include <QClipboard>
 #include <QEvent>
 #include <QGuiApplication>
 #include <QToolButton>
@@ -63,7 +62,7 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_exercises(new ExercisePanel(theme, this)), m_failover(new FailoverPage(theme, this)),
       m_failoverControl(
           new FailoverControl(*m_failover, m_picture, center, m_journal->model(), this)),
-      m_setup(new SetupPage(theme, this))
+      m_setup(new SetupPage(theme, this)), m_incidents(new IncidentsPage(theme, this))
 {
     setLayout(inColumn(
         {m_replayBar, {inColumn({m_banner, {m_pageRow, 1}}, 10, {12, 12, 12, 12}), 1}}, 0));
@@ -74,6 +73,7 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
     addPages();
     connectParts();
     connectFailover();
+    connectIncidents();
 }
 
 QWidget *ClusterPage::overview()
@@ -90,6 +90,7 @@ void ClusterPage::addPages()
     m_pages->add(PageStack::overviewId, overview(), &m_picture);
     m_pages->add(QStringLiteral("failover"), m_failover, m_failover);
     m_pages->add(QStringLiteral("replication"), m_replication, m_replication);
+    m_pages->add(QStringLiteral("incidents"), m_incidents, m_incidents);
     for (const Panel &panel : Panel::all()) {
         if (panel.table.rows)
             addTable(panel);
@@ -156,13 +157,6 @@ void ClusterPage::connectParts()
         placeInspector();
     });
     connect(m_banner, &HealthBanner::picked, &m_selection, &Selection::select);
-    connect(m_banner, &HealthBanner::understood, this, &ClusterPage::readIncident);
-    connect(m_banner, &HealthBanner::reportWanted, this, [this] {
-        const OpenCluster *cluster = m_clusters.current();
-        if (const Core::PastIncident *last = cluster ? cluster->incidents.toRead() : nullptr)
-            QGuiApplication::clipboard()->setText(
-                Core::incidentReport(cluster->name, *last, cluster->log.events()));
-    });
     connect(&m_center, &ActionCenter::auditLogWanted, this, [this](qint64 id) {
         m_pages->showPage(QStringLiteral("journal"));
         m_journal->showEntry(id);
@@ -195,6 +189,7 @@ void ClusterPage::refresh()
     OpenCluster *cluster = m_clusters.current();
     m_replayBar->setControl(cluster ? cluster->source->replay() : nullptr);
     m_events->setLog(cluster ? &cluster->log : nullptr);
+    m_incidents->setCluster(m_clusters.currentName(), cluster ? cluster->source : nullptr);
     m_setup->show(cluster ? cluster->setup() : nullptr, cluster ? cluster->view.snapshot : nullptr);
     if (!cluster) {
         m_replication->clear();
@@ -228,7 +223,9 @@ void ClusterPage::showVerdicts()
         health.nextFailure = {.headline = progress};
     }
     m_banner->show(health);
-    m_banner->showIncident(cluster.monitor.incident(), cluster.incidents.toRead());
+    m_banner->showIncident(cluster.monitor.incident(),
+                           cluster.source->replay() ? IncidentReminder()
+                                                    : reminderOf(cluster.monitor));
 }
 
 // What changes by the mere passing of time.
@@ -250,6 +247,7 @@ void ClusterPage::refreshAges()
     }
     if (m_timeline->isVisible())
         m_timeline->show(&cluster->lanes, cluster->source->now());
+    m_incidents->refreshAges();
     refreshFailover();
     showFacts();
     emit aged();
@@ -269,13 +267,20 @@ void ClusterPage::showFacts()
     placeInspector();
 }
 
-void ClusterPage::readIncident()
+void ClusterPage::connectIncidents()
 {
-    OpenCluster *cluster = m_clusters.current();
-    if (!cluster)
-        return;
-    cluster->monitor.markIncidentRead();
-    refreshAges();
+    connect(m_banner, &HealthBanner::detailsRequested, this, &ClusterPage::showIncident);
+    connect(m_banner, &HealthBanner::acknowledged, this, [this](const QStringList &ids) {
+        for (const QString &id : ids)
+            m_incidents->acknowledge(id);
+    });
+    connect(m_replayBar, &ReplayBar::closeRequested, this, &ClusterPage::replayCloseRequested);
+}
+
+void ClusterPage::showIncident(const QString &id)
+{
+    m_pages->showPage(QStringLiteral("incidents"));
+    m_incidents->select(id);
 }
 
 void ClusterPage::showEvent(QShowEvent *event)

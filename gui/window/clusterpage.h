@@ -19,6 +19,7 @@ class ExercisePanel;
 class FailoverControl;
 class FailoverPage;
 class HealthBanner;
+class IncidentsPage;
 class Inspector;
 class InspectorCard;
 class JournalPanel;
@@ -58,11 +59,14 @@ public:
     Configurations &configurations() const { return *m_configurations; }
     ExercisePanel &exercises() const { return *m_exercises; }
     FailoverPage &failover() const { return *m_failover; }
+    IncidentsPage &incidents() const { return *m_incidents; }
+    void showIncident(const QString &id); // on its page
     SetupPage &setup() const { return *m_setup; }
     Trial &trial() const;
 
 signals:
     void aged(); // once a second
+    void replayCloseRequested();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -78,7 +82,7 @@ private:
     void nameTables();
     void showVerdicts();
     void refreshAges();
-    void readIncident(); // the last one, that is over
+    void connectIncidents();
     void takeWhatIf(bool on);
     void connectFailover();
     void refreshFailover();
@@ -106,6 +110,7 @@ private:
     FailoverPage *m_failover;
     FailoverControl *m_failoverControl;
     SetupPage *m_setup;
+    IncidentsPage *m_incidents;
     QTimer m_second;
     QTimer m_awaitRelease;
 };

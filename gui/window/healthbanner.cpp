@@ -49,16 +49,17 @@ QString buttonRole(const std::optional<Core::Incident> &incident)
 
 HealthBanner::HealthBanner(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_notice(new ActionNotice(theme, this)), m_remedy(new QPushButton(this)),
-      m_report(new QPushButton(this))
+      m_details(new QPushButton(this))
 {
     setObjectName(QStringLiteral("bannerRow"));
     connect(m_remedy, &QPushButton::clicked, this, [this] {
         if (m_incident)
             emit remedyWanted(*m_incident);
         else
-            emit understood();
+            emit acknowledged(QStringList(m_reminder.ids)); // each one changes the reminder
     });
-    connect(m_report, &QPushButton::clicked, this, &HealthBanner::reportWanted);
+    connect(m_details, &QPushButton::clicked, this,
+            [this] { emit detailsRequested(m_reminder.ids.value(0)); });
     for (int i = 0; i < 3; ++i) {
         m_cells[i] = new VerdictCell(theme, this);
         connect(m_cells[i], &VerdictCell::clicked, this, [this, i] {
@@ -67,7 +68,7 @@ HealthBanner::HealthBanner(const Theme &theme, QWidget *parent)
                 emit repairWanted();
         });
     }
-    m_notice->addButton(m_report);
+    m_notice->addButton(m_details);
     m_notice->addButton(m_remedy);
     setLayout(inColumn({m_notice, inRow({m_cells[0], m_cells[1], m_cells[2]}, 10)}, 10));
     whenLanguageChanges(this, [this] {
@@ -87,31 +88,34 @@ void HealthBanner::show(const Core::Health &health)
 }
 
 void HealthBanner::showIncident(const std::optional<Core::Incident> &incident,
-                                const Core::PastIncident *toRead)
+                                const IncidentReminder &reminder)
 {
-    const auto over = toRead && !incident ? std::optional(*toRead) : std::nullopt;
-    if (incident == m_incident && over == m_over)
+    const IncidentReminder shown = incident ? IncidentReminder() : reminder;
+    if (incident == m_incident && shown == m_reminder)
         return;
     m_incident = incident;
-    m_over = over;
+    m_reminder = shown;
     updateIncident();
 }
 
 void HealthBanner::updateIncident()
 {
-    const QString button = m_incident ? remedyText(*m_incident) : tr("Dismiss");
+    const bool reminds = !m_reminder.ids.isEmpty();
+    QString button = m_reminder.ids.size() > 1 ? tr("Acknowledge all") : tr("Acknowledge");
+    if (m_incident)
+        button = remedyText(*m_incident);
     m_remedy->setText(button);
     m_remedy->setProperty("role", buttonRole(m_incident));
     m_remedy->style()->polish(m_remedy);
-    m_remedy->setVisible((m_incident || m_over) && !button.isEmpty());
-    m_report->setText(tr("Copy report"));
-    m_report->setVisible(m_over.has_value());
+    m_remedy->setVisible((m_incident || reminds) && !button.isEmpty());
+    m_details->setText(tr("View incident"));
+    m_details->setVisible(reminds);
     if (m_incident)
         m_notice->show(toneOf(m_incident->state), Core::rendered(m_incident->what),
                        Core::rendered(m_incident->next));
-    else if (m_over)
-        m_notice->show(Tone::Neutral, tr("Incident resolved"),
-                       Core::rendered(Core::summaryOf(*m_over)));
+    else if (reminds)
+        m_notice->show(m_reminder.missed ? Tone::Warning : Tone::Neutral,
+                       Core::rendered(m_reminder.headline), Core::rendered(m_reminder.sentence));
     else
         m_notice->clear();
 }

@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/model/incidentbook.h"
+#include "core/model/incident.h"
 #include "gui/base/clusterview.h"
 #include "gui/base/subject.h"
 #include "gui/base/theme.h"
+#include "gui/incidents/incidentreminder.h"
 
 #include <QWidget>
 
@@ -23,9 +24,9 @@ class HealthBanner : public QWidget
 public:
     explicit HealthBanner(const Theme &theme, QWidget *parent = nullptr);
     void show(const Core::Health &health);
-    // The current incident, else the last one until it is dismissed.
+    // The current incident, else the reminder of past ones.
     void showIncident(const std::optional<Core::Incident> &incident,
-                      const Core::PastIncident *toRead);
+                      const IncidentReminder &reminder);
     const ActionNotice &incident() const { return *m_notice; }
     // Makes a click on the Data verdict open the split-brain repair.
     void offerRepair(bool offered);
@@ -34,17 +35,17 @@ signals:
     void picked(const Gui::Subject &verdict);
     void repairWanted();
     void remedyWanted(const Core::Incident &incident);
-    void understood(); // the last incident was dismissed
-    void reportWanted();
+    void acknowledged(const QStringList &ids);
+    void detailsRequested(const QString &id);
 
 private:
     void updateIncident();
 
     std::optional<Core::Incident> m_incident;
-    std::optional<Core::PastIncident> m_over; // resolved and not yet dismissed
+    IncidentReminder m_reminder; // empty during an incident
     ActionNotice *m_notice;
     QPushButton *m_remedy;
-    QPushButton *m_report;
+    QPushButton *m_details;
     VerdictCell *m_cells[3];
     bool m_repair = false;
 };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/openclusters.h"
 
+#include "core/monitor/incidentstore.h"
 #include "core/setup/stages.h"
 
 #include <algorithm>
@@ -20,6 +21,8 @@ void OpenClusters::add(const QString &name, ClusterSource &source)
     m_clusters.push_back(std::make_unique<OpenCluster>(OpenCluster{name, &source}));
     connect(&source.monitor(), &Core::ClusterMonitor::changed, this,
             [this, name] { emit changed(name); });
+    connect(&source.monitor().incidents(), &Core::IncidentStore::changed, this,
+            [this, name] { emit changed(name); });
     emit changed(name);
     emit listChanged();
 }
@@ -30,6 +33,7 @@ void OpenClusters::remove(const QString &name)
     if (!cluster)
         return;
     disconnect(&cluster->monitor, nullptr, this, nullptr);
+    disconnect(&cluster->monitor.incidents(), nullptr, this, nullptr);
     std::erase_if(m_clusters, [cluster](const auto &one) { return one.get() == cluster; });
     emit listChanged();
 }

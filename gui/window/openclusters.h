@@ -25,7 +25,6 @@ struct OpenCluster {
     const ClusterView &view = monitor.view();
     const EventLog &log = monitor.past().log;
     const Core::StateHistory &lanes = monitor.past().lanes;
-    const Core::IncidentBook &incidents = monitor.past().incidents;
     Core::SetupChecks *setupChecks = nullptr; // lives as long as the source
 
     Core::SetupChecks *setup() const; // null: setup does not apply to this cluster

@@ -3,8 +3,10 @@
 #include "gui/window/panel.h"
 
 #include "core/model/resourceterms.h"
+#include "core/monitor/incidentstore.h"
 #include "gui/base/clusterview.h"
 #include "gui/base/words.h"
+#include "gui/incidents/incidentreminder.h"
 #include "gui/setup/setupstatus.h"
 #include "gui/tables/eventmodel.h"
 #include "gui/tables/findingmodel.h"
@@ -52,6 +54,12 @@ PanelBadge diagnosisBadge(const OpenCluster &cluster)
     if (!findings.isEmpty())
         badge.tone = findings.first().severity >= Core::Severity::Error ? Tone::Bad : Tone::Warning;
     return badge;
+}
+
+PanelBadge incidentsBadge(const OpenCluster &cluster)
+{
+    return counted(
+        std::ranges::count_if(cluster.monitor.incidents().records(), awaitsAcknowledgement));
 }
 
 PanelBadge setupBadge(const OpenCluster &cluster)
@@ -119,6 +127,12 @@ QList<Panel> PanelList::clusterPages()
 QList<Panel> PanelList::toolPages()
 {
     return {
+        {.id = QStringLiteral("incidents"),
+         .title = QT_TR_NOOP("Incidents"),
+         .inMenu = QT_TR_NOOP("&Incidents"),
+         .keys = "Ctrl+Shift+H",
+         .icon = "incident",
+         .badge = incidentsBadge},
         {.id = QStringLiteral("events"),
          .title = QT_TR_NOOP("Events"),
          .inMenu = QT_TR_NOOP("&Events"),

@@ -42,6 +42,7 @@ public:
         {ActionId::ForgetCluster, 0, QT_TR_NOOP("Re&move this cluster…"), ""},
         {ActionId::Refresh, 0, QT_TR_NOOP("&Refresh"), "F5", true},
         {ActionId::ExportPicture, 0, QT_TR_NOOP("&Export the topology…"), "Ctrl+E"},
+        {ActionId::ExportReport, 0, QT_TR_NOOP("Export the i&ncident report…"), ""},
         {ActionId::SaveBundle, 0, QT_TR_NOOP("Save the &diagnostic bundle…"), ""},
         {ActionId::Settings, 0, QT_TR_NOOP("&Settings…"), "Ctrl+,", true},
         {ActionId::Lock, 0, QT_TR_NOOP("&Lock or unlock Binôme…"), "Ctrl+L"},

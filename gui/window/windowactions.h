@@ -24,6 +24,7 @@ enum class ActionId : quint8 {
     ForgetCluster,
     Refresh,
     ExportPicture,
+    ExportReport,
     SaveBundle,
     Settings,
     Lock,

@@ -2,14 +2,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/windowcommands.h"
 
-#include "core/base/paths.h"
 #include "core/diagnostics/programlog.h"
 #include "core/model/freshfacts.h"
+#include "core/monitor/incidentstore.h"
+#include "core/store/recordingfolder.h"
 #include "gui/base/openbox.h"
 #include "gui/base/svgdrawing.h"
 #include "gui/help/aboutdialog.h"
 #include "gui/help/manual.h"
 #include "gui/help/programlogview.h"
+#include "gui/incidents/incidentspage.h"
 #include "gui/inspector/inspector.h"
 #include "gui/topology/exportpicture.h"
 #include "gui/topology/topologypanel.h"
@@ -58,10 +60,16 @@ void WindowCommands::connectClusters()
     });
     m_actions.on(ActionId::OpenRecording, *this, &WindowCommands::chooseRecording);
     m_actions.on(ActionId::CloseCluster, m_window, &MainWindow::closeCurrent);
+    connect(&m_window.page(), &ClusterPage::replayCloseRequested, &m_window,
+            &MainWindow::closeCurrent);
     m_actions.on(ActionId::NextCluster, m_window, [this] {
         const QStringList names = m_window.clusters().names();
         const auto next = names.indexOf(m_window.currentCluster()) + 1;
         m_window.setCurrentCluster(names.value(next % names.size()));
+    });
+    m_actions.on(ActionId::ExportReport, m_window, [this] {
+        m_window.showPanel(QStringLiteral("incidents"));
+        m_window.page().incidents().exportReport();
     });
     m_actions.on(ActionId::SaveBundle, m_machines, &MachineAccess::saveBundle);
     m_actions.on(ActionId::Quit, m_window, &QWidget::close);
@@ -158,7 +166,7 @@ void WindowCommands::chooseRecording()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     dialog->setNameFilters({tr("Recordings (*.binrec)"), tr("All files (*)")});
-    dialog->setDirectory(Core::stateFolder() + QStringLiteral("/recordings"));
+    dialog->setDirectory(Core::RecordingFolder::standardPath());
     connect(dialog, &QFileDialog::fileSelected, &m_window, &MainWindow::recordingRequested);
     dialog->open();
 }
@@ -201,6 +209,9 @@ void WindowCommands::updateReasons() const
                                                              : noCluster);
     for (const ActionId id : {ActionId::ChangeCluster, ActionId::ForgetCluster})
         m_actions.setReason(id, whyNoProfile());
+    const bool noIncident = cluster && cluster->monitor.incidents().records().isEmpty();
+    m_actions.setReason(ActionId::ExportReport,
+                        noIncident ? tr("This cluster has no incidents.") : noCluster);
     m_actions.setReason(ActionId::SaveBundle, m_window.clusters().whyNoTools());
     m_actions.setReason(ActionId::NextCluster,
                         m_window.clusters().names().size() > 1 ? QString()

@@ -84,6 +84,7 @@ inline const QList<Arrow> arrows{
       u"core/transport/questions.h"_s, u"core/report"_s},
      false},
     {u"gui/inspector"_s, {u"gui/base"_s}},
+    {u"gui/incidents"_s, {u"gui/base"_s}},
     {u"gui/machines"_s, {u"gui/base"_s}},
     {u"gui/settings"_s, {u"gui/base"_s}},
     {u"gui/training"_s, {u"gui/inspector"_s}},
@@ -98,8 +99,9 @@ inline const QList<Arrow> arrows{
     // Its fixes open recipes and plans; its failures open the simulation and drills.
     {u"gui/failover"_s, {u"gui/configuration"_s, u"gui/topology"_s, u"gui/training"_s}},
     {u"gui/window"_s,
-     {u"gui/configuration"_s, u"gui/failover"_s, u"gui/help"_s, u"gui/replication"_s,
-      u"gui/setup"_s, u"gui/tables"_s, u"gui/timeline"_s, u"gui/topology"_s, u"gui/training"_s}},
+     {u"gui/configuration"_s, u"gui/failover"_s, u"gui/help"_s, u"gui/incidents"_s,
+      u"gui/replication"_s, u"gui/setup"_s, u"gui/tables"_s, u"gui/timeline"_s, u"gui/topology"_s,
+      u"gui/training"_s}},
     {u"gui/tour"_s, {u"gui/settings"_s, u"gui/window"_s}},
     // Only what starts the program sees the session.
     {u"gui/app"_s, {u"gui/tour"_s, u"core/session"_s}},
@@ -124,6 +126,8 @@ inline const QList<Modules> modules{
     {u"gui"_s, {u"QtCore"_s, u"QtGui"_s, u"QtWidgets"_s, u"QtSvg"_s, u"QtPrintSupport"_s}},
     // The window asks no machine; this one file asks for a newer version, when a person wants it.
     {u"gui/settings/updatecheck"_s, {u"QtCore"_s, u"QtNetwork"_s}},
+    // Desktops without a system tray take notifications over D-Bus only.
+    {u"gui/app/desktopnotifier_posix"_s, {u"QtCore"_s, u"QtDBus"_s}},
     {u"tests/lab/*"_s, {}},
 };
 

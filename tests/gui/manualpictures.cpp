@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/gui/manualpictures.h"
 
+#include "core/monitor/incidentstore.h"
 #include "core/setup/setupchecks.h"
 #include "core/store/journal.h"
 #include "gui/actions/journalpanel.h"
@@ -12,6 +13,7 @@
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
 #include "tests/gui/resyncsource.h"
+#include "tests/incidentsample.h"
 #include "tests/setupsample.h"
 #include "tests/unit/provensample.h"
 
@@ -103,8 +105,8 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     save(window.topology(), folder, QStringLiteral("topology"));
     window.resize(narrow);
     for (const QString &panel : Gui::MainWindow::panelIds().mid(1)) {
-        if (panel == QStringLiteral("replication") || panel == QStringLiteral("setup"))
-            continue; // see paintResync() and paintSetup()
+        if (panel == u"replication" || panel == u"setup" || panel == u"incidents")
+            continue; // see the functions below
         if (panel == QStringLiteral("failover")) // the other samples leave requirements unchecked
             source.publish(Sample::proven());
         else
@@ -145,6 +147,19 @@ void paintSetup(Gui::Theme &theme, const QDir &folder)
     save(*window.page().pages().page(panel), folder, panel);
 }
 
+void paintIncidentsPage(Gui::Theme &theme, const QDir &folder)
+{
+    SampleCluster::Source source(SampleCluster::healthy());
+    source.monitor().incidents().merge(IncidentSample::month(source.now()));
+    Gui::MainWindow window(theme);
+    window.addCluster(QStringLiteral("pve-ha"), source);
+    window.resize(1280, 800);
+    window.show();
+    const QString panel = QStringLiteral("incidents");
+    window.showPanel(panel);
+    save(*window.page().pages().page(panel), folder, panel);
+}
+
 // node2 was fenced, and its guest without HA is down.
 void paintIncident(Gui::Theme &theme, const QDir &folder)
 {
@@ -165,6 +180,7 @@ void paintManual(Gui::Theme &theme, const QDir &folder)
 {
     folder.mkpath(QStringLiteral("."));
     paintIncident(theme, folder);
+    paintIncidentsPage(theme, folder);
     paintResync(theme, folder);
     paintSetup(theme, folder);
     paintPanels(theme, folder);

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/incidentstore.h"
 #include "gui/actions/sheethost.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languages.h"
@@ -7,6 +8,7 @@
 #include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
+#include "tests/incidentsample.h"
 #include "tests/testmain.h"
 
 #include <QApplication>
@@ -97,6 +99,8 @@ private slots:
         window.resize(laptop);
         window.show();
         source.publish(SampleCluster::fencedNode2());
+        source.monitor().incidents().merge(
+            {IncidentSample::nodeFailure(source.now().addSecs(3600))});
         QVERIFY(window.page().banner().incident().isVisible());
 
         for (const QString &page : MainWindow::panelIds()) {

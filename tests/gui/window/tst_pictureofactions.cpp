@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/monitor/incidentreport.h"
 #include "gui/base/actionnotice.h"
 #include "gui/inspector/cardfacts.h"
 #include "gui/window/healthbanner.h"
@@ -46,11 +45,6 @@ Core::Incident fencingFails()
     incident.remedy = Core::Remedy::AckFence;
     incident.node = SampleCluster::node(1);
     return incident;
-}
-
-Core::PastIncident over()
-{
-    return {SampleCluster::now().addSecs(-180), SampleCluster::now(), fencingFails(), {}};
 }
 } // namespace
 
@@ -124,47 +118,6 @@ private slots:
         QCoreApplication::processEvents();
         for (const VerdictCell *cell : banner->findChildren<VerdictCell *>())
             QVERIFY(cell->height() >= cell->heightForWidth(cell->width()));
-    }
-
-    void anIncidentIsToldAsText()
-    {
-        Core::PastIncident past = over();
-        past.outages = {{100, past.from, past.until.addSecs(-60), {}}, {101, past.from, {}, {}}};
-        const auto event = [](const QDateTime &at, const char *text) {
-            Core::TimedEvent made;
-            made.at = at;
-            made.event.text = Core::message(text);
-            return made;
-        };
-        const QString text = Core::incidentReport(
-            u"pve-ha"_s, past,
-            {event(past.until.addSecs(1), "afterwards"), event(past.until, "node1 is back"),
-             event(past.from, "node1 went silent"), event(past.from.addSecs(-1), "before")});
-        const QString day = past.from.toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss"_s);
-        for (const QString &part : {u"pve-ha"_s, day, u"node2 cannot fence node1"_s, u"100: from"_s,
-                                    u"(2 min)"_s, u"101: since"_s})
-            QVERIFY2(text.contains(part), qPrintable(text));
-        QVERIFY(text.indexOf(u"went silent"_s) < text.indexOf(u"is back"_s));
-        QVERIFY(!text.contains(u"before"_s) && !text.contains(u"afterwards"_s));
-    }
-
-    void whatIsOverStaysUntilItWasRead()
-    {
-        const Theme theme;
-        HealthBanner banner(theme);
-        banner.setVisible(true);
-        const QSignalSpy understood(&banner, &HealthBanner::understood);
-        const Core::PastIncident past = over();
-        banner.showIncident(std::nullopt, &past);
-        QVERIFY(banner.incident().isVisible());
-        QVERIFY(banner.incident().sentence().contains(u"No downtime"_s));
-        const QSignalSpy wanted(&banner, &HealthBanner::reportWanted);
-        banner.findChildren<QPushButton *>().first()->click();
-        QCOMPARE(wanted.size(), 1);
-        banner.findChildren<QPushButton *>().last()->click();
-        QCOMPARE(understood.size(), 1);
-        banner.showIncident(std::nullopt, nullptr);
-        QVERIFY(!banner.incident().isVisible());
     }
 };
 

@@ -75,7 +75,7 @@ private slots:
                                      joinedTextOf(exported(incident, ReportFormat::Pdf))};
         for (const QByteArray &report : formats) {
             for (const char *part :
-                 {"pve-ha: Node node2 lost", "lasted 38 min 0 s", "No data was lost.",
+                 {"pve-ha: Node node2 lost", "lasted 38 min.", "No data was lost.",
                   "103 testing: about 8 min 10 s", "(inferred)", "(measured)", "A processor failed",
                   "Failure detected", "within the prediction", "Before the incident",
                   "103 testing: stopped", "After the incident", "ipmitool chassis power on",
@@ -101,7 +101,7 @@ private slots:
         QCOMPARE(rendered(longestOutageOf(incident, morning)), u"102 files: end unknown"_s);
         QCOMPARE(rendered(failoverTimeOf(incident)), u"Nothing to compare"_s);
         incident.until = {};
-        QCOMPARE(rendered(longestOutageOf(incident, morning)), u"102 files: 6 h 0 min so far"_s);
+        QCOMPARE(rendered(longestOutageOf(incident, morning)), u"102 files: 6 h so far"_s);
         QVERIFY(markdownOf(incident).contains(u"is still ongoing"));
         QVERIFY(!markdownOf(incident).contains(u"After the incident"));
     }

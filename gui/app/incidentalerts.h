@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/app/desktopnotifier.h"
+
+namespace Core
+{
+class Settings;
+struct IncidentRecord;
+} // namespace Core
+
+namespace Gui
+{
+class OpenClusters;
+
+// Decides which incidents of the open clusters the desktop announces: each one when it opens, gets
+// worse and ends, except planned work, muted kinds and replays.
+class IncidentAlerts : public QObject
+{
+    Q_OBJECT
+public:
+    IncidentAlerts(const OpenClusters &clusters, const Core::Settings &settings); // both outlive it
+
+signals:
+    void raised(const Gui::DesktopNotification &notification);
+
+private:
+    enum class Change : quint8 { Opened, Worsened, Ended };
+    void followClusters();
+    void announce(const QString &cluster, const Core::IncidentRecord &incident, Change change);
+
+    const OpenClusters &m_clusters;
+    const Core::Settings &m_settings;
+    QList<QMetaObject::Connection> m_connections;
+};
+} // namespace Gui

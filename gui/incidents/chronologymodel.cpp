@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/incidents/chronologymodel.h"
+
+#include "core/report/keyfigures.h"
+#include "gui/base/words.h"
+
+#include <algorithm>
+
+namespace Gui
+{
+using Core::Message;
+using Core::TimelineEntry;
+
+namespace
+{
+TimelineEntry entryOfNote(const Core::IncidentNote &note, const Message &text)
+{
+    return {.at = note.at, .actor = Core::Actor::Person, .text = text, .source = note.author};
+}
+
+QList<TimelineEntry> entriesWithNotes(const Core::IncidentRecord &incident)
+{
+    QList<TimelineEntry> entries = Core::chronologyOf(incident);
+    for (const Core::IncidentNote &note : incident.notes)
+        entries << entryOfNote(note, Message::tr("Note: %1", {note.text}));
+    if (incident.acknowledgement) {
+        entries << entryOfNote(*incident.acknowledgement, Message::tr("Incident acknowledged"));
+        entries.last().quote = incident.acknowledgement->text;
+    }
+    std::ranges::stable_sort(entries, {}, &TimelineEntry::at);
+    return entries;
+}
+} // namespace
+
+QStringList ChronologyModel::headings() const
+{
+    return {tr("Time"), tr("Event"), tr("Source"), tr("Timing")};
+}
+
+void ChronologyModel::setIncident(const Core::IncidentRecord &incident)
+{
+    const QList<TimelineEntry> entries = entriesWithNotes(incident);
+    const QDate firstDay = incident.from.toLocalTime().date();
+    QList<Row> rows;
+    for (const TimelineEntry &entry : entries) {
+        const bool sameDay = entry.at.toLocalTime().date() == firstDay;
+        const Cell time{.text = sameDay ? Words::clock(entry.at) : Words::moment(entry.at),
+                        .order = entry.at};
+        rows << Row{.key = incident.id + u'/' + QString::number(rows.size()),
+                    .subject = {},
+                    .cells = {time, plainCell(Core::rendered(entry.text).simplified()),
+                              plainCell(Core::sourceOf(entry).simplified()),
+                              plainCell(Core::rendered(Core::basisName(entry.basis)))}};
+    }
+    m_entries = entries;
+    m_causeEvidence = incident.causeEvidence;
+    setRows(rows);
+}
+
+QString ChronologyModel::detailsAt(int row) const
+{
+    const TimelineEntry entry = m_entries.value(row);
+    QStringList lines{Core::rendered(entry.text)};
+    if (m_causeEvidence.contains(entry))
+        lines.first() = tr("%1 (evidence for the likely cause)").arg(lines.first());
+    if (!entry.quote.isEmpty())
+        lines << entry.quote;
+    return (lines + entry.commands).join(u'\n');
+}
+} // namespace Gui

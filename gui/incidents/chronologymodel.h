@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/monitor/incidentrecord.h"
+#include "gui/base/rowmodel.h"
+
+namespace Gui
+{
+// The timeline of one incident, with its notes and its acknowledgement, oldest first.
+class ChronologyModel : public RowModel
+{
+    Q_OBJECT
+public:
+    enum Column : quint8 { Time, Event, Source, Basis };
+
+    using RowModel::RowModel;
+    void show(const ClusterView &, const ClusterSource &) override { } // the past does not change
+    void setIncident(const Core::IncidentRecord &incident);
+
+    QDateTime timeAt(int row) const { return m_entries.value(row).at; }
+    QString detailsAt(int row) const; // the whole text, the quoted evidence and the commands
+
+protected:
+    QStringList headings() const override;
+
+private:
+    QList<Core::TimelineEntry> m_entries;
+    QList<Core::TimelineEntry> m_causeEvidence;
+};
+} // namespace Gui

@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/monitor/incidentrecord.h"
+#include "gui/base/subject.h"
+
+#include <QHash>
+#include <QWidget>
+
+class QLineEdit;
+class QPlainTextEdit;
+class QScrollArea;
+
+namespace Gui
+{
+class ChronologyModel;
+class ClusterSource;
+class IncidentHeader;
+class IncidentLanes;
+class IncidentTiles;
+class TablePanel;
+class Theme;
+
+// One incident: its key figures, lanes and timeline, the evidence for the selected event, and a
+// field for notes.
+class IncidentDetails : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit IncidentDetails(const Theme &theme, QWidget *parent = nullptr);
+
+    void setIncident(const QString &cluster, const Core::IncidentRecord &incident,
+                     ClusterSource &source);
+    void refreshAges(ClusterSource &source); // of an ongoing incident
+    void clearNote();
+    IncidentHeader &header() const { return *m_header; }
+
+signals:
+    void noteEntered(const QString &text);
+    void replayRequested(const QStringList &files, const QDateTime &moment);
+
+private:
+    void showFigures(ClusterSource &source);
+    void showSelectedEvent();
+    int selectedRow() const; // -1: none
+    QDateTime replayMoment() const;
+    QStringList replayFiles() const;
+
+    Selection m_selection; // events have no subject, so the window's is left alone
+    IncidentHeader *m_header;
+    IncidentTiles *m_tiles;
+    IncidentLanes *m_lanes;
+    ChronologyModel *m_events;
+    TablePanel *m_table;
+    QScrollArea *m_scroll = nullptr;
+    QPlainTextEdit *m_evidence;
+    QLineEdit *m_note;
+    QString m_cluster;
+    Core::IncidentRecord m_incident;
+    QHash<std::pair<QString, QString>, QString> m_drafts; // of notes, by cluster and incident
+};
+} // namespace Gui

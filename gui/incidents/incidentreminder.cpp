@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/incidents/incidentreminder.h"
+
+#include "core/monitor/clustermonitor.h"
+#include "core/monitor/incidentstore.h"
+#include "core/monitor/incidentsummary.h"
+#include "core/report/keyfigures.h"
+
+namespace Gui
+{
+using Core::Message;
+using Core::MessageList;
+
+namespace
+{
+Message missedSentence(const Core::IncidentRecord &incident)
+{
+    const MessageList title{incident.title};
+    if (incident.outages.isEmpty() || !incident.until.isValid())
+        return Message::tr("%1 (%2).", {title, incident.from});
+    return Message::tr(
+        "%1 (%2). Longest outage: %3.",
+        {title, incident.from, MessageList{Core::longestOutageOf(incident, incident.until)}});
+}
+} // namespace
+
+bool awaitsAcknowledgement(const Core::IncidentRecord &incident)
+{
+    return !incident.planned && !incident.acknowledgement;
+}
+
+IncidentReminder reminderOf(Core::ClusterMonitor &monitor)
+{
+    QStringList ids;
+    const Core::IncidentRecord *worst = nullptr; // the latest of the most severe
+    for (const Core::IncidentRecord &incident : monitor.incidents().records()) {
+        if (incident.origin == Core::IncidentOrigin::Observed || !awaitsAcknowledgement(incident))
+            continue;
+        const bool worse = !worst || incident.severity > worst->severity;
+        ids.insert(worse ? 0 : ids.size(), incident.id);
+        worst = worse ? &incident : worst;
+    }
+    if (worst) {
+        return {.ids = ids,
+                .headline
+                = Core::message(QT_TRANSLATE_N_NOOP("Core", "While you were away: %n incident(s)"),
+                                {}, int(ids.size())),
+                .sentence = missedSentence(*worst),
+                .missed = true};
+    }
+    const std::optional<Core::IncidentRecord> resolved = monitor.resolvedIncident();
+    if (!resolved)
+        return {};
+    return {.ids = {resolved->id},
+            .headline = Message::tr("Incident resolved"),
+            .sentence = Core::summaryOf(*resolved)};
+}
+} // namespace Gui

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/message.h"
+
+#include <QStringList>
+
+namespace Core
+{
+class ClusterMonitor;
+struct IncidentRecord;
+} // namespace Core
+
+namespace Gui
+{
+// What the banner says about past incidents until they are acknowledged.
+struct IncidentReminder {
+    QStringList ids = {}; // the one in the sentence first; empty: no reminder
+    Core::Message headline = {};
+    Core::Message sentence = {};
+    bool missed = false; // they happened while the cluster was not open here
+    friend bool operator==(const IncidentReminder &, const IncidentReminder &) = default;
+};
+
+// The incidents that were missed, or else the one that was just resolved.
+IncidentReminder reminderOf(Core::ClusterMonitor &monitor);
+bool awaitsAcknowledgement(const Core::IncidentRecord &incident);
+} // namespace Gui
