@@ -81,7 +81,6 @@ Command clusterLogCommand(std::chrono::minutes period, const QString &rootPrefix
     Command command = scriptCommand(QString::fromLatin1(readingScript), arguments);
     command.timeout = 120s;
     command.outputCap = 48 * 1024 * 1024; // 10,000 lines of 400 bytes from each source
-    command.claim = Claim::Beside;
     return command;
 }
 } // namespace Core

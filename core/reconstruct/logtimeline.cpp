@@ -46,7 +46,8 @@ Message sentenceAboutNode(LogEventKind kind, const QString &machine, const QStri
     case LogEventKind::Alone:
         return Message::tr("%1 is the only cluster member", {machine});
     case LogEventKind::Together:
-        return Message::tr("%1 and %2 formed a cluster again", {machine, node});
+        return Message::tr("%1 and %2 formed a cluster again",
+                           {std::min(machine, node), std::max(machine, node)});
     case LogEventKind::FenceOrdered:
         return Message::tr("An administrator requested fencing of %1", {node});
     case LogEventKind::FenceRequested:

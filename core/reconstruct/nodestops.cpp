@@ -14,6 +14,7 @@ namespace
 // of quorum, and the watchdog fires 10 s later.
 constexpr auto resetAfterExpiry = 10s;
 constexpr auto resetAfterQuorumLoss = 55s;
+constexpr auto afterPowerOff = 3s; // a fence agent's default power_wait, and two IPMI requests
 
 bool provesPowerOff(const LogEvent &event, const NodeName &node)
 {
@@ -39,12 +40,30 @@ NodeStop stopOfSilentNode(const Separation &separation, const LogContext &contex
     return {separation.node, separation.from, proven || stillGone};
 }
 
+// A fence agent reports success after it has waited, powered the node on again and checked that.
+QDateTime timeOfPowerOff(const Separation &separation, const LogEvent &success)
+{
+    QDateTime earliest = separation.from;
+    for (const LogEvent &event : separation.events) {
+        if (event.at >= success.at)
+            break;
+        const bool startsAgent = event.kind == LogEventKind::FenceRequested
+            || event.kind == LogEventKind::FenceDelayed;
+        if (startsAgent && event.machine == success.machine)
+            earliest = std::max(earliest, event.at + event.duration);
+        else if (event.machine == success.node && isGuestEvent(event))
+            earliest = std::max(earliest, event.at);
+    }
+    const std::chrono::milliseconds span = std::max(success.at - earliest, 0ms);
+    return success.at - std::min<std::chrono::milliseconds>(span / 2, afterPowerOff);
+}
+
 // For a node that was still running when the separation began.
 QDateTime timeOfReset(const Separation &separation, const NodeName &node, const LogEvent &proof,
                       const LogContext &context)
 {
     if (proof.kind == LogEventKind::Fenced)
-        return proof.at;
+        return timeOfPowerOff(separation, proof);
     if (proof.kind == LogEventKind::WatchdogExpired)
         return proof.at + resetAfterExpiry;
     QDateTime reset = separation.from;

@@ -20,6 +20,8 @@
 #include <QThreadPool>
 #include <QtEndian>
 
+#include <algorithm>
+
 using namespace std::chrono_literals;
 
 namespace Core
@@ -29,6 +31,7 @@ namespace
 constexpr auto logReadAfterConnecting = 500ms;
 constexpr auto logReadAfterIncident = 10s; // the cluster's reaction is logged by then
 constexpr auto logReadOverlap = 5min;
+constexpr int logReadRetries = 3;
 
 // IPMI 2.0, section 31.10
 constexpr quint8 ipmiStorageFunction = 0x0a;
@@ -143,7 +146,7 @@ void IncidentLogReader::readNode(const NodeName &node)
                  if (log)
                      keep(node, *log, now);
                  else
-                     m_problems << unreadLog(node, log.error());
+                     m_problems.insert(node, unreadLog(node, log.error()));
                  if (--m_pending == 0)
                      reconstruct(&IncidentLogReader::readBmcs);
              });
@@ -241,12 +244,19 @@ void IncidentLogReader::bmcFinished()
 
 void IncidentLogReader::finish(const QList<IncidentRecord> &records)
 {
-    qCDebug(lcStore) << records.size() << "incidents in the logs," << m_problems.size()
-                     << "nodes not read";
+    qCDebug(lcStore) << records.size() << "incidents in the logs";
+    for (const Error &problem : std::as_const(m_problems))
+        qCInfo(lcStore) << logText(problem.what) << problem.detail;
     m_reading = false;
+    // An unreachable node is read when it returns.
+    const bool mayBeTransient = std::ranges::any_of(
+        m_connected, [this](const NodeName &node) { return m_problems.contains(node); });
+    m_failedReads = mayBeTransient ? m_failedReads + 1 : 0;
+    if (mayBeTransient && m_failedReads <= logReadRetries)
+        readAfter(m_failedReads * logReadAfterIncident);
     if (m_readAgain)
         read();
     else
-        emit finished(m_problems);
+        emit finished(m_problems.values());
 }
 } // namespace Core

@@ -70,7 +70,8 @@ private:
     QSet<NodeName> m_connected;
     QMap<NodeName, NodeEvents> m_nodes;
     QMap<NodeName, NodeEvents> m_bmcs;
-    QList<Error> m_problems;
+    QMap<NodeName, Error> m_problems;
+    int m_failedReads = 0; // in a row
     qsizetype m_pending = 0; // nodes or BMCs
     bool m_following = false;
     bool m_reading = false;
