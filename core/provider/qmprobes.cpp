@@ -162,6 +162,7 @@ QList<Probe> qmProbes(const MachineContext &context)
     list.period = 60s;
     list.timeout = 30s;
     list.channel = ProbeChannel::Heavy;
+    list.follows = placements.id; // a guest that arrives would have no name for a minute
     list.facts = factsBy<parseQmList>;
     list.refusal = QT_TRANSLATE_NOOP("Core", "qm cannot list the guests of %1");
     Probe states;

@@ -47,6 +47,7 @@ private slots:
     void machineOfAnotherStackHasOnlyItsOwn();
     void quorumServerIsAskedNothingOfANode();
     void scriptsAreOfTheRightChannel();
+    void guestNamesAreReadAgainWhenAGuestMoves();
 
     void goodAnswersBecomeFacts_data();
     void goodAnswersBecomeFacts();
@@ -128,6 +129,19 @@ void TstProviders::quorumServerIsAskedNothingOfANode()
             probes << probe.id.text();
     }
     QCOMPARE(probes, list("qnetd net uptime iscsi-targets"));
+}
+
+void TstProviders::guestNamesAreReadAgainWhenAGuestMoves()
+{
+    QStringList leaders;
+    for (const std::shared_ptr<const Provider> &each : allProviders()) {
+        for (const Probe &probe : each->probes({machine, MachineKind::Node, {}})) {
+            if (probe.id.text() == u"qm-list")
+                leaders << probe.follows.value_or(ProbeId()).text();
+        }
+    }
+    leaders.removeDuplicates();
+    QCOMPARE(leaders, QStringList{QStringLiteral("vmlist")});
 }
 
 void TstProviders::scriptsAreOfTheRightChannel()
