@@ -27,7 +27,8 @@ GuestOutages::GuestOutages(const Core::ActionPlan &plan, const Core::ClusterSnap
         const bool interrupted
             = change == Core::GuestChangeKind::Stops || change == Core::GuestChangeKind::Restarts;
         if (interrupted && !guest.hosts.isEmpty())
-            m_outages.append({guest.id, Core::longGuestName(guest.id, guest.name)});
+            m_outages.append({guest.id, Core::longGuestName(guest.id, guest.name),
+                              change == Core::GuestChangeKind::Restarts});
     }
 }
 
@@ -61,7 +62,7 @@ QStringList GuestOutages::lines() const
             longest = std::max(longest, *outage.duration);
             lines << OutageText::tr("%1 was down for about %2.")
                          .arg(outage.name, Core::durationText(*outage.duration));
-        } else if (outage.since) {
+        } else if (outage.since && outage.restartPlanned) {
             ++open;
             lines << OutageText::tr("The restart of %1 is not confirmed.").arg(outage.name);
         }

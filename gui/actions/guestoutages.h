@@ -24,6 +24,7 @@ private:
     struct Outage {
         int guest = 0;
         QString name;
+        bool restartPlanned = false;
         std::optional<std::chrono::milliseconds> since = {};
         std::optional<std::chrono::milliseconds> duration = {};
     };

@@ -53,6 +53,7 @@ private slots:
     void aSheetIsOnlyShownBesideItsCluster();
     void aLatePlanDoesNotTakeTheFocus();
     void theOutcomeShowsTheMeasuredOutage();
+    void aPlannedStopIsNotAnUnconfirmedRestart();
     void aPictureThatMovedIsOffered();
     void aPlanThatChangedCanBeConfirmedAgain();
     void aGuestThatAFailedActionLeftStoppedIsNamed();
@@ -166,6 +167,23 @@ void TstActionCenter::theOutcomeShowsTheMeasuredOutage()
     facts.publish(SampleCluster::splitBrain());
     QVERIFY2(notice->sentence().contains(u"103 build was down for about 40"_s),
              qPrintable(notice->sentence()));
+}
+
+void TstActionCenter::aPlannedStopIsNotAnUnconfirmedRestart()
+{
+    Desk desk;
+    ActionPlan plan = FakeAction::safe();
+    plan.changes.guests.insert(103, {GuestChangeKind::Stops, u"103"_s});
+    ActionSheet *sheet = desk.ask(plan);
+    sheet->confirm();
+    ClusterSnapshot down = SampleCluster::splitBrain();
+    down.machines[SampleCluster::node(2)].running.value->ids.clear();
+    down.machines[SampleCluster::node(2)].vms.value->first().state = GuestState::Stopped;
+    desk.facts.publish(down);
+    desk.actions.feed->end(OutcomeKind::Done);
+    const QString outcome = sheet->findChild<ActionNotice *>()->sentence();
+    QVERIFY2(outcome.contains(u"The cluster was checked"_s), qPrintable(outcome));
+    QVERIFY2(!outcome.contains(u"not confirmed"_s), qPrintable(outcome));
 }
 
 void TstActionCenter::aGuestThatAFailedActionLeftStoppedIsNamed()
