@@ -180,6 +180,12 @@ void SplitBrainCard::update()
         emit chosen();
 }
 
+void SplitBrainCard::setRootPrefixes(const QHash<Core::NodeName, QString> &roots)
+{
+    if (m_saving)
+        m_saving->setRootPrefixes(roots);
+}
+
 QString SplitBrainCard::missing() const
 {
     return m_saving && chosenSide() ? m_saving->missing() : QString();

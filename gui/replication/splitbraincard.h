@@ -31,6 +31,7 @@ public:
     void choose(const Core::NodeName &victim);
     Core::RepairRequest request() const;
     void take(const Core::RepairRequest &request); // as it was chosen before
+    void setRootPrefixes(const QHash<Core::NodeName, QString> &roots);
     QString missing() const; // what a repair needs beside the choice; empty: nothing
     QWidget *saving() const; // where that is chosen
     const Core::SplitBrain &split() const { return m_split; }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/splitbraindialog.h"
 
+#include "core/clusterconf/confreader.h"
 #include "gui/base/clusterview.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
@@ -225,6 +226,8 @@ void SplitBrainDialog::addRawEvidence(QVBoxLayout &card, const Core::SplitBrain 
 void SplitBrainDialog::addChoice(QVBoxLayout &box, const Core::SplitBrain &split)
 {
     auto *made = new SplitBrainCard(m_theme, split);
+    if (const Core::ConfReader *reader = m_source.confReader())
+        made->setRootPrefixes(reader->rootPrefixes);
     const auto request = m_requests.constFind(split.resource);
     if (request != m_requests.cend())
         made->take(*request);

@@ -13,6 +13,11 @@
 
 namespace Gui
 {
+namespace
+{
+constexpr QLatin1String usualFolder("/var/lib/vz/dump");
+} // namespace
+
 SplitBrainSaving::SplitBrainSaving(const Core::ResourceName &resource, QWidget *parent)
     : QWidget(parent), m_intro(textLabel()), m_list(inColumn({}, 4)), m_lost(textLabel()),
       m_where(textLabel()), m_folder(new QLineEdit), m_afterwards(textLabel({}, "muted"))
@@ -45,11 +50,16 @@ void SplitBrainSaving::tell(const Core::SplitSide *victim)
     m_whole = victim->whole;
     if (m_victim != victim->node && !m_restoring)
         m_ticks.clear();
+    const QString root = m_rootPrefixes.value(victim->node);
+    // The folders of a training node are under a long temporary path, which nobody could guess.
+    const bool suggest = m_victim != victim->node && !m_restoring && !root.isEmpty();
     m_restoring = false;
     if (m_victim != victim->node || offers != m_offers) {
         m_victim = victim->node;
         rebuild(offers);
     }
+    if (suggest)
+        m_folder->setText(root + usualFolder);
     retell();
 }
 
@@ -103,7 +113,7 @@ void SplitBrainSaving::retell()
     m_lost->setVisible(!lost.isEmpty());
     const bool saves = !paths(true, true).isEmpty() || !paths(false, true).isEmpty();
     m_where->setText(tr("Folder on %1 for the copies (on a local disk, not on DRBD):").arg(node));
-    m_folder->setPlaceholderText(tr("for example %1").arg(QStringLiteral("/var/lib/vz/dump")));
+    m_folder->setPlaceholderText(tr("for example %1").arg(usualFolder));
     m_where->setVisible(saves);
     m_folder->setVisible(saves);
     m_afterwards->setText(

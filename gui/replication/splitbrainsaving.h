@@ -22,6 +22,7 @@ public:
     explicit SplitBrainSaving(const Core::ResourceName &resource, QWidget *parent = nullptr);
     // Null: nobody has chosen yet, and nothing is shown.
     void tell(const Core::SplitSide *victim);
+    void setRootPrefixes(const QHash<Core::NodeName, QString> &roots) { m_rootPrefixes = roots; }
     void take(const Core::RepairRequest &request); // as it was chosen before
     void put(Core::RepairRequest &request) const;
     QString missing() const; // what has to be chosen before a repair is planned; empty: nothing
@@ -42,6 +43,7 @@ private:
     QStringList paths(bool must, bool ticked) const;
 
     Core::NodeName m_victim;
+    QHash<Core::NodeName, QString> m_rootPrefixes; // empty for real machines
     QList<Offer> m_offers;
     QMap<QString, bool> m_ticks; // by the person, by "GROUP/VOLUME"
     bool m_restoring = false;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/plan/verbs.h"
 #include "gui/actions/journaltext.h"
+#include "gui/replication/splitbraincard.h"
 #include "gui/replication/splitbraindialog.h"
 #include "gui/replication/splitbrainsaving.h"
 #include "gui/replication/splitbrainwords.h"
@@ -99,6 +100,7 @@ private slots:
     void aChoiceSurvivesNewsAndPages();
     void nothingIsReplacedUnderTheHandWhileFiguresGrow();
     void withoutAFolderThereIsNoRepair();
+    void theFolderOfATrainingNodeIsFilledIn();
     void theColumnsSayWhatIsKept();
     void aTickThatIsTakenAwayIsALossByName();
     void aRepairThatStoppedHalfWayIsFinished();
@@ -249,6 +251,17 @@ void TstSplitBrain::withoutAFolderThereIsNoRepair()
     QVERIFY(folder->text().isEmpty());
     folder->setText(u"/var/lib/vz/dump"_s);
     QVERIFY(open.button(u"next"_s)->isEnabled());
+}
+
+void TstSplitBrain::theFolderOfATrainingNodeIsFilledIn()
+{
+    const Gui::Theme theme;
+    SplitBrainCard card(theme, splitBrains(splitVolumes()).first());
+    card.setRootPrefixes({{node(1), u"/lab/node1"_s}, {node(2), u"/lab/node2"_s}});
+    card.choose(node(2));
+    QCOMPARE(card.request().folder, u"/lab/node2/var/lib/vz/dump"_s);
+    card.choose(node(1));
+    QCOMPARE(card.request().folder, u"/lab/node1/var/lib/vz/dump"_s);
 }
 
 void TstSplitBrain::theColumnsSayWhatIsKept()

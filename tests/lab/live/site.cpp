@@ -215,7 +215,8 @@ std::optional<std::string> Site::makeKeys()
     for (auto &[name, machine] : m_machines) {
         machine.folder = m_folder + "/machines/" + name;
         machine.root = m_folder + "/nodes/" + name;
-        if (!makeFolders(machine.folder, false) || !makeFolders(machine.root, false))
+        if (!makeFolders(machine.folder, false)
+            || !makeFolders(machine.root + "/var/lib/vz/dump", false))
             return failure("cannot make " + machine.folder);
         files.push_back(machine.folder + "/host_ed25519");
     }
