@@ -363,6 +363,20 @@
             <numerusform>While you were away: %n incidents</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n resource(s) on %1 will stop immediately and will not fail over: %2</source>
+        <translation>
+            <numerusform>%n resource on %1 will stop immediately and will not fail over: %2</numerusform>
+            <numerusform>%n resources on %1 will stop immediately and will not fail over: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n resource(s) on %1 will stop immediately and restart on another node: %2</source>
+        <translation>
+            <numerusform>%n resource on %1 will stop immediately and restart on another node: %2</numerusform>
+            <numerusform>%n resources on %1 will stop immediately and restart on another node: %2</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::CardFacts</name>

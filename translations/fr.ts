@@ -114,10 +114,6 @@
         <translation>%1 en retard de %2</translation>
     </message>
     <message>
-        <source>copies have diverged: %1 changed on %2, %3 changed on %4</source>
-        <translation>copies divergentes&#xa0;: %1 modifiés sur %2, %3 modifiés sur %4</translation>
-    </message>
-    <message>
         <source>%1 is %2 behind, not replicating</source>
         <translation>%1 en retard de %2, réplication arrêtée</translation>
     </message>
@@ -4191,14 +4187,6 @@
         <translation>aucune&#xa0;: le volume n’existait que sur %1</translation>
     </message>
     <message>
-        <source>data from %1 at the time of the split brain (%2)</source>
-        <translation>données de %1 au moment du split-brain (%2)</translation>
-    </message>
-    <message>
-        <source>data from %1 at the time of the repair (%2)</source>
-        <translation>données de %1 au moment de la réparation (%2)</translation>
-    </message>
-    <message>
         <source>a row of “df -P -T -k”</source>
         <translation>une ligne de «&#xa0;df -P -T -k&#xa0;»</translation>
     </message>
@@ -4342,10 +4330,6 @@
     <message>
         <source>both nodes keep quorum; %1 survives because it is protected by a fence delay</source>
         <translation>les deux nœuds gardent le quorum&#xa0;; %1 survit grâce à son délai avant fencing</translation>
-    </message>
-    <message>
-        <source>the cluster&apos;s rules allow the guest on %1</source>
-        <translation>les règles du cluster autorisent la VM sur %1</translation>
     </message>
     <message>
         <source>%1 runs configuration version %2</source>
@@ -4653,10 +4637,6 @@
         <translation>ce fichier utilise des clés de corosync 2 et a été vérifié pour cette version&#xa0;; il empêche le démarrage de corosync 3</translation>
     </message>
     <message>
-        <source>secauth, crypto_cipher and crypto_hash require the transport knet</source>
-        <translation>secauth, crypto_cipher et crypto_hash exigent le transport knet</translation>
-    </message>
-    <message>
         <source>%1 must be at least %2 ms</source>
         <translation>%1 doit valoir au moins %2 ms</translation>
     </message>
@@ -4677,16 +4657,8 @@
         <translation>%1 ne correspond pas à ip_version %2</translation>
     </message>
     <message>
-        <source>the transport knet requires a nodeid above 0</source>
-        <translation>le transport knet exige un nodeid supérieur à 0</translation>
-    </message>
-    <message>
         <source>a node with an IPv6 address requires a nodeid</source>
         <translation>un nœud avec une adresse IPv6 exige un nodeid</translation>
-    </message>
-    <message>
-        <source>the transport knet requires a nodeid below 65536</source>
-        <translation>le transport knet exige un nodeid inférieur à 65536</translation>
     </message>
     <message>
         <source>the highest link number is %1</source>
@@ -4713,10 +4685,6 @@
         <translation>un second anneau exige rrp_mode passive ou active</translation>
     </message>
     <message>
-        <source>%1 requires the transport %2</source>
-        <translation>%1 exige le transport %2</translation>
-    </message>
-    <message>
         <source>%1 is not a multicast address</source>
         <translation>%1 n’est pas une adresse multicast</translation>
     </message>
@@ -4725,24 +4693,12 @@
         <translation>aucun nœud n’a d’adresse pour le lien %1</translation>
     </message>
     <message>
-        <source>the transport udp requires mcastaddr or cluster_name</source>
-        <translation>le transport udp exige mcastaddr ou cluster_name</translation>
-    </message>
-    <message>
         <source>if corosync is running, it disables the quorum device and then fails at its next start</source>
         <translation>s’il est en cours d’exécution, corosync désactive le QDevice, et son prochain démarrage échoue</translation>
     </message>
     <message>
-        <source>the algorithm ffsplit requires “votes: 1” in device</source>
-        <translation>l’algorithme ffsplit exige que votes vaille 1 dans device</translation>
-    </message>
-    <message>
         <source>expected_votes must include the quorum device: at least %1</source>
         <translation>expected_votes doit inclure le QDevice&#xa0;: au moins %1</translation>
-    </message>
-    <message>
-        <source>the algorithm ffsplit requires 1 vote for each node</source>
-        <translation>l’algorithme ffsplit exige 1 vote par nœud</translation>
     </message>
     <message>
         <source>the quorum device has no model</source>
@@ -6528,10 +6484,6 @@
     <message>
         <source>cman does not start with this setting</source>
         <translation>cman ne démarre pas avec ce paramètre</translation>
-    </message>
-    <message>
-        <source>broadcast cannot be used with the transport %1</source>
-        <translation>broadcast est incompatible avec le transport %1</translation>
     </message>
     <message>
         <source>ttl must be from 0 to 255, not %1</source>
@@ -9978,10 +9930,6 @@
         <translation>un second lien existe déjà</translation>
     </message>
     <message>
-        <source>the transport %1 supports only one link, and changing the transport requires stopping both nodes</source>
-        <translation>le transport %1 ne gère qu’un lien, et changer de transport impose d’arrêter les deux nœuds</translation>
-    </message>
-    <message>
         <source>check that the nodes can ping each other at %1, over a cable and a switch that the first link does not use</source>
         <translation>vérifier par ping que les nœuds communiquent sur %1, via un câble et un switch distincts de ceux du premier lien</translation>
     </message>
@@ -10154,10 +10102,6 @@
         <translation>le stockage %1 n’est pas activé pour %2 dans storage.cfg</translation>
     </message>
     <message>
-        <source>only the transport knet supports a second link</source>
-        <translation>seul le transport knet gère un second lien</translation>
-    </message>
-    <message>
         <source>%3 is not running on %1</source>
         <translation>%3 n’est pas actif sur %1</translation>
     </message>
@@ -10217,10 +10161,6 @@
     <message>
         <source>The log stream from %1 has stopped</source>
         <translation>Le flux du journal de %1 est interrompu</translation>
-    </message>
-    <message>
-        <source>the cluster uses another link; guests stay on %1, but users cannot reach them</source>
-        <translation>le cluster utilise un autre lien&#xa0;; les VM restent sur %1, injoignables pour leurs utilisateurs</translation>
     </message>
     <message>
         <source>Cluster link %1 is down on %2. The cluster is using the remaining links</source>
@@ -15139,6 +15079,104 @@
         <source>The report was not exported. Use a file name that ends in .pdf, .html or .md.</source>
         <translation>Le rapport n’a pas été exporté. Choisissez un nom de fichier qui se termine par .pdf, .html ou .md.</translation>
     </message>
+    <message>
+        <source>diverged: %1 changed on %2, %3 on %4</source>
+        <translation>divergence&#xa0;: %1 sur %2, %3 sur %4</translation>
+    </message>
+    <message>
+        <source>data from %1, as of the split brain on %2</source>
+        <translation>données de %1 lors du split-brain du %2</translation>
+    </message>
+    <message>
+        <source>data from %1, as of the repair on %2</source>
+        <translation>données de %1 lors de la réparation du %2</translation>
+    </message>
+    <message>
+        <source>the placement rules allow %1</source>
+        <translation>les règles de placement autorisent %1</translation>
+    </message>
+    <message>
+        <source>secauth, crypto_cipher and crypto_hash require the knet transport</source>
+        <translation>secauth, crypto_cipher et crypto_hash exigent le transport knet</translation>
+    </message>
+    <message>
+        <source>the knet transport requires a nodeid above 0</source>
+        <translation>le transport knet exige un nodeid supérieur à 0</translation>
+    </message>
+    <message>
+        <source>the knet transport requires a nodeid below 65536</source>
+        <translation>le transport knet exige un nodeid inférieur à 65536</translation>
+    </message>
+    <message>
+        <source>%1 requires the %2 transport</source>
+        <translation>%1 exige le transport %2</translation>
+    </message>
+    <message>
+        <source>the udp transport requires mcastaddr or cluster_name</source>
+        <translation>le transport udp exige mcastaddr ou cluster_name</translation>
+    </message>
+    <message>
+        <source>the ffsplit algorithm requires “votes: 1” in the device section</source>
+        <translation>l’algorithme ffsplit exige que votes vaille 1 dans device</translation>
+    </message>
+    <message>
+        <source>the ffsplit algorithm requires 1 vote for each node</source>
+        <translation>l’algorithme ffsplit exige 1 vote par nœud</translation>
+    </message>
+    <message>
+        <source>broadcast cannot be used with the %1 transport</source>
+        <translation>broadcast est incompatible avec le transport %1</translation>
+    </message>
+    <message>
+        <source>the %1 transport supports only one link, and changing the transport requires stopping both nodes</source>
+        <translation>le transport %1 ne gère qu’un lien, et changer de transport impose d’arrêter les deux nœuds</translation>
+    </message>
+    <message>
+        <source>only the knet transport supports a second link</source>
+        <translation>seul le transport knet gère un second lien</translation>
+    </message>
+    <message>
+        <source>the cluster uses another link; services stay on %1, but users cannot reach them</source>
+        <translation>le cluster utilise un autre lien&#xa0;; les services restent sur %1, injoignables pour leurs utilisateurs</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n resource(s) on %1 will stop immediately and will not fail over: %2</source>
+        <translation>
+            <numerusform>%n ressource de %1 s’arrêtera immédiatement, sans bascule&#xa0;: %2</numerusform>
+            <numerusform>%n ressources de %1 s’arrêteront immédiatement, sans bascule&#xa0;: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n resource(s) on %1 will stop immediately and restart on another node: %2</source>
+        <translation>
+            <numerusform>%n ressource de %1 s’arrêtera immédiatement et redémarrera sur un autre nœud&#xa0;: %2</numerusform>
+            <numerusform>%n ressources de %1 s’arrêteront immédiatement et redémarreront sur un autre nœud&#xa0;: %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>activated by %1 on %2, %3</source>
+        <translation>activée par %1 sur %2, %3</translation>
+    </message>
+    <message>
+        <source>Maintenance mode is off</source>
+        <translation>Le mode maintenance est désactivé</translation>
+    </message>
+    <message>
+        <source>Maintenance mode: resources will not fail over</source>
+        <translation>Mode maintenance&#xa0;: aucune bascule n’aura lieu</translation>
+    </message>
+    <message>
+        <source>These resources will move to %2, some with an outage: %3. To review the moves first, put %1 into standby</source>
+        <translation>Ces ressources seront déplacées vers %2, certaines avec une coupure&#xa0;: %3. Pour examiner d’abord ces déplacements, mettez %1 en standby</translation>
+    </message>
+    <message>
+        <source>Leave maintenance mode</source>
+        <translation>Quitter le mode maintenance</translation>
+    </message>
+    <message>
+        <source>Enter maintenance mode</source>
+        <translation>Activer le mode maintenance</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -15767,7 +15805,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>running twice</source>
-        <translation>active en double</translation>
+        <translation>sur deux nœuds</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -15783,7 +15821,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>running twice: %1</source>
-        <translation>active en double&#xa0;: %1</translation>
+        <translation>active sur les deux nœuds&#xa0;: %1</translation>
     </message>
     <message>
         <source>running on %1</source>
@@ -16457,6 +16495,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>This version is not well-formed: no node would start with it.</source>
         <translation>Cette version est mal formée&#xa0;: aucun nœud ne pourrait démarrer avec cette configuration.</translation>
+    </message>
+    <message>
+        <source>%1 on %2, %3</source>
+        <translation>%1 sur %2, %3</translation>
     </message>
 </context>
 <context>
@@ -17680,7 +17722,7 @@ Les prévisions s’affichent après la première interrogation des nœuds.</tra
     <message>
         <source>No double failures to predict
 This cluster has no active quorum server, replication link or BMC.</source>
-        <translation>Aucune double panne à prévoir
+        <translation>Aucun scénario de double panne à analyser
 Ce cluster n’a ni serveur de quorum, ni lien de réplication, ni carte IPMI en service.</translation>
     </message>
     <message>
@@ -22053,12 +22095,12 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <translation>Conforme à la prévision</translation>
     </message>
     <message>
-        <source>%1. The drill has ended.</source>
-        <translation>%1. Le test est terminé.</translation>
+        <source>Failure: %1. The drill has ended.</source>
+        <translation>Panne&#xa0;: %1. Le test est terminé.</translation>
     </message>
     <message>
-        <source>%1. Result expected at %2.</source>
-        <translation>%1. Résultat attendu vers %2.</translation>
+        <source>Failure: %1. Result expected at %2.</source>
+        <translation>Panne&#xa0;: %1. Résultat attendu vers %2.</translation>
     </message>
 </context>
 <context>

@@ -74,7 +74,7 @@ void checkSecondLink(CorosyncFileDraft &draft, const QStringList &addresses)
     }
     if (const QString transport = draft.conf().value(u"totem.transport");
         transport.startsWith(u"udp"))
-        draft.refuse(Message::tr("the transport %1 supports only one link, and changing the "
+        draft.refuse(Message::tr("the %1 transport supports only one link, and changing the "
                                  "transport requires stopping both nodes",
                                  {transport}));
     for (const QString &address : addresses)

@@ -31,9 +31,9 @@ void checkTotem(CorosyncSheet &sheet)
         sheet.fixBy(u"totem.crypto_hash"_s, u"sha256"_s);
     }
     if (!sheet.isCorosync2() && sheet.transport.startsWith(u"udp") && crypto.isOn())
-        sheet.refuse("C31", sheet.place(u"totem.transport"),
-                     Message::tr("secauth, crypto_cipher and crypto_hash require the transport "
-                                 "knet"));
+        sheet.refuse(
+            "C31", sheet.place(u"totem.transport"),
+            Message::tr("secauth, crypto_cipher and crypto_hash require the knet transport"));
 }
 
 // corosync takes 0 for "use the default".
@@ -130,11 +130,11 @@ void checkNodeId(CorosyncSheet &sheet, const NodelistEntry &node)
     const TextRange head = sheet.conf.sections()[node.section].head;
     const bool isKnet = sheet.transport == u"knet";
     if (node.nodeId == 0 && isKnet)
-        sheet.refuse("C33", head, Message::tr("the transport knet requires a nodeid above 0"));
+        sheet.refuse("C33", head, Message::tr("the knet transport requires a nodeid above 0"));
     else if (node.nodeId == 0 && addressKind(node.address(0)) == AddressKind::Ipv6)
         sheet.refuse("C33", head, Message::tr("a node with an IPv6 address requires a nodeid"));
     else if (isKnet && node.nodeId > highestKnetId)
-        sheet.refuse("C33", head, Message::tr("the transport knet requires a nodeid below 65536"));
+        sheet.refuse("C33", head, Message::tr("the knet transport requires a nodeid below 65536"));
 }
 
 void checkNodeLinks(CorosyncSheet &sheet, const NodelistEntry &node)
@@ -207,7 +207,7 @@ void checkNodelist(CorosyncSheet &sheet)
                      Message::tr("a second ring requires rrp_mode passive or active"));
     else if (links > 1 && !sheet.isCorosync2() && sheet.transport.startsWith(u"udp"))
         sheet.refuse("C31", sheet.place(u"totem.transport"),
-                     Message::tr("only the transport knet supports a second link"));
+                     Message::tr("only the knet transport supports a second link"));
 }
 
 bool isMulticastAddress(const QString &address)
@@ -222,7 +222,7 @@ void checkInterfaceSetting(CorosyncSheet &sheet, const CorosyncSetting &setting)
     const auto requireTransport = [&](const QString &transport) {
         if (sheet.transport != transport)
             sheet.refuse("C31", setting.whole,
-                         Message::tr("%1 requires the transport %2", {setting.key, transport}));
+                         Message::tr("%1 requires the %2 transport", {setting.key, transport}));
     };
     // The nodelist replaces the bindnetaddr of each of its links.
     if (setting.key == u"bindnetaddr" && (sheet.nodes.isEmpty() || sheet.isCorosync2()))
@@ -259,7 +259,7 @@ void checkInterfaces(CorosyncSheet &sheet)
         && !conf.find(u"totem.interface.mcastaddr")
         && conf.value(u"totem.interface.broadcast") != u"yes")
         sheet.refuse("C31", sheet.head(u"totem"),
-                     Message::tr("the transport udp requires mcastaddr or cluster_name"));
+                     Message::tr("the udp transport requires mcastaddr or cluster_name"));
 }
 } // namespace
 

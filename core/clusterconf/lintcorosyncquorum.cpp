@@ -30,8 +30,9 @@ void checkDeviceVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
         sheet.fixBy(u"quorum.device.votes"_s,
                     QString::number(isFfsplit ? 1 : std::max<qint64>(1, votes.nodes - 1)));
     } else if (isFfsplit && (!hasVotes || votes.device != 1)) {
-        sheet.stopsQdevice("C34", sheet.head(u"quorum.device"),
-                           Message::tr("the algorithm ffsplit requires “votes: 1” in device"));
+        sheet.stopsQdevice(
+            "C34", sheet.head(u"quorum.device"),
+            Message::tr("the ffsplit algorithm requires “votes: 1” in the device section"));
         sheet.fixBy(u"quorum.device.votes"_s, u"1"_s);
     }
     if (hasVotes && votes.device > 0 && votes.expected > 0 && votes.expected - votes.device < 2) {
@@ -44,7 +45,7 @@ void checkDeviceVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
     for (const NodelistEntry &node : sheet.nodes) {
         if (isFfsplit && node.votes != 1)
             sheet.stopsQdevice("C34", conf.in(node.section, u"quorum_votes")->whole,
-                               Message::tr("the algorithm ffsplit requires 1 vote for each node"));
+                               Message::tr("the ffsplit algorithm requires 1 vote for each node"));
     }
 }
 

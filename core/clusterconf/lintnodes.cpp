@@ -90,7 +90,7 @@ void judgeBroadcast(LintSheet &sheet)
     if (!transport.isEmpty() && transport != u"udpb")
         sheet.tell("conf.broadcast", Severity::Error, sheet.place(cman, u"broadcast"),
                    "cman-preconfig.c",
-                   Message::tr("broadcast cannot be used with the transport %1", {transport}),
+                   Message::tr("broadcast cannot be used with the %1 transport", {transport}),
                    cmanStaysDown(), sheet.removing(cman, QStringLiteral("broadcast")));
 }
 

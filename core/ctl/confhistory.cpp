@@ -111,11 +111,15 @@ void sayVersion(const ConfVersion &version)
     if (const QString now = whereNow(version); !now.isEmpty())
         line += QStringLiteral("  ") + rendered(Message::tr("now: %1", {now}));
     say(line + u'\n');
-    for (const ConfAuthor &author : version.authors)
+    for (const ConfAuthor &author : version.authors) {
+        const char *text = author.reason.isEmpty()
+            ? QT_TRANSLATE_NOOP("Core", "activated by %1 on %2, %3")
+            : QT_TRANSLATE_NOOP("Core", "activated by %1 on %2, %3: %4");
         say(QStringLiteral("               ")
-            + rendered(Message::tr("activated by %1 on %2, %3: %4",
-                                   {author.user, author.host, localTime(author.at), author.reason}))
+            + rendered(
+                message(text, {author.user, author.host, localTime(author.at), author.reason}))
             + u'\n');
+    }
 }
 
 void sayText(const ConfVersions &versions)

@@ -176,7 +176,7 @@ void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nod
         VerdictState::Warning, "rule 2",
         QT_TRANSLATE_NOOP(
             "Core",
-            "the cluster uses another link; guests stay on %1, but users cannot reach them"),
+            "the cluster uses another link; services stay on %1, but users cannot reach them"),
         {nodes.first().text()});
 }
 

@@ -105,7 +105,7 @@ void judgeOwnWays(ReplicationView &view, const Side &a, const Side &b)
 {
     if (a.outOfSync().value > 0 && b.outOfSync().value > 0)
         judge(view, VerdictState::Bad,
-              QT_TRANSLATE_NOOP("Core", "copies have diverged: %1 changed on %2, %3 changed on %4"),
+              QT_TRANSLATE_NOOP("Core", "diverged: %1 changed on %2, %3 on %4"),
               {a.outOfSync(), a.node.text(), b.outOfSync(), b.node.text()});
     else
         judge(view, VerdictState::Bad,

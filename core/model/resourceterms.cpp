@@ -10,4 +10,17 @@ bool usesResourceTerms(const ClusterSnapshot &snapshot)
 {
     return kindOf(snapshot).words().haManager == u"Pacemaker";
 }
+
+Message armedText(const ClusterSnapshot &snapshot)
+{
+    return usesResourceTerms(snapshot) ? Message::tr("Maintenance mode is off")
+                                       : Message::tr("HA is armed");
+}
+
+Message disarmedText(const ClusterSnapshot &snapshot)
+{
+    return usesResourceTerms(snapshot)
+        ? Message::tr("Maintenance mode: resources will not fail over")
+        : Message::tr("HA is disarmed: guests will not fail over");
+}
 } // namespace Core

@@ -66,8 +66,7 @@ GuestFate predictRestart(const GuestRestart &restart, const SurvivorChecks &surv
     const ClusterKind &kind = kindOf(restart.snapshot);
     GuestFate placement = kind.recovery(restart.guest, restart.to, restart.snapshot);
     if (placement.fate == Fate::Restarts)
-        placement.why
-            = Message::tr("the cluster's rules allow the guest on %1", {restart.to.text()});
+        placement.why = Message::tr("the placement rules allow %1", {restart.to.text()});
     const GuestFate storage = kind.storage(restart);
     const GuestFate network = kind.network(restart);
 

@@ -199,9 +199,9 @@ Message currentVersionOf(const SavedVersion &version, const ClusterSnapshot &sna
         }))
         return Message::tr("none: the volume existed on %1 only", {version.node.text()});
     if (copy.origin == WriteOrigin::DiscardedSide && record.splitAt.isValid())
-        return Message::tr("data from %1 at the time of the split brain (%2)",
+        return Message::tr("data from %1, as of the split brain on %2",
                            {record.kept.text(), datedTime(record.splitAt)});
-    return Message::tr("data from %1 at the time of the repair (%2)",
+    return Message::tr("data from %1, as of the repair on %2",
                        {record.kept.text(), datedTime(record.savedAt)});
 }
 

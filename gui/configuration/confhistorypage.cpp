@@ -135,9 +135,14 @@ QString whereText(const Core::ConfVersion &version)
 QString whoText(const Core::ConfVersion &version)
 {
     QStringList lines;
-    for (const Core::ConfAuthor &author : version.authors)
-        lines << ConfHistoryPage::tr("%1 on %2, %3: %4")
-                     .arg(author.user, author.host, JournalText::when(author.at), author.reason);
+    for (const Core::ConfAuthor &author : version.authors) {
+        const QString when = JournalText::when(author.at);
+        if (author.reason.isEmpty())
+            lines << ConfHistoryPage::tr("%1 on %2, %3").arg(author.user, author.host, when);
+        else
+            lines << ConfHistoryPage::tr("%1 on %2, %3: %4")
+                         .arg(author.user, author.host, when, author.reason);
+    }
     return lines.isEmpty() ? ConfHistoryPage::tr("outside Binôme") : lines.join(u'\n');
 }
 } // namespace

@@ -113,11 +113,12 @@ InspectorFacts Trial::facts() const
         : state == Core::VerdictState::Warning ? tr("Not as predicted")
                                                : tr("As predicted");
     const QString what = Core::rendered(Core::sentenceOf(m_drill->prediction().failures));
-    facts.note = over ? tr("%1. The drill has ended.").arg(what)
-                      : tr("%1. Result expected at %2.").arg(what, Words::clock(m_drill->ends()));
+    facts.note = over
+        ? tr("Failure: %1. The drill has ended.").arg(what)
+        : tr("Failure: %1. Result expected at %2.").arg(what, Words::clock(m_drill->ends()));
     for (const Core::DrillGuest &guest : m_drill->guests())
         facts.facts << Fact{guest.prediction.name,
-                            Words::joined({predictionWords(guest), seenWords(guest, *m_drill)}),
+                            (predictionWords(guest) + u'\n' + seenWords(guest, *m_drill)).trimmed(),
                             over ? std::optional(toneOf(guest.state)) : std::nullopt};
     return facts;
 }

@@ -8,6 +8,7 @@
 #include "core/model/clusterkind.h"
 #include "core/model/health.h"
 #include "core/model/membership.h"
+#include "core/model/resourceterms.h"
 
 #include <algorithm>
 
@@ -156,6 +157,24 @@ bool isRecovered(const GuestView &guest)
         && guest.service->state != ServiceState::Failed;
 }
 
+const char *stopsWithoutFailover(const ClusterSnapshot &snapshot)
+{
+    if (usesResourceTerms(snapshot))
+        return QT_TRANSLATE_N_NOOP(
+            "Core", "%n resource(s) on %1 will stop immediately and will not fail over: %2");
+    return QT_TRANSLATE_N_NOOP(
+        "Core", "%n guest(s) on %1 will stop immediately and will not fail over: %2");
+}
+
+const char *stopsAndRestarts(const ClusterSnapshot &snapshot)
+{
+    if (usesResourceTerms(snapshot))
+        return QT_TRANSLATE_N_NOOP(
+            "Core", "%n resource(s) on %1 will stop immediately and restart on another node: %2");
+    return QT_TRANSLATE_N_NOOP(
+        "Core", "%n HA guest(s) on %1 will stop immediately and restart on another node: %2");
+}
+
 void reportStopping(ActionPlan &plan, const char *id, const char *text, const NodeName &node,
                     const QList<GuestView> &guests)
 {
@@ -184,15 +203,7 @@ void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
     expectRestart(plan, recovered, survivor);
     expectSideEffects(plan, survivor, snapshot);
     expectLoss(plan, lost);
-    reportStopping(
-        plan, "guests.lost",
-        QT_TRANSLATE_N_NOOP("Core",
-                            "%n guest(s) on %1 will stop immediately and will not fail over: %2"),
-        node, lost);
-    reportStopping(
-        plan, "guests.stop",
-        QT_TRANSLATE_N_NOOP(
-            "Core", "%n HA guest(s) on %1 will stop immediately and restart on another node: %2"),
-        node, recovered);
+    reportStopping(plan, "guests.lost", stopsWithoutFailover(snapshot), node, lost);
+    reportStopping(plan, "guests.stop", stopsAndRestarts(snapshot), node, recovered);
 }
 } // namespace Core

@@ -9,6 +9,7 @@
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
 #include "core/model/repairnotices.h"
+#include "core/model/resourceterms.h"
 
 #include <algorithm>
 
@@ -216,8 +217,7 @@ Message armed(const Verb &, const ClusterSnapshot &snapshot)
     const HaStatus *ha = haView(snapshot);
     if (!ha || !ha->managerAnswers)
         return Message::tr("no node reports whether HA is armed");
-    return ha->disarmed ? Message::tr("HA is disarmed: guests will not fail over")
-                        : Message::tr("HA is armed");
+    return ha->disarmed ? disarmedText(snapshot) : armedText(snapshot);
 }
 
 // What still needs a decision: the next thing to do after a repair.

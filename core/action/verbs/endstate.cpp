@@ -274,7 +274,7 @@ std::optional<Verdict> EndStatePredictor::failover(const EndState &end, const Ve
     if (const NodeName node = nodeThat(NodeChange::StopsServing); !node.isEmpty())
         return warning(Message::tr("No failover to %1", {node.text()}));
     if (m_verb.kind == VerbKind::DisarmHa)
-        return warning(Message::tr("HA is disarmed: guests will not fail over"));
+        return warning(disarmedText(m_snapshot));
     if (nodeMayReturn() || changesReplication() || changesHaRules() || m_changes.recovers
         || m_changes.othersUnpredicted || m_changes.failoverUnpredicted)
         return std::nullopt;

@@ -10,6 +10,7 @@
 #include "core/action/steps/verbtable.h"
 #include "core/model/clusterkind.h"
 #include "core/model/powerproof.h"
+#include "core/model/resourceterms.h"
 
 namespace Core
 {
@@ -197,12 +198,15 @@ void reportManaged(NodeOrder &order)
              Message::tr("Stopped without failover: %1", {namesOf(stranded)}), "rule 20");
     if (managed.isEmpty())
         return;
-    const QString names = namesOf(managed);
+    const char *text = usesResourceTerms(order.snapshot)
+        ? QT_TRANSLATE_NOOP("Core",
+                            "These resources will move to %2, some with an outage: %3. To review "
+                            "the moves first, put %1 into standby")
+        : QT_TRANSLATE_NOOP("Core",
+                            "These guests will move to %2, some with an outage: %3. To migrate "
+                            "them live, put %1 into maintenance first");
     warn(order.plan, "services.move",
-         Message::tr("These guests will move to %2, some with an outage: %3. To migrate them live, "
-                     "put %1 into maintenance first",
-                     {order.node().text(), order.stays.text(), names}),
-         "rule 11");
+         message(text, {order.node().text(), order.stays.text(), namesOf(managed)}), "rule 11");
 }
 
 void planFromWithin(NodeOrder &order)

@@ -5,6 +5,7 @@
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/olddatacheck.h"
+#include "core/model/resourceterms.h"
 
 namespace Core
 {
@@ -52,9 +53,7 @@ ActionPlan planArmed(const Verb &verb, const ClusterSnapshot &snapshot, const ch
                                    : Message::tr("Disarm HA for the cluster", {verb.node.text()}));
     plan.touches = {verb.node};
     if (isArmed(snapshot) == arms)
-        block(plan, "service.armed",
-              arms ? Message::tr("HA is armed")
-                   : Message::tr("HA is disarmed: guests will not fail over"));
+        block(plan, "service.armed", arms ? armedText(snapshot) : disarmedText(snapshot));
     if (!arms)
         warn(plan, "service.unprotected", message(missing), "rule 19");
     return plan;

@@ -245,7 +245,7 @@ FencingAnswer judgePacemakerFencing(const NodeName &victim, bool bmcDied, const 
             QT_TRANSLATE_NOOP("Core", "fencing is disabled: both nodes may run the same resource")};
     if (status.options.maintenance.value_or(false))
         return {VerdictState::Warning,
-                QT_TRANSLATE_NOOP("Core", "HA is disarmed: guests will not fail over")};
+                QT_TRANSLATE_NOOP("Core", "Maintenance mode: resources will not fail over")};
     if (lastFailedFencing(victim, status))
         return {VerdictState::Warning,
                 QT_TRANSLATE_NOOP("Core", "the last attempt to fence %2 failed")};

@@ -137,6 +137,8 @@ ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
                     QT_TRANSLATE_NOOP("Core",
                                       "Resource monitoring, fencing and failover are suspended "
                                       "until maintenance mode is turned off"));
+    plan.title
+        = arms ? Message::tr("Leave maintenance mode") : Message::tr("Enter maintenance mode");
     const NodeName by = pacemakerNode(snapshot);
     const PacemakerStatus *told = pacemakerOn(by, snapshot);
     if (!told)

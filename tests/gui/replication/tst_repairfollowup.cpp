@@ -80,8 +80,8 @@ void TstRepairFollowUp::showsTheDatesOfBothVersions()
     Assistant open(recordWithCopy(RepairStage::Finished, WriteOrigin::DiscardedSide));
     QVERIFY2(open.text().contains(u"from node2, saved on 2026-03-02 08:30:00"_s),
              qPrintable(open.text()));
-    QVERIFY(open.text().contains(
-        u"data from node1 at the time of the split brain (2026-03-01 12:00:00"_s));
+    QVERIFY(
+        open.text().contains(u"data from node1, as of the split brain on 2026-03-01 12:00:00"_s));
     QCOMPARE(open.button(u"restore/150"_s)->text(), u"Restore…"_s);
     open.button(u"restore/150"_s)->click();
     QCOMPARE(open.plan.verb.value().kind, VerbKind::RestoreCopy);

@@ -118,8 +118,7 @@ private slots:
         DrbdModel model;
         feed(model, SampleCluster::splitBrain());
         const QString state = details(model, 0, DrbdModel::State);
-        QVERIFY2(state.contains(
-                     u"copies have diverged: 1.0 GiB changed on node1, 2.0 GiB changed on node2"_s),
+        QVERIFY2(state.contains(u"diverged: 1.0 GiB changed on node1, 2.0 GiB on node2"_s),
                  qPrintable(state));
         QVERIFY2(!state.contains(u"behind"_s), qPrintable(state));
         QCOMPARE(tone(model, 0, DrbdModel::State), Tone::Bad);

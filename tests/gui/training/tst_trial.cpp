@@ -45,8 +45,7 @@ private slots:
         trial.follow(healthy(), at.addSecs(3600));
         QCOMPARE(eventsOf(wanted, 1), (QStringList{u"boot quorum"_s, u"heal lan:node1"_s}));
         QCOMPARE(trial.facts().badge, u"As predicted"_s);
-        QCOMPARE(trial.facts().facts.first().value,
-                 u"Predicted: no outage · Measured: no outage"_s);
+        QCOMPARE(trial.facts().facts.first().value, u"Predicted: no outage\nMeasured: no outage"_s);
         trial.follow(healthy(), at.addSecs(7200));
         QCOMPARE(wanted.size(), 2);
     }

@@ -189,7 +189,10 @@ void TstPacemaker::theWholeClusterIsLeftAloneAndWatchedAgain()
     verb.kind = VerbKind::DisarmHa;
     QCOMPARE(planVerb(verb, armed).steps.front().info.preview,
              u"crm_attribute --type crm_config --name maintenance-mode --update true"_s);
+    QCOMPARE(rendered(planVerb(verb, armed).title), u"Enter maintenance mode"_s);
     QVERIFY(planVerb(verb, disarmed).blocked());
+    QCOMPARE(rendered(planVerb(verb, disarmed).findings.front().text),
+             u"Maintenance mode: resources will not fail over"_s);
     verb.kind = VerbKind::ArmHa;
     QVERIFY(planVerb(verb, armed).blocked());
     QCOMPARE(planVerb(verb, disarmed).steps.front().info.preview,

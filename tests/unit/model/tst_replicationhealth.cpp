@@ -104,10 +104,8 @@ private slots:
                                      {Role::Secondary, DiskState::UpToDate, 6 * oneMebi});
         logOn(s, 1, line);
         QCOMPARE(healthOf(s).data.state, VerdictState::Bad);
-        QCOMPARE(
-            headline(s),
-            QStringLiteral(
-                "r1: copies have diverged: 12.0 MiB changed on node1, 6.0 MiB changed on node2"));
+        QCOMPARE(headline(s),
+                 QStringLiteral("r1: diverged: 12.0 MiB changed on node1, 6.0 MiB on node2"));
     }
 
     void generationsProveADivergence()
@@ -154,11 +152,10 @@ private slots:
         QStringList told;
         for (const Finding &finding : health.findings) {
             if (finding.id == QStringLiteral("health.data"))
-                told << rendered(finding.text).left(24);
+                told << rendered(finding.text).left(12);
         }
         QCOMPARE(told,
-                 QStringList({QStringLiteral("r1: copies have diverged"),
-                              QStringLiteral("r2: copies have diverged")}));
+                 QStringList({QStringLiteral("r1: diverged"), QStringLiteral("r2: diverged")}));
     }
 
     void resyncNamesTheSideBehind()
@@ -187,10 +184,8 @@ private slots:
         part(s, DrbdConnection::StandAlone, 1024 * 1024, 2048);
         const Verdict verdict = healthOf(s).data;
         QCOMPARE(verdict.state, VerdictState::Bad);
-        QCOMPARE(
-            rendered(verdict.headline, QLocale::c()),
-            QStringLiteral(
-                "r2: copies have diverged: 1.0 MiB changed on node1, 2.0 KiB changed on node2"));
+        QCOMPARE(rendered(verdict.headline, QLocale::c()),
+                 QStringLiteral("r2: diverged: 1.0 MiB changed on node1, 2.0 KiB on node2"));
     }
 
     void dualPrimaryApartIsBadEvenWithoutWrites()
