@@ -255,7 +255,7 @@ private slots:
         snapshot.machines[node(2)].drbdLog = SampleCluster::told(node(2), "drbd-log", log);
         const ClusterView view = viewOf(std::make_shared<Core::ClusterSnapshot>(snapshot));
         const auto verify = ReplicationFacts::lastVerify(view.replication[0], view);
-        QCOMPARE(verify.result, u"3.0 MiB differed"_s);
+        QCOMPARE(verify.result, u"3.0 MiB out of sync"_s);
         DrbdModel model;
         feed(model, snapshot);
         QCOMPARE(text(model, 0, DrbdModel::Verified), Words::ago(24h - 60s));

@@ -276,7 +276,7 @@ void TstCorosyncRecipes::whatDoesNotFitIsRefused_data()
               return withSecondLink(changed(ofPacemaker, {{from, to}}), wish, known(true));
           };
     row(link("version: 2", "version: 2\n\ttransport: udpu"),
-        "the transport udpu supports only one link, and changing the transport requires stopping "
+        "the udpu transport supports only one link, and changing the transport requires stopping "
         "both nodes");
     row(link("ring0_addr: 10.0.0.1", "# none"), "n1 has no address (ring0_addr) yet");
     row(link("\t\tname: n1\n", ""), "with several links each node needs a name");
