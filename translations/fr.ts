@@ -13884,6 +13884,7 @@
     </message>
     <message>
         <source>%1 is down or disconnected</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 est arrêté ou déconnecté</translation>
     </message>
     <message>
@@ -13940,6 +13941,7 @@
     </message>
     <message>
         <source>No node can be reached from this computer. The cluster may be down, or only the connection to it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucun nœud n’est joignable depuis cet ordinateur. La panne peut venir du cluster ou seulement de la connexion</translation>
     </message>
     <message>
@@ -13948,6 +13950,7 @@
     </message>
     <message>
         <source>The incident file is damaged</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Le fichier des incidents est endommagé</translation>
     </message>
     <message>
@@ -15177,6 +15180,150 @@
         <source>Enter maintenance mode</source>
         <translation>Activer le mode maintenance</translation>
     </message>
+    <message>
+        <source>list, annotate and export incidents</source>
+        <translation>lister, annoter et exporter les incidents</translation>
+    </message>
+    <message>
+        <source>list also reads the watcher and the nodes&apos; logs, unless --offline is given. ID is an ID from the list, or latest. export writes a report in the format that the suffix of FILE names. watcher sets the machine that runs binomectl watch, through which consoles share incidents, notes and acknowledgements.</source>
+        <translation>list consulte aussi le service de surveillance et les journaux des nœuds, sauf avec --offline. ID est un identifiant de la liste, ou latest. export écrit un rapport au format indiqué par l’extension de FILE. watcher désigne la machine qui exécute binomectl watch, par laquelle les consoles partagent les incidents, les notes et les acquittements.</translation>
+    </message>
+    <message>
+        <source>the note is empty</source>
+        <translation>la note est vide</translation>
+    </message>
+    <message>
+        <source>Note added to incident %1.</source>
+        <translation>Note ajoutée à l’incident %1.</translation>
+    </message>
+    <message>
+        <source>Incident %1 is acknowledged by %2.</source>
+        <translation>L’incident %1 est acquitté par %2.</translation>
+    </message>
+    <message>
+        <source>the format must be md, html or pdf; use it as the suffix of FILE, or with --format</source>
+        <translation>le format doit être md, html ou pdf&#xa0;; indiquez-le par l’extension de FILE ou avec --format</translation>
+    </message>
+    <message>
+        <source>Report saved to %1.</source>
+        <translation>Rapport enregistré dans %1.</translation>
+    </message>
+    <message>
+        <source>Incidents are no longer shared with a watcher.</source>
+        <translation>Les incidents ne sont plus partagés avec un service de surveillance.</translation>
+    </message>
+    <message>
+        <source>Incidents are now shared with the watcher on %1.</source>
+        <translation>Les incidents sont désormais partagés avec le service de surveillance de %1.</translation>
+    </message>
+    <message>
+        <source>unknown action %1</source>
+        <translation>action inconnue&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>wrong number of arguments for %1</source>
+        <translation>nombre d’arguments incorrect pour %1</translation>
+    </message>
+    <message>
+        <source>The cluster is unreachable, so recent incidents may be missing.</source>
+        <translation>Le cluster est injoignable&#xa0;: des incidents récents peuvent manquer.</translation>
+    </message>
+    <message>
+        <source>%1 (inferred)</source>
+        <translation>%1 (déduit)</translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation>terminé</translation>
+    </message>
+    <message>
+        <source>ongoing</source>
+        <translation>en cours</translation>
+    </message>
+    <message>
+        <source>planned</source>
+        <translation>planifié</translation>
+    </message>
+    <message>
+        <source>acknowledged</source>
+        <translation>acquitté</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nom</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Début</translation>
+    </message>
+    <message>
+        <source>End</source>
+        <translation>Fin</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Durée</translation>
+    </message>
+    <message>
+        <source>Data lost: unknown</source>
+        <translation>Perte de données&#xa0;: inconnue</translation>
+    </message>
+    <message>
+        <source>Data lost: yes</source>
+        <translation>Perte de données&#xa0;: oui</translation>
+    </message>
+    <message>
+        <source>Data lost: no</source>
+        <translation>Perte de données&#xa0;: non</translation>
+    </message>
+    <message>
+        <source>Acknowledged by %1</source>
+        <translation>Acquitté par %1</translation>
+    </message>
+    <message>
+        <source>No incidents have been recorded for this cluster.</source>
+        <translation>Aucun incident n’a été enregistré pour ce cluster.</translation>
+    </message>
+    <message>
+        <source>Incident</source>
+        <translation>Incident</translation>
+    </message>
+    <message>
+        <source>Downtime</source>
+        <translation>Interruptions de service</translation>
+    </message>
+    <message>
+        <source>The quorum server %1 is down or disconnected</source>
+        <translation>Le serveur de quorum %1 est arrêté ou déconnecté</translation>
+    </message>
+    <message>
+        <source>The monitoring computer could not reach any node. Either the cluster was down, or the connection to it</source>
+        <translation>L’ordinateur de surveillance n’a pu joindre aucun nœud. La panne vient soit du cluster, soit de la connexion</translation>
+    </message>
+    <message>
+        <source>The incident data is larger than %1</source>
+        <translation>Les données d’incidents dépassent %1</translation>
+    </message>
+    <message>
+        <source>The incident data comes from a newer version. Install the same version on the console and on the watcher</source>
+        <translation>Les données d’incidents proviennent d’une version plus récente. Installez la même version sur la console et sur la machine de surveillance</translation>
+    </message>
+    <message>
+        <source>The incident data is not valid</source>
+        <translation>Les données d’incidents ne sont pas valides</translation>
+    </message>
+    <message>
+        <source>The incident file is damaged, or was written by a newer version</source>
+        <translation>Le fichier des incidents est endommagé ou provient d’une version plus récente</translation>
+    </message>
+    <message>
+        <source>exit status %1 (%2)</source>
+        <translation>code de sortie %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Cannot exchange incidents with the watcher: %1</source>
+        <translation>Impossible d’échanger les incidents avec le service de surveillance&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -16042,6 +16189,18 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>%1 is not in a cluster. To set one up, enter the address of the second server. Nothing is modified yet.</source>
         <translation>%1 ne fait partie d’aucun cluster. Pour en créer un, saisissez l’adresse du second serveur. Rien n’est modifié pour l’instant.</translation>
+    </message>
+    <message>
+        <source>&amp;Watcher</source>
+        <translation>Sur&amp;veillance</translation>
+    </message>
+    <message>
+        <source>Optional: a machine below, or user@host:port</source>
+        <translation>Facultatif&#xa0;: une machine ci-dessous, ou utilisateur@hôte:port</translation>
+    </message>
+    <message>
+        <source>The machine that runs binomectl watch. Binôme reads its incidents, and shares notes and acknowledgements through it.</source>
+        <translation>La machine qui exécute binomectl watch. Binôme y lit les incidents et y partage les notes et les acquittements.</translation>
     </message>
 </context>
 <context>

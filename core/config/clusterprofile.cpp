@@ -155,6 +155,16 @@ void checkTogether(const QList<ProfileMachine> &machines, JsonObjectReader &read
     }
 }
 
+void checkWatcher(const ClusterProfile &profile, JsonObjectReader &reader)
+{
+    if (!profile.watcher.isEmpty() && !isJumpAddress(profile.watcher))
+        reader.fail(QStringLiteral("watcher"),
+                    Message::tr("“%1” is neither a machine nor user@host:port."));
+    if (!profile.watcherData.isEmpty() && !profile.watcherData.startsWith(u'/'))
+        reader.fail(QStringLiteral("watcherData"),
+                    Message::tr("“%1” must be empty or an absolute path."));
+}
+
 Expected<void> checkVersion(QJsonObject &object)
 {
     JsonObjectReader reader(object, {});
@@ -261,6 +271,9 @@ Expected<ClusterProfile> profileFromJson(const QByteArray &json)
     profile.ipmiFromWorkstation = reader.flag(QStringLiteral("ipmiFromWorkstation"), true);
     profile.role = UserRole(reader.word(QStringLiteral("role"), roles, 0));
     profile.acceptedRisks = reader.texts(QStringLiteral("acceptedRisks"));
+    profile.watcher = reader.text(QStringLiteral("watcher"), {});
+    profile.watcherData = reader.text(QStringLiteral("watcherData"), {});
+    checkWatcher(profile, reader);
     const Expected<QList<ProfileMachine>> machines
         = machinesFrom(reader.requiredArray(QStringLiteral("machines")));
     if (machines)
@@ -287,6 +300,10 @@ QByteArray toJson(const ClusterProfile &profile)
         object[QStringLiteral("role")] = roles.at(int(profile.role));
     if (!profile.acceptedRisks.isEmpty())
         object[QStringLiteral("acceptedRisks")] = QJsonArray::fromStringList(profile.acceptedRisks);
+    if (!profile.watcher.isEmpty())
+        object[QStringLiteral("watcher")] = profile.watcher;
+    if (!profile.watcherData.isEmpty())
+        object[QStringLiteral("watcherData")] = profile.watcherData;
     object[QStringLiteral("machines")] = machines;
     return QJsonDocument(object).toJson();
 }

@@ -45,6 +45,9 @@ struct ClusterProfile {
     UserRole role = UserRole::Viewer; // until somebody chooses
     QJsonObject unknown;
     QStringList acceptedRisks = {}; // ids of the design risks that the user has accepted
+    // The machine that runs `binomectl watch`: the name of one of `machines`, or "user@host:port".
+    QString watcher = {};
+    QString watcherData = {}; // its BINOME_DATA; empty: that of the systemd service
     friend bool operator==(const ClusterProfile &, const ClusterProfile &) = default;
 };
 

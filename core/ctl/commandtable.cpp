@@ -8,6 +8,7 @@
 #include "core/ctl/check.h"
 #include "core/ctl/conf.h"
 #include "core/ctl/formats.h"
+#include "core/ctl/incidents.h"
 #include "core/ctl/journal.h"
 #include "core/ctl/lint.h"
 #include "core/ctl/parse.h"
@@ -187,6 +188,17 @@ constexpr std::array commands{
             "--force proceeds even if the operation is not recommended. --finish resumes an "
             "interrupted repair. --acknowledge clears the warning about writes that DRBD "
             "discarded. --leave-copies is the default.")},
+    Subcommand{
+        "incidents", runIncidents, QT_TRANSLATE_NOOP("Core", "list, annotate and export incidents"),
+        "incidents CLUSTER [list] [--offline] [--json] | CLUSTER show ID [--json] | CLUSTER note "
+        "ID TEXT | CLUSTER acknowledge ID [TEXT] | CLUSTER export ID FILE [--format md|html|pdf] | "
+        "CLUSTER watcher MACHINE|none [--data FOLDER] [--host-key FINGERPRINT]",
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "list also reads the watcher and the nodes' logs, unless --offline is given. ID is an "
+            "ID from the list, or latest. export writes a report in the format that the suffix of "
+            "FILE names. watcher sets the machine that runs binomectl watch, through which "
+            "consoles share incidents, notes and acknowledgements.")},
     Subcommand{"journal", runJournal,
                QT_TRANSLATE_NOOP("Core", "show this computer's audit log for a cluster"),
                "journal CLUSTER [--json]",

@@ -8,14 +8,15 @@
 
 namespace Ctl
 {
+using namespace Core;
+
 namespace
 {
-using namespace Core;
 using namespace std::chrono_literals;
 
 constexpr auto lookEvery = 50ms;
+} // namespace
 
-// A script has nobody to ask, so passwords must be in the keychain.
 void declineQuestions(Session &session, const QStringList &hostKeys)
 {
     QObject::connect(&session, &Session::hostKeyAsked, &session,
@@ -35,7 +36,6 @@ void declineQuestions(Session &session, const QStringList &hostKeys)
             session.answerSecret(asked.id, std::nullopt, false);
         });
 }
-} // namespace
 
 bool acceptsHostKey(const HostKeyQuestion &question, const QStringList &fingerprints)
 {

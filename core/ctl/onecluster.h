@@ -15,6 +15,10 @@ namespace Ctl
 // Whether the key has one of these SHA-256 fingerprints. If not, its own is printed.
 bool acceptsHostKey(const Core::HostKeyQuestion &question, const QStringList &fingerprints);
 
+// A script has nobody to ask, so passwords must be in the keychain. `hostKeys`: fingerprints of
+// unknown host keys to accept.
+void declineQuestions(Core::Session &session, const QStringList &hostKeys);
+
 // For a command that does not contact the BMCs, so that their passwords are not asked for.
 Core::ClusterProfile withoutBmcs(Core::ClusterProfile profile);
 

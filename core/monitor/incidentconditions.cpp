@@ -64,7 +64,8 @@ void addQuorumServerCondition(Conditions &conditions, const ClusterSnapshot &sna
         condition.cause.text = Message::tr(
             "The quorum service stopped, or the nodes lost their connection to the quorum server");
     } else {
-        condition.cause.text = Message::tr("%1 is down or disconnected", {silent.text()});
+        condition.cause.text
+            = Message::tr("The quorum server %1 is down or disconnected", {silent.text()});
         condition.cause.detail = CauseDetail::Specific;
     }
     for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum))
@@ -89,6 +90,14 @@ QString resourceNamesOf(const QList<Apart> &resources)
         names << apart.resource.text();
     names.removeDuplicates(); // each volume of a resource is listed
     return names.join(u", "_s);
+}
+
+bool hasChangedOnBothSides(const Apart &apart)
+{
+    return std::ranges::count_if(
+               apart.sides,
+               [](const ApartSide &side) { return side.changed.value_or(Bytes()) > Bytes(); })
+        > 1;
 }
 
 Message divergedAmounts(const QList<Apart> &split)
@@ -117,7 +126,8 @@ void addReplicationConditions(Conditions &conditions, const ClusterView &view)
             .subject = resourceNamesOf(split),
             .cause = {Message::tr("Both nodes changed the data while replication was interrupted"),
                       causeEvidenceFrom(split.first().reason, split.first().evidence)},
-            .dataAtRisk = divergedAmounts(split)};
+            .dataAtRisk = divergedAmounts(split),
+            .losesData = std::ranges::any_of(split, hasChangedOnBothSides)};
     IncidentCondition lost{.type = IncidentType::ReplicationLost,
                            .severity = VerdictState::Warning,
                            .delay = drbdReconnectsWithin,
@@ -210,8 +220,9 @@ void addUnreachableCondition(Conditions &conditions, const ClusterSnapshot &snap
         .type = IncidentType::ClusterUnreachable,
         .severity = VerdictState::Warning,
         .delay = sshReconnectsWithin,
-        .cause = {Message::tr("No node can be reached from this computer. The cluster may be down, "
-                              "or only the connection to it")}};
+        .cause
+        = {Message::tr("The monitoring computer could not reach any node. Either the cluster "
+                       "was down, or the connection to it")}};
     for (const Machine &node : snapshot.machines) {
         if (node.kind != MachineKind::Node)
             continue;

@@ -39,6 +39,7 @@ struct IncidentCondition {
     bool mayBeSideEffect = false; // of a lost node, or of maintenance
     int guest = 0;
     Message dataAtRisk = {};
+    bool losesData = false; // however it is resolved
 };
 
 // What earlier snapshots add.

@@ -25,7 +25,8 @@ const QString fileMarker = u"file"_s;
 // Sqlite::openOrBegin() sets a file aside if preparing it fails with this code.
 tl::unexpected<Error> unusableIncidentFile()
 {
-    return failure(ErrorKind::Storage, Message::tr("The incident file is damaged"),
+    return failure(ErrorKind::Storage,
+                   Message::tr("The incident file is damaged, or was written by a newer version"),
                    u"11"_s); // SQLITE_CORRUPT
 }
 
@@ -35,9 +36,9 @@ qint64 endMsOf(const IncidentRecord &record)
 }
 } // namespace
 
-IncidentFile::IncidentFile(QString path, QString historyFile)
+IncidentFile::IncidentFile(QString path, QString historyFile, Access access)
     : m_sqlite(std::move(path), QT_TRANSLATE_NOOP("Core", "Cannot store incidents: %1")),
-      m_historyFile(std::move(historyFile))
+      m_historyFile(std::move(historyFile)), m_access(access)
 {
 }
 
@@ -58,8 +59,10 @@ Expected<void> IncidentFile::open()
 {
     if (m_sqlite.isOpen())
         return {};
-    const Expected<void> opened
-        = m_sqlite.openOrBegin(u"QSQLITE_BUSY_TIMEOUT=5000"_s, [this] { return prepare(); });
+    const QString options = u"QSQLITE_BUSY_TIMEOUT=5000"_s;
+    if (m_access == Access::ExistingOnly)
+        return m_sqlite.open(options).and_then([this] { return prepare(); });
+    const Expected<void> opened = m_sqlite.openOrBegin(options, [this] { return prepare(); });
     if (!m_sqlite.putAsideAs().isEmpty())
         m_setAsideAs = m_sqlite.putAsideAs();
     return opened;
@@ -183,5 +186,12 @@ Expected<IncidentBatch> IncidentFile::read(const IncidentCursor &after, int limi
             })
             .map([&batch] { return batch; });
     });
+}
+
+Message setAsideMessage(const QString &newName)
+{
+    return Message::tr(
+        "The incident file was damaged or written by a newer version. It was renamed to %1",
+        {newName});
 }
 } // namespace Core

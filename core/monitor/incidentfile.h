@@ -30,8 +30,12 @@ struct IncidentBatch {
 class IncidentFile
 {
 public:
+    enum class Access : quint8 {
+        Owner,
+        ExistingOnly // for root on a service's file: a new one would have the wrong owner
+    };
     // A new file imports the incidents that earlier releases stored in `historyFile`.
-    explicit IncidentFile(QString path, QString historyFile = {});
+    explicit IncidentFile(QString path, QString historyFile = {}, Access access = Access::Owner);
 
     // All or nothing. Each change is applied to the record as it is in the file.
     Expected<void> write(const QList<IncidentChange> &changes, const IncidentMarkers &markers = {});
@@ -52,8 +56,11 @@ private:
 
     Sqlite m_sqlite;
     const QString m_historyFile;
+    const Access m_access;
     QString m_setAsideAs;
     QList<IncidentRecord> m_salvaged;
     bool m_foundDamage = false; // while the file was open
 };
+
+Message setAsideMessage(const QString &newName);
 } // namespace Core

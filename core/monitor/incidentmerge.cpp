@@ -192,7 +192,9 @@ IncidentRecord completed(IncidentRecord record, const IncidentRecord &other)
 
 void takeCause(IncidentRecord &record, const IncidentRecord &other)
 {
-    if (other.type != record.type || other.cause.isEmpty() || record.planned)
+    // A single log line only shows that the node vanished, and its BMC may have told us more.
+    const bool isBetter = record.cause.isEmpty() || other.causeEvidence.size() > 1;
+    if (other.type != record.type || other.cause.isEmpty() || record.planned || !isBetter)
         return;
     record.cause = other.cause;
     record.causeEvidence = other.causeEvidence;

@@ -112,9 +112,7 @@ void IncidentStore::Private::finishSync(const IncidentSync &result)
         queued = writes;
         newProblem = result.written ? result.batch.error().what : result.written.error().what;
     } else if (!result.setAsideAs.isEmpty()) {
-        newProblem = Message::tr(
-            "The incident file was damaged or written by a newer version. It was renamed to %1",
-            {result.setAsideAs});
+        newProblem = setAsideMessage(result.setAsideAs);
     }
     bool hasChanged = result.batch && takeBatch(*result.batch);
     if (newProblem != problem) {

@@ -23,7 +23,8 @@ public:
     ~IncidentStore() override; // waits for pending writes
 
     // Reads the file, emits loaded(), then stores every change and follows other writers. A new
-    // file imports the incidents that earlier releases stored in `historyFile`.
+    // file imports the incidents that earlier releases stored in `historyFile`. Only the first
+    // call has an effect.
     void open(const QString &file, const QString &historyFile = {});
     bool isLoading() const; // between open() and loaded()
     Message storageProblem() const; // a failing write, or a file that was set aside; else empty

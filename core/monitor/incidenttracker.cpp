@@ -27,6 +27,7 @@ constexpr qint64 completedFor = 600; // an action may end after its incident
 constexpr qint64 awaitsGuestsFor = 86'400;
 constexpr qint64 auditLogInterval = 5;
 constexpr qint64 auditLogPatienceMs = 1000;
+constexpr qsizetype predictionsKept = 8;
 
 const QString wasReadyMarker = u"failover-was-ready"_s;
 
@@ -82,6 +83,25 @@ void IncidentTracker::takeSnapshot()
     evaluate();
 }
 
+void IncidentTracker::keepPredictions(const QDateTime &now)
+{
+    const QList<Prediction> &failures = m_sources.view.health.failures;
+    if (m_predictions.isEmpty() || m_predictions.last().failures != failures)
+        m_predictions << TimedPredictions{now, failures};
+    if (m_predictions.size() > predictionsKept)
+        m_predictions.removeFirst();
+}
+
+// The survivor may report the first effects of a failure, such as a lost DRBD peer, while the dead
+// node still counts as reachable. Predictions from that time already contain the failure.
+QList<Prediction> IncidentTracker::predictionsBefore(const QDateTime &time) const
+{
+    const auto latest
+        = std::find_if(m_predictions.crbegin(), m_predictions.crend(),
+                       [&time](const TimedPredictions &one) { return one.since <= time; });
+    return latest == m_predictions.crend() ? QList<Prediction>() : latest->failures;
+}
+
 QList<IncidentCondition> IncidentTracker::currentConditions(const QDateTime &now)
 {
     const ClusterView &view = m_sources.view;
@@ -102,6 +122,7 @@ QList<IncidentCondition> IncidentTracker::currentConditions(const QDateTime &now
     if (!isIntact)
         return conditions;
     m_intact = view;
+    keepPredictions(now);
     m_separatedAt = {};
     if (std::ranges::all_of(conditions, [this](const IncidentCondition &one) {
             return one.type == IncidentType::FailoverNotReady
@@ -226,7 +247,7 @@ void IncidentTracker::open(const IncidentCondition &condition, const QDateTime &
         ? incidentTopologyOf(m_healthy, std::min(m_healthyAt, from))
         : IncidentTopology();
     TrackedIncident &incident
-        = m_incidents.emplace_back(condition, from, moment, m_intact.health.failures, before);
+        = m_incidents.emplace_back(condition, from, moment, predictionsBefore(from), before);
     incident.followOutages(m_outages.all(), moment);
     if (!m_healthy.snapshot)
         incident.inferOutages(moment.view);

@@ -42,6 +42,13 @@ public:
 private:
     using ConditionKey = std::pair<IncidentType, QString>;
 
+    struct TimedPredictions {
+        QDateTime since;
+        QList<Prediction> failures;
+    };
+
+    void keepPredictions(const QDateTime &now);
+    QList<Prediction> predictionsBefore(const QDateTime &time) const;
     QList<IncidentCondition> currentConditions(const QDateTime &now);
     void continueStoredIncidents(const QList<IncidentCondition> &conditions);
     TrackedIncident *incidentFor(const IncidentCondition &condition, const TrackedMoment &moment);
@@ -69,6 +76,7 @@ private:
     ClusterView m_intact; // the latest in which all nodes were reachable members
     ClusterView m_healthy; // the latest of those without any condition
     QDateTime m_healthyAt;
+    QList<TimedPredictions> m_predictions; // of the latest intact views, oldest first
     QDateTime m_separatedAt;
 
     QPointer<Journal> m_journal;

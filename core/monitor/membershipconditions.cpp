@@ -88,7 +88,7 @@ private:
         condition.severity = VerdictState::Bad;
         condition.cause.text = Message::tr("%1. %2 could not fence it",
                                            {MessageList{condition.cause.text}, m_peer.name.text()});
-        if (fencing.state != VerdictState::Ok)
+        if (fencing.state > VerdictState::Ok)
             condition.cause.evidence << CauseEvidence{
                 sentenceOf(fencing), fencing.evidence.value(0), m_node.name.text()};
         return condition;

@@ -159,8 +159,19 @@ void TrackedIncident::observe(const IncidentCondition &condition, const TrackedM
     }
     m_nodeWasUnreachable
         = m_nodeWasUnreachable || !answers(machineOf(snapshot, NodeName(m_record.subject)));
-    if (m_record.dataLossDetail.isEmpty())
-        m_record.dataLossDetail = condition.dataAtRisk;
+    noteDataAtRisk(condition);
+}
+
+void TrackedIncident::noteDataAtRisk(const IncidentCondition &condition)
+{
+    if (condition.dataAtRisk.isEmpty())
+        return;
+    m_dataAtRisk = condition.dataAtRisk;
+    const bool becomesCertain = condition.losesData && m_record.dataLoss != DataLoss::Some;
+    if (becomesCertain)
+        m_record.dataLoss = DataLoss::Some;
+    if (becomesCertain || m_record.dataLossDetail.isEmpty())
+        m_record.dataLossDetail = m_dataAtRisk;
 }
 
 void TrackedIncident::interrupt()
@@ -219,9 +230,9 @@ void TrackedIncident::finish(const QDateTime &until, const TrackedMoment &moment
     m_record.until = std::max(until, m_record.from); // the clock may have been set back
     m_record.after = incidentTopologyOf(moment.view, moment.now);
     m_predictions.clear();
-    if (m_record.type == IncidentType::SplitBrain)
-        m_record.dataLoss = DataLoss::Some;
-    const bool mayLoseData = m_record.type == IncidentType::GuestRunsTwice
+    if (!m_dataAtRisk.isEmpty())
+        m_record.dataLossDetail = m_dataAtRisk;
+    const bool mayLoseData = !m_record.dataLossDetail.isEmpty()
         || m_record.type == IncidentType::ClusterUnreachable || !m_restartsWithCurrentData;
     if (m_record.dataLoss == DataLoss::Unknown && sawEverything && !mayLoseData)
         m_record.dataLoss = DataLoss::None;

@@ -57,6 +57,7 @@ private:
 
     void setCause(const IncidentCondition &condition, const TrackedMoment &moment);
     void noteAffectedNodes(const IncidentCondition &condition, const ClusterSnapshot &snapshot);
+    void noteDataAtRisk(const IncidentCondition &condition);
     bool concerns(const Event &event) const;
     bool caused(const GuestOutage &outage) const;
     void addOutage(const GuestOutage &outage, const TrackedMoment &moment);
@@ -76,6 +77,7 @@ private:
     QSet<QString> m_affectedNodes;
     QList<Prediction> m_predictions;
     bool m_restartsWithCurrentData = true; // as predicted for every guest that went down
+    Message m_dataAtRisk; // the latest; it changes too often to be stored each time
     QSet<QString> m_down; // guests with an ongoing outage
     QSet<QString> m_unobserved; // those of them that may have started unnoticed
 };

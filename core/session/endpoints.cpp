@@ -53,4 +53,13 @@ SshEndpoint endpointOf(const ProfileMachine &machine, const ClusterProfile &prof
 {
     return chained(machine, profile, {});
 }
+
+SshEndpoint watcherEndpointOf(const ClusterProfile &profile)
+{
+    if (const ProfileMachine *named = machineCalled(profile.machines, profile.watcher))
+        return endpointOf(*named, profile);
+    ProfileMachine first = profile.machines.value(0);
+    first.legacyAlgorithms = false; // an old node is no reason to weaken this connection
+    return writtenEndpoint(profile.watcher, first);
+}
 } // namespace Core

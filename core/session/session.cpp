@@ -16,6 +16,7 @@
 #include "core/session/incidentlogreader.h"
 #include "core/session/incidentrecordings.h"
 #include "core/session/profileparts.h"
+#include "core/session/watcherlink.h"
 #include "core/stack/stacks.h"
 
 namespace Core
@@ -208,9 +209,28 @@ void Session::record()
     });
 }
 
-void Session::keepIncidents()
+IncidentStore &Session::storedIncidents()
 {
     m_monitor.incidents().open(incidentsPath(m_profile.name), historyPath(m_profile.name));
+    return m_monitor.incidents();
+}
+
+const WatcherLink *Session::shareIncidents()
+{
+    if (m_watcherLink || m_profile.watcher.isEmpty())
+        return m_watcherLink.get();
+    const SshEndpoint endpoint = watcherEndpointOf(m_profile);
+    auto transport = std::make_unique<SshSession>(endpoint);
+    m_prompts.listenTo(*transport);
+    m_watcherLink = std::make_unique<WatcherLink>(
+        std::move(transport), exchangeCommand(m_profile, endpoint.user), storedIncidents());
+    connect(m_watcherLink.get(), &WatcherLink::failed, this, &Session::historyFailed);
+    return m_watcherLink.get();
+}
+
+void Session::keepIncidents()
+{
+    storedIncidents();
     m_monitor.followAuditLog(m_journal, m_profile.name);
     logReader().follow();
 }
@@ -240,6 +260,7 @@ IncidentLogReader &Session::logReader()
 void Session::keepHistory(HistoryPriority priority)
 {
     keepIncidents();
+    shareIncidents();
     m_historyKeeper.reset();
     m_historyKeeper = std::make_unique<HistoryKeeper>(
         historyPath(m_profile.name), priority, HistoryKeeper::Sources{m_store, m_clock, m_monitor});

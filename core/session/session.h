@@ -20,6 +20,7 @@
 namespace Core
 {
 class IncidentLogReader;
+class WatcherLink;
 
 QString journalPath(); // of this workstation's user
 QString historyPath(const QString &cluster); // events, states and graphs
@@ -59,7 +60,9 @@ public:
     // For a one-shot command: rebuilds them now, then calls `done` with an error for each node
     // whose logs could not be read.
     void readLogs(std::function<void(const QList<Error> &)> done);
-    // The same, and also its events and graphs.
+    // Exchanges incidents with the profile's watcher from now on. Null if it names none.
+    const WatcherLink *shareIncidents();
+    // keepIncidents() and shareIncidents(), and also restores and stores events and graphs.
     void keepHistory(HistoryPriority priority = HistoryPriority::Foreground);
     // For a one-shot command: gives the monitor the stored history without writing to the file,
     // then calls `done`. A file that cannot be read is reported by historyFailed().
@@ -101,6 +104,7 @@ signals:
 
 private:
     ActionSetup actionSetup();
+    IncidentStore &storedIncidents();
     IncidentLogReader &logReader();
     void follow(const ActionRunPtr &run);
 
@@ -124,5 +128,6 @@ private:
     ActionRunner m_actions{m_reach, actionSetup()}; // before everything it uses is gone, it is
     ActionTraces m_traces{m_actions, m_store, m_clock};
     std::unique_ptr<IncidentLogReader> m_logReader;
+    std::unique_ptr<WatcherLink> m_watcherLink;
 };
 } // namespace Core

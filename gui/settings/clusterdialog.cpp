@@ -55,7 +55,7 @@ QString missing(const QString &key)
 ClusterDialog::ClusterDialog(QWidget *parent)
     : QDialog(parent), m_pages(new QStackedWidget), m_title(new QLabel),
       m_intro(wrapped(QStringLiteral("muted"))), m_form(new MachineForm), m_waiting(wrapped({})),
-      m_name(new QLineEdit), m_role(new QComboBox), m_ipmi(new QCheckBox),
+      m_name(new QLineEdit), m_role(new QComboBox), m_watcher(new QLineEdit), m_ipmi(new QCheckBox),
       m_table(new MachineTable), m_notes(wrapped(QStringLiteral("muted"))),
       m_error(wrapped(QStringLiteral("errorText"))), m_next(new QPushButton)
 {
@@ -98,9 +98,13 @@ QWidget *ClusterDialog::reviewPage()
     fields->addWidget(m_name, 0, 1);
     fields->addWidget(labelFor(m_role, [] { return tr("My r&ole"); }), 1, 0);
     fields->addWidget(m_role, 1, 1);
-    fields->addWidget(m_ipmi, 2, 1);
+    m_watcher->setObjectName(QStringLiteral("watcher"));
+    fields->addWidget(labelFor(m_watcher, [] { return tr("&Watcher"); }), 2, 0);
+    fields->addWidget(m_watcher, 2, 1);
+    fields->addWidget(m_ipmi, 3, 1);
     page->setLayout(inColumn({fields, {m_table, 1}, m_notes}, 12));
     connect(m_name, &QLineEdit::textChanged, this, &ClusterDialog::updateButtons);
+    connect(m_watcher, &QLineEdit::textChanged, this, &ClusterDialog::updateButtons);
     connect(m_table, &QTableWidget::itemChanged, this, &ClusterDialog::updateButtons);
     return page;
 }
@@ -144,6 +148,7 @@ void ClusterDialog::showProfile(const Core::ClusterProfile &profile)
     m_proposal = profile;
     m_name->setText(profile.name);
     m_role->setCurrentIndex(int(profile.role));
+    m_watcher->setText(profile.watcher);
     m_ipmi->setChecked(profile.ipmiFromWorkstation);
     m_table->setMachines(profile.machines);
     showPage(Review);
@@ -178,6 +183,7 @@ Core::ClusterProfile ClusterDialog::profile() const
     Core::ClusterProfile profile = m_proposal;
     profile.name = m_name->text().trimmed();
     profile.role = Core::UserRole(m_role->currentIndex());
+    profile.watcher = m_watcher->text().trimmed();
     profile.ipmiFromWorkstation = m_ipmi->isChecked();
     profile.machines = m_table->machines();
     return profile;
@@ -238,6 +244,7 @@ QString ClusterDialog::fault() const
     Core::ClusterProfile profile = this->profile();
     if (first) { // only what was typed can be wrong yet
         profile.name = QStringLiteral("new");
+        profile.watcher.clear();
         profile.machines = {m_form->machine()};
         profile.machines[0].name = Core::NodeName(profile.name);
     }
@@ -246,7 +253,8 @@ QString ClusterDialog::fault() const
         return {};
     const bool named = fault->machine >= 0;
     const Core::ProfileMachine machine = profile.machines.value(fault->machine);
-    const QString text = named ? typed(machine, fault->key) : profile.name;
+    const QString ofCluster = fault->key == u"watcher" ? profile.watcher : profile.name;
+    const QString text = named ? typed(machine, fault->key) : ofCluster;
     fault->why.args = {text};
     const QString why = text.isEmpty() ? missing(fault->key) : rendered(fault->why, locale());
     return named && !first ? tr("%1: %2").arg(machine.name.text(), why) : why;
@@ -302,6 +310,10 @@ void ClusterDialog::retranslate()
     m_role->setItemText(0, tr("Read-only: cannot run actions"));
     m_role->setItemText(1, tr("Operator: can run actions"));
     m_role->setItemText(2, tr("Administrator: can also override a blocker, with a reason"));
+    m_watcher->setPlaceholderText(tr("Optional: a machine below, or user@host:port"));
+    m_watcher->setToolTip(
+        tr("The machine that runs binomectl watch. Binôme reads its incidents, and "
+           "shares notes and acknowledgements through it."));
     m_ipmi->setText(tr("Query the &BMCs from this computer"));
     m_ipmi->setToolTip(tr("Turn this off if this computer cannot reach the BMC network. The nodes "
                           "will query the BMCs instead."));

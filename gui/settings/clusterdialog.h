@@ -66,6 +66,7 @@ private:
     QLabel *m_waiting;
     QLineEdit *m_name;
     QComboBox *m_role;
+    QLineEdit *m_watcher;
     QCheckBox *m_ipmi;
     MachineTable *m_table;
     QLabel *m_notes;

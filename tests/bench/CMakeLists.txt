@@ -13,6 +13,10 @@ add_executable(bench_history history.cpp)
 target_include_directories(bench_history PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(bench_history PRIVATE binome_core)
 
+add_executable(bench_incidents incidents.cpp)
+target_include_directories(bench_incidents PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(bench_incidents PRIVATE binome_core)
+
 add_executable(bench_replay replay.cpp)
 target_include_directories(bench_replay PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(bench_replay PRIVATE binome_core)

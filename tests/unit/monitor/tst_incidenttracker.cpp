@@ -173,6 +173,22 @@ private slots:
         QVERIFY(!cluster.monitor.resolvedIncident());
     }
 
+    void dataIsLostOnlyIfReplicationFailedBeforeTheNode()
+    {
+        for (const auto &[lastSignOfLife, loss] :
+             {std::pair(9, DataLoss::None), std::pair(11, DataLoss::Some)}) {
+            TrackedCluster cluster;
+            cluster.show(proven(), 10);
+            ClusterSnapshot s = proven();
+            drbd(s, 2, 1).peers = drbd(s, 2, 2).peers
+                = {{node(1), DrbdConnection::WFConnection, Role::Unknown, DiskState::DUnknown, {}}};
+            cluster.show(s, 2);
+            cluster.show(withLostNode(1, lastSignOfLife), 20);
+            cluster.show(proven());
+            QCOMPARE(cluster.latest().dataLoss, loss);
+        }
+    }
+
     void failuresSecondsApartAreSeparateIncidents()
     {
         TrackedCluster cluster;

@@ -1,0 +1,187 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/incidenttext.h"
+
+#include "core/base/messagejson.h"
+#include "core/monitor/incidentjson.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+
+namespace Ctl
+{
+namespace
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+QString incidentTime(const QDateTime &time, TimeBasis basis = TimeBasis::Measured)
+{
+    const QString text = time.toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss"_s);
+    return basis == TimeBasis::Inferred ? rendered(Message::tr("%1 (inferred)", {text})) : text;
+}
+
+QString incidentDuration(const QDateTime &from, const QDateTime &until)
+{
+    return durationText(std::chrono::milliseconds(from.msecsTo(until)));
+}
+
+QString incidentStatus(const IncidentRecord &record)
+{
+    QStringList words{rendered(record.until.isValid() ? Message::tr("ended")
+                                                      : Message::tr("ongoing"))};
+    if (record.planned)
+        words << rendered(Message::tr("planned"));
+    if (record.acknowledgement)
+        words << rendered(Message::tr("acknowledged"));
+    return words.join(u", "_s);
+}
+
+QString alignedRows(const QList<QStringList> &rows, const QString &indent = {})
+{
+    QList<qsizetype> widths(rows.value(0).size());
+    for (const QStringList &row : rows) {
+        for (qsizetype i = 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], row[i].size());
+    }
+    QString text;
+    for (const QStringList &row : rows) {
+        QString line;
+        for (qsizetype i = 0; i < row.size(); ++i)
+            line += row[i].leftJustified(widths[i] + 2);
+        text += indent + line.trimmed() + u'\n';
+    }
+    return text;
+}
+
+// Every line gets the prefix, so that text from a node cannot pass for our own output.
+QString prefixedLines(const QString &text, const QString &prefix)
+{
+    return text.isEmpty() ? QString() : prefix + text.split(u'\n').join(u'\n' + prefix) + u'\n';
+}
+
+QString incidentEntriesText(const QList<TimelineEntry> &entries)
+{
+    QString text;
+    for (const TimelineEntry &entry : entries) {
+        const QString person
+            = entry.actor == Actor::Person && !entry.source.isEmpty() ? entry.source + u": "_s : QString();
+        text += u"  "_s + incidentTime(entry.at, entry.basis) + u"  "_s + person
+            + rendered(entry.text) + u'\n' + prefixedLines(entry.quote, u"      > "_s);
+        for (const QString &command : entry.commands)
+            text += prefixedLines(command, u"      $ "_s);
+    }
+    return text;
+}
+
+QString incidentOutagesText(const IncidentRecord &record)
+{
+    if (record.outages.isEmpty())
+        return {};
+    QList<QStringList> rows{{rendered(Message::tr("Name")), rendered(Message::tr("Start")),
+                             rendered(Message::tr("End")), rendered(Message::tr("Duration")),
+                             rendered(Message::tr("Predicted"))}};
+    const QString noEnd
+        = rendered(record.until.isValid() ? Message::tr("unknown") : Message::tr("ongoing"));
+    for (const IncidentOutage &outage : record.outages) {
+        const bool ended = outage.until.isValid();
+        rows << QStringList{outage.guest, incidentTime(outage.from, outage.fromBasis),
+                            ended ? incidentTime(outage.until, outage.untilBasis) : noEnd,
+                            ended ? incidentDuration(outage.from, outage.until) : u"-"_s,
+                            outage.predicted ? durationText(*outage.predicted) : u"-"_s};
+    }
+    return alignedRows(rows, u"  "_s);
+}
+
+QString incidentDataLossText(const IncidentRecord &record)
+{
+    Message loss = Message::tr("Data lost: unknown");
+    if (record.dataLoss != DataLoss::Unknown)
+        loss = record.dataLoss == DataLoss::Some ? Message::tr("Data lost: yes")
+                                                 : Message::tr("Data lost: no");
+    return rendered(loss) + u'\n' + prefixedLines(rendered(record.dataLossDetail), u"  "_s);
+}
+
+QString incidentNotesText(const IncidentRecord &record)
+{
+    const auto noteText = [](const IncidentNote &note, const QString &heading) {
+        return u"  "_s + incidentTime(note.at) + u"  "_s + heading + u'\n'
+            + prefixedLines(note.text, u"      > "_s);
+    };
+    QString text;
+    for (const IncidentNote &note : record.notes)
+        text += noteText(note, note.author);
+    if (const std::optional<IncidentNote> &note = record.acknowledgement)
+        text += noteText(*note, rendered(Message::tr("Acknowledged by %1", {note->author})));
+    return text;
+}
+
+QString incidentSection(const Message &heading, const QString &body)
+{
+    return body.isEmpty() ? QString() : u'\n' + rendered(heading) + u'\n' + body;
+}
+
+QJsonValue withRenderedMessages(const QJsonValue &value)
+{
+    static const QStringList messageKeys{u"title"_s, u"cause"_s, u"dataLossDetail"_s, u"text"_s,
+                                         u"state"_s};
+    if (value.isArray()) {
+        QJsonArray array;
+        for (const QJsonValue item : value.toArray())
+            array << withRenderedMessages(item);
+        return array;
+    }
+    if (!value.isObject())
+        return value;
+    QJsonObject object = value.toObject();
+    for (const QString &key : object.keys()) {
+        const QJsonValue member = object.value(key);
+        if (member.isObject() && messageKeys.contains(key))
+            object.insert(key, rendered(messageFrom(member.toObject())));
+        else
+            object.insert(key, withRenderedMessages(member));
+    }
+    return object;
+}
+} // namespace
+
+QString incidentListText(const QList<IncidentRecord> &records)
+{
+    if (records.isEmpty())
+        return rendered(Message::tr("No incidents have been recorded for this cluster.")) + u'\n';
+    QList<QStringList> rows{{u"ID"_s, rendered(Message::tr("Start")),
+                             rendered(Message::tr("Duration")), rendered(Message::tr("Status")),
+                             rendered(Message::tr("Incident"))}};
+    for (const IncidentRecord &record : records)
+        rows << QStringList{record.id, incidentTime(record.from),
+                            record.until.isValid() ? incidentDuration(record.from, record.until)
+                                                   : u"-"_s,
+                            incidentStatus(record), rendered(record.title).simplified()};
+    return alignedRows(rows);
+}
+
+QString incidentText(const IncidentRecord &record)
+{
+    QList<QStringList> facts{{u"ID"_s, record.id},
+                             {rendered(Message::tr("Status")), incidentStatus(record)},
+                             {rendered(Message::tr("Start")), incidentTime(record.from)}};
+    if (record.until.isValid())
+        facts << QStringList{rendered(Message::tr("End")), incidentTime(record.until)}
+              << QStringList{rendered(Message::tr("Duration")),
+                             incidentDuration(record.from, record.until)};
+    return rendered(record.title) + u'\n' + alignedRows(facts, u"  "_s)
+        + incidentSection(Message::tr("Likely cause"),
+                          prefixedLines(rendered(record.cause), u"  "_s)
+                              + incidentEntriesText(record.causeEvidence))
+        + incidentSection(Message::tr("Downtime"), incidentOutagesText(record)) + u'\n'
+        + incidentDataLossText(record)
+        + incidentSection(Message::tr("Timeline"), incidentEntriesText(record.timeline))
+        + incidentSection(Message::tr("Notes"), incidentNotesText(record));
+}
+
+QJsonObject incidentOutputJson(const IncidentRecord &record)
+{
+    return withRenderedMessages(incidentToJson(record)).toObject();
+}
+} // namespace Ctl
