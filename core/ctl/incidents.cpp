@@ -113,8 +113,9 @@ int showIncident(const IncidentsCall &call)
 int storeAnnotation(const IncidentsCall &call, const IncidentRecord &record, const Message &done)
 {
     if (call.operands.value(1).size() > IncidentStore::longestNote)
-        return ended(BadInput, Message::tr("The note is too long: the limit is %1 characters",
-                                           {qint64(IncidentStore::longestNote)}));
+        return ended(BadInput,
+                     Message::tr("The note is too long: the limit is %1 characters",
+                                 {qint64(IncidentStore::longestNote)}));
     const Expected<void> written
         = incidentFileOf(call).write({{IncidentChange::Kind::Annotate, record}});
     if (!written)
@@ -134,7 +135,8 @@ int noteIncident(const IncidentsCall &call)
         return wrongUsage(Message::tr("the note is empty"), incidentsCommand);
     return withIncident(call, [&call](IncidentRecord record) {
         record.notes << typedNote(call);
-        return storeAnnotation(call, record, Message::tr("Note added to incident %1.", {record.id}));
+        return storeAnnotation(call, record,
+                               Message::tr("Note added to incident %1.", {record.id}));
     });
 }
 
@@ -188,9 +190,10 @@ int setWatcher(const IncidentsCall &call)
         return code;
     if (const Expected<void> saved = saveProfile(profile, profileFileOf(call.cluster)); !saved)
         return ended(NotWell, saved.error().what);
-    sayLine(profile.watcher.isEmpty()
-                ? Message::tr("Incidents are no longer shared with a watcher.")
-                : Message::tr("Incidents are now shared with the watcher on %1.", {profile.watcher}));
+    sayLine(
+        profile.watcher.isEmpty()
+            ? Message::tr("Incidents are no longer shared with a watcher.")
+            : Message::tr("Incidents are now shared with the watcher on %1.", {profile.watcher}));
     return Done;
 }
 
@@ -245,7 +248,8 @@ int runIncidents(const QStringList &arguments)
     if (!action)
         return wrongUsage(Message::tr("unknown action %1", {name}), incidentsCommand);
     if (call.operands.size() < action->leastOperands || call.operands.size() > action->mostOperands)
-        return wrongUsage(Message::tr("wrong number of arguments for %1", {name}), incidentsCommand);
+        return wrongUsage(Message::tr("wrong number of arguments for %1", {name}),
+                          incidentsCommand);
     const bool isOnlyWatchedHere = !QFileInfo(profileFileOf(call.cluster)).isFile()
         && QFileInfo::exists(incidentsPath(call.cluster));
     if (isOnlyWatchedHere && action->run != setWatcher) {

@@ -29,8 +29,8 @@ QString incidentDuration(const QDateTime &from, const QDateTime &until)
 
 QString incidentStatus(const IncidentRecord &record)
 {
-    QStringList words{rendered(record.until.isValid() ? Message::tr("ended")
-                                                      : Message::tr("ongoing"))};
+    QStringList words{
+        rendered(record.until.isValid() ? Message::tr("ended") : Message::tr("ongoing"))};
     if (record.planned)
         words << rendered(Message::tr("planned"));
     if (record.acknowledgement)
@@ -65,8 +65,9 @@ QString incidentEntriesText(const QList<TimelineEntry> &entries)
 {
     QString text;
     for (const TimelineEntry &entry : entries) {
-        const QString person
-            = entry.actor == Actor::Person && !entry.source.isEmpty() ? entry.source + u": "_s : QString();
+        const QString person = entry.actor == Actor::Person && !entry.source.isEmpty()
+            ? entry.source + u": "_s
+            : QString();
         text += u"  "_s + incidentTime(entry.at, entry.basis) + u"  "_s + person
             + rendered(entry.text) + u'\n' + prefixedLines(entry.quote, u"      > "_s);
         for (const QString &command : entry.commands)

@@ -34,9 +34,8 @@ QByteArray exchangeJson(const ExchangeReply &content)
 
 bool hasOverlongNote(const IncidentRecord &record)
 {
-    const auto isOverlong = [](const IncidentNote &note) {
-        return note.text.size() > IncidentStore::longestNote;
-    };
+    const auto isOverlong
+        = [](const IncidentNote &note) { return note.text.size() > IncidentStore::longestNote; };
     return std::ranges::any_of(record.notes, isOverlong)
         || (record.acknowledgement && isOverlong(*record.acknowledgement));
 }
@@ -74,9 +73,9 @@ Expected<ExchangeRequest> parseExchangeRequest(const QByteArray &json)
 Expected<ExchangeReply> parseExchangeReply(const QByteArray &json)
 {
     if (json.size() > largestExchangeMessage)
-        return failure(ErrorKind::ParseFailed,
-                       Message::tr("The incident data is larger than %1",
-                                   {Bytes{largestExchangeMessage}}));
+        return failure(
+            ErrorKind::ParseFailed,
+            Message::tr("The incident data is larger than %1", {Bytes{largestExchangeMessage}}));
     const QJsonObject object = QJsonDocument::fromJson(json).object();
     const int format = object["formatVersion"_L1].toInt();
     if (format > exchangeFormat)

@@ -239,6 +239,8 @@ QList<TimelineEntry> NodeIncident::timeline(const QList<IncidentOutage> &outages
 {
     LogEvents events = m_separation.events;
     events.removeIf([this, &outages](const LogEvent &event) {
+        if (event.kind == LogEventKind::QuorumDiskBack)
+            return true; // also logged when only the master role moves
         if (m_separation.covers(event.at, 0s, 0s))
             return false;
         if (event.at < m_separation.from)

@@ -48,6 +48,14 @@ const LogEvent *firstLogged(const Disconnection &disconnection, LogEventKind kin
     return firstWith(disconnection.events, &LogEvent::kind, kind);
 }
 
+// DRBD notices a dead node long before the membership does, and a stored incident is not withdrawn.
+bool mayStillFollowNode(const Disconnection &disconnection, const LogContext &context)
+{
+    const auto age = context.now - disconnection.events.first().at;
+    return !disconnection.resources.isEmpty()
+        && (!context.nodesTogether || age < 2 * context.token + replicationLead);
+}
+
 void describeSplitBrain(IncidentRecord &record, const Disconnection &disconnection,
                         const LogEvent &detection, const LogContext &context)
 {
@@ -85,7 +93,7 @@ std::optional<IncidentRecord> incidentOf(const Disconnection &disconnection,
     });
     if (split) {
         describeSplitBrain(record, disconnection, *split, context);
-    } else if (followsNode) {
+    } else if (followsNode || mayStillFollowNode(disconnection, context)) {
         return std::nullopt;
     } else if (first.kind == LogEventKind::ReplicationDisconnected) {
         record.planned = true;

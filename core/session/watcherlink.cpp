@@ -87,7 +87,8 @@ void WatcherLink::exchange()
     const TransportState state = m_transport->state();
     if (state == TransportState::Closed || state == TransportState::Lost)
         m_transport->open();
-    if (state != TransportState::Ready || m_store.isLoading() || std::exchange(m_isExchanging, true))
+    if (state != TransportState::Ready || m_store.isLoading()
+        || std::exchange(m_isExchanging, true))
         return;
     const QString cursor = m_store.marker(cursorMarker);
     const ExchangeRequest request{
@@ -118,7 +119,8 @@ void WatcherLink::takeReply(const ExchangeRequest &request, const ExchangeReply 
         if (const IncidentRecord *local = findIncident(m_store.records(), record))
             m_sent.insert(local->id, annotationsOf(record));
     }
-    m_store.setMarker(cursorMarker, reply.cursor.file + u' ' + QString::number(reply.cursor.number));
+    m_store.setMarker(cursorMarker,
+                      reply.cursor.file + u' ' + QString::number(reply.cursor.number));
     const bool hasAdvanced = reply.cursor != request.after;
     if ((reply.hasMore && hasAdvanced) || !unsentAnnotations().isEmpty()) {
         m_timer.start(0);

@@ -29,21 +29,22 @@ private slots:
         QVERIFY2(m_server->start({u"SetEnv PATH=%1:/usr/bin:/bin"_s.arg(programs)}),
                  m_server->log().constData());
         m_server->trustHostKey(m_server->knownHosts());
-        m_profile = {.name = u"it's a $pair"_s,
-                     .machines = {{.name = NodeName(u"node1"_s),
-                                   .identityFile = m_server->identity(),
-                                   .knownHostsFile = m_server->knownHosts()}},
-                     .watcher = u"%1@127.0.0.1:%2"_s.arg(OpenSshServer::user()).arg(m_server->port()),
-                     .watcherData = m_server->path(u"watcher data"_s)};
+        m_profile
+            = {.name = u"it's a $pair"_s,
+               .machines = {{.name = NodeName(u"node1"_s),
+                             .identityFile = m_server->identity(),
+                             .knownHostsFile = m_server->knownHosts()}},
+               .watcher = u"%1@127.0.0.1:%2"_s.arg(OpenSshServer::user()).arg(m_server->port()),
+               .watcherData = m_server->path(u"watcher data"_s)};
     }
 
     void aConsoleReadsEverythingAndThenOnlyChanges()
     {
         QList<IncidentChange> year;
         for (qint64 day = 0; day < 120; ++day)
-            year << IncidentChange{IncidentChange::Kind::Observe,
-                                   nodeFailure(QByteArray::number(day).constData(), day * 86'400,
-                                               day * 86'400 + 90)};
+            year << IncidentChange{
+                IncidentChange::Kind::Observe,
+                nodeFailure(QByteArray::number(day).constData(), day * 86'400, day * 86'400 + 90)};
         QVERIFY(IncidentFile(watcherFile()).write(year));
         IncidentStore console;
         QVERIFY(synchronize(console));
@@ -132,7 +133,8 @@ private:
         IncidentStore store;
         const std::unique_ptr<WatcherLink> link = linkOf(store);
         QSignalSpy failed(link.get(), &WatcherLink::failed);
-        return failed.wait(20'000) ? logText(failed.first().first().value<Error>().what) : QString();
+        return failed.wait(20'000) ? logText(failed.first().first().value<Error>().what)
+                                   : QString();
     }
 
     std::unique_ptr<OpenSshServer> m_server;

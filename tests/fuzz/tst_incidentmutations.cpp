@@ -22,8 +22,17 @@ QByteArray sampleExchangeReply()
 
 QByteArray withDamagedValues(QByteArray text, QRandomGenerator &random)
 {
-    static const QByteArrayList values{"null", "-1", "1e308", "[]", "{}", "\"\"", "\"%1%9%n\"",
-                                       "true", "[[{}]]", "\"\\ud800\"", "\"9999-12-31T00:00:00Z\""};
+    static const QByteArrayList values{"null",
+                                       "-1",
+                                       "1e308",
+                                       "[]",
+                                       "{}",
+                                       "\"\"",
+                                       "\"%1%9%n\"",
+                                       "true",
+                                       "[[{}]]",
+                                       "\"\\ud800\"",
+                                       "\"9999-12-31T00:00:00Z\""};
     for (int i = random.bounded(1, 5); i > 0; --i) {
         const qsizetype colon = text.indexOf("\":", random.bounded(text.size()));
         if (colon >= 0) // the old value moves to an unknown key

@@ -138,6 +138,7 @@ class TstSimulatedNights : public QObject
 private slots:
     void findsCauseAndOutages_data();
     void findsCauseAndOutages();
+    void aNodeFailureIsNotMistakenForItsFirstSymptom();
 };
 
 void TstSimulatedNights::findsCauseAndOutages_data()
@@ -188,6 +189,10 @@ void TstSimulatedNights::findsCauseAndOutages_data()
     QTest::newRow("the source of a migration dies")
         << u"set migration-rate 20000; at 60 guest-migrate 103 node1; wait 5; kill node2; wait 300"_s
         << QStringList{u"node2 failed: node2 stopped responding without a shutdown."_s};
+    QTest::newRow("replication link")
+        << u"at 60 cut drbd; wait 300"_s
+        << QStringList{
+               u"Replication interrupted: The replication link failed while both nodes were running."_s};
     QTest::newRow("a quiet night") << u"wait 3600"_s << QStringList();
 }
 
@@ -202,6 +207,12 @@ void TstSimulatedNights::findsCauseAndOutages()
     QVERIFY2(error, report.constData());
     qInfo("Largest outage error: %.1f s", *error);
     QVERIFY(*error <= outageTolerance);
+}
+
+void TstSimulatedNights::aNodeFailureIsNotMistakenForItsFirstSymptom()
+{
+    const Night night(scenarioOf(u"at 60 power-cut node1; wait 15"_s));
+    QCOMPARE(Testing::titlesAndCauses(night.records), QStringList());
 }
 
 BINOME_TEST(TstSimulatedNights)

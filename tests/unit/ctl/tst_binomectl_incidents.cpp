@@ -56,7 +56,8 @@ private slots:
     void quotedTextCannotPassForOutput()
     {
         QCOMPARE(run({m_profile, u"show"_s, u"latest"_s}), 0);
-        QVERIFY2(m_output.contains("\nData lost: unknown\n") && m_output.contains("> Data lost: no"),
+        QVERIFY2(m_output.contains("\nData lost: unknown\n")
+                     && m_output.contains("> Data lost: no"),
                  m_output.constData());
         QVERIFY(!m_output.contains('\x1b'));
     }
