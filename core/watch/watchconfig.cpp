@@ -34,6 +34,7 @@ void addCluster(ConfigSection &section, WatchConfig &config)
                                  .password = section.secret(u"passwordFile"_s),
                                  .bmcPassword = section.secret(u"bmcPasswordFile"_s)};
     cluster.profile.role = UserRole::Viewer;
+    cluster.profile.watcher.clear(); // a profile copied from a console names this machine
     if (const QString identity = section.path(u"identityFile"_s); !identity.isEmpty()) {
         for (ProfileMachine &machine : cluster.profile.machines)
             machine.identityFile = identity;

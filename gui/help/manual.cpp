@@ -137,11 +137,11 @@ Manual::Manual(QWidget *parent)
 
 QStringList Manual::chapters()
 {
-    return QStringLiteral(
-               "start setup setup-proxmox setup-proxmox3 topology failover "
-               "replication split-brain guests machines power "
-               "diagnosis configuration incidents events journal training procedure proxmox-ve "
-               "pacemaker rules install troubleshooting")
+    return QStringLiteral("start setup setup-proxmox setup-proxmox3 topology failover "
+                          "replication split-brain guests machines power "
+                          "diagnosis configuration incidents alerts events journal training "
+                          "procedure proxmox-ve "
+                          "pacemaker rules install troubleshooting")
         .split(u' ');
 }
 

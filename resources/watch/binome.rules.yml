@@ -84,8 +84,9 @@ groups:
 
   - name: binome-watchers
     rules:
+      # The second condition covers a metrics file that is stale or has been removed.
       - alert: BinomeWatcherDown
-        expr: up{job="binome"} == 0 or time() - binome_watch_timestamp_seconds > 120
+        expr: up{job="binome"} == 0 or time() - max_over_time(binome_watch_timestamp_seconds[1d]) > 120
         for: 2m
         labels: {severity: critical}
         annotations:

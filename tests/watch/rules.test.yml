@@ -117,6 +117,7 @@ tests:
       - {series: 'up{job="binome",instance="healthy"}', values: 1x20}
       - {series: 'up{job="other",instance="other"}', values: 0x20}
       - {series: 'binome_watch_timestamp_seconds{instance="old-file"}', values: 0x20}
+      - {series: 'binome_watch_timestamp_seconds{instance="no-file"}', values: 0 stale}
       - {series: 'binome_watch_timestamp_seconds{instance="healthy"}', values: 0+60x20}
       - {series: 'binome_watch_queued_alerts{instance="healthy",target="mail"}', values: 2x20}
       - {series: 'binome_watch_queued_alerts{instance="healthy",target="slack"}', values: 1 0x19}
@@ -131,6 +132,8 @@ tests:
             exp_annotations: {summary: The watcher on down is not running}
           - exp_labels: {instance: old-file, severity: critical}
             exp_annotations: {summary: The watcher on old-file is not running}
+          - exp_labels: {instance: no-file, severity: critical}
+            exp_annotations: {summary: The watcher on no-file is not running}
       - eval_time: 11m
         alertname: BinomeAlertsNotDelivered
         exp_alerts:

@@ -9,6 +9,8 @@ Alertmanager and mail server. The steps share one cluster, so they run in order.
 import contextlib
 import json
 import pathlib
+import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -63,6 +65,18 @@ class Scenario:
                 self.mail_target()],
             "heartbeat": {"url": url("/heartbeat"), "intervalSeconds": 1},
             "metrics": {"listen": self.metrics_address, "file": f"{self.folder}/binome.prom"}}
+
+    def with_own_credentials(self, lab):
+        """A cluster entry whose key has a passphrase, and whose host keys are given as fingerprints."""
+        profile = json.loads(lab.profile.read_text())
+        key = shutil.copy(profile["machines"][0]["identityFile"], self.folder / "ssh-key")
+        subprocess.run(["ssh-keygen", "-q", "-p", "-P", "", "-N", SECRET, "-f", key], check=True, capture_output=True)
+        known = subprocess.check_output(["ssh-keygen", "-lf", profile["machines"][0]["knownHostsFile"]], text=True)
+        for machine in profile["machines"]:
+            del machine["identityFile"], machine["knownHostsFile"]
+        (self.folder / "profile.json").write_text(json.dumps(profile))
+        return {"profile": f"{self.folder}/profile.json", "identityFile": str(key),
+                "passwordFile": f"{self.folder}/secret", "hostKeys": re.findall(r"SHA256:\S+", known)}
 
     def promtool(self, *words, text=None):
         done = subprocess.run([self.image / "usr/bin/promtool", *words], input=text, text=True,
@@ -176,7 +190,7 @@ class Scenario:
         lab = Lab(self.cleanup, self.programs, self.folder / "drill-lab")
         console = Watcher(self.cleanup, self.programs, folder / "console", {})
         watcher = Watcher(self.cleanup, self.programs, folder / "watcher", {
-            "clusters": [{"profile": str(lab.profile)}], "metrics": {"listen": self.metrics_address},
+            "clusters": [self.with_own_credentials(lab)], "metrics": {"listen": self.metrics_address},
             "targets": [{"type": "webhook", "url": self.receiver.url("/drill")}]})
         watcher.start()
         wait_for(lambda: self.metrics().count('state="ok"} 1') == 3, "three good verdicts")

@@ -4,6 +4,7 @@
 #include "core/watch/alertmanagertarget.h"
 #include "core/watch/backgroundsender.h"
 #include "core/watch/commandtarget.h"
+#include "core/watch/heartbeat.h"
 #include "core/watch/mailtarget.h"
 #include "core/watch/metricsserver.h"
 #include "core/watch/webhooktarget.h"
@@ -147,6 +148,22 @@ private slots:
         QVERIFY(rejectsPosts.listen(QHostAddress::LocalHost, 0));
         QCOMPARE(sendError(webhookAt(rejectsPosts.port())),
                  u"the server replied with status 501"_s);
+    }
+
+    void theHeartbeatPausesWhileAlertsAreStuck()
+    {
+        QTcpServer server;
+        QVERIFY(server.listen(QHostAddress::LocalHost));
+        bool healthy = false;
+        const Server monitor{u"http://127.0.0.1:%1/"_s.arg(server.serverPort())};
+        const Heartbeat heartbeat({monitor, 1s}, [&healthy] { return healthy; });
+        QString notice;
+        connect(&heartbeat, &Heartbeat::notice,
+                [&notice](const Message &text) { notice = logText(text); });
+        QTRY_VERIFY_WITH_TIMEOUT(notice.contains(u"suspended"), 60'000);
+        QVERIFY(!server.hasPendingConnections());
+        healthy = true;
+        QTRY_VERIFY_WITH_TIMEOUT(server.hasPendingConnections(), 60'000);
     }
 
     void aServerThatHangsTimesOut()

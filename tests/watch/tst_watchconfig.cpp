@@ -33,6 +33,7 @@ private slots:
         ClusterProfile profile;
         profile.name = u"duo"_s;
         profile.role = UserRole::Administrator;
+        profile.watcher = u"node1"_s;
         profile.machines.resize(1);
         profile.machines[0].name = NodeName(u"node1"_s);
         profile.machines[0].address = u"127.0.0.1"_s;
@@ -52,6 +53,7 @@ private slots:
         QVERIFY2(config, qPrintable(logText(config.error().what)));
         const ClusterProfile &profile = config->clusters.first().profile;
         QCOMPARE(profile.role, UserRole::Viewer);
+        QCOMPARE(profile.watcher, QString());
         QCOMPARE(profile.machines.first().identityFile, m_folder.filePath(u"ssh-key"_s));
         QCOMPARE(config->targets.size(), 2);
         QCOMPARE(config->heartbeat.value_or(HeartbeatConfig()).server.url,
