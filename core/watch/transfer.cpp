@@ -106,7 +106,7 @@ Expected<void> performHttp(CurlRequest &request, const Server &server, QStringLi
 
 size_t readMail(char *into, size_t size, size_t count, void *buffer)
 {
-    return size_t(static_cast<QBuffer *>(buffer)->read(into, qint64(size * count)));
+    return size_t(static_cast<QBuffer *>(buffer)->read(into, qint64(size) * qint64(count)));
 }
 } // namespace
 
