@@ -98,7 +98,9 @@ QList<NodeStop> nodeStopsIn(const Separation &separation, const LogContext &cont
         if (!separation.covers(event.at, 0s, 0s))
             continue;
         for (const NodeName &node : context.nodes) {
-            if (!provesPowerOff(event, node) || down.contains(node))
+            // A node can restart before its fence is reported, so `down` may be stale.
+            const bool isKnown = down.contains(node) && event.kind != LogEventKind::Fenced;
+            if (!provesPowerOff(event, node) || isKnown)
                 continue;
             down << node;
             stops << NodeStop{node, timeOfReset(separation, node, event, context)};

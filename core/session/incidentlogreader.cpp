@@ -31,6 +31,7 @@ namespace
 constexpr auto logReadAfterConnecting = 500ms;
 constexpr auto logReadAfterIncident = 10s; // the cluster's reaction is logged by then
 constexpr auto logReadOverlap = 5min;
+constexpr auto logsSettleWithin = 150s;
 constexpr int logReadRetries = 3;
 
 // IPMI 2.0, section 31.10
@@ -246,7 +247,7 @@ void IncidentLogReader::finish(const QList<IncidentRecord> &records)
 {
     qCDebug(lcStore) << records.size() << "incidents in the logs";
     for (const Error &problem : std::as_const(m_problems))
-        qCInfo(lcStore) << logText(problem.what) << problem.detail;
+        qCDebug(lcStore) << logText(problem.what) << problem.detail;
     m_reading = false;
     // An unreachable node is read when it returns.
     const bool mayBeTransient = std::ranges::any_of(
@@ -254,6 +255,12 @@ void IncidentLogReader::finish(const QList<IncidentRecord> &records)
     m_failedReads = mayBeTransient ? m_failedReads + 1 : 0;
     if (mayBeTransient && m_failedReads <= logReadRetries)
         readAfter(m_failedReads * logReadAfterIncident);
+    // Some endings show only as the absence of further lines.
+    const auto isUnsettled = [now = m_parts.clock.now()](const IncidentRecord &record) {
+        return !record.until.isValid() && now - lastActivityOf(record) < logsSettleWithin;
+    };
+    if (m_following && std::ranges::any_of(records, isUnsettled))
+        readAfter(logsSettleWithin);
     if (m_readAgain)
         read();
     else

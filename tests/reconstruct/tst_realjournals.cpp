@@ -67,7 +67,7 @@ private slots:
     void rebuildsEveryIncident_data()
     {
         QTest::addColumn<QString>("capture");
-        for (const char *capture : {"pacemaker2", "pacemaker3", "pve", "files"})
+        for (const char *capture : {"pacemaker2", "pacemaker3", "pve", "files", "fenceloop"})
             QTest::newRow(capture) << QString::fromLatin1(capture);
     }
 
