@@ -94,14 +94,4 @@ QList<GuestOutage> GuestOutages::all() const
         outages, [](const GuestOutage &a, const GuestOutage &b) { return a.guest < b.guest; });
     return outages;
 }
-
-QDateTime GuestOutages::firstGone(const QDateTime &since, const QDateTime &at) const
-{
-    QDateTime first = at;
-    for (const Absence &absence : m_absent) {
-        if (!since.isValid() || absence.from > since)
-            first = std::min(first, absence.from);
-    }
-    return first;
-}
 } // namespace Core

@@ -33,12 +33,6 @@ public:
                 const QDateTime &at);
     void forgetEndedBefore(const QDateTime &time);
     QList<GuestOutage> all() const; // by guest, including ongoing ones
-    const QList<GuestOutage> &ended() const { return m_ended; }
-    void forgetEnded() { m_ended.clear(); }
-    void bringBack(const GuestOutage &ended) { m_ended << ended; }
-    // The earliest time after `since` at which a currently missing guest disappeared, or `at` if
-    // none did.
-    QDateTime firstGone(const QDateTime &since, const QDateTime &at) const;
 
 private:
     struct Absence {

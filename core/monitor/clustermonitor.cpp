@@ -38,6 +38,8 @@ ClusterMonitor::ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime
         if (!m_incidentTimer.isActive())
             m_incidentTimer.start();
     });
+    connect(m_incidents.get(), &IncidentStore::ended, this, &ClusterMonitor::summarize);
+    connect(m_incidents.get(), &IncidentStore::loaded, this, &ClusterMonitor::amendLanes);
     startTracking();
     update(first, {});
 }
@@ -65,6 +67,24 @@ void ClusterMonitor::advanceIncidents()
     m_tracker->evaluate();
     if (!m_tracker->isBusy())
         m_incidentTimer.stop();
+}
+
+void ClusterMonitor::summarize(const IncidentRecord &ended)
+{
+    if (!deservesSummary(ended))
+        return;
+    m_past.lanes.amend(ended.outages);
+    m_past.log.add({summaryEventOf(ended)}, m_now());
+    storeChanges();
+    emit changed({});
+}
+
+void ClusterMonitor::amendLanes()
+{
+    for (const IncidentRecord &record : m_incidents->records()) {
+        if (record.from.secsTo(m_opened) <= ClusterPast::restored.count())
+            m_past.lanes.amend(record.outages);
+    }
 }
 
 std::optional<IncidentRecord> ClusterMonitor::resolvedIncident() const
@@ -105,15 +125,6 @@ void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &eve
     m_tracker->takeSnapshot();
     if (m_tracker->isBusy() && !m_incidentTimer.isActive())
         m_incidentTimer.start();
-    if (m_past.incidents.record(*snapshot, now)) {
-        const PastIncident &ended = m_past.incidents.incidents().last();
-        m_past.lanes.amend(ended);
-        Event summary;
-        summary.kind = EventKind::Service;
-        summary.severity = VerdictState::Ok;
-        summary.text = summaryOf(ended);
-        m_past.log.add({summary}, now);
-    }
     storeChanges();
     emit changed(events);
 }
@@ -122,7 +133,6 @@ void ClusterMonitor::restart(const SnapshotPtr &snapshot)
 {
     m_past.log.clear();
     m_past.lanes.clear();
-    m_past.incidents = {};
     m_past.homes = {};
     m_fenceLoop = {};
     m_incidents->clear();
@@ -136,12 +146,6 @@ void ClusterMonitor::refreshAges()
     Health &health = m_view.health;
     health.nextFailure
         = nextFailureVerdict(health.failures, m_age, openRiskCount(health.designRisks));
-}
-
-void ClusterMonitor::markIncidentRead()
-{
-    m_past.incidents.markRead();
-    storeChanges();
 }
 
 void ClusterMonitor::recordTo(History *history)
@@ -166,9 +170,7 @@ void ClusterMonitor::restore(Past stored)
     if (!std::exchange(m_restored, true)) {
         m_past.lanes.bringBack(restored.lanes);
         m_past.log.bringBack(restored.events);
-        m_past.incidents.bringBack(restored.incidents);
-        for (const PastIncident &incident : restored.incidents)
-            m_past.lanes.amend(incident);
+        amendLanes();
     }
     m_past.homes.bringBack(restored.homes);
     m_view.homes = m_past.homes.all();
@@ -183,6 +185,5 @@ void ClusterMonitor::storeChanges()
     }
     // Discarded so that they do not pile up; a new recorder catches up from the past itself.
     m_past.lanes.takeChanges();
-    m_past.incidents.takeChanges();
 }
 } // namespace Core

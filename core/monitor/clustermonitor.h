@@ -51,7 +51,6 @@ public:
     void update(const SnapshotPtr &snapshot, const QList<Event> &events);
     void restart(const SnapshotPtr &snapshot); // forgets the past, after a seek in a recording
     void refreshAges(); // re-evaluates the Failover verdict, which depends on the age of facts
-    void markIncidentRead();
     void followAuditLog(Journal &journal, const QString &cluster); // for what people did
 
     // Restores the past from an open history, then stores every change there. Null stops that,
@@ -66,6 +65,8 @@ signals:
 private:
     void startTracking();
     void advanceIncidents();
+    void summarize(const IncidentRecord &ended);
+    void amendLanes();
     void storeChanges();
 
     const std::function<QDateTime()> m_now;

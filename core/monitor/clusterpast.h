@@ -3,7 +3,6 @@
 #pragma once
 
 #include "core/model/guesthomes.h"
-#include "core/model/incidentbook.h"
 #include "core/monitor/eventlog.h"
 #include "core/monitor/statehistory.h"
 
@@ -17,7 +16,6 @@ struct ClusterPast {
 
     StateHistory lanes;
     EventLog log;
-    IncidentBook incidents;
     GuestHomes homes;
 };
 } // namespace Core

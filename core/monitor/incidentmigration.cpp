@@ -103,7 +103,7 @@ QList<IncidentRecord> migratedIncidents(const QString &historyFile)
     const QList<TimedEvent> events = restoredPast(past, QDateTime::currentDateTimeUtc()).events;
     for (IncidentRecord &record : byStart) {
         for (const TimedEvent &event : events) { // newest first
-            if (event.at >= record.from && event.at <= record.until)
+            if (event.at >= record.from && event.at <= record.until && !isSummaryEvent(event.event))
                 record.timeline.prepend(timelineEntryOf(event.event, event.at));
         }
     }

@@ -65,6 +65,16 @@ Message summaryOf(const IncidentRecord &record)
                    words);
 }
 
+Event summaryEventOf(const IncidentRecord &record)
+{
+    return {.kind = EventKind::Service, .severity = VerdictState::Ok, .text = summaryOf(record)};
+}
+
+bool isSummaryEvent(const Event &event)
+{
+    return event.kind == EventKind::Service && event.subject.isEmpty(); // the others name a guest
+}
+
 bool deservesSummary(const IncidentRecord &record)
 {
     return record.until.isValid() && !record.planned

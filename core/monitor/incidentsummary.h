@@ -12,6 +12,9 @@ Message incidentTitle(IncidentType type, const QString &subject);
 TimelineEntry timelineEntryOf(const Event &event, const QDateTime &at);
 // Describes the period of an incident that has ended, and each guest's downtime.
 Message summaryOf(const IncidentRecord &record);
+// The summary as an entry of the event log.
+Event summaryEventOf(const IncidentRecord &record);
+bool isSummaryEvent(const Event &event);
 // Whether users should be shown the summary: the incident was unplanned, and critical or with
 // downtime.
 bool deservesSummary(const IncidentRecord &record);

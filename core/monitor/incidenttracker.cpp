@@ -251,7 +251,9 @@ void IncidentTracker::open(const IncidentCondition &condition, const QDateTime &
     incident.followOutages(m_outages.all(), moment);
     if (!m_healthy.snapshot)
         incident.inferOutages(moment.view);
-    const QDateTime firstEvent = incident.record().from.addSecs(-eventsLeadBy);
+    // A lost failover margin often surfaces when another incident ends, whose events these are.
+    const qint64 lead = condition.type == IncidentType::FailoverNotReady ? 0 : eventsLeadBy;
+    const QDateTime firstEvent = incident.record().from.addSecs(-lead);
     const QList<TimedEvent> &events = m_sources.log.events(); // newest first
     for (auto event = events.crbegin(); event != events.crend(); ++event) {
         if (event->at >= firstEvent && event->number < m_nextEvent && !EventLog::isOfBefore(*event))

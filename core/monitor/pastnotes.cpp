@@ -4,8 +4,6 @@
 
 #include "core/base/messagejson.h"
 
-#include <QJsonArray>
-
 #include <algorithm>
 
 namespace Core
@@ -17,7 +15,6 @@ using namespace Qt::StringLiterals;
 const QString openedNote = u"opened"_s;
 const QString laneNote = u"lane"_s;
 const QString eventNote = u"event"_s;
-const QString incidentNote = u"incident"_s;
 const QString homeNote = PastNote::lasting;
 
 // Stored values, in the order of their enumerations.
@@ -77,39 +74,6 @@ QDateTime timeFrom(const QJsonValue &ms)
 QJsonValue timeJson(const QDateTime &moment)
 {
     return moment.isValid() ? QJsonValue(moment.toMSecsSinceEpoch()) : QJsonValue();
-}
-
-QJsonArray outagesJson(const QList<GuestOutage> &outages)
-{
-    QJsonArray all;
-    for (const GuestOutage &one : outages)
-        all << QJsonObject{{u"guest"_s, one.guest},
-                           {u"from"_s, timeJson(one.from)},
-                           {u"until"_s, timeJson(one.until)},
-                           {u"name"_s, one.name.text()}};
-    return all;
-}
-
-PastIncident incidentFrom(const QJsonObject &json)
-{
-    PastIncident incident;
-    incident.from = timeFrom(json[u"from"_s]);
-    incident.until = timeFrom(json[u"until"_s]);
-    incident.gravest.what = messageFrom(json[u"what"_s].toObject());
-    incident.read = json[u"read"_s].toBool();
-    for (const QJsonValue one : json[u"outages"_s].toArray())
-        incident.outages << GuestOutage{one[u"guest"_s].toInt(), timeFrom(one[u"from"_s]),
-                                        timeFrom(one[u"until"_s]),
-                                        VmName(one[u"name"_s].toString())};
-    return incident;
-}
-
-// An incident is stored again when it changes; the last note wins.
-void take(QList<PastIncident> &incidents, const PastIncident &incident)
-{
-    if (!incidents.isEmpty() && incidents.last().from == incident.from)
-        incidents.removeLast();
-    incidents << incident;
 }
 
 void take(QMap<int, GuestHome> &homes, const QJsonObject &json)
@@ -177,17 +141,6 @@ PastNote PastNotes::of(const TimedEvent &event)
     return {event.at.toMSecsSinceEpoch(), eventNote, eventJson(event.event)};
 }
 
-PastNote PastNotes::of(const PastIncident &incident)
-{
-    return {incident.until.toMSecsSinceEpoch(),
-            incidentNote,
-            {{u"from"_s, timeJson(incident.from)},
-             {u"until"_s, timeJson(incident.until)},
-             {u"what"_s, toJson(incident.gravest.what)},
-             {u"read"_s, incident.read},
-             {u"outages"_s, outagesJson(incident.outages)}}};
-}
-
 PastNote PastNotes::of(int guest, const GuestHome &home)
 {
     return {home.since.toMSecsSinceEpoch(),
@@ -210,8 +163,6 @@ RestoredPast restoredPast(const Past &past, const QDateTime &opened)
             lanes.turn(note);
         else if (note.subject == eventNote)
             back.events.prepend({0, timeFrom(note.at), eventFrom(note.what)});
-        else if (note.subject == incidentNote)
-            take(back.incidents, incidentFrom(note.what));
         else if (note.subject == homeNote)
             take(back.homes, note.what);
         last = note.at;

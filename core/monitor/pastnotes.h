@@ -3,12 +3,11 @@
 #pragma once
 
 #include "core/model/guesthomes.h"
-#include "core/model/incidentbook.h"
 #include "core/monitor/eventlog.h"
 #include "core/monitor/statehistory.h"
 #include "core/store/historypast.h"
 
-// Converts events, incidents and states to the notes of the history file and back. Notes written by
+// Converts events and states to the notes of the history file and back. Notes written by
 // a later release are skipped.
 namespace Core
 {
@@ -17,14 +16,12 @@ namespace PastNotes
 PastNote opened(const QDateTime &at); // a session started recording
 PastNote of(const LaneChange &change);
 PastNote of(const TimedEvent &event);
-PastNote of(const PastIncident &incident);
 PastNote of(int guest, const GuestHome &home);
 } // namespace PastNotes
 
 struct RestoredPast {
     QList<Lane> lanes;
     QList<TimedEvent> events; // newest first
-    QList<PastIncident> incidents; // oldest first
     QMap<int, GuestHome> homes;
 };
 // `opened` is the start of this session. States between two sessions are unknown.

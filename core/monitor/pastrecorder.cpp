@@ -40,7 +40,6 @@ PastRecorder::PastRecorder(History &history, ClusterPast &past, QDateTime opened
 void PastRecorder::writeChanges()
 {
     const QList<LaneChange> laneChanges = m_past.lanes.takeChanges();
-    const QList<PastIncident> incidents = m_past.incidents.takeChanges();
     if (m_state == State::NotLoaded)
         load();
     if (m_state != State::Recording)
@@ -48,8 +47,6 @@ void PastRecorder::writeChanges()
     QList<PastNote> notes;
     for (const LaneChange &change : laneChanges)
         notes << PastNotes::of(change);
-    for (const PastIncident &incident : incidents)
-        notes << PastNotes::of(incident);
     const quint64 firstNew = std::exchange(m_nextEvent, m_past.log.next());
     const QList<TimedEvent> &events = m_past.log.events();
     for (auto event = events.crbegin(); event != events.crend(); ++event) {
@@ -91,10 +88,6 @@ QList<PastNote> PastRecorder::notesSince(const QDateTime &from) const
             const Span span{std::max(lane.spans[i].from, from), lane.spans[i].tone};
             notes << PastNotes::of(LaneChange{lane.subject, lane.title, span});
         }
-    }
-    for (const PastIncident &incident : m_past.incidents.incidents()) {
-        if (incident.until.isValid() && incident.until >= from)
-            notes << PastNotes::of(incident);
     }
     const QList<TimedEvent> &events = m_past.log.events();
     for (auto event = events.crbegin(); event != events.crend(); ++event) {

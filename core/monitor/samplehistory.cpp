@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/monitor/samplehistory.h"
 
+#include "core/base/username.h"
+#include "core/monitor/incidentfile.h"
+#include "core/monitor/incidentsummary.h"
 #include "core/monitor/pastnotes.h"
 #include "core/store/history.h"
 
@@ -33,10 +36,35 @@ public:
 
     QList<PastNote> notes() const
     {
-        QList<PastNote> all = lanes() + events();
-        all << PastNotes::of(incident());
+        QList<PastNote> all = lanes();
+        for (const TimedEvent &event : events())
+            all << PastNotes::of(event);
+        all << PastNotes::of(
+            TimedEvent{.at = at(sampleResyncStart), .event = summaryEventOf(incident())});
         std::ranges::stable_sort(all, {}, &PastNote::at);
         return QList<PastNote>{PastNotes::opened(m_start)} + all;
+    }
+
+    IncidentRecord incident() const
+    {
+        IncidentRecord record{.id = u"sample-%1"_s.arg(m_start.toSecsSinceEpoch()),
+                              .subject = m_lost.text(),
+                              .severity = VerdictState::Bad,
+                              .from = at(sampleLoss),
+                              .until = at(sampleResyncStart),
+                              .title
+                              = labelled(incidentTitle(IncidentType::NodeFailure, m_lost.text())),
+                              .cause = powerLoss(),
+                              .dataLoss = DataLoss::None,
+                              .acknowledgement = IncidentNote{at(sampleEnd), userName()}};
+        for (const int guest : m_guests)
+            record.outages << IncidentOutage{QString::number(guest), record.from,
+                                             at(sampleRestarted)};
+        for (const TimedEvent &event : events()) {
+            if (event.at <= record.until)
+                record.timeline << timelineEntryOf(event.event, event.at);
+        }
+        return record;
     }
 
     QList<SeriesValue> valuesAt(qint64 second) const
@@ -70,31 +98,23 @@ private:
         return Message::tr("Sample data: %1", {MessageList{text}});
     }
 
-    PastIncident incident() const
-    {
-        PastIncident incident{.from = at(sampleLoss), .until = at(sampleRestarted), .read = true};
-        incident.gravest.what = labelled(Message::tr("%1 lost power", {m_lost.text()}));
-        for (const int guest : m_guests)
-            incident.outages << GuestOutage{guest, incident.from, incident.until};
-        return incident;
-    }
+    Message powerLoss() const { return labelled(Message::tr("%1 lost power", {m_lost.text()})); }
 
-    QList<PastNote> events() const
+    QList<TimedEvent> events() const
     {
         const auto event = [this](qint64 second, EventKind kind, VerdictState severity,
                                   const Message &text) {
             const QString subject = kind == EventKind::Replication ? m_resource.text() : QString();
-            return PastNotes::of(TimedEvent{.at = at(second),
-                                            .event = {.kind = kind,
-                                                      .severity = severity,
-                                                      .machine = m_lost,
-                                                      .subject = subject,
-                                                      .text = text}});
+            return TimedEvent{.at = at(second),
+                              .event = {.kind = kind,
+                                        .severity = severity,
+                                        .machine = m_lost,
+                                        .subject = subject,
+                                        .text = text}};
         };
-        return {event(sampleLoss, EventKind::Power, VerdictState::Bad, incident().gravest.what),
+        return {event(sampleLoss, EventKind::Power, VerdictState::Bad, powerLoss()),
                 event(sampleFenced, EventKind::Fencing, VerdictState::Bad,
                       labelled(Message::tr("%1 fenced %2", {m_survivor.text(), m_lost.text()}))),
-                event(sampleRestarted, EventKind::Service, VerdictState::Ok, summaryOf(incident())),
                 event(sampleResyncStart, EventKind::Replication, VerdictState::Warning,
                       labelled(Message::tr("resync of %1 started", {m_resource.text()}))),
                 event(sampleResyncEnd, EventKind::Replication, VerdictState::Ok,
@@ -124,7 +144,8 @@ private:
     const QList<int> m_guests{100, 101};
 };
 
-Expected<void> writeSampleStory(History &history, const QDateTime &start)
+Expected<void> writeSampleStory(History &history, const QString &incidentFile,
+                                const QDateTime &start)
 {
     const qint64 first = start.toSecsSinceEpoch();
     const Expected<Past> stored = history.past(first).result();
@@ -136,18 +157,21 @@ Expected<void> writeSampleStory(History &history, const QDateTime &start)
     const SampleStory story(start);
     for (qint64 second = 0; second < sampleEnd; ++second)
         history.add(first + second, story.valuesAt(second));
-    return history.keep(story.notes()).result().and_then([&history] {
-        return history.flush().result();
-    });
+    return history.keep(story.notes())
+        .result()
+        .and_then([&history] { return history.flush().result(); })
+        .and_then([&] { return IncidentFile(incidentFile).write({{.record = story.incident()}}); });
 }
 } // namespace
 
-QFuture<Expected<void>> writeSampleHistory(const QString &file, const QDateTime &now)
+QFuture<Expected<void>> writeSampleHistory(const QString &file, const QString &incidentFile,
+                                           const QDateTime &now)
 {
-    return QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), [file, now] {
-        History history(file);
-        return history.open().result().and_then(
-            [&] { return writeSampleStory(history, now.addSecs(-sampleAge)); });
-    });
+    return QtFuture::makeReadyFuture().then(
+        QThreadPool::globalInstance(), [file, incidentFile, now] {
+            History history(file);
+            return history.open().result().and_then(
+                [&] { return writeSampleStory(history, incidentFile, now.addSecs(-sampleAge)); });
+        });
 }
 } // namespace Core

@@ -39,15 +39,19 @@ void StateHistory::endSilent(const ClusterView &view, const QDateTime &at)
     }
 }
 
-void StateHistory::amend(const PastIncident &over)
+void StateHistory::amend(const QList<IncidentOutage> &outages)
 {
-    for (const GuestOutage &outage : over.outages) {
-        const QDateTime until = outage.until.isValid() ? outage.until : over.until;
-        const auto lane = find(guestSubject(outage.guest));
-        if (lane == m_lanes.end())
+    for (const IncidentOutage &outage : outages) {
+        const auto lane = std::ranges::find_if(m_lanes, [&outage](const Lane &one) {
+            return one.subject.kind == SubjectKind::Guest && one.title == outage.guest;
+        });
+        if (lane == m_lanes.end() || !outage.until.isValid())
             continue;
-        for (Span &span : lane->spans) {
-            if (span.tone == Tone::Unknown && span.from >= outage.from && span.from < until)
+        for (qsizetype i = 0; i + 1 < lane->spans.size(); ++i) {
+            Span &span = lane->spans[i];
+            const QDateTime end = lane->spans.at(i + 1).from;
+            if (span.tone == Tone::Unknown && span.from >= outage.from
+                && outage.until.secsTo(end) <= 0)
                 span.tone = Tone::Bad;
         }
     }

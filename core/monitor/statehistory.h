@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/model/incidentbook.h"
 #include "core/monitor/clusterview.h"
+#include "core/monitor/incidentrecord.h"
 #include "core/monitor/subject.h"
 #include "core/monitor/tone.h"
 
@@ -38,8 +38,8 @@ public:
     void record(const ClusterView &view, const QDateTime &at);
     // Prepends lanes from the stored history.
     void bringBack(const QList<Lane> &older);
-    // Marks the unknown spans of guests as down where the incident proves an outage.
-    void amend(const PastIncident &over);
+    // Marks the unknown spans of guests as down where they lie within an outage.
+    void amend(const QList<IncidentOutage> &outages);
     void clear();
     const QList<Lane> &lanes() const { return m_lanes; }
     QList<LaneChange> takeChanges() { return std::exchange(m_changes, {}); } // since the last call

@@ -78,6 +78,9 @@ TrackedIncident::TrackedIncident(const IncidentCondition &condition, const QDate
             = Message::tr("Action by %1: %2", {action->user, MessageList{action->title}});
         m_record.causeEvidence = {timelineOf(*action).first()};
     }
+    if (m_record.type == IncidentType::FailoverNotReady
+        || m_record.type == IncidentType::QuorumServerLost)
+        m_record.dataLoss = DataLoss::None; // they only remove a margin
     if (m_record.planned)
         m_record.severity = VerdictState::Warning;
     if (m_record.planned && m_record.type == IncidentType::NodeFailure)
@@ -268,7 +271,7 @@ bool TrackedIncident::concerns(const Event &event) const
 void TrackedIncident::addEvent(const TimedEvent &event, const TrackedMoment &moment)
 {
     // After an interruption, an event does not show that the incident is still in progress.
-    if (m_state == State::Interrupted || !concerns(event.event)
+    if (m_state == State::Interrupted || isSummaryEvent(event.event) || !concerns(event.event)
         || m_record.timeline.size() >= mostEventsPerIncident)
         return;
     TimelineEntry entry = timelineEntryOf(event.event, event.at);

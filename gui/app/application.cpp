@@ -188,6 +188,7 @@ void Application::openTraining(const QString &profile)
         return open(); // a new cluster has no history
     // The session reports a history file that cannot be used.
     Core::whenDone(Core::writeSampleHistory(Core::historyPath(loaded->profile.name),
+                                            Core::incidentsPath(loaded->profile.name),
                                             QDateTime::currentDateTimeUtc()),
                    this, [open](const Core::Expected<void> &) { open(); });
 }

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/paths.h"
+#include "core/monitor/incidentfile.h"
+#include "core/monitor/incidentsummary.h"
 #include "tests/lab/ctlrun.h"
 #include "tests/lab/openlab.h"
 #include "tests/place.h"
@@ -22,9 +24,10 @@ Past storedPast()
     return readStoredPast(stateFolder() + u"/history/lab.db"_s, 0).result().value_or(Past());
 }
 
-bool isStored(const QString &subject)
+bool hasStoredOutage()
 {
-    return std::ranges::count(storedPast().notes, subject, &PastNote::subject) > 0;
+    const Expected<IncidentBatch> stored = IncidentFile(incidentsPath(u"lab"_s)).read();
+    return stored && std::ranges::any_of(stored->records, deservesSummary);
 }
 
 bool reportsCriticalIncident(QProcess &watch)
@@ -68,13 +71,13 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
     QProcess watch;
     watch.start(program("binomectl"), {u"status"_s, profile, u"--watch"_s});
     QVERIFY(OpenLab::within([&] { return watch.canReadLine(); }));
-    // Only a critical incident is stored. Without its BMC, node1 cannot be fenced between two
-    // polls.
+    // Without its BMC, node1 cannot be fenced between two polls.
     QVERIFY2(lab.lab({u"do"_s, u"bmc-cut"_s, u"node1"_s}), lab.said().constData());
     QVERIFY2(lab.lab({u"power-cut"_s, u"node1"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] { return reportsCriticalIncident(watch); }));
     QVERIFY2(lab.lab({u"do"_s, u"bmc-heal"_s, u"node1"_s}), lab.said().constData());
-    QVERIFY(OpenLab::labSays([] { return isStored(u"incident"_s); }));
+    QVERIFY2(lab.lab({u"boot"_s, u"node1"_s}), lab.said().constData());
+    QVERIFY(OpenLab::labSays(hasStoredOutage));
     watch.kill(); // it has no chance to flush anything
     QVERIFY(watch.waitForFinished());
     const QList<PastNote> recorded = storedPast().notes;
@@ -88,10 +91,15 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
     const QSignalSpy failed(&lab.session(), &Session::historyFailed);
     lab.session().keepHistory(); // as the window does
     const ClusterPast &past = lab.session().monitor().past();
-    QVERIFY(OpenLab::within([&] { return !past.incidents.incidents().isEmpty(); }));
+    const ClusterMonitor &monitor = lab.session().monitor();
+    QVERIFY(OpenLab::within([&] {
+        return monitor.resolvedIncident() && past.log.events().size() > past.log.sinceOpened();
+    }));
     QVERIFY(failed.isEmpty());
-    const PastIncident incident = past.incidents.incidents().first();
-    QVERIFY(incident.until.isValid() && !incident.read && !incident.outages.isEmpty());
+    const IncidentRecord incident = monitor.resolvedIncident().value();
+    QCOMPARE(incident.subject, u"node1"_s);
+    QCOMPARE(incident.origin, IncidentOrigin::Observed);
+    QVERIFY(!incident.outages.isEmpty());
     const auto lane = std::ranges::find(past.lanes.lanes(), machineSubject(NodeName(u"node1"_s)),
                                         &Lane::subject);
     QVERIFY(lane != past.lanes.lanes().end());

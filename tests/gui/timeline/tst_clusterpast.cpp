@@ -87,7 +87,6 @@ private slots:
     void aHandoverLeavesNoGap();
     void aCrashEndsWhatWasSeenLast();
     void notesOfALaterReleaseAreLeftOut();
-    void anIncidentWaitsUntilItWasRead();
     void whatNobodySawWasDownAfterAll();
     void theNightsFailoverIsAwayFromHome();
 };
@@ -168,29 +167,6 @@ void TstClusterPast::notesOfALaterReleaseAreLeftOut()
     QVERIFY(back.events.isEmpty());
 }
 
-void TstClusterPast::anIncidentWaitsUntilItWasRead()
-{
-    Core::PastIncident night;
-    night.from = SampleCluster::now().addSecs(-7200);
-    night.until = night.from.addSecs(176);
-    night.gravest.what = Core::message("node2 cannot fence node1");
-    night.outages = {{100, night.from, night.until}, {103, night.from, {}}};
-    const auto back = [&](const QList<Core::PastNote> &notes) {
-        return restoredPast({notes, {}}, SampleCluster::now()).incidents;
-    };
-    QCOMPARE(back({PastNotes::of(night)}), QList<Core::PastIncident>{night});
-    Core::IncidentBook book;
-    book.bringBack({night});
-    QVERIFY(book.toRead());
-    book.markRead();
-    QVERIFY(!book.toRead());
-    const QList<Core::PastIncident> changes = book.takeChanges();
-    QCOMPARE(changes.size(), 1);
-    const QList<Core::PastIncident> read = back({PastNotes::of(night), PastNotes::of(changes[0])});
-    QCOMPARE(read.size(), 1);
-    QVERIFY(read.first().read);
-}
-
 void TstClusterPast::whatNobodySawWasDownAfterAll()
 {
     const QDateTime lost = SampleCluster::now();
@@ -202,11 +178,7 @@ void TstClusterPast::whatNobodySawWasDownAfterAll()
                        {lost.addSecs(-300), Tone::Ok},
                        {lost.addSecs(10), Tone::Unknown},
                        {lost.addSecs(176), Tone::Ok}}}});
-    Core::PastIncident over;
-    over.from = lost;
-    over.until = lost.addSecs(176);
-    over.outages = {{100, lost, over.until}};
-    lanes.amend(over);
+    lanes.amend({{u"100"_s, lost, lost.addSecs(176)}});
     QList<Tone> tones;
     for (const Span &span : lanes.lanes().first().spans)
         tones << span.tone;

@@ -5,7 +5,9 @@
 #include "core/collect/recording.h"
 #include "core/collect/replay.h"
 #include "core/model/health.h"
-#include "core/model/incidentbook.h"
+#include "core/monitor/clustermonitor.h"
+#include "core/monitor/incidentstore.h"
+#include "core/monitor/incidentsummary.h"
 #include "gui/window/welcomepage.h"
 #include "tests/testmain.h"
 
@@ -65,7 +67,7 @@ private slots:
         bool emptied = false; // by a person
         bool alone = false; // without its witness the pair does not survive a failure
         bool fenced = false;
-        Core::IncidentBook book;
+        Core::ClusterMonitor monitor(replay.store(), replay.clock());
         while (replay.position() < replay.duration()) {
             replay.advance(500ms);
             const Core::ClusterSnapshot now = *replay.store().current();
@@ -81,14 +83,15 @@ private slots:
                 || (!incident && health.service.state == Core::VerdictState::Ok
                     && health.nextFailure.state == Core::VerdictState::Warning && emptied);
             fenced = fenced || (incident && incident->kind == Core::IncidentKind::Fencing);
-            book.record(now, replay.clock().now());
         }
         QVERIFY(moved);
         QVERIFY(emptied);
         QVERIFY(alone);
         QVERIFY(fenced);
-        QCOMPARE(book.incidents().size(), 1);
-        const QString told = Core::logText(Core::summaryOf(book.incidents().first()));
+        QList<Core::IncidentRecord> outages = monitor.incidents().records();
+        outages.removeIf([](const auto &record) { return !Core::deservesSummary(record); });
+        QCOMPARE(outages.size(), 1);
+        const QString told = Core::logText(Core::summaryOf(outages.first()));
         QVERIFY2(told.contains(u"Downtime: vm-101 for"_s), qPrintable(told));
         const Core::ClusterSnapshot last = *replay.store().current();
         QCOMPARE(last.machines.value(n2).contact.state, Core::ContactState::Connected);

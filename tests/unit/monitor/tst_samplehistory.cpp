@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/monitor/samplehistory.h"
 
+#include "core/monitor/incidentfile.h"
 #include "core/monitor/pastnotes.h"
 #include "core/session/historykeeper.h"
 #include "tests/testmain.h"
@@ -22,12 +23,15 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"history.db"_s);
+        const QString incidentFile = folder.filePath(u"incidents.db"_s);
         const QDateTime now = QDateTime::currentDateTimeUtc();
-        QVERIFY(writeSampleHistory(file, now).result());
+        QVERIFY(writeSampleHistory(file, incidentFile, now).result());
 
         const RestoredPast past = restoredPast(readStoredPast(file, 0).result().value(), now);
-        QCOMPARE(past.incidents.size(), 1);
-        QVERIFY(past.incidents.first().read); // no banner on a healthy cluster
+        const QList<IncidentRecord> incidents = IncidentFile(incidentFile).read().value().records;
+        QCOMPARE(incidents.size(), 1);
+        QVERIFY(logText(incidents.first().title).contains(u"Sample data"));
+        QVERIFY(incidents.first().acknowledgement); // no banner on a healthy cluster
         QVERIFY(!past.events.isEmpty());
         for (const TimedEvent &timed : past.events)
             QVERIFY(logText(timed.event.text).contains(u"Sample data"));
@@ -48,10 +52,11 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"history.db"_s);
+        const QString incidentFile = folder.filePath(u"incidents.db"_s);
         const QDateTime now = QDateTime::currentDateTimeUtc();
-        QVERIFY(writeSampleHistory(file, now.addSecs(-60)).result());
+        QVERIFY(writeSampleHistory(file, incidentFile, now.addSecs(-60)).result());
         const QList<PastNote> before = readStoredPast(file, 0).result().value().notes;
-        QVERIFY(writeSampleHistory(file, now).result());
+        QVERIFY(writeSampleHistory(file, incidentFile, now).result());
         QCOMPARE(readStoredPast(file, 0).result().value().notes, before);
     }
 };
