@@ -41,8 +41,8 @@ private slots:
     void anUnreachableClusterIsUnknownAndHasNoGuestCount()
     {
         ClusterSnapshot snapshot = PvePair().snapshot();
-        for (Machine &machine : snapshot.machines)
-            machine.contact.state = ContactState::Lost;
+        for (Machine &one : snapshot.machines)
+            one.contact.state = ContactState::Lost;
         const QString line
             = nagiosText(checkItems(snapshot, healthOf(snapshot))).section(u'\n', 0, 0);
         QVERIFY2(line.startsWith(u"BINOME UNKNOWN - "), qPrintable(line));

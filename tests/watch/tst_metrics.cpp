@@ -71,8 +71,8 @@ private slots:
     void theLastFactsOfUnreachableMachinesAreAbsent()
     {
         ClusterSnapshot snapshot = PvePair().snapshot();
-        for (Machine &machine : snapshot.machines)
-            machine.contact.state = ContactState::Lost;
+        for (Machine &one : snapshot.machines)
+            one.contact.state = ContactState::Lost;
         QByteArrayList samples = metricsOf(snapshot).trimmed().split('\n');
         samples.removeIf([](const QByteArray &line) { return line.startsWith('#'); });
         QCOMPARE(samples.join('\n'),
