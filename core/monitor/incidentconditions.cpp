@@ -310,12 +310,14 @@ QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionCo
 }
 
 std::optional<std::chrono::seconds> recoveryDelay(const IncidentRecord &record,
-                                                  const ClusterView &view)
+                                                  const ClusterView &view, Recovery recovery)
 {
     if (!hasRecovered(record, view))
         return std::nullopt;
+    if (record.type == IncidentType::Maintenance)
+        return recoveryIsStableAfter; // the probe that shows the mode may not have answered yet
     if (familyOf(record.type) != IncidentFamily::Membership)
-        return recoveryIsStableAfter;
+        return recovery == Recovery::Found ? 0s : recoveryIsStableAfter;
     const bool seesAllNodes = reachableNodeCount(*view.snapshot) == nodesOf(*view.snapshot).size();
     return seesAllNodes ? 0s : longestToken;
 }

@@ -51,7 +51,11 @@ struct ConditionContext {
 };
 
 QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionContext &context);
+enum class Recovery : quint8 {
+    Witnessed, // just now, so the problem may return
+    Found // when monitoring resumed
+};
 // How long the recovery that this view proves must last to end the incident. None: no proof.
 std::optional<std::chrono::seconds> recoveryDelay(const IncidentRecord &record,
-                                                  const ClusterView &view);
+                                                  const ClusterView &view, Recovery recovery);
 } // namespace Core

@@ -3,6 +3,7 @@
 #include "core/monitor/incidentmerge.h"
 
 #include "core/model/firstof.h"
+#include "core/monitor/incidentsummary.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -17,8 +18,7 @@ using namespace std::chrono_literals;
 using std::chrono::milliseconds;
 
 constexpr milliseconds observersDifferBy = 3s; // polling intervals and clocks
-constexpr milliseconds watcherDiffersBy = 15s;
-constexpr milliseconds logsDifferBy = 60s; // a log shows a failure when the cluster notices it
+constexpr milliseconds startsDifferBy = 10s; // between origins; for incidents too short to overlap
 constexpr milliseconds missedTheStart = 60s;
 
 milliseconds timeBetween(const QDateTime &a, const QDateTime &b)
@@ -81,9 +81,7 @@ bool isSameIncident(const IncidentRecord &a, const IncidentRecord &b)
     const bool isSameKind = familyOf(a.type) == familyOf(b.type) && haveSameSubject(a, b);
     if (!isSameKind && !isPlannedLeaveOf(a, b) && !isPlannedLeaveOf(b, a))
         return false;
-    const bool involvesLogs = a.origin == IncidentOrigin::Logs || b.origin == IncidentOrigin::Logs;
-    if (a.origin != b.origin
-        && timeBetween(a.from, b.from) <= (involvesLogs ? logsDifferBy : watcherDiffersBy))
+    if (a.origin != b.origin && timeBetween(a.from, b.from) <= startsDifferBy)
         return true;
     return endsAfterStartOf(a, b) && endsAfterStartOf(b, a);
 }
@@ -222,6 +220,8 @@ IncidentRecord withLogs(const IncidentRecord &known, IncidentRecord logged)
     }
     logged.timeline.removeIf([](const TimelineEntry &entry) { return entry.quote.isEmpty(); });
     IncidentRecord record = completed(known, logged);
+    if (logged.until.isValid())
+        record.timeline.removeIf(isUnobservedEnd);
     if (known.until.isValid())
         takeCause(record, logged); // the logs show more than snapshots do
     else

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/monitor/incidentsummary.h"
 
+#include "core/base/messagecatalog.h"
+
 #include <algorithm>
 
 namespace Core
@@ -63,6 +65,19 @@ Message summaryOf(const IncidentRecord &record)
                        ? QT_TRANSLATE_NOOP("Core", "Resolved (%1 to %2): %3. No downtime")
                        : QT_TRANSLATE_NOOP("Core", "Resolved (%1 to %2): %3. Downtime: %4"),
                    words);
+}
+
+TimelineEntry unobservedEnd(const QDateTime &lastSeen, const QDateTime &overBy)
+{
+    return {.at = lastSeen,
+            .basis = TimeBasis::Inferred,
+            .text = Message::tr("The end was not observed. The incident was over by %1", {overBy})};
+}
+
+bool isUnobservedEnd(const TimelineEntry &entry)
+{
+    static const QString code = codeOf(unobservedEnd({}, {}).text);
+    return entry.basis == TimeBasis::Inferred && codeOf(entry.text) == code;
 }
 
 Event summaryEventOf(const IncidentRecord &record)

@@ -12,6 +12,9 @@ Message incidentTitle(IncidentType type, const QString &subject);
 TimelineEntry timelineEntryOf(const Event &event, const QDateTime &at);
 // Describes the period of an incident that has ended, and each guest's downtime.
 Message summaryOf(const IncidentRecord &record);
+// Stands for the end of an incident that was last seen in progress at `lastSeen`.
+TimelineEntry unobservedEnd(const QDateTime &lastSeen, const QDateTime &overBy);
+bool isUnobservedEnd(const TimelineEntry &entry);
 // The summary as an entry of the event log.
 Event summaryEventOf(const IncidentRecord &record);
 bool isSummaryEvent(const Event &event);

@@ -10,6 +10,8 @@
 #include "core/monitor/membershipconditions.h"
 #include "core/store/journal.h"
 
+#include <QScopedValueRollback>
+
 #include <algorithm>
 #include <utility>
 
@@ -62,6 +64,13 @@ IncidentTracker::IncidentTracker(IncidentStore &store, Sources sources)
     : m_store(store), m_sources(std::move(sources)), m_started(m_sources.now())
 {
     connect(&store, &IncidentStore::loaded, this, &IncidentTracker::evaluate);
+    // At once, because a one-shot command exits as soon as it has read the logs.
+    connect(&store, &IncidentStore::changed, this, [this] {
+        if (std::ranges::any_of(m_store.records(), [](const IncidentRecord &record) {
+                return record.origin == IncidentOrigin::Logs && !record.until.isValid();
+            }))
+            evaluate();
+    });
 }
 
 IncidentTracker::~IncidentTracker() = default;
@@ -274,6 +283,9 @@ void IncidentTracker::addEvents(TrackedIncident &incident, quint64 firstNumber,
 
 void IncidentTracker::evaluate()
 {
+    if (m_isEvaluating)
+        return;
+    const QScopedValueRollback evaluating(m_isEvaluating, true);
     const QDateTime now = m_sources.now();
     const TrackedMoment moment{m_sources.view, now, m_sources.output, m_actions};
     const bool wasPaused = std::exchange(m_evaluated, now).secsTo(now) > longestPause;

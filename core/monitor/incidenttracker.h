@@ -68,6 +68,7 @@ private:
     const Sources m_sources;
     const QDateTime m_started;
     QDateTime m_evaluated;
+    bool m_isEvaluating = false;
     std::vector<TrackedIncident> m_incidents; // open, or ended and still being completed
     QMap<ConditionKey, QDateTime> m_firstSeen; // of the conditions that are present
     quint64 m_nextEvent = 0;

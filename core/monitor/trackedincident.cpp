@@ -193,7 +193,9 @@ void TrackedIncident::noteMonitoringStopped(const QDateTime &now)
 void TrackedIncident::checkRecovery(const TrackedMoment &moment)
 {
     if (m_state != State::WaitingForGuests) {
-        const std::optional<std::chrono::seconds> delay = recoveryDelay(m_record, moment.view);
+        const std::optional<std::chrono::seconds> delay
+            = recoveryDelay(m_record, moment.view,
+                            m_state == State::Interrupted ? Recovery::Found : Recovery::Witnessed);
         if (!delay || !m_recoveredAt.isValid())
             m_recoveredAt = delay ? moment.now : QDateTime();
         if (!delay || m_recoveredAt.secsTo(moment.now) < delay->count())
@@ -201,10 +203,7 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
     }
     if (m_state == State::Interrupted) {
         const QDateTime lastSeen = lastActivityOf(m_record);
-        append({.at = lastSeen,
-                .basis = TimeBasis::Inferred,
-                .text = Message::tr("The end was not observed. The incident was over by %1",
-                                    {m_recoveredAt})});
+        append(unobservedEnd(lastSeen, m_recoveredAt));
         finish(lastSeen, moment);
         return;
     }

@@ -401,6 +401,25 @@ private slots:
         QCOMPARE(record.timeline.last().basis, TimeBasis::Inferred);
         QCOMPARE(record.dataLoss, DataLoss::Unknown);
         QVERIFY(logText(summaryOf(record)).contains(u"100 for more than 20 s"));
+
+        // The logs show the end, and a second failure soon after it.
+        morning.store().merge({IncidentSample::nodeFailure("a", 1, 30, IncidentOrigin::Logs),
+                               IncidentSample::nodeFailure("b", 35, 60, IncidentOrigin::Logs)});
+        QCOMPARE(morning.store().records().size(), 2);
+        const IncidentRecord completed = morning.store().find(record.id).value();
+        QCOMPARE(completed.until, at(30));
+        QCOMPARE(completed.outages.first().until, at(30));
+        QVERIFY(std::ranges::none_of(completed.timeline, isUnobservedEnd));
+    }
+
+    void anIncidentThatTheLogsLeaveOpenEndsIfItIsOver()
+    {
+        TrackedCluster cluster(proven(), 1000);
+        IncidentRecord logged = IncidentSample::nodeFailure("a", 0, -1, IncidentOrigin::Logs);
+        logged.type = IncidentType::ReplicationLost;
+        cluster.store().merge({logged});
+        QCOMPARE(cluster.latest().until, at(5));
+        QCOMPARE(cluster.messages, QStringList());
     }
 };
 
