@@ -41,6 +41,12 @@ is_whole()
     pacemaker_says 'Online: \[ n1 n2 \].*fence-n1[^*]*Started n2.*web[^*]*Started n1'
     wait_for "$patience" like 'Total votes: *3' on n2 corosync-quorumtool -s
 }
+# A start that is still running would fail after the cleanup.
+forget_failures()
+{
+    on n2 crm_resource --wait
+    on n2 crm_resource --cleanup >/dev/null
+}
 cut_power_of_n1()
 {
     down=$(date +%s.%N)
@@ -120,7 +126,7 @@ all_are_listed
 
 if [ "${BINOME_REALPAIR:-}" = all ]; then
     on n2 crm_resource -r fence-n1 --delete-parameter password >/dev/null
-    on n2 crm_resource --cleanup >/dev/null
+    forget_failures
     on n2 stonith_admin --history n1 --cleanup >/dev/null
     power_on n1
     is_whole
@@ -132,7 +138,7 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
     ip address add "${address[bmc-n1]}/24" dev switch
     web_is_back fencing-failure 'both lost power'
     boots n1
-    on n2 crm_resource --cleanup >/dev/null
+    forget_failures
     is_whole
 
     behaviour "the quorum server fails, then a node"
