@@ -16059,6 +16059,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>%1 (evidence for the likely cause)</source>
         <translation>%1 (constat à l’appui de la cause probable)</translation>
     </message>
+    <message>
+        <source>d MMM HH:mm:ss</source>
+        <translation>d MMM HH:mm:ss</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ClusterDialog</name>

@@ -127,7 +127,7 @@ QList<RecordingFile> RecordingFolder::files(const QString &cluster) const
 QStringList RecordingFolder::filesAround(const QString &cluster, const QDateTime &moment) const
 {
     const RecordedPeriod wanted = RecordedPeriod::around(moment);
-    const RecordedPeriod near{moment.addSecs(-10), moment.addSecs(10)}; // writes are buffered
+    const RecordedPeriod instant{moment.addSecs(-10), moment.addSecs(10)}; // writes are buffered
     const auto recordings = recordingsByStart(m_path, cluster);
     QStringList paths;
     bool recorded = false;
@@ -138,7 +138,7 @@ QStringList RecordingFolder::filesAround(const QString &cluster, const QDateTime
         if (!file.period.overlaps(wanted))
             break;
         paths.prepend(file.path);
-        recorded = recorded || file.period.overlaps(near);
+        recorded = recorded || file.period.overlaps(instant);
     }
     return recorded ? paths : QStringList();
 }

@@ -44,8 +44,10 @@ void ChronologyModel::setIncident(const Core::IncidentRecord &incident)
     const QDate firstDay = incident.from.toLocalTime().date();
     QList<Row> rows;
     for (const TimelineEntry &entry : entries) {
-        const bool sameDay = entry.at.toLocalTime().date() == firstDay;
-        const Cell time{.text = sameDay ? Words::clock(entry.at) : Words::moment(entry.at),
+        const QDateTime local = entry.at.toLocalTime();
+        const Cell time{.text = local.date() == firstDay
+                            ? Words::clock(entry.at)
+                            : QLocale().toString(local, tr("d MMM HH:mm:ss")),
                         .order = entry.at};
         rows << Row{.key = incident.id + u'/' + QString::number(rows.size()),
                     .subject = {},

@@ -36,7 +36,7 @@ IncidentDetails::IncidentDetails(const Theme &theme, QWidget *parent)
 {
     auto *content = new QWidget;
     content->setObjectName(QStringLiteral("panelText"));
-    content->setLayout(inColumn({m_tiles, m_lanes, {m_table, 1}}, 10));
+    content->setLayout(inColumn({m_tiles, m_lanes, {m_table, 1}}, 10, {0, 0, 4, 0}));
     m_scroll = scrolled(content);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     setLayout(inColumn({m_header, {m_scroll, 1}, m_evidence, m_note}));

@@ -46,8 +46,7 @@ IncidentReminder reminderOf(Core::ClusterMonitor &monitor)
                 .headline
                 = Core::message(QT_TRANSLATE_N_NOOP("Core", "While you were away: %n incident(s)"),
                                 {}, int(ids.size())),
-                .sentence = missedSentence(*worst),
-                .missed = true};
+                .sentence = missedSentence(*worst)};
     }
     const std::optional<Core::IncidentRecord> resolved = monitor.resolvedIncident();
     if (!resolved)

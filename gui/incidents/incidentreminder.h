@@ -19,7 +19,6 @@ struct IncidentReminder {
     QStringList ids = {}; // the one in the sentence first; empty: no reminder
     Core::Message headline = {};
     Core::Message sentence = {};
-    bool missed = false; // they happened while the cluster was not open here
     friend bool operator==(const IncidentReminder &, const IncidentReminder &) = default;
 };
 

@@ -114,8 +114,8 @@ void HealthBanner::updateIncident()
         m_notice->show(toneOf(m_incident->state), Core::rendered(m_incident->what),
                        Core::rendered(m_incident->next));
     else if (reminds)
-        m_notice->show(m_reminder.missed ? Tone::Warning : Tone::Neutral,
-                       Core::rendered(m_reminder.headline), Core::rendered(m_reminder.sentence));
+        m_notice->show(Tone::Neutral, Core::rendered(m_reminder.headline),
+                       Core::rendered(m_reminder.sentence));
     else
         m_notice->clear();
 }

@@ -169,7 +169,7 @@ private slots:
         QCOMPARE(after[0].period, before[0].period);
         QVERIFY(after[0].bytes < before[0].bytes / 4);
         QVERIFY(read(after[0].path).complete);
-        QVERIFY(!(QFile::permissions(after[0].path) & QFile::ReadOther));
+        QCOMPARE(QFile::permissions(after[0].path), QFile::permissions(after[1].path));
     }
 
     void aFileThatCannotBeReadIsNotThinned()
