@@ -190,14 +190,16 @@ Verdict serviceVerdict(const ClusterSnapshot &snapshot, const QList<ReplicationV
 bool hasNoReplication(const ClusterSnapshot &snapshot)
 {
     const QList<NodeName> nodes = nodesOf(snapshot);
-    return !nodes.isEmpty() && std::ranges::all_of(nodes, [&snapshot](const NodeName &name) {
-        const Machine &node = machineOf(snapshot, name);
-        const bool noDrbd = !node.providers.contains(u"drbd8")
-            || (node.drbdConfig.value && node.drbdConfig.value->resources.isEmpty());
-        const bool noJobs = !node.providers.contains(u"proxmoxve")
-            || (node.pveCopies.value && node.pveCopies.value->isEmpty());
-        return !node.providers.isEmpty() && noDrbd && noJobs;
-    });
+    const bool reachable = std::ranges::any_of(
+        nodes, [&snapshot](const NodeName &name) { return answers(machineOf(snapshot, name)); });
+    return reachable && std::ranges::all_of(nodes, [&snapshot](const NodeName &name) {
+               const Machine &node = machineOf(snapshot, name);
+               const bool noDrbd = !node.providers.contains(u"drbd8")
+                   || (node.drbdConfig.value && node.drbdConfig.value->resources.isEmpty());
+               const bool noJobs = !node.providers.contains(u"proxmoxve")
+                   || (node.pveCopies.value && node.pveCopies.value->isEmpty());
+               return !node.providers.isEmpty() && noDrbd && noJobs;
+           });
 }
 
 Verdict replicationVerdict(const ClusterSnapshot &snapshot,

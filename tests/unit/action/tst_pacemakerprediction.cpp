@@ -296,6 +296,14 @@ private slots:
             findingText(findings, "pacemaker.failcount").contains(u"migration-threshold on n2"));
     }
 
+    void dataIsUnknownWhileNoNodeIsReachable()
+    {
+        ClusterSnapshot snapshot = Outputs().snapshot();
+        for (Machine &machine : snapshot.machines)
+            machine.contact.state = ContactState::Lost;
+        QCOMPARE(freshHealth(snapshot).data.state, VerdictState::Unknown);
+    }
+
     void dataDoesNotApplyWithoutReplication()
     {
         ClusterSnapshot snapshot = Outputs().snapshot();
