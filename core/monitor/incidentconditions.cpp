@@ -148,6 +148,7 @@ void addReplicationConditions(Conditions &conditions, const ClusterView &view)
 void addGuestCondition(Conditions &conditions, const GuestView &guest, const QString &manager)
 {
     const QString name = shortGuestName(guest.id, guest.name);
+    const bool isHaGuestDown = guest.service && guest.hosts.isEmpty();
     IncidentCondition condition{
         .type = IncidentType::GuestFailure, .subject = name, .guest = guest.id};
     if (runsTwice(guest)) {
@@ -158,13 +159,11 @@ void addGuestCondition(Conditions &conditions, const GuestView &guest, const QSt
     } else if (guest.state == GuestState::IoError) {
         condition.delay = haRetriesWithin;
         condition.cause.text = Message::tr("A disk of %1 reported an error", {name});
-    } else if (!guest.service || !guest.hosts.isEmpty()) {
-        return;
-    } else if (guest.service->state == ServiceState::Failed) {
+    } else if (isHaGuestDown && guest.service->state == ServiceState::Failed) {
         condition.delay = haRetriesWithin;
         condition.cause.text
             = Message::tr("%1 failed, and %2 could not recover it", {name, manager});
-    } else if (guest.state == GuestState::Stopped && shouldRun(guest)) {
+    } else if (isHaGuestDown && guest.state == GuestState::Stopped && shouldRun(guest)) {
         condition.delay = guestRestartsWithin;
         condition.mayBeSideEffect = true;
         condition.cause.text

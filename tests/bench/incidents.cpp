@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <ctime>
 
 // A year of incidents for five clusters: their size, and the time until all five stores have
 // loaded. Each cluster has one failover a day, with 8 guests down and 40 timeline entries.
@@ -83,8 +84,10 @@ int main(int argc, char **argv)
         bytes += QFileInfo(files.last()).size();
     }
     std::array<qint64, 5> times{};
+    const std::clock_t start = std::clock();
     for (qint64 &time : times)
         time = millisecondsToOpen(files);
+    const double processorMs = 1000.0 * double(std::clock() - start) / CLOCKS_PER_SEC;
     std::ranges::sort(times);
     if (times.front() < 0)
         return 1;
@@ -92,5 +95,6 @@ int main(int argc, char **argv)
                 clusters * days, clusters, double(bytes) / (1024 * 1024));
     std::printf("opened in %lld ms, the median of 5 runs from %lld to %lld ms (target: 1000 ms)\n",
                 times[2], times.front(), times.back());
+    std::printf("processor time of all threads: %.0f ms per run\n", processorMs / times.size());
     return 0;
 }

@@ -24,10 +24,15 @@ Past storedPast()
     return readStoredPast(stateFolder() + u"/history/lab.db"_s, 0).result().value_or(Past());
 }
 
-bool hasStoredOutage()
+QList<IncidentRecord> storedLabIncidents()
 {
-    const Expected<IncidentBatch> stored = IncidentFile(incidentsPath(u"lab"_s)).read();
-    return stored && std::ranges::any_of(stored->records, deservesSummary);
+    return IncidentFile(incidentsPath(u"lab"_s)).read().value_or(IncidentBatch()).records;
+}
+
+bool hasRestartedGuest(const IncidentRecord &record)
+{
+    return std::ranges::any_of(record.outages,
+                               [](const IncidentOutage &outage) { return outage.until.isValid(); });
 }
 
 bool reportsCriticalIncident(QProcess &watch)
@@ -76,8 +81,11 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
     QVERIFY2(lab.lab({u"power-cut"_s, u"node1"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] { return reportsCriticalIncident(watch); }));
     QVERIFY2(lab.lab({u"do"_s, u"bmc-heal"_s, u"node1"_s}), lab.said().constData());
+    QVERIFY(OpenLab::labSays(
+        [] { return std::ranges::any_of(storedLabIncidents(), hasRestartedGuest); }));
     QVERIFY2(lab.lab({u"boot"_s, u"node1"_s}), lab.said().constData());
-    QVERIFY(OpenLab::labSays(hasStoredOutage));
+    QVERIFY(OpenLab::labSays(
+        [] { return std::ranges::any_of(storedLabIncidents(), deservesSummary); }));
     watch.kill(); // it has no chance to flush anything
     QVERIFY(watch.waitForFinished());
     const QList<PastNote> recorded = storedPast().notes;
