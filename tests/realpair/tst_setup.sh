@@ -34,7 +34,7 @@ ends_with 0 'servers +done' setup apply servers --yes
 
 behaviour "an interface that is in use or has no cable is refused"
 interface=lan write_setup
-ends_with 77 'lan on n1 is in use' setup apply network --yes
+ends_with 77 'lan on n1 or its address is already in use' setup apply network --yes
 write_setup
 unplug n2-cross
 ends_with 1 'addresses were removed' setup apply network --yes
