@@ -106,7 +106,7 @@ cmp "$world/fenced" "$world/fenced-by-setup"
 
 behaviour "a check that no longer holds says since when, and its plan repairs it"
 on n2 systemctl stop corosync-qdevice
-ends_with 1 'does not vote.*Failing since' setup check
+ends_with 1 'vote missing.*Failing since' setup check
 ends_with 0 'quorum-server +done' setup apply --yes
 
 behaviour "a file that was written but not loaded is reloaded"
