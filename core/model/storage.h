@@ -59,6 +59,8 @@ struct GuestSettings {
     int lockLine = 0;
     int deviceLine = 0; // of the first device
     QStringList bridges = {}; // used by its network cards: "vmbr0"
+    QStringList serialSockets = {}; // "serial0"; only Proxmox VE 3 treats them as host devices
+    QStringList mappedDevices = {}; // those of `devices` that use a cluster-wide mapping
     friend bool operator==(const GuestSettings &, const GuestSettings &) = default;
 };
 // A job of Proxmox VE's storage replication: the guest's volumes are copied to `target` on a

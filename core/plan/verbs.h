@@ -38,6 +38,7 @@ enum class VerbKind : quint8 {
     ShutdownGuest, // clean shutdown by the guest's operating system
     StopGuest, // immediate power-off
     ResetGuest,
+    TakeOverGuest, // moves it from a dead node to the surviving node, and starts it
     // HA guests
     EnableService,
     DisableService,
@@ -50,6 +51,7 @@ enum class VerbKind : quint8 {
     // Manual overrides of the cluster
     AckFence, // `node` is dead: its fencing is acknowledged by hand
     LowerVotes, // gives `node` quorum on its own
+    RestoreVotes, // reverses LowerVotes
     // One DRBD resource on `node`
     Connect,
     Disconnect,
