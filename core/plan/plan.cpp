@@ -41,7 +41,7 @@ bool ActionPlan::sameAs(const ActionPlan &other) const
     };
     return title == other.title && touches == other.touches && confirmation == other.confirmation
         && needs == other.needs && changes.guests == other.changes.guests
-        && std::ranges::equal(findings, other.findings, sameFinding)
+        && tables == other.tables && std::ranges::equal(findings, other.findings, sameFinding)
         && std::ranges::equal(steps, other.steps, {}, &Step::info, &Step::info);
 }
 } // namespace Core

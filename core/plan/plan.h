@@ -101,6 +101,15 @@ struct Confirmation {
     friend bool operator==(const Confirmation &, const Confirmation &) = default;
 };
 
+// Details that are too long for a check result, such as a list of packages.
+struct PlanTable {
+    QString id; // stable, for JSON
+    Message title;
+    QList<Message> columns;
+    QList<QList<Message>> rows;
+    friend bool operator==(const PlanTable &, const PlanTable &) = default;
+};
+
 struct ActionPlan;
 
 // A read-only command whose output completes a plan, such as a simulation of the planned change.
@@ -115,6 +124,7 @@ struct ActionPlan {
     PlannedChanges changes; // the impact and the expected end state are derived from them
     QList<NodeName> touches;
     QList<Finding> findings;
+    QList<PlanTable> tables = {};
     Confirmation confirmation;
     UserRole needs = UserRole::Operator; // Administrator: it overrides an interlock
     quint64 madeFromRevision = 0;

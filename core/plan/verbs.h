@@ -72,6 +72,9 @@ enum class VerbKind : quint8 {
     DisarmHa, // disables fencing and recovery on the whole cluster
     ArmHa,
     ClearBans, // Pacemaker: removes the constraints that commands left on a guest
+    RefreshPackages, // downloads the package lists on both nodes
+    UpdateNodes, // a rolling update that starts with `node`, or resumes an unfinished one
+    AbandonUpdate, // removes the progress record of an unfinished update
     // Failover drills on a healthy cluster
     DrillPowerLoss, // powers `node` off, then on again
     DrillNetworkLoss, // disconnects its network, then restores it
@@ -126,6 +129,7 @@ enum class Afterwards : quint8 {
     Copies,
     SavedCopies,
     Armed,
+    BothInService,
 };
 
 // The description of a verb for menus, the palette, binomectl, the audit log and crash recovery.

@@ -277,6 +277,8 @@ QList<Look> looksAfter(VerbKind kind)
         return {guestIfAny, openDecisions};
     case Afterwards::Armed:
         return {armed};
+    case Afterwards::BothInService:
+        return {member, ofPeer<member>};
     }
     return {};
 }
