@@ -22,6 +22,7 @@
 #include "core/model/splitpolicy.h"
 #include "core/model/storage.h"
 #include "core/model/vm.h"
+#include "core/model/zfs.h"
 
 namespace Core
 {
@@ -216,6 +217,8 @@ struct Machine {
     Observed<PveHaStatus> pveHa; // source of `ha`
     Observed<PveModeTurns> pveModes;
     Observed<PveCopies> pveCopies;
+    Observed<ZfsPools> zfsPools;
+    Observed<ZfsReplicas> zfsReplicas; // listed only while another node is offline
     Observed<PacemakerStatus> pacemaker; // source of `ha`
     Observed<PacemakerPins> pacemakerPins;
     Observed<PacemakerPredictions> pacemakerPredictions;

@@ -150,6 +150,7 @@ struct PveCopy {
     bool running = false;
     std::chrono::seconds duration{0}; // of the last try
     QDateTime readAt; // by the node's clock and with its UTC offset; invalid: unknown
+    std::optional<QDateTime> lastTry = {}; // its start; none: never, or a run was requested
     friend bool operator==(const PveCopy &, const PveCopy &) = default;
 };
 using PveCopies = QList<PveCopy>;

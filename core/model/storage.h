@@ -22,6 +22,7 @@ struct Storage {
     bool shared = false; // declared by the administrator to be the same on every node
     QList<NodeName> nodes = {}; // that may use it; empty: all
     bool disabled = false;
+    QString dataset = {}; // "zfspool" only: "rpool/data"
     friend bool operator==(const Storage &, const Storage &) = default;
 };
 // Follows qm: marked as shared, or of a type that always is (pve-storage, Plugin.pm).
@@ -70,6 +71,7 @@ struct GuestCopy {
     NodeName target;
     bool disabled = false;
     QString schedule = QStringLiteral("*/15"); // a calendar event
+    QString id = {}; // "100-0"
     friend bool operator==(const GuestCopy &, const GuestCopy &) = default;
 };
 struct GuestStorage {

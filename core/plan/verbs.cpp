@@ -49,6 +49,7 @@ constexpr VerbEntry verbEntries[] = {
     {DrillNetworkLoss, "drillNetworkLoss", "node test-network-loss", On::WholeCluster,
      Then::MemberAndPower},
     {Migrate, "migrate", "", On::AnyGuest, Then::Guest},
+    {Replicate, "replicate", "", On::AnyGuest, Then::Replica},
     {StartGuest, "startGuest", "ha start", On::PlainGuest, Then::Guest, true},
     {ShutdownGuest, "shutdownGuest", "ha shutdown", On::PlainGuest, Then::Guest},
     {TakeOverGuest, "takeOverGuest", "ha take-over", On::PlainGuest, Then::Guest},

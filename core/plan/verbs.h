@@ -39,6 +39,7 @@ enum class VerbKind : quint8 {
     StopGuest, // immediate power-off
     ResetGuest,
     TakeOverGuest, // moves it from a dead node to the surviving node, and starts it
+    Replicate, // runs the guest's storage replication job now
     // HA guests
     EnableService,
     DisableService,
@@ -123,6 +124,7 @@ enum class Afterwards : quint8 {
     Manager,
     Guest,
     GuestAndFrozen,
+    Replica,
     Versions,
     Fencing,
     Votes,

@@ -262,6 +262,7 @@ QList<Look> looksAfter(VerbKind kind)
     case Afterwards::Manager:
         return {haManager};
     case Afterwards::Guest:
+    case Afterwards::Replica:
         return {guest};
     case Afterwards::GuestAndFrozen:
         return {guest, frozen};
