@@ -76,12 +76,45 @@ void takePlacement(GuestView &guest, const ClusterSnapshot &snapshot)
         for (const VmPlacement &placement : placements) {
             if (placement.id == guest.id && (guest.home.isEmpty() || (better && !fresh))) {
                 guest.home = placement.node;
+                guest.isContainer = placement.container;
                 fresh = better;
             }
         }
-        if (const Vm *vm = vmOn(machine, guest.id); vm && guest.name.isEmpty())
+        if (const Vm *vm = vmOn(machine, guest.id); vm && guest.name.isEmpty()) {
             guest.name = vm->name;
+            guest.memory = vm->memory;
+        }
     }
+}
+
+// Every node has the files of all guests, but those of an unreachable node may be outdated.
+const GuestSettings *settingsOf(int id, const ClusterSnapshot &snapshot)
+{
+    const GuestSettings *outdated = nullptr;
+    for (const Machine &machine : snapshot.machines) {
+        if (!machine.guestStorage.value)
+            continue;
+        const QMap<int, GuestSettings> &settings = machine.guestStorage.value->settings;
+        const auto found = settings.constFind(id);
+        if (found == settings.cend())
+            continue;
+        if (freshFact(machine, machine.guestStorage))
+            return &*found;
+        outdated = &*found;
+    }
+    return outdated;
+}
+
+void takeSettings(GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    const GuestSettings *settings = settingsOf(guest.id, snapshot);
+    if (!settings)
+        return;
+    guest.isTemplate = settings->isTemplate;
+    if (!settings->name.isEmpty())
+        guest.name = settings->name;
+    if (settings->memory)
+        guest.memory = settings->memory;
 }
 
 // pvestatd of the node waits, as it does for a storage that is lost: nobody tells which guests
@@ -198,6 +231,7 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
     GuestView guest;
     guest.id = id;
     takePlacement(guest, snapshot);
+    takeSettings(guest, snapshot);
     takeProcesses(guest, snapshot);
     takeService(guest, snapshot);
     takeMove(guest, snapshot);
@@ -211,7 +245,25 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
         guest.startsAtBoot = guest.startsAtBoot || node.told.ids.contains(id);
     return guest;
 }
+
+QList<int> guestIdsOf(const ClusterSnapshot &snapshot)
+{
+    QSet<int> ids;
+    for (const Machine &machine : snapshot.machines)
+        addIds(ids, machine);
+    for (const HaGuest &configured : snapshot.configuration.value_or(ClusterConfig()).haGuests)
+        ids.insert(configured.vmid);
+    QList<int> ordered(ids.cbegin(), ids.cend());
+    std::ranges::sort(ordered);
+    return ordered;
+}
 } // namespace
+
+bool isTemplate(int vmid, const ClusterSnapshot &snapshot)
+{
+    const GuestSettings *settings = settingsOf(vmid, snapshot);
+    return settings && settings->isTemplate;
+}
 
 bool isContainer(int vmid, const ClusterSnapshot &snapshot)
 {
@@ -238,16 +290,21 @@ bool shouldRun(const GuestView &guest)
 
 QList<GuestView> guestsOf(const ClusterSnapshot &snapshot)
 {
-    QSet<int> ids;
-    for (const Machine &machine : snapshot.machines)
-        addIds(ids, machine);
-    for (const HaGuest &configured : snapshot.configuration.value_or(ClusterConfig()).haGuests)
-        ids.insert(configured.vmid);
-    QList<int> ordered(ids.cbegin(), ids.cend());
-    std::ranges::sort(ordered);
     QList<GuestView> guests;
-    for (const int id : ordered)
-        guests << guestView(id, snapshot);
+    for (const int id : guestIdsOf(snapshot)) {
+        if (!isTemplate(id, snapshot))
+            guests << guestView(id, snapshot);
+    }
     return guests;
+}
+
+QList<GuestView> templatesOf(const ClusterSnapshot &snapshot)
+{
+    QList<GuestView> templates;
+    for (const int id : guestIdsOf(snapshot)) {
+        if (isTemplate(id, snapshot))
+            templates << guestView(id, snapshot);
+    }
+    return templates;
 }
 } // namespace Core

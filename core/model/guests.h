@@ -23,9 +23,15 @@ struct GuestView {
     NodeName fellWith; // the node it last ran on, if that is powered off
     bool byOrder = false; // that node was powered off from this console
     QList<EvidenceRef> evidence;
+    bool isContainer = false;
+    bool isTemplate = false;
+    std::optional<Bytes> memory; // configured; none: unknown
     friend bool operator==(const GuestView &, const GuestView &) = default;
 };
-QList<GuestView> guestsOf(const ClusterSnapshot &snapshot); // by id
+// By id. Templates cannot run, so they are listed separately.
+QList<GuestView> guestsOf(const ClusterSnapshot &snapshot);
+QList<GuestView> templatesOf(const ClusterSnapshot &snapshot);
+bool isTemplate(int vmid, const ClusterSnapshot &snapshot);
 bool isContainer(int vmid, const ClusterSnapshot &snapshot); // of OpenVZ or LXC, by .vmlist
 // Whether the guest runs on two nodes outside a migration. This is the most severe condition.
 bool runsTwice(const GuestView &guest);

@@ -16,6 +16,7 @@
 #include "core/model/pacemakersimulation.h"
 #include "core/model/powerorder.h"
 #include "core/model/proxmoxve.h"
+#include "core/model/pvehistory.h"
 #include "core/model/pvemodes.h"
 #include "core/model/repairrecord.h"
 #include "core/model/service.h"
@@ -215,6 +216,9 @@ struct Machine {
     Observed<CorosyncVersions> corosyncVersions; // source of the version in `quorum`
     Observed<QnetdClusters> qnetd; // of the quorum server
     Observed<PveHaStatus> pveHa; // source of `ha`
+    Observed<PveTasks> pveTasks;
+    Observed<PveHaMessages> pveHaMessages;
+    Observed<PveBackups> pveBackups;
     Observed<PveModeTurns> pveModes;
     Observed<PveCopies> pveCopies;
     Observed<ZfsPools> zfsPools;

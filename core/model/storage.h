@@ -49,7 +49,7 @@ bool isLocal(const GuestDisk &disk, const Storage &storage);
 bool isReplicable(const GuestDisk &disk, const Storage &storage);
 // LINSTOR creates one resource per disk. Empty if the disk is on another type of storage.
 ResourceName linstorResourceOf(const GuestDisk &disk, const Storage &storage);
-// The settings of a guest that affect migration (qm.conf(5)).
+// The settings in a guest's configuration file (qm.conf(5), pct.conf(5)).
 struct GuestSettings {
     std::optional<Bytes> memory; // configured; none: not in the file
     QString cpu; // "host", "qemu64,flags=..."; empty: kvm64, which every processor supports
@@ -62,6 +62,8 @@ struct GuestSettings {
     QStringList bridges = {}; // used by its network cards: "vmbr0"
     QStringList serialSockets = {}; // "serial0"; only Proxmox VE 3 treats them as host devices
     QStringList mappedDevices = {}; // those of `devices` that use a cluster-wide mapping
+    VmName name = {}; // of a container: its host name
+    bool isTemplate = false;
     friend bool operator==(const GuestSettings &, const GuestSettings &) = default;
 };
 // A job of Proxmox VE's storage replication: the guest's volumes are copied to `target` on a
