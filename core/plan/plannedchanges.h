@@ -35,6 +35,7 @@ struct PlannedChanges {
     QMap<NodeName, NodeChange> nodes;
     std::optional<TimeRange> outage; // of each guest that restarts; none: no estimate
     bool othersUnpredicted = false; // the HA guests that are not listed may change too
+    bool dataUnpredicted = false; // the plan repairs the replication
     bool recovers = false; // HA resumes its work and starts stopped guests
     bool failoverUnpredicted = false;
     friend bool operator==(const PlannedChanges &, const PlannedChanges &) = default;

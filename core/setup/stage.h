@@ -54,6 +54,7 @@ struct Stage {
     std::vector<Step> (*allSteps)(const SetupSpec &spec);
     QList<Setting> settings = {};
     Message passwordLabel = Message::tr("BMC password");
+    bool isRepair = false; // not part of the setup: runs only by name, and is hidden if Skipped
 };
 
 StageReport waitingForCluster();

@@ -59,7 +59,8 @@ private:
     bool isAbout(Afterwards subject) const { return entryOf(m_verb.kind).afterwards == subject; }
     bool changesReplication() const
     {
-        return isAbout(Afterwards::Copies) || isAbout(Afterwards::SavedCopies);
+        return m_changes.dataUnpredicted || isAbout(Afterwards::Copies)
+            || isAbout(Afterwards::SavedCopies);
     }
     bool changesHaRules() const
     {
