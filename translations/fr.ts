@@ -15324,6 +15324,14 @@
         <source>Cannot exchange incidents with the watcher: %1</source>
         <translation>Impossible d’échanger les incidents avec le service de surveillance&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>%1 is not a task ID</source>
+        <translation>%1 n’est pas un identifiant de tâche</translation>
+    </message>
+    <message>
+        <source>Cannot read the task log</source>
+        <translation>Impossible de lire le journal de la tâche</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

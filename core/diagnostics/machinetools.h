@@ -7,6 +7,7 @@
 #include "core/diagnostics/bmcreader.h"
 #include "core/diagnostics/logfollower.h"
 #include "core/diagnostics/nodelog.h"
+#include "core/diagnostics/tasklog.h"
 
 #include <QFuture>
 
@@ -20,6 +21,8 @@ public:
     virtual ~MachineTools() = default;
     // Never null; one remote process on that machine until the follower is deleted.
     virtual std::unique_ptr<LogFollower> follow(const NodeName &machine, NodeLog log) = 0;
+    // Reads the log of a Proxmox VE task from the node that ran it.
+    virtual QFuture<Expected<TaskLog>> taskLog(const NodeName &node, const QString &upid) = 0;
     // Of OpenSSH's client, to reach that machine as the session does, and to run that line there:
     // see sshArguments().
     virtual Expected<QStringList> terminal(const NodeName &machine,

@@ -90,6 +90,23 @@ std::unique_ptr<LogFollower> SessionTools::follow(const NodeName &machine, NodeL
         Redactor(secretsIn(m_parts.conf.texts())));
 }
 
+QFuture<Expected<TaskLog>> SessionTools::taskLog(const NodeName &node, const QString &upid)
+{
+    Transport *transport = m_parts.reach.transport(node);
+    const Expected<Command> command = taskLogCommand(upid);
+    if (!transport || !command)
+        return QtFuture::makeReadyFuture(
+            Expected<TaskLog>(tl::unexpected(command ? unknownMachine(node) : command.error())));
+    return transport->run(elevated(*command, m_parts.reach.context(node), m_parts.reach.sudo(node)))
+        .then(QThreadPool::globalInstance(),
+              [redactor = Redactor(secretsIn(m_parts.conf.texts()))](
+                  const Expected<CommandOutput> &output) -> Expected<TaskLog> {
+                  if (!output)
+                      return tl::unexpected(output.error());
+                  return taskLogOf(*output, redactor);
+              });
+}
+
 Expected<QStringList> SessionTools::terminal(const NodeName &machine, const QString &command) const
 {
     const ClusterProfile &profile = m_parts.profile;

@@ -30,6 +30,7 @@ public:
     explicit SessionTools(const Parts &parts);
 
     std::unique_ptr<LogFollower> follow(const NodeName &machine, NodeLog log) override;
+    QFuture<Expected<TaskLog>> taskLog(const NodeName &node, const QString &upid) override;
     Expected<QStringList> terminal(const NodeName &machine, const QString &command) const override;
     std::unique_ptr<GuestConsole> guestConsole(int guest, const NodeName &node) override;
     std::unique_ptr<BmcReader> bmcReader(const NodeName &node) override;

@@ -97,6 +97,12 @@ void RowModel::setRows(const QList<Row> &rows)
     }
 }
 
+void RowModel::setUnusedColumns(const QList<int> &columns)
+{
+    if (std::exchange(m_unused, columns) != columns)
+        emit usedColumnsChanged();
+}
+
 void RowModel::removeMissing(const QList<Row> &rows)
 {
     QSet<QString> kept;

@@ -49,11 +49,17 @@ public:
     Subject subjectAt(int row) const;
     int rowOf(const Subject &subject) const; // first of it, -1: none
     const QList<Row> &rows() const { return m_rows; }
+    bool usesColumn(int column) const { return !m_unused.contains(column); }
+
+signals:
+    void usedColumnsChanged();
 
 protected:
     virtual QStringList headings() const = 0;
     virtual QList<int> numbers() const { return {}; } // columns whose heading stands right
     void setRows(const QList<Row> &rows);
+    // Columns that do not apply to this cluster are neither shown nor copied.
+    void setUnusedColumns(const QList<int> &columns);
 
 private:
     void removeMissing(const QList<Row> &rows);
@@ -61,5 +67,6 @@ private:
     void update(int at, const Row &row);
 
     QList<Row> m_rows;
+    QList<int> m_unused;
 };
 } // namespace Gui

@@ -77,6 +77,11 @@ void TablePanel::connectModel()
         if (chosen.kind != SubjectKind::Nothing && !selectionModel()->hasSelection())
             followSelection(chosen);
     });
+    connect(&m_rows, &RowModel::usedColumnsChanged, this, [this] {
+        for (int column = 0; column < m_rows.columnCount(); ++column)
+            setColumnHidden(column, !m_rows.usesColumn(column));
+        m_fitting.start(0);
+    });
     connect(m_sorted, &QAbstractItemModel::dataChanged, this, [this] { m_fitting.start(0); });
     connect(m_sorted, &QAbstractItemModel::headerDataChanged, this, [this] {
         m_needed.clear(); // another language may need less
@@ -119,7 +124,7 @@ QList<int> TablePanel::textColumns() const
 {
     QList<int> columns;
     for (int column = 0; column < m_rows.columnCount(); ++column) {
-        if (!m_reserved.contains(column))
+        if (!m_reserved.contains(column) && m_rows.usesColumn(column))
             columns << column;
     }
     return columns;

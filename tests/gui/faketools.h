@@ -29,6 +29,11 @@ public:
         asked << std::pair(machine, log);
         return std::make_unique<LogFollower>(std::move(stream), machine, Redactor());
     }
+    QFuture<Expected<TaskLog>> taskLog(const NodeName &node, const QString &upid) override
+    {
+        taskLogs << std::pair(node, upid);
+        return QtFuture::makeReadyFuture(taskLogAnswer);
+    }
     Expected<QStringList> terminal(const NodeName &machine, const QString &command) const override
     {
         commands << command;
@@ -64,6 +69,8 @@ public:
 
     QList<QPointer<Stream>> streams;
     QList<std::pair<NodeName, NodeLog>> asked;
+    QList<std::pair<NodeName, QString>> taskLogs;
+    Expected<TaskLog> taskLogAnswer;
     QStringList bundles;
     QList<std::pair<int, NodeName>> consoles;
     std::chrono::milliseconds consolePatience = std::chrono::seconds(60);
