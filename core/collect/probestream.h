@@ -77,7 +77,7 @@ private:
     std::unique_ptr<Stream> m_stream;
     QList<int> m_asked; // in the order of the answers to come
     QSet<int> m_done; // of those: no longer alive
-    QHash<int, ProbeResult> m_last; // what `same` refers to
+    QMap<int, ProbeResult> m_last; // what `same` refers to
     std::chrono::milliseconds m_waitingSince{0};
     QList<std::chrono::steady_clock::time_point> m_pings; // echoes on their way, oldest first
     bool m_overdueTold = false;

@@ -107,6 +107,7 @@ bool SshChannel::advanceOpening()
         refuse();
     } else if (++m_request == m_requests.size()) {
         m_phase = Phase::Running;
+        m_requests.clear(); // they hold the whole script, and probe channels stay open for weeks
         if (m_receiver.opened && !m_ended)
             m_receiver.opened();
     }
