@@ -5,7 +5,8 @@
 
 latency  From the lab command that causes a split brain to the webhook. This is an upper bound, because it
          includes the command itself.
-load     CPU time and memory of the watcher alone. Ten profiles share each lab, with connections of their own.
+load     CPU time and memory of the watcher alone. Profiles share labs, with connections of their own,
+         and sharedreader.pl answers on the machines.
 """
 import argparse
 import contextlib
@@ -22,7 +23,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "watch"))
 from watchrig import Lab, Receiver, Watcher, fetch, wait_for  # noqa: E402
 
-PROFILES_PER_LAB = 10
+PROFILES_PER_LAB = 25
 SCRAPE_SECONDS = 15
 
 
@@ -30,8 +31,13 @@ def target(what, met):
     return f"(target: {what}, {'met' if met else 'MISSED'})"
 
 
+def share_reader(lab):
+    for folder in lab.folder.glob("machines/*/bin"):
+        (folder / "perl").symlink_to(pathlib.Path(__file__).resolve().with_name("sharedreader.pl"))
+
+
 @contextlib.contextmanager
-def watching(programs, count):
+def watching(programs, count, shared=False):
     """Yields the watcher, its metrics URL, the receiver and the labs, once every cluster is healthy."""
     with tempfile.TemporaryDirectory() as name, contextlib.ExitStack() as cleanup:
         folder = pathlib.Path(name)
@@ -40,6 +46,8 @@ def watching(programs, count):
         for number in range(count):
             if number % PROFILES_PER_LAB == 0:
                 labs.append(Lab(cleanup, programs, folder / f"lab{len(labs)}", speed=1))
+                if shared:
+                    share_reader(labs[-1])
             profile = json.loads(labs[-1].profile.read_text()) | {"name": f"cluster{number}"}
             (folder / f"{number}.json").write_text(json.dumps(profile))
             clusters.append({"profile": f"{number}.json"})
@@ -75,18 +83,22 @@ def usage(process):
 
 
 def load(programs, count, warm_up, seconds):
-    with watching(programs, count) as (watcher, url, receiver, _):
+    with watching(programs, count, shared=True) as (watcher, url, receiver, _):
         time.sleep(warm_up)
         started, (cpu_before, memory_before) = time.monotonic(), usage(watcher.process)
+        sizes = []
         while time.monotonic() - started < seconds:
             time.sleep(SCRAPE_SECONDS)
             metrics = fetch(url)
+            sizes.append(usage(watcher.process)[1])
         cpu, memory = usage(watcher.process)
         share = 100 * (cpu - cpu_before) / (time.monotonic() - started)
         reachable = len(re.findall(r"^binome_machine_reachable.* 1$", metrics, re.M))
         print(f"{count} clusters: {share:.1f} % of a core {target('< 10 %', share < 10)}, {memory:.0f} MiB "
               f"{target('< 200 MiB', memory < 200)}, {memory - memory_before:+.1f} MiB in {seconds} s; "
               f"{reachable} of {3 * count} machines reachable, {len(receiver.requests)} alerts", flush=True)
+        step = max(1, len(sizes) // 12)
+        print(f"  MiB every {step * SCRAPE_SECONDS} s:", *(f"{size:.1f}" for size in sizes[step - 1::step]), flush=True)
         return share / count
 
 
