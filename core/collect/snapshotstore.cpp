@@ -43,11 +43,13 @@ PathState SnapshotStore::path(const NodeName &machine) const
     return m_paths.value(machine);
 }
 
-void SnapshotStore::reset(const QString &clusterName, const QList<Machine> &machines)
+void SnapshotStore::reset(const QString &clusterName, const QList<Machine> &machines,
+                          const ClusterKind *lastKnown)
 {
     ClusterSnapshot next;
     next.revision = m_current->revision + 1;
     next.clusterName = clusterName;
+    next.kind = lastKnown;
     for (const Machine &machine : machines)
         next.machines.insert(machine.name, machine);
     m_evidence.clear();

@@ -47,7 +47,9 @@ public:
     PathState path(const NodeName &machine) const;
 
     // The machines of the profile, before anything is known.
-    void reset(const QString &clusterName, const QList<Machine> &machines);
+    // `lastKnown` is the cluster type until a node reports it.
+    void reset(const QString &clusterName, const QList<Machine> &machines,
+               const ClusterKind *lastKnown = nullptr);
     void apply(const QList<Patch> &patches); // publishes only when a fact changed
     void setEvidence(const ProbeResult &result, const LastSeen &seen);
     // The answer was as before, or is late: the evidence stays.

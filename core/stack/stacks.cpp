@@ -24,6 +24,10 @@ const Stack &stackOf(const ClusterSnapshot &snapshot)
                 return *stack;
         }
     }
+    for (const Stack *stack : allStacks()) {
+        if (stack == snapshot.kind)
+            return *stack;
+    }
     return *allStacks().first();
 }
 

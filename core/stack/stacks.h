@@ -8,8 +8,8 @@
 namespace Core
 {
 const QList<const Stack *> &allStacks();
-// Chosen by the providers found on the nodes, never by a version number. Returns the first stack
-// until one is detected.
+// Chosen by the providers found on the nodes, never by a version number. Until one is detected,
+// returns the snapshot's last known stack, or else the first stack.
 const Stack &stackOf(const ClusterSnapshot &snapshot);
 // Stores the detected stack in the snapshot, where lower layers read it with kindOf().
 ClusterSnapshot recognised(ClusterSnapshot snapshot);
