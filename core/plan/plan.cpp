@@ -40,8 +40,8 @@ bool ActionPlan::sameAs(const ActionPlan &other) const
         return a.id == b.id && a.severity == b.severity && sameText;
     };
     return title == other.title && touches == other.touches && confirmation == other.confirmation
-        && needs == other.needs && changes.guests == other.changes.guests
-        && tables == other.tables && std::ranges::equal(findings, other.findings, sameFinding)
+        && needs == other.needs && changes.guests == other.changes.guests && tables == other.tables
+        && std::ranges::equal(findings, other.findings, sameFinding)
         && std::ranges::equal(steps, other.steps, {}, &Step::info, &Step::info);
 }
 } // namespace Core
