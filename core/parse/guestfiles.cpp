@@ -25,13 +25,40 @@ bool isNumbered(std::initializer_list<QByteArrayView> kinds, QByteArrayView key)
     });
 }
 
-// qemu-server's own list, check_local_resources, and the drive of the node itself (QemuMigrate.pm,
-// sync_disks). A USB port for SPICE is none of the node's.
-bool holdsItsNode(const KeyValue &pair)
+// Whether one of the comma-separated options starts with one of `words`.
+bool hasOption(QByteArrayView options, QByteArrayView words)
 {
-    if (isNumbered({"hostpci", "usb", "serial", "parallel"}, pair.key))
-        return !pair.key.startsWith("usb") || pair.value != QByteArrayView("spice");
+    for (Cursor cursor(options); !cursor.rest().isEmpty(); cursor.skip(',')) {
+        if (beginsWithOneOf(withoutBlanks(cursor.until(',')).toByteArray().toLower(), words))
+            return true;
+    }
+    return false;
+}
+
+// The devices that qm checks before a migration, and the host's CD drive. A USB port for SPICE is
+// not a host device.
+bool isDeviceSetting(const KeyValue &pair)
+{
+    if (isNumbered({"usb"}, pair.key))
+        return !hasOption(pair.value, "spice|host=spice");
+    if (isNumbered({"hostpci", "serial", "parallel"}, pair.key))
+        return true;
     return isDrive(pair.key) && Cursor(pair.value).until(',') == QByteArrayView("cdrom");
+}
+
+void takeDeviceSetting(GuestSettings &guest, const KeyValue &pair, int line)
+{
+    if (guest.devices.size() + guest.serialSockets.size() >= maximumRows)
+        return;
+    if (pair.key.startsWith("serial") && pair.value == QByteArrayView("socket")) {
+        guest.deviceLine = guest.deviceLine == 0 ? line : guest.deviceLine;
+        guest.serialSockets << shortened(pair.key);
+        return;
+    }
+    guest.deviceLine = guest.devices.isEmpty() ? line : guest.deviceLine;
+    guest.devices << shortened(pair.key);
+    if (hasOption(pair.value, "mapping="))
+        guest.mappedDevices << shortened(pair.key);
 }
 
 // "virtio=52:54:00:4B:0A:01,bridge=vmbr0"; a card without one is behind the node's own address.
@@ -82,9 +109,8 @@ void takeSetting(GuestSettings &guest, const KeyValue &pair, int line)
     } else if (const QByteArrayView bridge = bridgeOf(pair);
                !bridge.isEmpty() && guest.bridges.size() < maximumRows) {
         guest.bridges << shortened(bridge);
-    } else if (holdsItsNode(pair) && guest.devices.size() < maximumRows) {
-        guest.deviceLine = guest.devices.isEmpty() ? line : guest.deviceLine;
-        guest.devices << shortened(pair.key);
+    } else if (isDeviceSetting(pair)) {
+        takeDeviceSetting(guest, pair, line);
     }
 }
 

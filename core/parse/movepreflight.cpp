@@ -99,6 +99,12 @@ Expected<MovePreflight> parseMovePreflight(QByteArrayView text)
             throw failureAt(text, 0, valueFor("running"));
         MovePreflight told;
         told.devices = texts(answer[QStringLiteral("local_resources")]);
+        if (!answer[QStringLiteral("running")].toVariant().toBool()) {
+            // A mapped USB device is listed as local even though qm moves a stopped VM that has
+            // one.
+            for (const QString &mapped : texts(answer[QStringLiteral("mapped-resources")]))
+                told.devices.removeAll(mapped);
+        }
         told.liveDevices = liveDevices(answer[QStringLiteral("mapped-resource-info")].toObject());
         told.disks = localVolumes(answer[QStringLiteral("local_disks")]);
         told.followers = texts(answer[QStringLiteral("dependent-ha-resources")]);
