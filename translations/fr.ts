@@ -9840,6 +9840,7 @@
     </message>
     <message>
         <source>For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, stop or reset. On Proxmox VE 4 to 9, add puts a guest under HA and remove takes it out. On Pacemaker, clear removes the constraints that ban it from a node.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pour un service HA, ACTION vaut enable, disable, relocate, restart, freeze, thaw ou recover (depuis l’état failed). Pour une VM hors HA, ACTION vaut start, shutdown, stop ou reset. Sous Proxmox VE 4 à 9, add met une VM sous HA et remove l’en retire. Sous Pacemaker, clear supprime les contraintes qui l’excluent d’un nœud.</translation>
     </message>
     <message>
@@ -10208,6 +10209,7 @@
     </message>
     <message>
         <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster.</translation>
     </message>
     <message>
@@ -15332,6 +15334,182 @@
         <source>Cannot read the task log</source>
         <translation>Impossible de lire le journal de la tâche</translation>
     </message>
+    <message>
+        <source>%1 is a template and cannot run. Clone it to create a guest</source>
+        <translation>%1 est un modèle et ne peut pas être démarré. Clonez-le pour créer une VM ou un conteneur</translation>
+    </message>
+    <message>
+        <source>Shut down %1 and wait until it stops responding</source>
+        <translation>Arrêter %1 et attendre qu’il ne réponde plus</translation>
+    </message>
+    <message>
+        <source>the configuration of guest %1 is on %2</source>
+        <translation>la configuration de %1 se trouve sur %2</translation>
+    </message>
+    <message>
+        <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo quorum-alone), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster.</source>
+        <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster.</translation>
+    </message>
+    <message>
+        <source>For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, stop, reset or take-over (from a failed Proxmox VE node). On Proxmox VE 4 to 9, add puts a guest under HA and remove takes it out. On Pacemaker, clear removes the constraints that ban it from a node.</source>
+        <translation>Pour un service HA, ACTION vaut enable, disable, relocate, restart, freeze, thaw ou recover (depuis l’état failed). Pour une VM hors HA, ACTION vaut start, shutdown, stop, reset ou take-over (reprise depuis un nœud Proxmox VE en panne). Sous Proxmox VE 4 à 9, add met une VM sous HA et remove l’en retire. Sous Pacemaker, clear supprime les contraintes qui l’excluent d’un nœud.</translation>
+    </message>
+    <message>
+        <source>Quorum is forced on %1: no protection against a split brain</source>
+        <translation>Quorum forcé sur %1&#xa0;: aucune protection contre un split-brain</translation>
+    </message>
+    <message>
+        <source>Power on %2 only when it can reach %1, then restore the votes on %1</source>
+        <translation>N’allumez %2 que s’il peut joindre %1, puis rétablissez les votes sur %1</translation>
+    </message>
+    <message>
+        <source>Power on %2 only when it can reach %1</source>
+        <translation>N’allumez %2 que s’il peut joindre %1</translation>
+    </message>
+    <message>
+        <source>The node has no BMC. Power it on by hand</source>
+        <translation>Ce nœud n’a pas de carte IPMI. Rallumez-le sur place</translation>
+    </message>
+    <message>
+        <source>%1 has no BMC, so you will have to power it on by hand. The shutdown is complete when %1 has left the cluster and stopped responding. Check that it is off before you unplug it</source>
+        <translation>%1 n’a pas de carte IPMI&#xa0;: vous devrez le rallumer sur place. L’arrêt est terminé quand %1 a quitté le cluster et ne répond plus. Vérifiez qu’il est éteint avant de le débrancher</translation>
+    </message>
+    <message>
+        <source>Stop corosync-qdevice on %1</source>
+        <translation>Arrêter corosync-qdevice sur %1</translation>
+    </message>
+    <message>
+        <source>corosync-qdevice is still running on %1</source>
+        <translation>corosync-qdevice tourne encore sur %1</translation>
+    </message>
+    <message>
+        <source>Remove the QDevice vote from the running configuration</source>
+        <translation>Retirer le vote du QDevice de la configuration active</translation>
+    </message>
+    <message>
+        <source>Reload the votes from corosync.conf</source>
+        <translation>Recharger les votes depuis corosync.conf</translation>
+    </message>
+    <message>
+        <source>Quorum is still forced on %1</source>
+        <translation>Le quorum est toujours forcé sur %1</translation>
+    </message>
+    <message>
+        <source>Start corosync-qdevice on %1</source>
+        <translation>Démarrer corosync-qdevice sur %1</translation>
+    </message>
+    <message>
+        <source>%1 will lose quorum until the quorum server votes for it or %2 rejoins. To avoid this, restore the votes after %2 has rejoined</source>
+        <translation>%1 perdra le quorum jusqu’au vote du serveur de quorum ou au retour de %2. Pour l’éviter, rétablissez les votes après le retour de %2</translation>
+    </message>
+    <message>
+        <source>%1 will lose quorum until %2 rejoins. corosync restores the votes by itself when %2 rejoins</source>
+        <translation>%1 perdra le quorum jusqu’au retour de %2. corosync rétablit les votes de lui-même quand %2 rejoint le cluster</translation>
+    </message>
+    <message>
+        <source>Quorum stays forced until %2 rejoins, you restore the votes, or corosync is reloaded or restarted on %1</source>
+        <translation>Le quorum reste forcé jusqu’au retour de %2, au rétablissement des votes, ou au rechargement ou redémarrage de corosync sur %1</translation>
+    </message>
+    <message>
+        <source>%1 will stop using the quorum server. If %2 starts and reaches only the quorum server, both nodes will have quorum and run the same guests. Restore the votes on %1 after %2 has rejoined</source>
+        <translation>%1 n’utilisera plus le serveur de quorum. Si %2 démarre et ne joint que ce serveur, les deux nœuds auront le quorum et exécuteront les mêmes VM. Rétablissez les votes sur %1 après le retour de %2</translation>
+    </message>
+    <message>
+        <source>Restore the votes on %1</source>
+        <translation>Rétablir les votes sur %1</translation>
+    </message>
+    <message>
+        <source>Quorum is not forced on %1</source>
+        <translation>Le quorum n’est pas forcé sur %1</translation>
+    </message>
+    <message>
+        <source>Move the stopped guest %1 to %2</source>
+        <translation>Déplacer %1, à l’arrêt, vers %2</translation>
+    </message>
+    <message>
+        <source>%1 is already on %2</source>
+        <translation>%1 se trouve déjà sur %2</translation>
+    </message>
+    <message>
+        <source>%1 is an HA resource in state “ignored”. Its HA settings and rules will apply again</source>
+        <translation>%1 est une ressource HA dans l’état «&#xa0;ignored&#xa0;». Ses réglages et ses règles HA s’appliqueront de nouveau</translation>
+    </message>
+    <message>
+        <source>These stopped guests will stay on %1: %2</source>
+        <translation>Ces VM à l’arrêt resteront sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The guest is on the failed node %1. To start it on %2, take it over</source>
+        <translation>Cette VM est sur le nœud en panne %1. Pour la démarrer sur %2, reprenez-la</translation>
+    </message>
+    <message>
+        <source>Drive %1 of %2 contains %3. The start will fail unless %4 has the same image</source>
+        <translation>Le lecteur %1 de %2 contient %3. Le démarrage échouera si %4 n’a pas la même image</translation>
+    </message>
+    <message>
+        <source>Disk %1 of %2 (%3) has no replica on %4. Repair the failed node, or restore the guest from a backup</source>
+        <translation>Le disque %1 de %2 (%3) n’a pas de réplica sur %4. Réparez le nœud en panne, ou restaurez une sauvegarde</translation>
+    </message>
+    <message>
+        <source>%1 will start from its replica of %2. Later changes exist only on %3, and replication will overwrite them when %3 returns</source>
+        <translation>%1 démarrera sur son réplica (%2). Les écritures plus récentes n’existent que sur %3, et la réplication les écrasera au retour de %3</translation>
+    </message>
+    <message>
+        <source>The replica is %1 old</source>
+        <translation>Le réplica date de %1</translation>
+    </message>
+    <message>
+        <source>%1 still replies to ping at %2. Repair its cluster connection, or power it off</source>
+        <translation>%1 répond encore au ping sur %2. Rétablissez sa liaison avec le cluster, ou éteignez-le</translation>
+    </message>
+    <message>
+        <source>HA has not fenced %1 yet, so %2 may still be running there. Fencing takes two to three minutes</source>
+        <translation>La HA n’a pas encore fencé %1&#xa0;: %2 y tourne peut-être encore. Le fencing prend deux à trois minutes</translation>
+    </message>
+    <message>
+        <source>HA has fenced %1. Its watchdog has reset it, which stopped %2</source>
+        <translation>La HA a fencé %1. Son watchdog l’a réinitialisé, ce qui a arrêté %2</translation>
+    </message>
+    <message>
+        <source>%1 reported a clean shutdown, which stopped %2</source>
+        <translation>%1 a signalé un arrêt propre, qui a arrêté %2</translation>
+    </message>
+    <message>
+        <source>Nothing proves that a watchdog has reset %1, so %2 may still be running there</source>
+        <translation>Rien ne prouve qu’un watchdog a réinitialisé %1&#xa0;: %2 y tourne peut-être encore</translation>
+    </message>
+    <message>
+        <source>Take over %1 on %2</source>
+        <translation>Reprendre %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Cannot read the fencing and replica state on %1: %2</source>
+        <translation>Impossible de lire l’état du fencing et des réplicas sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 has returned, or %2 has lost quorum</source>
+        <translation>%1 est revenu, ou %2 a perdu le quorum</translation>
+    </message>
+    <message>
+        <source>Move the configuration of %1 to %2</source>
+        <translation>Déplacer la configuration de %1 vers %2</translation>
+    </message>
+    <message>
+        <source>Remove the “%2” lock that the failed node left on %1</source>
+        <translation>Retirer le verrou «&#xa0;%2&#xa0;» laissé sur %1 par le nœud en panne</translation>
+    </message>
+    <message>
+        <source>%1 is under HA, so the HA manager recovers it. To take it over by hand, remove it from HA first</source>
+        <translation>%1 est en HA&#xa0;: sa reprise revient au gestionnaire HA. Pour une reprise manuelle, retirez d’abord cette VM de la HA</translation>
+    </message>
+    <message>
+        <source>HA keeps %1 frozen until %2 returns. To start it now, remove it from HA, then take it over</source>
+        <translation>La HA gèle %1 jusqu’au retour de %2. Pour démarrer cette VM maintenant, retirez-la de la HA, puis reprenez-la</translation>
+    </message>
+    <message>
+        <source>HA will fence %1 before it starts %2 on %3</source>
+        <translation>La HA fencera %1 avant de démarrer %2 sur %3</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -19729,6 +19907,10 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <source>Clean up…</source>
         <translation>Effacer les échecs…</translation>
     </message>
+    <message>
+        <source>Take over…</source>
+        <translation>Reprendre…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::MainWindow</name>
@@ -20109,6 +20291,14 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
     <message>
         <source>Replication</source>
         <translation>Réplication</translation>
+    </message>
+    <message>
+        <source>Take over from the failed node</source>
+        <translation>Reprendre depuis le nœud en panne</translation>
+    </message>
+    <message>
+        <source>Restore the votes</source>
+        <translation>Rétablir les votes</translation>
     </message>
 </context>
 <context>

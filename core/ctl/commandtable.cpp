@@ -140,7 +140,8 @@ constexpr std::array commands{
             "ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, "
             "leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops "
             "first), cold-start (NODE, which stopped last, is powered on first), quorum-alone "
-            "(pvecm expected 1 on NODE, with the other nodes off), test-power-loss (power NODE off "
+            "(pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo "
+            "quorum-alone), test-power-loss (power NODE off "
             "to test failover, then on again) or test-network-loss (the same with its network). On "
             "Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster.")},
     Subcommand{
@@ -156,7 +157,8 @@ constexpr std::array commands{
             "Core",
             "For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or "
             "recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, "
-            "stop or reset. On Proxmox VE 4 to 9, add puts a guest under HA and remove takes it "
+            "stop, reset or take-over (from a failed Proxmox VE node). On Proxmox VE 4 to 9, add "
+            "puts a guest under HA and remove takes it "
             "out. On Pacemaker, clear removes the constraints that ban it from a node.")},
     Subcommand{
         "drbd", runDrbd, QT_TRANSLATE_NOOP("Core", "manage a DRBD resource on one node"),

@@ -4,7 +4,7 @@
 
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
-#include "core/model/membership.h"
+#include "core/model/lostnode.h"
 #include "core/model/powerproof.h"
 
 #include <QSet>
@@ -145,17 +145,6 @@ void takeState(GuestView &guest, const Machine &machine)
         guest.state = isHalted(told) ? told
             : saysNothing(machine)   ? GuestState::Unknown
                                      : GuestState::Running;
-}
-
-// On Proxmox VE 4-9, only the node that holds a guest's file may run it. HA moves that file away
-// from a lost node only after fencing it.
-bool belongsToSurvivor(const GuestView &guest, const Machine &lost, const ClusterSnapshot &snapshot)
-{
-    const Machine &survivor = machineOf(snapshot, peerOf(snapshot, lost.name));
-    const QuorumState *quorum = freshFact(survivor, survivor.quorum);
-    return !answers(lost) && guest.home == survivor.name && quorum && quorum->quorate
-        && freshFact(survivor, survivor.pveHa) && freshFact(survivor, survivor.placements)
-        && isDeniedByPeer(lost, snapshot);
 }
 
 void takeProcesses(GuestView &guest, const ClusterSnapshot &snapshot)

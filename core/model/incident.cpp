@@ -5,6 +5,7 @@
 #include "core/model/clusterkind.h"
 #include "core/model/divergence.h"
 #include "core/model/firstof.h"
+#include "core/model/forcedquorum.h"
 #include "core/model/membership.h"
 #include "core/model/powerproof.h"
 #include "core/model/repairnotices.h"
@@ -255,12 +256,14 @@ MaybeIncident silence(const Scene &scene, const Machine &silent, const Machine &
 
 Incident switchedOff(const Machine &machine, const Machine &observer)
 {
+    const bool hasBmc = !machine.bmc.isEmpty();
     return {.kind = IncidentKind::SwitchedOff,
             .state = VerdictState::Warning,
             .what = Message::tr(
                 "No redundancy: %1 was powered off from this computer at %2, running on %3 only",
                 {machine.name.text(), machine.order->at, observer.name.text()}),
-            .remedy = Remedy::PowerOn,
+            .next = hasBmc ? Message() : Message::tr("The node has no BMC. Power it on by hand"),
+            .remedy = hasBmc ? Remedy::PowerOn : Remedy::None,
             .node = machine.name};
 }
 
@@ -378,7 +381,7 @@ MaybeIncident guestFailed(const Scene &scene)
 std::optional<Incident> incidentOf(const ClusterSnapshot &snapshot, const QDateTime &now)
 {
     const Scene scene{snapshot, now, guestsOf(snapshot)};
-    MaybeIncident gravest;
+    MaybeIncident gravest = forcedQuorumIncident(snapshot);
     for (const auto look :
          {runningTwice, quorumLost, nodeLost, apartSides, guestFailed, repairPending}) {
         const MaybeIncident found = look(scene);

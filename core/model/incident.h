@@ -17,6 +17,7 @@ enum class IncidentKind : quint8 { // most severe first; only one is reported
     Drifting, // both sides write without a replication link
     GuestFailed, // its HA manager gave up
     Starting, // after a fencing
+    QuorumForced, // by an administrator
     NodeSilent, // the cluster has not noticed yet
     NodeLost, // fenced or gone; the other node runs everything
     SwitchedOff, // by a user of this console

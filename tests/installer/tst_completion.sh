@@ -48,7 +48,8 @@ offers --json binomectl status atelier --
 offers activate binomectl conf a
 offers diff binomectl conf ''
 offers maintenance binomectl node atelier m
-offers quorum-alone binomectl node atelier q
+offers quorum-alone binomectl node atelier quorum-a
+offers quorum-restore binomectl node atelier quorum-r
 offers stop-rgmanager binomectl node atelier st
 offers cold-start binomectl node atelier --plan co
 offers test-power-loss binomectl node atelier t

@@ -36,6 +36,10 @@ GuestDraft guestDraft(const Verb &verb, const ClusterSnapshot &snapshot, const c
     draft.plan.title = message(title, {draft.name(), verb.target.text()});
     if (guest)
         draft.plan.touches = {draft.node()};
+    else if (isTemplate(verb.vmid, snapshot))
+        draft.block("guest.template",
+                    Message::tr("%1 is a template and cannot run. Clone it to create a guest",
+                                {draft.name()}));
     else
         draft.block("guest.none", Message::tr("Guest %1 does not exist", {draft.name()}));
     return draft;

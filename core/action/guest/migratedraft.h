@@ -16,6 +16,7 @@ struct Move {
     NodeName target;
     const HaTool *manager = nullptr; // of the HA manager that runs it, and moves it; null: qm does
     bool copiesDisks = false; // see copiesDisks()
+    bool movesSerialSockets = true; // false on Proxmox VE 3
 };
 
 // One line of what told the fact; all of it when that line is not known.

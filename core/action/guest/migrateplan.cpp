@@ -24,7 +24,8 @@ Move moveOf(const GuestView &guest, const NodeName &source, const NodeName &targ
             source,
             target,
             guest.service ? kindOf(snapshot).haTool() : nullptr,
-            copiesDisks(guest.id, source, snapshot)};
+            copiesDisks(guest.id, source, snapshot),
+            kindOf(snapshot).movesLocalDisks()}; // both came after Proxmox VE 3
 }
 
 void checkPair(ActionPlan &plan, const NodeName &source, const NodeName &target,

@@ -19,9 +19,25 @@ bool usesHostProcessor(const GuestSettings &guest)
     return guest.cpu.section(u',', 0, 0).section(u'=', -1) == QStringLiteral("host");
 }
 
+QStringList unmappedDevicesOf(const GuestSettings &guest)
+{
+    QStringList devices = guest.devices;
+    devices.removeIf([&guest](const QString &one) { return guest.mappedDevices.contains(one); });
+    return devices;
+}
+
 namespace
 {
 constexpr const char *rule = "P29";
+
+// Empty: no device prevents the move.
+QString blockingDevicesOf(const Move &move, const GuestSettings &guest)
+{
+    QStringList devices = unmappedDevicesOf(guest);
+    if (!move.movesSerialSockets)
+        devices << guest.serialSockets;
+    return devices.join(QStringLiteral(", "));
+}
 
 void checkSettings(ActionPlan &plan, const Move &move, const GuestSettings &guest,
                    const Machine &source)
@@ -32,12 +48,12 @@ void checkSettings(ActionPlan &plan, const Move &move, const GuestSettings &gues
                           "such task is running on either node, run: qm unlock %3",
                           {move.name, guest.lock, QString::number(move.vmid)}),
               rule, {lineOf(source.guestStorage, guest.lockLine)});
-    if (!guest.devices.isEmpty())
+    if (const QString devices = blockingDevicesOf(move, guest); !devices.isEmpty())
         block(
             plan, "migrate.devices",
             Message::tr("%1 uses local devices on %2: %3. Remove them from the guest's hardware. A "
                         "guest that requires them cannot be migrated",
-                        {move.name, move.source.text(), guest.devices.join(QStringLiteral(", "))}),
+                        {move.name, move.source.text(), devices}),
             rule, {lineOf(source.guestStorage, guest.deviceLine)});
 }
 
@@ -91,6 +107,12 @@ void checkMemory(ActionPlan &plan, const Machine &target, Bytes needed)
 }
 } // namespace
 
+void checkLockAndDevices(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot)
+{
+    if (const GuestSettings *guest = settingsOf(move, snapshot))
+        checkSettings(plan, move, *guest, machineOf(snapshot, move.source));
+}
+
 void checkRoom(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot)
 {
     const Machine source = snapshot.machines.value(moves.constFirst().source);
@@ -140,7 +162,8 @@ Expected<Capacity> capacityOf(Shell &shell, const NodeName &node)
 {
     return ran(shell, node,
                shellCommand(
-                   R"(cat "$BINOME_ROOT/proc/meminfo" && cat "$BINOME_ROOT/proc/cpuinfo")"))
+                   R"(cat "$BINOME_ROOT/proc/meminfo" && cat "$BINOME_ROOT/proc/cpuinfo" && )"
+                   R"({ cat "$BINOME_ROOT/proc/spl/kstat/zfs/arcstats" 2>/dev/null || :; })"))
         .and_then([](const CommandOutput &output) { return parseCapacity(output.out); });
 }
 
@@ -152,10 +175,10 @@ Expected<GuestSettings> settingsNow(Shell &shell, const Move &move)
           });
     if (guest && !guest->lock.isEmpty())
         return refused(Message::tr("%1 is locked: %2", {move.name, guest->lock}));
-    if (guest && !guest->devices.isEmpty())
-        return refused(Message::tr(
-            "%1 uses local devices on %2: %3",
-            {move.name, move.source.text(), guest->devices.join(QStringLiteral(", "))}));
+    const QString devices = guest ? blockingDevicesOf(move, *guest) : QString();
+    if (!devices.isEmpty())
+        return refused(Message::tr("%1 uses local devices on %2: %3",
+                                   {move.name, move.source.text(), devices}));
     return guest;
 }
 

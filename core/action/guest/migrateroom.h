@@ -9,6 +9,9 @@ namespace Core
 // Locks, devices, processors and memory as the picture has them: in the way, or a warning, or room
 // enough; and a note of what the picture does not tell. The step below asks again.
 void checkRoom(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot);
+void checkLockAndDevices(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot);
+// Host devices without a cluster-wide mapping. Proxmox VE's own pre-check decides on mapped ones.
+QStringList unmappedDevicesOf(const GuestSettings &guest);
 const GuestSettings *settingsOf(const Move &move, const ClusterSnapshot &snapshot); // null: untold
 bool usesHostProcessor(const GuestSettings &guest);
 

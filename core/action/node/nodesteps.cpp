@@ -36,6 +36,24 @@ Step haltStep(const BmcWay &way)
     return step;
 }
 
+Step haltWithoutBmcStep(const NodeName &node, const NodeName &peer)
+{
+    const auto isSilent
+        = [node](const ClusterSnapshot &now) { return !answers(machineOf(now, node)); };
+    Condition isDown = seesThat(isSilent, Message::tr("%1 has not gone down yet", {node.text()}));
+    if (!peer.isEmpty()) {
+        // corosync reports no incarnation, so only an absence counts.
+        const Member before{.name = node, .incarnation = -1, .joined = {}};
+        isDown = both(seesGone(peer, before), isDown);
+    }
+    return commandStep(
+        {.title = Message::tr("Shut down %1 and wait until it stops responding", {node.text()}),
+         .timeout = haltTakes,
+         .pointOfNoReturn = true,
+         .mayStopWatching = true},
+        node, shutdownNow("-h"), isDown);
+}
+
 Step rebootStep(const NodeName &node)
 {
     const auto before = std::make_shared<std::optional<Uptime>>();

@@ -3,6 +3,8 @@
 #include "core/action/steps/guestplan.h"
 
 #include "core/model/clusterkind.h"
+#include "core/model/firstof.h"
+#include "core/model/lostnode.h"
 #include "core/model/powerproof.h"
 
 #include <algorithm>
@@ -21,11 +23,15 @@ bool isMember(const Machine &machine)
            });
 }
 
-bool everyNodeTells(const ClusterSnapshot &snapshot)
+// With two_node, a lost node keeps quorum, and its HA manager may take any HA guest.
+bool isLocationKnown(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
+    const bool bothMayRunIt
+        = guest.highlyAvailable && snapshot.configuration && snapshot.configuration->twoNode;
     return std::ranges::all_of(snapshot.machines, [&](const Machine &machine) {
         return machine.kind != MachineKind::Node || freshFact(machine, machine.running)
-            || isProvenOff(machine, snapshot);
+            || isProvenOff(machine, snapshot)
+            || (!bothMayRunIt && belongsToSurvivor(guest, machine, snapshot));
     });
 }
 
@@ -133,7 +139,8 @@ void checkNode(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sn
 void checkProcesses(ActionPlan &plan, const GuestView &guest, int wanted,
                     const ClusterSnapshot &snapshot)
 {
-    if (!everyNodeTells(snapshot) && (wanted == 0 || guest.hosts.isEmpty()))
+    const bool isKnown = isLocationKnown(guest, snapshot);
+    if (!isKnown && (wanted == 0 || guest.hosts.isEmpty()))
         return block(plan, "guest.unknown",
                      Message::tr("The location of %1 is unknown: not all nodes report their guests",
                                  {guestName(guest)}),
@@ -143,7 +150,7 @@ void checkProcesses(ActionPlan &plan, const GuestView &guest, int wanted,
                      Message::tr("%1 is running on several nodes: %2",
                                  {guestName(guest), listOf(guest.hosts, &NodeName::text)}),
                      "rule 19", guest.evidence);
-    if (!everyNodeTells(snapshot))
+    if (!isKnown)
         warn(plan, "guest.unseen",
              Message::tr(
                  "Not all nodes report their guests, so the result for %1 cannot be confirmed",
@@ -164,7 +171,7 @@ Condition seesGuestOn(int vmid, const QList<NodeName> &nodes)
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         const std::optional<GuestView> guest = guestNumber(vmid, now);
         const QString name = shortGuestName(vmid, guest ? guest->name : VmName());
-        if (!guest || !everyNodeTells(now))
+        if (!guest || !isLocationKnown(*guest, now))
             return unseen(Message::tr("the location of guest %1 is unknown", {name}));
         if (guest->hosts == nodes)
             return {};
@@ -172,6 +179,22 @@ Condition seesGuestOn(int vmid, const QList<NodeName> &nodes)
             return unseen(Message::tr("guest %1 is not running on any node", {name}));
         return unseen(Message::tr("guest %1 is running on %2",
                                   {name, listOf(guest->hosts, &NodeName::text)}));
+    };
+}
+
+Condition seesGuestAssignedTo(int vmid, const NodeName &node)
+{
+    return [=](const ClusterSnapshot &now) -> Expected<void> {
+        const VmPlacements *placements = freshFact(now, node, &Machine::placements);
+        const VmPlacement *placement
+            = placements ? firstWith(*placements, &VmPlacement::id, vmid) : nullptr;
+        const QString name = QString::number(vmid);
+        if (!placement)
+            return unseen(Message::tr("the location of guest %1 is unknown", {name}));
+        if (placement->node == node)
+            return {};
+        return unseen(
+            Message::tr("the configuration of guest %1 is on %2", {name, placement->node.text()}));
     };
 }
 

@@ -36,6 +36,8 @@ void checkProcesses(ActionPlan &plan, const GuestView &guest, int wanted,
 
 // Its process lives on these nodes and on no other, by the word of every node that has power.
 Condition seesGuestOn(int vmid, const QList<NodeName> &nodes);
+// Proxmox VE has the guest's configuration in the folder of that node.
+Condition seesGuestAssignedTo(int vmid, const NodeName &node);
 // Its HA manager has the service in that state, on that node unless it is empty.
 Condition seesService(int vmid, ServiceState state, const NodeName &owner);
 // The same, and its process is there too; empty: nowhere.

@@ -26,9 +26,14 @@ struct NodeOrder : NodeDraft {
     }
 };
 
+bool hasBmc(const NodeOrder &order)
+{
+    return !machineOf(order.snapshot, order.node()).bmc.isEmpty();
+}
+
 void checkBmc(NodeOrder &order)
 {
-    if (!order.snapshot.machines.value(order.node()).bmc.isEmpty())
+    if (hasBmc(order))
         return reportBmcPath(order.plan, order.way, order.snapshot);
     order.tell(Severity::Blocker, "power.nobmc",
                QT_TRANSLATE_NOOP("Core",
@@ -209,6 +214,20 @@ void reportManaged(NodeOrder &order)
          message(text, {order.node().text(), order.stays.text(), namesOf(managed)}), "rule 11");
 }
 
+void addHalt(NodeOrder &order)
+{
+    if (hasBmc(order)) {
+        reportBmcPath(order.plan, order.way, order.snapshot);
+        return order.add(haltStep(order.way));
+    }
+    order.tell(Severity::Warning, "power.manual",
+               QT_TRANSLATE_NOOP("Core",
+                                 "%1 has no BMC, so you will have to power it on by hand. The "
+                                 "shutdown is complete when %1 has left the cluster and stopped "
+                                 "responding. Check that it is off before you unplug it"));
+    order.add(haltWithoutBmcStep(order.node(), order.stays));
+}
+
 void planFromWithin(NodeOrder &order)
 {
     order.askName(order.node().text());
@@ -218,13 +237,12 @@ void planFromWithin(NodeOrder &order)
         afterwards = order.managedGuests(order.plan, order.verb, order.snapshot);
     else
         reportManaged(order);
-    const bool reboots = order.verb.kind == VerbKind::RebootNode;
-    if (!reboots)
-        checkBmc(order); // nothing else tells that it is off
-    order.add(reboots ? rebootStep(order.node()) : haltStep(order.way));
-    if (reboots) {
+    if (order.verb.kind == VerbKind::RebootNode) {
+        order.add(rebootStep(order.node()));
         addGone(order);
         addJoin(order);
+    } else {
+        addHalt(order);
     }
     order.add(std::move(afterwards));
 }

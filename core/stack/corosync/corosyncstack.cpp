@@ -3,6 +3,7 @@
 #include "core/stack/corosync/corosyncstack.h"
 
 #include "core/model/firstof.h"
+#include "core/model/forcedquorum.h"
 #include "core/parse/corosyncconf.h"
 #include "core/stack/corosync/corosyncactivation.h"
 #include "core/stack/corosync/corosyncfindings.h"
@@ -84,6 +85,12 @@ void addDrift(QList<Finding> &findings, const Machine &node)
 QList<Finding> CorosyncStack::findings(const ClusterSnapshot &snapshot) const
 {
     QList<Finding> findings;
+    if (const std::optional<Incident> forced = forcedQuorumIncident(snapshot)) {
+        findings << findingOf("corosync.forced", Severity::Warning, forced->what.source,
+                              forced->what.args,
+                              machineOf(snapshot, forced->node).corosync.evidence);
+        findings.last().reason = forced->next;
+    }
     for (const Machine &machine : snapshot.machines) {
         addVotesAndLinks(findings, machine);
         if (machine.providers.contains(QStringLiteral("corosync")))

@@ -10,6 +10,7 @@
 #include "core/model/firstof.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/hamanager.h"
+#include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pacemaker/pacemakerchange.h"
 #include "core/stack/pacemaker/pacemakerguests.h"
 #include "core/stack/pacemaker/pacemakermodes.h"
@@ -242,7 +243,8 @@ PlanOfVerb planOnPacemaker(VerbKind kind)
     using enum VerbKind;
     static const QList<VerbPlans> plans{
         {planResource, verbsOfResource()},
-        {planLowerVotes, {LowerVotes}},
+        {planForceQuorum, {LowerVotes}},
+        {planRestoreVotes, {RestoreVotes}},
         {planWatched, {DisarmHa, ArmHa}},
     };
     if (rowOf(kind, nodeVerbs)) // fenced by Pacemaker itself, not by the BMC

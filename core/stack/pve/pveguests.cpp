@@ -7,8 +7,10 @@
 #include "core/stack/corosync/managedguest.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/offlinemove.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/takeoverplan.h"
 
 namespace Core
 {
@@ -21,6 +23,10 @@ constexpr auto copyTakes = 12h; // and its disks
 
 struct ManagedDraft : ManagedGuest {
     const ServiceName &sid() const { return guest.service->name; }
+    NodeName target() const
+    {
+        return verb.target.isEmpty() ? peerOf(snapshot, node()) : verb.target;
+    }
     const PveHaStatus &status() const { return *freshFact(snapshot, by, &Machine::pveHa); }
     void want(const QString &state, const char *title, HaGoalState goal)
     {
@@ -79,7 +85,8 @@ void checkRules(ManagedDraft &draft, const NodeName &target)
                            Message::tr("a rule bans it from %1: %2", {target.text(), ban->name}),
                            "rule 19");
     const PveHaRule *rule = rulePreferring(draft.sid(), draft.node(), target, draft.status());
-    if (!rule || isInHaMaintenance(draft.node(), draft.snapshot))
+    const bool failsBack = rule && draft.state() != ServiceState::Disabled;
+    if (!failsBack || isInHaMaintenance(draft.node(), draft.snapshot))
         return;
     const QList<Argument> words{draft.name(), draft.node().text(), rule->name};
     draft.block("service.failback",
@@ -169,10 +176,27 @@ void planReset(ManagedDraft &draft)
     draft.start();
 }
 
+void planStoppedMove(ManagedDraft &draft, const NodeName &target)
+{
+    HaGoal goal = goalOfMove(draft, target, true);
+    goal.services.first().state = HaGoalState::Stopped;
+    draft.plan.touches << target;
+    checkOfflineMove(draft, target);
+    checkHaTarget(draft.plan, target, draft.snapshot);
+    checkRules(draft, target);
+    draft.add(
+        preflightStep({draft.guest.id, draft.name(), draft.node(), target}, draft.isContainer()));
+    draft.add(haCommandStep(
+        draft.by,
+        Message::tr("Migrate %1 to %2 through the HA manager", {draft.name(), target.text()}),
+        {QStringLiteral("migrate"), draft.sid().text(), target.text()}, goal, copyTakes));
+}
+
 void planManagedMove(ManagedDraft &draft)
 {
-    planMove(draft, draft.targetOr(draft.verb.target),
-             draft.verb.kind == VerbKind::Migrate && !draft.isContainer());
+    if (draft.state() == ServiceState::Disabled && draft.guest.hosts.isEmpty())
+        return planStoppedMove(draft, draft.target());
+    planMove(draft, draft.target(), draft.verb.kind == VerbKind::Migrate && !draft.isContainer());
 }
 
 constexpr VerbRow<ManagedDraft> managedVerbs[] = {
@@ -184,6 +208,19 @@ constexpr VerbRow<ManagedDraft> managedVerbs[] = {
     {VerbKind::RecoverService, QT_TRANSLATE_NOOP("Core", "Reset the failed HA service of %1"),
      planReset},
 };
+
+const char *managedTitleOf(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    VerbKind kind = verb.kind;
+    if (kind == VerbKind::Migrate || kind == VerbKind::Relocate) {
+        const HaService *service = serviceOf(verb.vmid, snapshot);
+        if (service && service->state == ServiceState::Disabled)
+            return QT_TRANSLATE_NOOP("Core", "Move the stopped guest %1 to %2");
+        if (isContainer(verb.vmid, snapshot))
+            kind = VerbKind::Relocate;
+    }
+    return rowOf(kind, managedVerbs)->title;
+}
 } // namespace
 
 QList<VerbKind> verbsOfManaged()
@@ -193,10 +230,11 @@ QList<VerbKind> verbsOfManaged()
 
 ActionPlan planManaged(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const bool stops = verb.kind == VerbKind::Migrate && isContainer(verb.vmid, snapshot);
-    const char *title = rowOf(stops ? VerbKind::Relocate : verb.kind, managedVerbs)->title;
-    ManagedDraft draft{{guestDraft(verb, snapshot, title), haManagerNode(snapshot)}};
-    draft.plan.title.args = {draft.name(), draft.targetOr(verb.target).text()};
+    if (needsHaRecovery(verb, snapshot))
+        return planHaRecovery(verb, snapshot);
+    ManagedDraft draft{
+        {guestDraft(verb, snapshot, managedTitleOf(verb, snapshot)), haManagerNode(snapshot)}};
+    draft.plan.title.args = {draft.name(), draft.target().text()};
     if (draft.plan.blocked())
         return draft.plan;
     if (draft.by.isEmpty())

@@ -41,14 +41,15 @@ void planJoining(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
 {
     const ServiceName sid = sidOf(draft);
     const PveHaResource *resource = firstWith(status.resources, &PveHaResource::name, sid);
-    if (resource && resource->ignored)
-        return draft.block("service.ignored",
-                           Message::tr("%1 is an HA resource in state “ignored”. To manage it "
-                                       "again, run: ha-manager set %2 --state started",
-                                       {draft.name(), sid.text()}));
-    if (draft.guest.service || resource)
+    const bool isIgnored = resource && resource->ignored;
+    if (draft.guest.service || (resource && !isIgnored))
         return draft.block("service.managed",
                            Message::tr("%1 is already under HA", {draft.name()}));
+    if (isIgnored)
+        draft.note("service.ignored",
+                   Message::tr("%1 is an HA resource in state “ignored”. Its HA settings and rules "
+                               "will apply again",
+                               {draft.name()}));
     checkLrm(draft.plan, draft.node(), draft.snapshot);
     warnOfDisks(draft);
     const bool runs = !draft.guest.hosts.isEmpty(); // and it stays as it is
@@ -56,7 +57,8 @@ void planJoining(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
                              .state = runs ? HaGoalState::Running : HaGoalState::Stopped,
                              .staysUp = true};
     draft.add(haCommandStep(by, draft.plan.title,
-                            {QStringLiteral("add"), sid.text(), QStringLiteral("--state"),
+                            {isIgnored ? QStringLiteral("set") : QStringLiteral("add"), sid.text(),
+                             QStringLiteral("--state"),
                              runs ? QStringLiteral("started") : QStringLiteral("stopped")},
                             {.services = {goal}, .workers = {draft.node()}}, 180s));
 }
@@ -83,10 +85,26 @@ void warnOfLostRules(GuestDraft &draft, const PveHaStatus &status)
     }
 }
 
+// The manager does not list an ignored resource, so only resources.cfg shows its removal.
+void planIgnoredLeaving(GuestDraft &draft, const NodeName &by, const PveHaStatus &status)
+{
+    const ServiceName sid = sidOf(draft);
+    const auto isRemoved = [sid](const ClusterSnapshot &now) {
+        const PveHaStatus *current = currentHaStatus(now);
+        return current && !firstWith(current->resources, &PveHaResource::name, sid);
+    };
+    warnOfLostRules(draft, status);
+    draft.add(commandStep({.title = draft.plan.title, .timeout = 60s, .pointOfNoReturn = true}, by,
+                          {QStringLiteral("ha-manager"), {QStringLiteral("remove"), sid.text()}},
+                          managerTells(isRemoved)));
+}
+
 void planLeaving(GuestDraft &draft, const NodeName &by, const PveHaStatus &status)
 {
     const ServiceName sid = sidOf(draft);
     const PveHaService *service = firstWith(status.services, &PveHaService::name, sid);
+    if (!service && firstWith(status.resources, &PveHaResource::name, sid))
+        return planIgnoredLeaving(draft, by, status);
     if (!service)
         return draft.block("service.managed", Message::tr("%1 is not under HA", {draft.name()}));
     if (!service->target.isEmpty())

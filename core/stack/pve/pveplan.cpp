@@ -5,17 +5,17 @@
 #include "core/action/drbd/drbdplan.h"
 #include "core/action/guest/guestdraft.h"
 #include "core/action/guest/guestverbs.h"
-#include "core/action/guest/migrateplan.h"
-#include "core/action/node/overrideplan.h"
+#include "core/model/lostnode.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/hamanager.h"
-#include "core/stack/pve/containermove.h"
+#include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pve/haservices.h"
-#include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pveguests.h"
 #include "core/stack/pve/pvemembership.h"
+#include "core/stack/pve/pvemoves.h"
 #include "core/stack/pve/pvenodes.h"
 #include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/takeoverplan.h"
 
 namespace Core
 {
@@ -23,26 +23,19 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// A virtual machine while it runs; a container is never moved so.
-ActionPlan planMove(const Verb &verb, const ClusterSnapshot &snapshot)
+ActionPlan planPlainGuest(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
-    if (guest && (guest->service || guest->highlyAvailable))
-        return planManaged(verb, snapshot);
-    if (isContainer(verb.vmid, snapshot))
-        return planContainerMove(verb, snapshot);
-    ActionPlan plan = planMigrate(verb, snapshot);
-    if (plan.steps.empty() || !guest)
-        return plan;
-    const Move move{verb.vmid, guestName(*guest), plan.touches.constFirst(),
-                    plan.touches.constLast()};
-    plan.steps.insert(plan.steps.begin() + 1, preflightStep(move, false)); // the nodes come first
-    if (noteReplicatedDisks(plan, *guest, move.target, snapshot))
-        plan.findings.removeIf([](const Finding &one) { return one.id == u"migrate.copied"; });
+    ActionPlan plan = planGuest(verb, snapshot);
+    const NodeName node = plan.touches.value(0);
+    if (verb.kind == VerbKind::StartGuest && isLostToPeer(node, snapshot))
+        plan.findings.prepend(
+            {.id = QStringLiteral("guest.lost"),
+             .severity = Severity::Blocker,
+             .text
+             = Message::tr("The guest is on the failed node %1. To start it on %2, take it over",
+                           {node.text(), peerOf(snapshot, node).text()})});
     return plan;
 }
-
-// ---- the whole manager
 
 // The first service that is still frozen although the LRM of its node could resume it.
 const PveHaService *firstFrozen(const PveHaStatus &status, const QList<NodeName> &nodes)
@@ -106,11 +99,14 @@ PlanOfVerb planOnPve(VerbKind kind)
     using enum VerbKind;
     static const QList<VerbPlans> plans{
         {planPveMaintenance, {Maintenance, EndMaintenance}},
-        {planLowerVotes, {LowerVotes}},
+        {planForceQuorum, {LowerVotes}},
+        {planRestoreVotes, {RestoreVotes}},
         {planMembership, {ManageGuest, ReleaseGuest}},
         {planHaSwitched, {DisarmHa, ArmHa}},
-        {planMove, {Migrate}},
-        {planGuest, verbsOfGuest()},
+        {planPveMove, {Migrate}},
+        {planPveEmptyNode, {EmptyNode}},
+        {planTakeOver, {TakeOverGuest}},
+        {planPlainGuest, verbsOfGuest()},
         {planManaged, verbsOfManaged()},
     };
     if (hasForCorosyncNode(kind))

@@ -113,7 +113,10 @@ void TstCorosyncNode::quorumAloneNeedsTheOtherOneOff()
     const ActionPlan plan
         = planned(VerbKind::LowerVotes, pve1, withBmc(pair, pve2, PowerState::Off));
     EXPLAINED(!plan.blocked(), PvePair::told(plan));
-    QCOMPARE(previews(plan), QStringList({u"ipmi chassis power status"_s, u"pvecm expected 1"_s}));
+    QCOMPARE(
+        previews(plan),
+        QStringList({u"ipmi chassis power status"_s, u"systemctl stop corosync-qdevice"_s,
+                     u"corosync-cmapctl -s quorum.device.votes u32 0"_s, u"pvecm expected 1"_s}));
     QCOMPARE(plan.needs, UserRole::Administrator);
 }
 

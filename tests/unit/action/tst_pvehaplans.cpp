@@ -262,8 +262,6 @@ void TstPveHaPlans::commandsTheManagerWouldDropAreBlocked()
     pair = {};
     serviceIs("pve1", "migrate", toPve2, "pve1")(pair);
     QCOMPARE(blockerOf(guestPlan(VerbKind::ReleaseGuest, 100, pair)), "service.state");
-    pair.haRules = "vm: 101\n\tstate ignored\n";
-    QCOMPARE(blockerOf(guestPlan(VerbKind::ManageGuest, 101, pair)), "service.ignored");
     pair = {};
     pair.moreHaLines = "datacenter.cfg:ha: shutdown_policy=migrate\n";
     pair.haRules = "node-affinity: here\n\tnodes pve1\n\tresources vm:100\n\tstrict 1\n";

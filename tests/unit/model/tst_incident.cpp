@@ -181,6 +181,7 @@ private slots:
         s.machines[node(2)].members.value->first().state = MemberState::NotInCluster;
         silence(s, 1);
         s.machines[node(1)].order = PowerOrder{true, cutAt, true};
+        s.machines[node(1)].bmc[Observer(Workstation())].value = BmcState{PowerState::Off};
         const auto one = incidentOf(s, cutAt.addSecs(600));
         QVERIFY(one);
         QCOMPARE(one->kind, IncidentKind::SwitchedOff);

@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/offlinemove.h"
+
+#include "core/action/guest/migrateroom.h"
+#include "core/action/steps/expectations.h"
+#include "core/action/steps/nodetask.h"
+#include "core/stack/pve/preflightstep.h"
+#include "core/stack/pve/pvesteps.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto moveTakes = 12h; // of its disks, over a slow line
+constexpr qint64 moveLogCap = 64 * 1024 * 1024; // a line per second and disk
+
+// Each storage of its disks, once; of a path that the container shares with its node none is named.
+QList<Storage> storagesOf(const GuestDraft &draft)
+{
+    const GuestStorage *files = freshFact(draft.snapshot, draft.node(), &Machine::guestStorage);
+    QList<Storage> used;
+    for (const Storage &storage : files ? files->storages : QList<Storage>()) {
+        if (std::ranges::any_of(files->disks, [&](const GuestDisk &disk) {
+                return disk.guest == draft.guest.id && disk.storage == storage.id;
+            }))
+            used << storage;
+    }
+    return used;
+}
+
+void checkDisks(GuestDraft &draft, const NodeName &target)
+{
+    QStringList copied;
+    for (const Storage &storage : storagesOf(draft)) {
+        if (!isOn(storage, target))
+            draft.block("migrate.storage",
+                        Message::tr("storage %2 is not enabled for node %1 in storage.cfg",
+                                    {target.text(), storage.id}),
+                        "P29");
+        else if (!isShared(storage))
+            copied << storage.id;
+    }
+    if (copied.isEmpty() || noteReplicatedDisks(draft.plan, draft.guest, target, draft.snapshot))
+        return;
+    draft.warn("migrate.copied",
+               Message::tr("%1 stays down while its local disks are copied from %3 to %2: %4",
+                           {draft.name(), target.text(), draft.node().text(),
+                            copied.join(QStringLiteral(", "))}),
+               "P29");
+}
+
+Step offlineMoveStep(const GuestDraft &draft, const NodeName &target)
+{
+    const bool restarts = !draft.guest.hosts.isEmpty();
+    Command command{.program = draft.isContainer() ? QStringLiteral("pct") : QStringLiteral("qm"),
+                    .arguments
+                    = {QStringLiteral("migrate"), QString::number(draft.guest.id), target.text()},
+                    .timeout = moveTakes,
+                    .outputCap = moveLogCap};
+    if (restarts)
+        command.arguments << QStringLiteral("--restart");
+    const QList<Argument> words{draft.name(), target.text()};
+    const QString logType
+        = draft.isContainer() ? QStringLiteral("vzmigrate") : QStringLiteral("qmigrate");
+    return taskStep({.title = restarts
+                         ? Message::tr("Shut %1 down, move it to %2 and start it there", words)
+                         : Message::tr("Move the stopped guest %1 to %2", words),
+                     .timeout = moveTakes,
+                     .pointOfNoReturn = true,
+                     .mayStopWatching = true,
+                     .goesOnAlone = true},
+                    {draft.node(), draft.guest.id, command, target, logType},
+                    restarts ? seesGuestOn(draft.guest.id, {target})
+                             : seesGuestAssignedTo(draft.guest.id, target));
+}
+} // namespace
+
+void checkOfflineMove(GuestDraft &draft, const NodeName &target)
+{
+    const NodeName source = draft.node();
+    const bool isStopped = draft.guest.hosts.isEmpty();
+    draft.plan.changes.failoverUnpredicted = true; // a replication job changes its direction
+    checkNode(draft.plan, source, draft.snapshot);
+    checkNode(draft.plan, target, draft.snapshot);
+    checkProcesses(draft.plan, draft.guest, isStopped ? 0 : 1, draft.snapshot);
+    const QList<Argument> words{draft.name(), target.text()};
+    if (source == target)
+        draft.block("guest.runs",
+                    isStopped ? Message::tr("%1 is already on %2", words)
+                              : Message::tr("%1 is already running on %2", words));
+    const Move move{draft.guest.id, draft.name(), source, target};
+    checkLockAndDevices(draft.plan, move, draft.snapshot);
+    checkDisks(draft, target);
+}
+
+ActionPlan planOfflineMove(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    GuestDraft draft
+        = guestDraft(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Move the stopped guest %1 to %2"));
+    if (draft.plan.blocked())
+        return draft.plan;
+    const NodeName source = draft.node();
+    const NodeName target = verb.target.isEmpty() ? peerOf(snapshot, source) : verb.target;
+    draft.plan.title.args = {draft.name(), target.text()};
+    draft.plan.touches = {source, target};
+    if (!draft.guest.hosts.isEmpty()) {
+        draft.plan.title = Message::tr("Relocate %1 to %2, with an outage", draft.plan.title.args);
+        draft.askNumber();
+        expectRestart(draft.plan, {draft.guest}, target);
+    }
+    checkOfflineMove(draft, target);
+    draft.add(preflightStep({draft.guest.id, draft.name(), source, target}, draft.isContainer()));
+    draft.add(offlineMoveStep(draft, target));
+    return draft.made();
+}
+} // namespace Core

@@ -1,0 +1,143 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/pvemoves.h"
+
+#include "core/action/guest/migrateplan.h"
+#include "core/action/guest/migrateroom.h"
+#include "core/action/node/nodedraft.h"
+#include "core/model/firstof.h"
+#include "core/stack/pve/offlinemove.h"
+#include "core/stack/pve/preflightstep.h"
+#include "core/stack/pve/pveguests.h"
+#include "core/stack/pve/pvesteps.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+ActionPlan planLiveMigration(const Verb &verb, const GuestView &guest,
+                             const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan = planMigrate(verb, snapshot);
+    if (plan.steps.empty())
+        return plan;
+    const Move move{verb.vmid, guestName(guest), plan.touches.constFirst(),
+                    plan.touches.constLast()};
+    plan.steps.insert(plan.steps.begin() + 1, preflightStep(move, false)); // the nodes come first
+    if (noteReplicatedDisks(plan, guest, move.target, snapshot))
+        plan.findings.removeIf([](const Finding &one) { return one.id == u"migrate.copied"; });
+    return plan;
+}
+
+ActionPlan planMoveOf(const Verb &verb, const GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    if (guest.service || guest.highlyAvailable)
+        return planManaged(verb, snapshot);
+    if (guest.isContainer || guest.hosts.isEmpty())
+        return planOfflineMove(verb, snapshot);
+    return planLiveMigration(verb, guest, snapshot);
+}
+
+void addFindingsOnce(ActionPlan &plan, const QList<Finding> &findings)
+{
+    for (const Finding &finding : findings) {
+        if (!firstWith(plan.findings, &Finding::text, finding.text))
+            addFinding(plan, finding);
+    }
+}
+
+void mergeMove(NodeDraft &draft, ActionPlan move)
+{
+    move.findings.removeIf([](const Finding &one) { // checkAllVms() covers them together
+        return one.id == u"migrate.memory" || one.id == u"migrate.asked";
+    });
+    addFindingsOnce(draft.plan, move.findings);
+    draft.plan.changes.guests.insert(move.changes.guests);
+    draft.plan.needs = std::max(draft.plan.needs, move.needs);
+    if (move.confirmation.kind == ConfirmationKind::TypeName)
+        draft.askName(draft.node().text(),
+                      draft.plan.confirmation.reason || move.confirmation.reason);
+    for (Step &step : move.steps) {
+        step.info.mayBeLeftOut = step.info.pointOfNoReturn;
+        step.info.mayBeginEarly = false;
+    }
+    draft.add(std::move(move.steps));
+}
+
+// A container's memory is a limit and not a reservation, so only VMs count.
+void checkAllVms(NodeDraft &draft, const QList<GuestView> &guests, const NodeName &target)
+{
+    QList<Move> moves;
+    for (const GuestView &guest : guests) {
+        if (!guest.isContainer)
+            moves << Move{guest.id, guestName(guest), draft.node(), target};
+    }
+    if (moves.isEmpty())
+        return;
+    ActionPlan checked;
+    checkRoom(checked, moves, draft.snapshot);
+    checked.findings.removeIf([](const Finding &one) { return one.id == u"migrate.asked"; });
+    addFindingsOnce(draft.plan, checked.findings);
+}
+
+void noteStoppedGuests(NodeDraft &draft)
+{
+    QList<GuestView> stopped = guestsOf(draft.snapshot);
+    stopped.removeIf([&draft](const GuestView &guest) {
+        return guest.home != draft.node() || !guest.hosts.isEmpty();
+    });
+    if (!stopped.isEmpty())
+        draft.note("migrate.stopped",
+                   Message::tr("These stopped guests will stay on %1: %2",
+                               {draft.node().text(), namesOf(stopped)}));
+}
+} // namespace
+
+ActionPlan planPveMove(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
+    return guest ? planMoveOf(verb, *guest, snapshot) : planMigrate(verb, snapshot);
+}
+
+ActionPlan planPveEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    NodeDraft draft{
+        {verb, snapshot,
+         nodePlan(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Move all guests off %1"))}};
+    draft.askOneClick();
+    if (draft.plan.blocked())
+        return draft.plan;
+    const NodeName target = verb.target.isEmpty() ? peerOf(snapshot, verb.node) : verb.target;
+    const QList<GuestView> guests = guestsOn(verb.node, snapshot);
+    draft.plan.touches = {verb.node, target};
+    draft.plan.changes.failoverUnpredicted = true; // replication jobs change their direction
+    checkNode(draft.plan, target, snapshot);
+    if (!freshFact(snapshot, verb.node, &Machine::running))
+        draft.block("guest.unknown",
+                    Message::tr("The guests running on %1 are unknown", {verb.node.text()}));
+    else if (guests.isEmpty())
+        draft.block("migrate.empty",
+                    Message::tr("No guests are running on %1", {verb.node.text()}));
+    if (draft.plan.blocked())
+        return draft.plan;
+    for (const GuestView &guest : guests) {
+        if (draft.plan.changes.guests.contains(guest.id))
+            continue; // an HA affinity rule moves it with an earlier guest
+        const Verb move{.kind = VerbKind::Migrate, .target = target, .vmid = guest.id};
+        mergeMove(draft, planMoveOf(move, guest, snapshot));
+    }
+    checkAllVms(draft, guests, target);
+    noteStoppedGuests(draft);
+    if (guests.size() > 1)
+        draft.note("migrate.between",
+                   Message::tr("If you cancel, the remaining guests are not migrated. Guests "
+                               "already migrated stay on the target node"));
+    // No guest moves unless the pre-checks of all guests pass.
+    std::stable_partition(draft.plan.steps.begin(), draft.plan.steps.end(), [](const Step &step) {
+        return step.info.effect.kind == EffectKind::Check;
+    });
+    return draft.made();
+}
+} // namespace Core

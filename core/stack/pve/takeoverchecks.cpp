@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/takeoverchecks.h"
+
+#include "core/action/guest/migrateroom.h"
+#include "core/action/node/overrideplan.h"
+#include "core/model/firstof.h"
+#include "core/model/forcedquorum.h"
+#include "core/model/powerproof.h"
+#include "core/stack/pve/haservices.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr auto lostNodeRule = "rule 7";
+constexpr auto lostDataRule = "rule 13";
+
+// $1 lost node, $2 guest, then the addresses of the lost node. Only the current boot counts,
+// because the other node may have been online while this one was down.
+constexpr auto takeoverEvidenceScript = R"sh(node=$1 guest=$2
+shift 2
+echo "now $(date +%s)"
+journalctl -q -b --no-pager -o cat -t pve-ha-crm -n 5000 |
+ grep -F -e "node '$node': state changed" -e "got agent lock for node '$node'" |
+ tail -n 20 | sed 's/^/ha /'
+zfs list -H -t snapshot -o name | grep -F "@__replicate_$guest-" | sed 's/^/replica /'
+for address; do
+ ping -c 2 -w 2 -- "$address" | grep -q ' bytes from ' && echo "ping $address" &
+done
+wait
+echo end
+)sh";
+
+std::optional<QDateTime> replicaTimeOf(const GuestDisk &disk, const Storage &storage,
+                                       const TakeoverEvidence &evidence)
+{
+    // A linked clone is named "base-9000-disk-0/vm-100-disk-0".
+    const QString dataset = storage.dataset + u'/' + disk.volume.section(u'/', -1);
+    for (auto one = evidence.replicas.cbegin(); one != evidence.replicas.cend(); ++one) {
+        if (one.key().endsWith(dataset))
+            return one.value();
+    }
+    return std::nullopt;
+}
+
+// Returns the time of the disk's replica, if the guest would start from one.
+std::optional<QDateTime> checkTakeoverDisk(GuestDraft &draft, const GuestDisk &disk,
+                                           const Storage &storage, const NodeName &survivor,
+                                           const TakeoverEvidence *evidence)
+{
+    if (!isOn(storage, survivor)) {
+        draft.block("takeover.storage",
+                    Message::tr("storage %2 is not enabled for node %1 in storage.cfg",
+                                {survivor.text(), storage.id}));
+        return std::nullopt;
+    }
+    if (!isLocal(disk, storage))
+        return std::nullopt;
+    const QList<Argument> words{disk.slot, draft.name(), disk.volume, survivor.text()};
+    if (disk.volume.startsWith(u"iso/")) {
+        draft.warn("takeover.image",
+                   Message::tr("Drive %1 of %2 contains %3. The start will fail unless %4 has the "
+                               "same image",
+                               words));
+        return std::nullopt;
+    }
+    const bool isReplicated = isReplicable(disk, storage);
+    if (isReplicated && !evidence)
+        return std::nullopt;
+    const std::optional<QDateTime> taken
+        = isReplicated ? replicaTimeOf(disk, storage, *evidence) : std::nullopt;
+    if (!taken)
+        draft.block("takeover.disk",
+                    Message::tr("Disk %1 of %2 (%3) has no replica on %4. Repair the failed node, "
+                                "or restore the guest from a backup",
+                                words),
+                    lostDataRule);
+    return taken;
+}
+
+void reportLostChanges(GuestDraft &draft, const QDateTime &taken, const QDateTime &now)
+{
+    // The age is in a note, because a warning must not change between the plan and its execution.
+    draft.warn("takeover.loss",
+               Message::tr("%1 will start from its replica of %2. Later changes exist only on %3, "
+                           "and replication will overwrite them when %3 returns",
+                           {draft.name(), taken, draft.guest.home.text()}),
+               lostDataRule);
+    const std::chrono::milliseconds age(std::max<qint64>(taken.msecsTo(now), 0));
+    draft.note("takeover.age", Message::tr("The replica is %1 old", {age}), lostDataRule);
+}
+
+// The HA manager gets the lock of a node whose pve-ha-lrm was idle, too, although no watchdog
+// resets such a node. A node that may have quorum itself keeps its watchdog fed.
+bool isFencingProven(const NodeName &lost, const TakeoverEvidence &evidence,
+                     const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    const std::optional<PveHaNode> node = haNodeOf(lost, snapshot);
+    const bool hasMajority = snapshot.configuration && !snapshot.configuration->twoNode
+        && !isQuorumForced(machineOf(snapshot, peerOf(snapshot, lost)));
+    return evidence.fenced && hasMajority && status && node && node->state == PveNodeState::Absent
+        && firstWith(status->lrms, &PveLrm::node, lost) && isWatchdogArmed(lost, *status);
+}
+
+// pve-ha-lrm writes this mode after the guests outside HA have stopped. If the node boots again, it
+// needs quorum to start them.
+bool wasShutDownCleanly(const NodeName &lost, const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    const PveLrm *lrm = status ? firstWith(status->lrms, &PveLrm::node, lost) : nullptr;
+    return lrm && lrm->mode == u"shutdown" && snapshot.configuration
+        && !snapshot.configuration->twoNode
+        && !isQuorumForced(machineOf(snapshot, peerOf(snapshot, lost)));
+}
+
+bool isAboutToBeFenced(const NodeName &lost, const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    return status && !status->disarmed
+        && std::ranges::any_of(status->services, [&lost](const PveHaService &service) {
+               return service.node == lost
+                   && (service.state == PveServiceState::Started
+                       || service.state == PveServiceState::Fence);
+           });
+}
+} // namespace
+
+Command takeoverEvidenceCommand(const NodeName &lost, int vmid, const ClusterSnapshot &snapshot)
+{
+    QStringList addresses;
+    for (const ConfiguredNode &node : snapshot.configuration.value_or(ClusterConfig()).nodes) {
+        if (node.name == lost)
+            addresses << node.address << node.otherAddresses;
+    }
+    addresses.removeAll(QString());
+    Command command = shellCommand(takeoverEvidenceScript,
+                                   QStringList{lost.text(), QString::number(vmid)} + addresses);
+    command.shownAs = u"journalctl -t pve-ha-crm; zfs list -t snapshot; ping"_s;
+    return command;
+}
+
+void checkTakeoverData(GuestDraft &draft, const NodeName &survivor,
+                       const TakeoverEvidence *evidence)
+{
+    const GuestStorage *files = freshFact(draft.snapshot, survivor, &Machine::guestStorage);
+    if (!files || !files->settings.contains(draft.guest.id))
+        return draft.block("takeover.disks",
+                           Message::tr("The storage used by %1 is unknown", {draft.name()}));
+    std::optional<QDateTime> oldest;
+    for (const GuestDisk &disk : files->disks) {
+        if (disk.guest != draft.guest.id)
+            continue;
+        const Storage *storage = firstWith(files->storages, &Storage::id, disk.storage);
+        const std::optional<QDateTime> taken
+            = checkTakeoverDisk(draft, disk, storage ? *storage : Storage(), survivor, evidence);
+        if (taken && (!oldest || *taken < *oldest))
+            oldest = taken;
+    }
+    if (oldest && evidence)
+        reportLostChanges(draft, *oldest, evidence->now);
+    // The same address may be a different device on the surviving node.
+    const QStringList devices = unmappedDevicesOf(files->settings.value(draft.guest.id));
+    if (!devices.isEmpty())
+        draft.block("takeover.devices",
+                    Message::tr("%1 uses local devices on %2: %3",
+                                {draft.name(), draft.guest.home.text(), devices.join(u", "_s)}));
+}
+
+void checkLostNodeIsDown(GuestDraft &draft, const NodeName &lost, const TakeoverEvidence *evidence)
+{
+    const ClusterSnapshot &snapshot = draft.snapshot;
+    const QList<Argument> words{lost.text(), draft.name()};
+    if (evidence && !evidence->pinged.isEmpty())
+        return draft.block("dead.pings",
+                           Message::tr("%1 still replies to ping at %2. Repair its cluster "
+                                       "connection, or power it off",
+                                       {lost.text(), evidence->pinged.first()}),
+                           lostNodeRule);
+    if (powerProof(lost, snapshot) != PowerProof::NotTold)
+        return checkDead(draft.plan, lost, snapshot, lostNodeRule);
+    if (isAboutToBeFenced(lost, snapshot))
+        return draft.block("dead.fencing",
+                           Message::tr("HA has not fenced %1 yet, so %2 may still be running "
+                                       "there. Fencing takes two to three minutes",
+                                       words),
+                           lostNodeRule);
+    if (!evidence)
+        return;
+    if (isFencingProven(lost, *evidence, snapshot))
+        return draft.note(
+            "dead.fenced",
+            Message::tr("HA has fenced %1. Its watchdog has reset it, which stopped %2", words),
+            lostNodeRule);
+    if (wasShutDownCleanly(lost, snapshot))
+        return draft.note("dead.shutdown",
+                          Message::tr("%1 reported a clean shutdown, which stopped %2", words),
+                          lostNodeRule);
+    draft.warn("dead.unfenced",
+               Message::tr("Nothing proves that a watchdog has reset %1, so %2 may still be "
+                           "running there",
+                           words),
+               lostNodeRule);
+    checkDead(draft.plan, lost, snapshot, lostNodeRule);
+}
+} // namespace Core

@@ -1,0 +1,228 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/takeoverplan.h"
+
+#include "core/action/steps/expectations.h"
+#include "core/action/steps/nodetask.h"
+#include "core/model/lostnode.h"
+#include "core/stack/pve/harules.h"
+#include "core/stack/pve/haservices.h"
+#include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/takeoverchecks.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto takeoverStartTakes = 120s;
+constexpr auto haRecoveryTakes = 600s; // includes the fencing
+
+struct TakeoverDraft : GuestDraft {
+    const TakeoverEvidence *evidenceOfSurvivor = nullptr; // null: the plan is provisional
+    NodeName lost = guest.home;
+    NodeName survivor = peerOf(snapshot, lost);
+
+    Command guestCommand(const QString &action) const
+    {
+        return {.program = isContainer() ? u"pct"_s : u"qm"_s,
+                .arguments = {action, QString::number(guest.id)},
+                .timeout = takeoverStartTakes};
+    }
+};
+using TakeoverPlanner = void (*)(TakeoverDraft &draft);
+
+ActionPlan draftTakeover(const Verb &verb, const ClusterSnapshot &snapshot, TakeoverPlanner planner,
+                         const TakeoverEvidence *evidence)
+{
+    TakeoverDraft draft{guestDraft(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Take over %1 on %2")),
+                        evidence};
+    draft.plan.title.args = {draft.name(), draft.survivor.text()};
+    if (draft.plan.blocked())
+        return draft.plan;
+    draft.plan.touches = {draft.survivor};
+    draft.plan.changes.failoverUnpredicted = true;
+    expectStart(draft.plan, {draft.guest}, draft.survivor);
+    if (!draft.guest.hosts.isEmpty())
+        draft.block("guest.runs",
+                    Message::tr("%1 is already running on %2",
+                                {draft.name(), listOf(draft.guest.hosts, &NodeName::text)}));
+    else if (answers(machineOf(snapshot, draft.lost)))
+        draft.block("dead.answers",
+                    Message::tr("%1 is still running and responding", {draft.lost.text()}));
+    else if (!isSoundNode(draft.survivor, snapshot))
+        checkNode(draft.plan, draft.survivor, snapshot);
+    else if (!isLostToPeer(draft.lost, snapshot))
+        draft.block("dead.member", Message::tr("%1 is still a member", {draft.lost.text()}));
+    else
+        planner(draft);
+    return draft.made();
+}
+
+ActionPlan planWithEvidence(const Verb &verb, const ClusterSnapshot &snapshot,
+                            TakeoverPlanner planner)
+{
+    ActionPlan plan = draftTakeover(verb, snapshot, planner, nullptr);
+    if (plan.blocked())
+        return plan;
+    const NodeName survivor = plan.touches.constFirst();
+    const Command command
+        = takeoverEvidenceCommand(peerOf(snapshot, survivor), verb.vmid, snapshot);
+    auto complete = [=, provisional = plan](const Expected<CommandOutput> &output) {
+        const Expected<TakeoverEvidence> evidence
+            = unlessRefused(survivor, command, output).and_then([](const CommandOutput &answer) {
+                  return parseTakeoverEvidence(answer.out);
+              });
+        if (evidence)
+            return draftTakeover(verb, snapshot, planner, &*evidence);
+        ActionPlan failed = provisional;
+        block(failed, "takeover.evidence",
+              Message::tr("Cannot read the fencing and replica state on %1: %2",
+                          {survivor.text(), MessageList{evidence.error().what}}));
+        failed.steps.clear();
+        return failed;
+    };
+    plan.query = PlanQuery{survivor, command, std::move(complete)};
+    return plan;
+}
+
+// ---- outside HA
+
+// pmxcfs renames the file atomically, and only with quorum.
+Step moveConfigurationStep(const TakeoverDraft &draft)
+{
+    const auto pathOn = [&draft](const NodeName &node) {
+        return u"/etc/pve/nodes/%1/%2/%3.conf"_s.arg(
+            node.text(), draft.isContainer() ? u"lxc"_s : u"qemu-server"_s,
+            QString::number(draft.guest.id));
+    };
+    const QStringList paths{pathOn(draft.lost), pathOn(draft.survivor)};
+    Command command = shellCommand(R"(exec mv -- "$BINOME_ROOT$1" "$BINOME_ROOT$2")", paths);
+    command.shownAs = previewOf({u"mv"_s, paths});
+    const auto isStillLost
+        = [lost = draft.lost](const ClusterSnapshot &now) { return isLostToPeer(lost, now); };
+    return onlyIf(seesThat(isStillLost,
+                           Message::tr("%1 has returned, or %2 has lost quorum",
+                                       {draft.lost.text(), draft.survivor.text()})),
+                  commandStep({.title = Message::tr("Move the configuration of %1 to %2",
+                                                    {draft.name(), draft.survivor.text()}),
+                               .pointOfNoReturn = true},
+                              draft.survivor, command,
+                              seesGuestAssignedTo(draft.guest.id, draft.survivor)));
+}
+
+// The task that held the lock ended with its node. Other tasks may have left the disks incomplete,
+// and qm itself resumes a suspended VM.
+void addUnlock(TakeoverDraft &draft)
+{
+    static const QStringList harmless{u"backup"_s, u"migrate"_s, u"mounted"_s, u"snapshot"_s,
+                                      u"snapshot-delete"_s};
+    const GuestStorage *files = freshFact(draft.snapshot, draft.survivor, &Machine::guestStorage);
+    const QString lock = files ? files->settings.value(draft.guest.id).lock : QString();
+    if (lock.isEmpty() || lock == u"suspended")
+        return;
+    if (!harmless.contains(lock))
+        return draft.block("takeover.locked",
+                           Message::tr("%1 is locked: %2", {draft.name(), lock}));
+    draft.add(provenByAnswer(commandStep(
+        Message::tr("Remove the “%2” lock that the failed node left on %1", {draft.name(), lock}),
+        draft.survivor, draft.guestCommand(u"unlock"_s))));
+}
+
+void takeOverPlainGuest(TakeoverDraft &draft)
+{
+    if (draft.guest.highlyAvailable)
+        return draft.block("guest.managed",
+                           Message::tr("%1 is under HA, so the HA manager recovers it. To take it "
+                                       "over by hand, remove it from HA first",
+                                       {draft.name()}),
+                           "rule 15");
+    draft.plan.needs = UserRole::Administrator;
+    checkStart(draft, draft.survivor);
+    draft.askNumber(true);
+    checkTakeoverData(draft, draft.survivor, draft.evidenceOfSurvivor);
+    checkLostNodeIsDown(draft, draft.lost, draft.evidenceOfSurvivor);
+    addProofs(draft);
+    draft.add(moveConfigurationStep(draft));
+    addUnlock(draft);
+    draft.add(
+        taskStep({.title = Message::tr("Start %1 on %2", {draft.name(), draft.survivor.text()}),
+                  .timeout = takeoverStartTakes},
+                 {draft.survivor, draft.guest.id, draft.guestCommand(u"start"_s), {}},
+                 seesGuestOn(draft.guest.id, {draft.survivor})));
+}
+
+// ---- under HA
+
+void checkHaCanRecover(TakeoverDraft &draft, const PveHaStatus &status)
+{
+    const HaService &service = *draft.guest.service;
+    const bool clearsError = draft.verb.kind == VerbKind::RecoverService;
+    if (checkArmed(draft.plan, draft.snapshot))
+        return;
+    if (service.frozen)
+        return draft.block("service.frozen",
+                           Message::tr("HA keeps %1 frozen until %2 returns. To start it now, "
+                                       "remove it from HA, then take it over",
+                                       {draft.name(), draft.lost.text()}));
+    if (service.state != (clearsError ? ServiceState::Failed : ServiceState::Disabled))
+        return draft.block(
+            "service.state",
+            clearsError
+                ? Message::tr("%1 is in state “%2”, not “failed”", {draft.name(), word(service)})
+                : Message::tr("%1 is %2, not stopped", {draft.name(), word(service)}));
+    checkHaTarget(draft.plan, draft.survivor, draft.snapshot);
+    if (const PveHaRule *ban = ruleAgainst(service.name, draft.survivor, status))
+        draft.block("service.rule",
+                    Message::tr("a rule bans it from %1: %2", {draft.survivor.text(), ban->name}),
+                    "rule 19");
+}
+
+void recoverHaGuest(TakeoverDraft &draft)
+{
+    const PveHaStatus *status = currentHaStatus(draft.snapshot);
+    if (!status)
+        return blockWithoutHaManager(draft.plan);
+    checkHaCanRecover(draft, *status);
+    checkStart(draft, draft.survivor);
+    draft.askNumber(true);
+    checkTakeoverData(draft, draft.survivor, draft.evidenceOfSurvivor);
+    draft.note("service.fences",
+               Message::tr("HA will fence %1 before it starts %2 on %3",
+                           {draft.lost.text(), draft.name(), draft.survivor.text()}));
+    const ServiceName sid = draft.guest.service->name;
+    const auto setState = [&sid](const QString &state) {
+        return QStringList{u"set"_s, sid.text(), u"--state"_s, state};
+    };
+    if (draft.verb.kind == VerbKind::RecoverService)
+        draft.add(haCommandStep(
+            draft.survivor, Message::tr("Clear the HA error state of %1", {draft.name()}),
+            setState(u"disabled"_s),
+            {.cluster = seesService(draft.guest.id, ServiceState::Disabled, {})}, haRecoveryTakes));
+    draft.add(haCommandStep(
+        draft.survivor, Message::tr("Start %1 through the HA manager", {draft.name()}),
+        setState(u"started"_s), {.services = {{.service = sid}}, .workers = {draft.survivor}},
+        haRecoveryTakes));
+}
+} // namespace
+
+ActionPlan planTakeOver(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return planWithEvidence(verb, snapshot, takeOverPlainGuest);
+}
+
+bool needsHaRecovery(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    if (verb.kind != VerbKind::EnableService && verb.kind != VerbKind::RecoverService)
+        return false;
+    const HaService *service = serviceOf(verb.vmid, snapshot);
+    return service && service->owner && isLostToPeer(*service->owner, snapshot);
+}
+
+ActionPlan planHaRecovery(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return planWithEvidence(verb, snapshot, recoverHaGuest);
+}
+} // namespace Core
