@@ -3,6 +3,8 @@
 #include "gui/actions/mainoffers.h"
 
 #include "core/model/freshfacts.h"
+#include "core/model/lostnode.h"
+#include "core/stack/stacks.h"
 
 #include <QCoreApplication>
 
@@ -49,6 +51,9 @@ void addGuestVerbs(QList<MainOffer> &offers, const Subject &subject, const Clust
     if (!guest) // a Pacemaker group, clone or fence device
         return addVerb(offers, MainText::tr("Clean up…"), VerbKind::RecoverService, subject, view);
     const bool ha = guest->highlyAvailable;
+    if (!ha && guest->hosts.isEmpty() && Core::isLostToPeer(guest->home, *view.snapshot)
+        && Core::hasVerb(VerbKind::TakeOverGuest, *view.snapshot))
+        return addVerb(offers, MainText::tr("Take over…"), VerbKind::TakeOverGuest, subject, view);
     if (guest->state == Core::GuestState::Stopped)
         return addVerb(offers, MainText::tr("Start…"),
                        ha ? VerbKind::EnableService : VerbKind::StartGuest, subject, view);

@@ -141,7 +141,7 @@ QStringList Manual::chapters()
                           "replication split-brain guests machines power "
                           "diagnosis configuration incidents alerts events journal training "
                           "procedure proxmox-ve "
-                          "pacemaker rules install troubleshooting")
+                          "pacemaker failed-node rules install troubleshooting")
         .split(u' ');
 }
 

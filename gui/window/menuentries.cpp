@@ -45,6 +45,7 @@ public:
         {ColdStart, QT_TR_NOOP("Power on, starting with this node")},
         {StartGuest, QT_TR_NOOP("Start")},
         {ShutdownGuest, QT_TR_NOOP("Shut down")},
+        {TakeOverGuest, QT_TR_NOOP("Take over from the failed node")},
         {StopGuest, QT_TR_NOOP("Force stop")},
         {ResetGuest, QT_TR_NOOP("Hard reset")},
         {EnableService, QT_TR_NOOP("Start")},
@@ -56,6 +57,7 @@ public:
         {RecoverService, QT_TR_NOOP("Recover from failure")},
         {AckFence, QT_TR_NOOP("Acknowledge fencing")},
         {LowerVotes, QT_TR_NOOP("Force quorum")},
+        {RestoreVotes, QT_TR_NOOP("Restore the votes")},
         {Connect, QT_TR_NOOP("Connect")},
         {Disconnect, QT_TR_NOOP("Disconnect")},
         {PauseSync, QT_TR_NOOP("Pause the resync")},
@@ -135,7 +137,7 @@ QStringList MenuEntries::path(const Core::Verb &verb, const Subject &subject)
         return replicationPath(verb, subject);
     if (place == Core::VerbPlace::Power || isOneOf({RebootNode, ShutDownNode}))
         return {powerTitle()};
-    if (place == Core::VerbPlace::NodeServices || isOneOf({AckFence, LowerVotes}))
+    if (place == Core::VerbPlace::NodeServices || isOneOf({AckFence, LowerVotes, RestoreVotes}))
         return {tr("Cluster services")};
     if (place == Core::VerbPlace::WholeCluster || isOneOf({DisarmHa, ArmHa}))
         return {tr("Whole cluster")};
