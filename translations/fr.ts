@@ -15510,6 +15510,322 @@
         <source>HA will fence %1 before it starts %2 on %3</source>
         <translation>La HA fencera %1 avant de démarrer %2 sur %3</translation>
     </message>
+    <message>
+        <source>the replica of guest %1 on %2 is %3 old</source>
+        <translation>le réplica de la VM %1 sur %2 remonte à %3</translation>
+    </message>
+    <message>
+        <source>list ZFS pools and replication jobs</source>
+        <translation>lister les pools ZFS et les tâches de réplication</translation>
+    </message>
+    <message>
+        <source>For Proxmox VE 4 to 9. Also lists the guests that are not replicated, and the age of each guest&apos;s data after the last failover. Exit status 1 means that a job or its pool needs attention.</source>
+        <translation>Pour Proxmox VE 4 à 9. Liste aussi les VM sans réplica, et l’âge des données de chaque VM après la dernière bascule. Le code de sortie 1 signale un problème sur une tâche ou sur son pool.</translation>
+    </message>
+    <message>
+        <source>run the replication job of a guest now</source>
+        <translation>exécuter maintenant la tâche de réplication d’une VM</translation>
+    </message>
+    <message>
+        <source>For Proxmox VE 4 to 9. Waits for a replication in progress, requests a new one and checks that the replica is newer.</source>
+        <translation>Pour Proxmox VE 4 à 9. Attend la fin d’une éventuelle réplication en cours, en demande une nouvelle et vérifie que le réplica est plus récent.</translation>
+    </message>
+    <message>
+        <source>Replica from</source>
+        <translation>Date du réplica</translation>
+    </message>
+    <message>
+        <source>Data age</source>
+        <translation>Âge des données</translation>
+    </message>
+    <message>
+        <source>ZFS pools:</source>
+        <translation>Pools ZFS&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>Pool</source>
+        <translation>Pool</translation>
+    </message>
+    <message>
+        <source>Used</source>
+        <translation>Occupé</translation>
+    </message>
+    <message>
+        <source>Free</source>
+        <translation>Libre</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Détails</translation>
+    </message>
+    <message>
+        <source>Replication jobs:</source>
+        <translation>Tâches de réplication&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Cible</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>Planification</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Âge</translation>
+    </message>
+    <message>
+        <source>Next run</source>
+        <translation>Prochaine</translation>
+    </message>
+    <message>
+        <source>Not replicated:</source>
+        <translation>Sans réplica&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Raison</translation>
+    </message>
+    <message>
+        <source>Disks</source>
+        <translation>Disques</translation>
+    </message>
+    <message>
+        <source>Last failover (%1):</source>
+        <translation>Dernière bascule (%1)&#xa0;:</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER and a guest ID</source>
+        <translation>CLUSTER et un identifiant de VM sont attendus</translation>
+    </message>
+    <message>
+        <source>its free space was not reported</source>
+        <translation>son espace libre n’a pas été indiqué</translation>
+    </message>
+    <message>
+        <source>Pool %1 on %2: state unknown</source>
+        <translation>Pool %1 sur %2&#xa0;: état inconnu</translation>
+    </message>
+    <message>
+        <source>Pool %1 nearly full on %2</source>
+        <translation>Pool %1 presque plein sur %2</translation>
+    </message>
+    <message>
+        <source>%1 free; replication stops when the pool is full</source>
+        <translation>il reste %1&#xa0;; la réplication s’arrête quand le pool est plein</translation>
+    </message>
+    <message>
+        <source>Pool %1 degraded on %2</source>
+        <translation>Pool %1 dégradé sur %2</translation>
+    </message>
+    <message>
+        <source>a disk has failed or is missing; see “zpool status %1”</source>
+        <translation>un disque est en panne ou absent&#xa0;; voir «&#xa0;zpool status %1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Pool %1 not imported on %2</source>
+        <translation>Pool %1 non importé sur %2</translation>
+    </message>
+    <message>
+        <source>guests and replication jobs cannot use it; see “zpool import”</source>
+        <translation>ni les VM ni la réplication ne peuvent l’utiliser&#xa0;; voir «&#xa0;zpool import&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Pool %1 full on %2</source>
+        <translation>Pool %1 plein sur %2</translation>
+    </message>
+    <message>
+        <source>%1 free; snapshots and new writes fail</source>
+        <translation>il reste %1&#xa0;; les snapshots et les nouvelles écritures échouent</translation>
+    </message>
+    <message>
+        <source>Pool %1 unavailable on %2</source>
+        <translation>Pool %1 indisponible sur %2</translation>
+    </message>
+    <message>
+        <source>its state is %1; see “zpool status %2”</source>
+        <translation>son état est %1&#xa0;; voir «&#xa0;zpool status %2&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Pool %1 healthy on %2</source>
+        <translation>Pool %1 sain sur %2</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Sain</translation>
+    </message>
+    <message>
+        <source>Nearly full</source>
+        <translation>Presque plein</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Dégradé</translation>
+    </message>
+    <message>
+        <source>Not imported</source>
+        <translation>Non importé</translation>
+    </message>
+    <message>
+        <source>Full</source>
+        <translation>Plein</translation>
+    </message>
+    <message>
+        <source>Unavailable</source>
+        <translation>Indisponible</translation>
+    </message>
+    <message>
+        <source>%1 and %2 others</source>
+        <translation>%1 et %2 autres</translation>
+    </message>
+    <message>
+        <source>Skipped by its job: not on ZFS, or replicate=0</source>
+        <translation>Ignoré par la tâche&#xa0;: hors ZFS, ou replicate=0</translation>
+    </message>
+    <message>
+        <source>No replication job</source>
+        <translation>Aucune tâche de réplication</translation>
+    </message>
+    <message>
+        <source>No job, and a disk is not on ZFS or has replicate=0</source>
+        <translation>Aucune tâche, et un disque est hors ZFS ou a replicate=0</translation>
+    </message>
+    <message>
+        <source>%1 has not reported its replication jobs and pools</source>
+        <translation>%1 n’a pas indiqué ses tâches de réplication et ses pools</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation>En cours</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <translation>dans %1</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>En attente</translation>
+    </message>
+    <message>
+        <source>On schedule</source>
+        <translation>À jour</translation>
+    </message>
+    <message>
+        <source>No replica yet</source>
+        <translation>Aucun réplica</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Désactivée</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>En retard</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>En échec</translation>
+    </message>
+    <message>
+        <source>pool %1 is not available on %2</source>
+        <translation>le pool %1 n’est pas disponible sur %2</translation>
+    </message>
+    <message>
+        <source>%1 restarted on data %2 old</source>
+        <translation>%1 a redémarré sur des données vieilles de %2</translation>
+    </message>
+    <message>
+        <source>%1 guests restarted on data up to %2 old</source>
+        <translation>%1 VM ont redémarré sur des données vieilles de %2 au plus</translation>
+    </message>
+    <message>
+        <source>a size in bytes</source>
+        <translation>une taille en octets</translation>
+    </message>
+    <message>
+        <source>a pool name</source>
+        <translation>un nom de pool</translation>
+    </message>
+    <message>
+        <source>the health or the size of a pool</source>
+        <translation>l’état ou la taille d’un pool</translation>
+    </message>
+    <message>
+        <source>a snapshot name</source>
+        <translation>un nom de snapshot</translation>
+    </message>
+    <message>
+        <source>%1. Free some space first.</source>
+        <translation>%1. Libérez d’abord de l’espace.</translation>
+    </message>
+    <message>
+        <source>%1. Restore the pool first.</source>
+        <translation>%1. Remettez d’abord le pool en service.</translation>
+    </message>
+    <message>
+        <source>The job is disabled. Enable it first: pvesr enable %1</source>
+        <translation>La tâche est désactivée. Activez-la d’abord&#xa0;: pvesr enable %1</translation>
+    </message>
+    <message>
+        <source>%1 has not reported the state of the job</source>
+        <translation>%1 n’a pas indiqué l’état de la tâche</translation>
+    </message>
+    <message>
+        <source>A replication is in progress. The new one starts after it has finished.</source>
+        <translation>Une réplication est en cours. La nouvelle démarrera ensuite.</translation>
+    </message>
+    <message>
+        <source>The scheduler starts the job within a minute, after any other due jobs.</source>
+        <translation>Le planificateur lance la tâche dans la minute, après les autres tâches en attente.</translation>
+    </message>
+    <message>
+        <source>Run the replication job %1</source>
+        <translation>Exécuter la tâche de réplication %1</translation>
+    </message>
+    <message>
+        <source>A replication that was already requested still runs</source>
+        <translation>Une réplication déjà demandée s’exécute malgré l’annulation</translation>
+    </message>
+    <message>
+        <source>Replicate %1 now</source>
+        <translation>Répliquer %1 maintenant</translation>
+    </message>
+    <message>
+        <source>No node has reported the replication jobs</source>
+        <translation>Aucun nœud n’a indiqué les tâches de réplication</translation>
+    </message>
+    <message>
+        <source>Guest %1 has no replication job</source>
+        <translation>La VM %1 n’a pas de tâche de réplication</translation>
+    </message>
+    <message>
+        <source>The guest has moved to %1, and its job has not been reversed yet. Try again in a minute.</source>
+        <translation>La VM est passée sur %1, et sa tâche n’a pas encore été inversée. Réessayez dans une minute.</translation>
+    </message>
+    <message>
+        <source>Waiting for the replication in progress</source>
+        <translation>Attente de la fin de la réplication en cours</translation>
+    </message>
+    <message>
+        <source>No node reports the replication job %1.</source>
+        <translation>Aucun nœud n’indique l’état de la tâche de réplication %1.</translation>
+    </message>
+    <message>
+        <source>The scheduler on %1 has not started the job. Check that pvescheduler (pvesr.timer before release 7.1) is running.</source>
+        <translation>Le planificateur de %1 n’a pas lancé la tâche. Vérifiez que pvescheduler (pvesr.timer avant la version 7.1) est actif.</translation>
+    </message>
+    <message>
+        <source>The ZFS pools cannot be listed on %1</source>
+        <translation>Impossible de lister les pools ZFS sur %1</translation>
+    </message>
+    <message>
+        <source>The ZFS snapshots cannot be listed on %1</source>
+        <translation>Impossible de lister les snapshots ZFS sur %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -17406,8 +17722,12 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Mesure</translation>
     </message>
     <message>
-        <source>Resource or interface</source>
-        <translation>Ressource ou interface</translation>
+        <source>Oldest replica</source>
+        <translation>Réplica le plus ancien</translation>
+    </message>
+    <message>
+        <source>Resource, interface or guest</source>
+        <translation>Ressource, interface ou VM</translation>
     </message>
 </context>
 <context>
@@ -17524,6 +17844,37 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
             <numerusform>et %n autre événement</numerusform>
             <numerusform>et %n autres événements</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Replica age</source>
+        <translation>Âge du réplica</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::DataAgeModel</name>
+    <message>
+        <source>Guest</source>
+        <translation>VM</translation>
+    </message>
+    <message>
+        <source>Data age</source>
+        <translation>Âge des données</translation>
+    </message>
+    <message>
+        <source>Replica from</source>
+        <translation>Date du réplica</translation>
+    </message>
+    <message>
+        <source>Went down</source>
+        <translation>Arrêt</translation>
+    </message>
+    <message>
+        <source>Restarted</source>
+        <translation>Redémarrage</translation>
+    </message>
+    <message>
+        <source>Failover of %1: %2</source>
+        <translation>Bascule du %1&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -18714,6 +19065,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
             <numerusform>%n coupures</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1, data %2 old</source>
+        <translation>%1, données vieilles de %2</translation>
+    </message>
 </context>
 <context>
     <name>Gui::IncidentList</name>
@@ -19134,34 +19489,6 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
 <context>
     <name>Gui::JobModel</name>
     <message>
-        <source>On schedule</source>
-        <translation>À jour</translation>
-    </message>
-    <message>
-        <source>No replica yet</source>
-        <translation>Aucun réplica</translation>
-    </message>
-    <message>
-        <source>Disabled</source>
-        <translation>Désactivée</translation>
-    </message>
-    <message>
-        <source>Overdue</source>
-        <translation>En retard</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Échec</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Inconnu</translation>
-    </message>
-    <message>
-        <source>Unknown: %1</source>
-        <translation>Inconnu&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>Guest</source>
         <translation>VM</translation>
     </message>
@@ -19178,12 +19505,20 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <translation>Planification</translation>
     </message>
     <message>
-        <source>Replica age</source>
-        <translation>Âge du réplica</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>Détails</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Âge</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Durée</translation>
+    </message>
+    <message>
+        <source>Next run</source>
+        <translation>Prochaine</translation>
     </message>
 </context>
 <context>
@@ -20924,6 +21259,33 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
 </context>
 <context>
+    <name>Gui::PoolModel</name>
+    <message>
+        <source>ZFS pool</source>
+        <translation>Pool ZFS</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Used</source>
+        <translation>Occupé</translation>
+    </message>
+    <message>
+        <source>Free</source>
+        <translation>Libre</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Détails</translation>
+    </message>
+</context>
+<context>
     <name>Gui::PowerModel</name>
     <message>
         <source>BMC of</source>
@@ -21234,6 +21596,38 @@ C’est normal avec un stockage partagé. Une VM sur disque local doit être ré
 If it does not appear, check the connections on the Machines page.</source>
         <translation>La configuration de DRBD n’a pas été lue.
 Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</translation>
+    </message>
+    <message>
+        <source>Not replicated (%1)</source>
+        <translation>Sans réplica (%1)</translation>
+    </message>
+    <message>
+        <source>Last failover</source>
+        <translation>Dernière bascule</translation>
+    </message>
+    <message>
+        <source>Not replicated</source>
+        <translation>Sans réplica</translation>
+    </message>
+    <message>
+        <source>Replicate now…</source>
+        <translation>Répliquer maintenant…</translation>
+    </message>
+    <message>
+        <source>Run the selected job now</source>
+        <translation>Exécuter maintenant la tâche sélectionnée</translation>
+    </message>
+    <message>
+        <source>ZFS pools</source>
+        <translation>Pools ZFS</translation>
+    </message>
+    <message>
+        <source>No guest has a local disk without a replication job.</source>
+        <translation>Aucune VM n’a de disque local sans tâche de réplication.</translation>
+    </message>
+    <message>
+        <source>No restart on a replica has been recorded.</source>
+        <translation>Aucun redémarrage sur un réplica n’a été enregistré.</translation>
     </message>
 </context>
 <context>
@@ -22462,6 +22856,25 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>Failure: %1. Result expected at %2.</source>
         <translation>Panne&#xa0;: %1. Résultat attendu vers %2.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::UnreplicatedModel</name>
+    <message>
+        <source>Guest</source>
+        <translation>VM</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Raison</translation>
+    </message>
+    <message>
+        <source>Local disks</source>
+        <translation>Disques locaux</translation>
     </message>
 </context>
 <context>

@@ -12,6 +12,7 @@
 #include "core/ctl/journal.h"
 #include "core/ctl/lint.h"
 #include "core/ctl/parse.h"
+#include "core/ctl/replication.h"
 #include "core/ctl/risk.h"
 #include "core/ctl/setup.h"
 #include "core/ctl/splitbrain.h"
@@ -160,6 +161,20 @@ constexpr std::array commands{
             "stop, reset or take-over (from a failed Proxmox VE node). On Proxmox VE 4 to 9, add "
             "puts a guest under HA and remove takes it "
             "out. On Pacemaker, clear removes the constraints that ban it from a node.")},
+    Subcommand{"replication", runReplication,
+               QT_TRANSLATE_NOOP("Core", "list ZFS pools and replication jobs"),
+               "replication CLUSTER [--json]",
+               QT_TRANSLATE_NOOP("Core",
+                                 "For Proxmox VE 4 to 9. Also lists the guests that are not "
+                                 "replicated, and the age of each guest's data after the last "
+                                 "failover. Exit status 1 means that a job or its pool needs "
+                                 "attention.")},
+    Subcommand{"replicate", runReplicate,
+               QT_TRANSLATE_NOOP("Core", "run the replication job of a guest now"),
+               "replicate CLUSTER VMID [--plan] [--yes] [--json]",
+               QT_TRANSLATE_NOOP("Core",
+                                 "For Proxmox VE 4 to 9. Waits for a replication in progress, "
+                                 "requests a new one and checks that the replica is newer.")},
     Subcommand{
         "drbd", runDrbd, QT_TRANSLATE_NOOP("Core", "manage a DRBD resource on one node"),
         "drbd CLUSTER ACTION RESOURCE NODE [KIB] [--plan] [--yes] [--confirm TEXT] [--reason TEXT] "

@@ -7,6 +7,7 @@
 #include "core/ctl/parsejsoncorosync.h"
 #include "core/ctl/parsejsondrbd.h"
 #include "core/ctl/parsejsonmachine.h"
+#include "core/ctl/parsejsonzfs.h"
 #include "core/parse/clustat.h"
 #include "core/parse/cmantool.h"
 #include "core/parse/corosync.h"
@@ -25,6 +26,7 @@
 #include "core/parse/pacemaker.h"
 #include "core/parse/pastedformats.h"
 #include "core/parse/proxmoxve.h"
+#include "core/parse/zfs.h"
 
 #include <array>
 
@@ -103,6 +105,8 @@ constexpr std::array all{
     format<Core::parseQemuStates, &Core::Pasted::ofProbe>("qemu-states"),
     format<Core::parseGuestStorage, &Core::Pasted::ofGuests>("guest-storage"),
     format<Core::parseCapacity, &Core::Pasted::ofProbe>("capacity"),
+    format<Core::parseZfsPools, &Core::Pasted::ofProbe>("zfs-pools"),
+    format<Core::parseZfsReplicas, &Core::Pasted::ofProbe>("zfs-replicas"),
     format<Core::parseDrbdConf, &Core::Pasted::drbdConf>("drbd-conf", "drbdadm dump"),
     format<Core::parseDrbdGenerations, &Core::Pasted::drbdGenerations>("drbd-generations"),
     format<Core::parseDrbdLog, &Core::Pasted::drbdLog>("drbd-log", "dmesg"),

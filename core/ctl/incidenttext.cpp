@@ -3,7 +3,9 @@
 #include "core/ctl/incidenttext.h"
 
 #include "core/base/messagejson.h"
+#include "core/ctl/alignedrows.h"
 #include "core/monitor/incidentjson.h"
+#include "core/monitor/replicarestarts.h"
 
 #include <QJsonArray>
 
@@ -36,23 +38,6 @@ QString incidentStatus(const IncidentRecord &record)
     if (record.acknowledgement)
         words << rendered(Message::tr("acknowledged"));
     return words.join(u", "_s);
-}
-
-QString alignedRows(const QList<QStringList> &rows, const QString &indent = {})
-{
-    QList<qsizetype> widths(rows.value(0).size());
-    for (const QStringList &row : rows) {
-        for (qsizetype i = 0; i < row.size(); ++i)
-            widths[i] = std::max(widths[i], row[i].size());
-    }
-    QString text;
-    for (const QStringList &row : rows) {
-        QString line;
-        for (qsizetype i = 0; i < row.size(); ++i)
-            line += row[i].leftJustified(widths[i] + 2);
-        text += indent + line.trimmed() + u'\n';
-    }
-    return text;
 }
 
 // Every line gets the prefix, so that text from a node cannot pass for our own output.
@@ -101,7 +86,8 @@ QString incidentDataLossText(const IncidentRecord &record)
     if (record.dataLoss != DataLoss::Unknown)
         loss = record.dataLoss == DataLoss::Some ? Message::tr("Data lost: yes")
                                                  : Message::tr("Data lost: no");
-    return rendered(loss) + u'\n' + prefixedLines(rendered(record.dataLossDetail), u"  "_s);
+    return rendered(loss) + u'\n' + prefixedLines(rendered(record.dataLossDetail), u"  "_s)
+        + dataAgesText(record);
 }
 
 QString incidentNotesText(const IncidentRecord &record)
@@ -146,6 +132,17 @@ QJsonValue withRenderedMessages(const QJsonValue &value)
     return object;
 }
 } // namespace
+
+QString dataAgesText(const IncidentRecord &record)
+{
+    QList<QStringList> rows{{rendered(Message::tr("Guest")), rendered(Message::tr("Replica from")),
+                             rendered(Message::tr("Data age"))}};
+    for (const IncidentOutage &outage : record.outages) {
+        if (const auto age = dataAgeOf(outage))
+            rows << QStringList{outage.guest, incidentTime(outage.replicaAt), durationText(*age)};
+    }
+    return rows.size() > 1 ? alignedRows(rows, u"  "_s) : QString();
+}
 
 QString incidentListText(const QList<IncidentRecord> &records)
 {

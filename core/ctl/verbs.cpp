@@ -123,6 +123,16 @@ int runHa(const QStringList &arguments)
     });
 }
 
+int runReplicate(const QStringList &arguments)
+{
+    return runOrder("replicate", arguments, [](const QStringList &words) -> Order {
+        const int guest = words.value(1).toInt();
+        if (words.size() != 2 || guest <= 0)
+            return Message::tr("expected CLUSTER and a guest ID");
+        return Verb{.kind = VerbKind::Replicate, .vmid = guest};
+    });
+}
+
 int runDrbd(const QStringList &arguments)
 {
     return runOrder("drbd", arguments, [](const QStringList &words) -> Order {

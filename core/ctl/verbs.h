@@ -11,5 +11,6 @@ int runPower(const QStringList &arguments);
 int runNode(const QStringList &arguments);
 int runMigrate(const QStringList &arguments);
 int runHa(const QStringList &arguments);
+int runReplicate(const QStringList &arguments);
 int runDrbd(const QStringList &arguments);
 } // namespace Ctl

@@ -5,6 +5,7 @@
 #include "core/model/calendarevent.h"
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
+#include "core/model/poolhealth.h"
 #include "core/model/verdicts.h"
 
 #include <QSet>
@@ -86,28 +87,30 @@ void judgeState(ReplicationJob &judged, const GuestCopy &job, const PveCopy &cop
     }
 }
 
+const PveCopy *runTo(const NodeName &target, int guest, const PveCopies &runs)
+{
+    return firstOf(runs,
+                   [&](const PveCopy &run) { return run.guest == guest && run.target == target; });
+}
+
 Storage storageOfDisk(const GuestDisk &disk, const GuestStorage &files)
 {
     const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
     return storage ? *storage : Storage();
 }
 
-// Guests with a local disk that no job copies.
-QStringList unreplicatedGuests(const GuestStorage &files)
+// Keeps a verdict short on a large cluster.
+Message firstGuestsOf(const QStringList &guests)
 {
-    QStringList guests;
-    for (const GuestDisk &disk : files.disks) {
-        const Storage storage = storageOfDisk(disk, files);
-        const bool isCopied
-            = isReplicable(disk, storage) && firstWith(files.copies, &GuestCopy::guest, disk.guest);
-        if (isLocal(disk, storage) && !isCopied && !disk.volume.startsWith(u"iso/"))
-            guests << QString::number(disk.guest);
-    }
-    guests.removeDuplicates();
-    return guests;
+    constexpr qsizetype mostGuests = 5;
+    if (guests.size() <= mostGuests)
+        return message("%1", {guests.join(QStringLiteral(", "))});
+    constexpr qsizetype named = 3;
+    return Message::tr("%1 and %2 others",
+                       {guests.first(named).join(QStringLiteral(", ")), guests.size() - named});
 }
 
-Verdict allReplicasCurrent(const QList<ReplicationJob> &jobs, const GuestStorage &files)
+Verdict allReplicasCurrent(const QList<ReplicationJob> &jobs, const ClusterSnapshot &snapshot)
 {
     QSet<int> guests;
     std::chrono::milliseconds oldest{0};
@@ -115,14 +118,16 @@ Verdict allReplicasCurrent(const QList<ReplicationJob> &jobs, const GuestStorage
         guests << job.guest;
         oldest = std::max(oldest, job.age.value_or(0ms));
     }
-    const QStringList others = unreplicatedGuests(files);
+    QStringList others;
+    for (const UnreplicatedGuest &other : unreplicatedGuestsOf(snapshot))
+        others << QString::number(other.guest);
     return {VerdictState::Ok,
             message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) replicated on schedule"), {},
                     int(guests.size())),
             others.isEmpty()
                 ? Message::tr("the oldest replica is %1 old", {oldest})
                 : Message::tr("the oldest replica is %1 old; local disks without a replica: %2",
-                              {oldest, others.join(QStringLiteral(", "))}),
+                              {oldest, MessageList{firstGuestsOf(others)}}),
             {}};
 }
 
@@ -168,11 +173,22 @@ Verdict someReplicasBehind(QList<ReplicationJob> jobs)
     for (const Message &detail : std::as_const(details))
         reason = Message::tr("%1; %2", {MessageList{reason}, MessageList{detail}});
     return {worst == ReplicaState::Unknown ? VerdictState::Unknown : VerdictState::Warning,
-            message(replicaHeadline(worst), {guests.join(QStringLiteral(", "))}),
+            message(replicaHeadline(worst), {MessageList{firstGuestsOf(guests)}}),
             reason,
             {}};
 }
 } // namespace
+
+QList<GuestCopy> replicationJobsOf(const ClusterSnapshot &snapshot)
+{
+    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    if (nodes.empty())
+        return {};
+    const GuestStorage &files = nodes.front().told;
+    QList<GuestCopy> jobs = files.copies;
+    jobs.removeIf([&files](const GuestCopy &job) { return !files.settings.contains(job.guest); });
+    return jobs;
+}
 
 const GuestCopy *replicationTo(int guest, const NodeName &target, const GuestStorage &files)
 {
@@ -187,9 +203,7 @@ ReplicationJob judgeReplication(const GuestCopy &job, const ClusterSnapshot &sna
                           .detail = Message::tr("the time of the last replication to %1 is unknown",
                                                 {job.target.text()})};
     for (const Teller<PveCopies> &node : tellersOf(snapshot, &Machine::pveCopies)) {
-        const PveCopy *copy = firstOf(node.told, [&job](const PveCopy &one) {
-            return one.guest == job.guest && one.target == job.target;
-        });
+        const PveCopy *copy = runTo(job.target, job.guest, node.told);
         if (!copy)
             continue;
         judged.evidence << node.evidence;
@@ -203,6 +217,46 @@ ReplicationJob judgeReplication(const GuestCopy &job, const ClusterSnapshot &sna
             : Message::tr("its replication job is disabled");
     }
     return judged;
+}
+
+const PveCopy *lastRunOf(const GuestCopy &job, const ClusterSnapshot &snapshot)
+{
+    for (const Teller<PveCopies> &node : tellersOf(snapshot, &Machine::pveCopies)) {
+        if (const PveCopy *run = runTo(job.target, job.guest, node.told))
+            return run;
+    }
+    return nullptr;
+}
+
+// The source may have finished a run after its last report, so the later time is right.
+std::optional<QDateTime> replicaTimeOn(const NodeName &node, int guest, const NodeName &source,
+                                       const ClusterSnapshot &snapshot)
+{
+    std::optional<QDateTime> time;
+    if (const std::optional<PveCopies> &runs = machineOf(snapshot, source).pveCopies.value) {
+        if (const PveCopy *run = runTo(node, guest, *runs))
+            time = run->last;
+    }
+    if (const ZfsReplicas *replicas = freshFact(snapshot, node, &Machine::zfsReplicas)) {
+        if (const ZfsReplica *replica = firstWith(*replicas, &ZfsReplica::guest, guest))
+            time = std::max(time, std::optional(replica->takenAt));
+    }
+    return time;
+}
+
+SentReplicas replicasSentBy(const Machine &source)
+{
+    const PveCopies *runs = freshFact(source, source.pveCopies);
+    const GuestStorage *files = freshFact(source, source.guestStorage);
+    if (!runs || !files)
+        return {};
+    SentReplicas sent{.evidence = source.pveCopies.evidence};
+    for (const PveCopy &run : *runs) {
+        sent.nodeTime = run.readAt;
+        if (const GuestCopy *job = replicationTo(run.guest, run.target, *files); job && run.last)
+            sent.all << SentReplicas::Replica{*job, *run.last};
+    }
+    return sent;
 }
 
 LocalDisks localDisksOf(int guest, const NodeName &target, const ClusterSnapshot &snapshot)
@@ -228,25 +282,86 @@ LocalDisks localDisksOf(int guest, const NodeName &target, const ClusterSnapshot
     return disks;
 }
 
-std::optional<Verdict> replicationJobsVerdict(const ClusterSnapshot &snapshot)
+QList<UnreplicatedGuest> unreplicatedGuestsOf(const ClusterSnapshot &snapshot)
 {
     const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
     if (nodes.empty())
-        return std::nullopt;
+        return {};
     const GuestStorage &files = nodes.front().told;
-    QList<ReplicationJob> jobs;
-    for (const GuestCopy &job : files.copies) {
-        if (files.settings.contains(job.guest)) // the scheduler skips the job of a deleted guest
-            jobs << judgeReplication(job, snapshot);
+    QMap<int, UnreplicatedGuest> guests;
+    for (const GuestDisk &disk : files.disks) {
+        const Storage storage = storageOfDisk(disk, files);
+        const bool hasJob = firstWith(files.copies, &GuestCopy::guest, disk.guest);
+        const bool replicable = isReplicable(disk, storage);
+        if ((hasJob && replicable) || !isLocal(disk, storage) || disk.volume.startsWith(u"iso/")
+            || files.settings.value(disk.guest).isTemplate)
+            continue;
+        UnreplicatedGuest &guest = guests[disk.guest];
+        guest.guest = disk.guest;
+        guest.disks << disk;
+        guest.hasJob = hasJob;
+        guest.needsOnlyJob = guest.needsOnlyJob && replicable;
     }
+    return guests.values();
+}
+
+Message whyUnreplicated(const UnreplicatedGuest &guest)
+{
+    if (guest.hasJob)
+        return Message::tr("Skipped by its job: not on ZFS, or replicate=0");
+    return guest.needsOnlyJob ? Message::tr("No replication job")
+                              : Message::tr("No job, and a disk is not on ZFS or has replicate=0");
+}
+
+QStringList volumeNamesOf(const UnreplicatedGuest &guest)
+{
+    QStringList names;
+    for (const GuestDisk &disk : guest.disks)
+        names << (disk.storage.isEmpty() ? disk.volume : disk.storage + u':' + disk.volume);
+    return names;
+}
+
+std::optional<Verdict> replicationJobsVerdict(const ClusterSnapshot &snapshot)
+{
+    QList<ReplicationJob> jobs;
+    for (const GuestCopy &job : replicationJobsOf(snapshot))
+        jobs << judgeReplication(job, snapshot);
     if (jobs.isEmpty())
         return std::nullopt;
     const bool allCurrent = std::ranges::all_of(
         jobs, [](const ReplicationJob &job) { return job.state == ReplicaState::Current; });
-    Verdict verdict = allCurrent ? allReplicasCurrent(jobs, files) : someReplicasBehind(jobs);
+    Verdict verdict = allCurrent ? allReplicasCurrent(jobs, snapshot) : someReplicasBehind(jobs);
     for (const ReplicationJob &job : std::as_const(jobs))
         addEvidence(verdict.evidence, job.evidence);
-    addEvidence(verdict.evidence, {nodes.front().evidence});
-    return verdict;
+    addEvidence(verdict.evidence, {tellersOf(snapshot, &Machine::guestStorage).front().evidence});
+    return withPoolHealth(verdict, snapshot);
+}
+
+Expected<void> replicationIsCurrent(const ClusterSnapshot &snapshot)
+{
+    const QList<GuestCopy> jobs = replicationJobsOf(snapshot);
+    for (const NodeName &name : nodesOf(snapshot)) {
+        const Machine &node = machineOf(snapshot, name);
+        const bool isKnown = freshFact(node, node.guestStorage)
+            && (jobs.isEmpty() || freshFact(node, node.zfsPools));
+        if (!isKnown && node.providers.contains(u"proxmoxve"))
+            return failure(
+                ErrorKind::Unreachable,
+                Message::tr("%1 has not reported its replication jobs and pools", {name.text()}));
+    }
+    QList<ReplicationJob> behind;
+    for (const GuestCopy &job : jobs) {
+        const ReplicationJob judged = judgeReplication(job, snapshot);
+        if (judged.state != ReplicaState::Current && judged.state != ReplicaState::Disabled)
+            behind << judged;
+    }
+    const Verdict verdict = withPoolHealth(behind.isEmpty() ? Verdict{.state = VerdictState::Ok}
+                                                            : someReplicasBehind(behind),
+                                           snapshot);
+    if (verdict.state == VerdictState::Ok)
+        return {};
+    return failure(
+        verdict.state == VerdictState::Unknown ? ErrorKind::Unreachable : ErrorKind::Stale,
+        Message::tr("%1: %2", {MessageList{verdict.headline}, MessageList{verdict.reason}}));
 }
 } // namespace Core

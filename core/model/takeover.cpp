@@ -4,6 +4,7 @@
 
 #include "core/model/divergence.h"
 #include "core/model/firstof.h"
+#include "core/model/poolhealth.h"
 #include "core/model/replicationjob.h"
 #include "core/model/resourceuse.h"
 
@@ -205,6 +206,12 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
         return worsen(fate, Fate::StaysDown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "storage %1 is not enabled for %2 in storage.cfg"),
                       {disk.storage, to.text()});
+    if (const Machine &node = machineOf(m_snapshot, to); isPoolDown(storage, node)) {
+        fate.evidence << node.zfsPools.evidence;
+        return worsen(fate, Fate::StaysDown, "rule 20",
+                      QT_TRANSLATE_NOOP("Core", "pool %1 is not available on %2"),
+                      {poolOf(storage), to.text()});
+    }
     if (isCloudInit(disk))
         return;
     if (m_groupsSeen.contains(storage.volumeGroup))

@@ -111,6 +111,7 @@ QJsonObject incidentOutageJson(const IncidentOutage &outage)
             {u"until"_s, isoTime(outage.until)},
             {u"fromBasis"_s, basisCodes[size_t(outage.fromBasis)]},
             {u"untilBasis"_s, basisCodes[size_t(outage.untilBasis)]},
+            {u"replicaAt"_s, isoTime(outage.replicaAt)},
             {u"predictedMs"_s,
              outage.predicted ? QJsonValue(qint64(outage.predicted->count())) : QJsonValue()}};
 }
@@ -121,7 +122,8 @@ IncidentOutage incidentOutageFrom(const QJsonObject &json)
                           .from = isoTimeFrom(json["from"_L1]),
                           .until = isoTimeFrom(json["until"_L1]),
                           .fromBasis = basisFrom(json["fromBasis"_L1]),
-                          .untilBasis = basisFrom(json["untilBasis"_L1])};
+                          .untilBasis = basisFrom(json["untilBasis"_L1]),
+                          .replicaAt = isoTimeFrom(json["replicaAt"_L1])};
     if (const QJsonValue predicted = json["predictedMs"_L1]; predicted.isDouble())
         outage.predicted = std::chrono::milliseconds(predicted.toInteger());
     return outage;

@@ -4,6 +4,7 @@
 
 #include "core/model/firstof.h"
 #include "core/monitor/incidentsummary.h"
+#include "core/monitor/replicarestarts.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -122,6 +123,8 @@ void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
     }
     if (!outage.predicted)
         outage.predicted = other.predicted;
+    if (!outage.replicaAt.isValid())
+        outage.replicaAt = other.replicaAt;
 }
 
 void addOutages(QList<IncidentOutage> &outages, const QList<IncidentOutage> &others)
@@ -183,6 +186,7 @@ IncidentRecord completed(IncidentRecord record, const IncidentRecord &other)
             record.*moment = other.*moment;
     }
     addOutages(record.outages, other.outages);
+    noteReplicaRestarts(record);
     addTimelineEntries(record.timeline, other.timeline);
     addAnnotations(record, other);
     return record;
@@ -208,6 +212,20 @@ IncidentRecord withObservation(const IncidentRecord &known, const IncidentRecord
     return record;
 }
 
+// The next replication replaces the snapshots that these times were read from.
+void keepReplicaTimes(IncidentRecord &logged, const IncidentRecord &known)
+{
+    for (IncidentOutage &outage : logged.outages) {
+        const IncidentOutage *earlier
+            = firstOf(known.outages, [&outage](const IncidentOutage &one) {
+                  return one.replicaAt.isValid() && isSameOutage(one, outage);
+              });
+        if (earlier)
+            outage.replicaAt = earlier->replicaAt;
+    }
+    noteReplicaRestarts(logged);
+}
+
 IncidentRecord withLogs(const IncidentRecord &known, IncidentRecord logged)
 {
     if (known.origin == IncidentOrigin::Logs) {
@@ -216,6 +234,7 @@ IncidentRecord withLogs(const IncidentRecord &known, IncidentRecord logged)
             && (!logged.until.isValid() || logged.timeline.size() < known.timeline.size()))
             return known;
         addAnnotations(logged, known);
+        keepReplicaTimes(logged, known);
         return logged;
     }
     logged.timeline.removeIf([](const TimelineEntry &entry) { return entry.quote.isEmpty(); });

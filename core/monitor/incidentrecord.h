@@ -54,6 +54,7 @@ struct IncidentOutage {
     TimeBasis fromBasis = TimeBasis::Measured;
     TimeBasis untilBasis = TimeBasis::Measured;
     std::optional<std::chrono::milliseconds> predicted = {};
+    QDateTime replicaAt = {}; // of the ZFS replica that it restarted on; invalid: none, or unknown
     friend bool operator==(const IncidentOutage &, const IncidentOutage &) = default;
 };
 

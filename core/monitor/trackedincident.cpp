@@ -6,6 +6,7 @@
 #include "core/monitor/evidencequote.h"
 #include "core/monitor/incidentactions.h"
 #include "core/monitor/incidentsummary.h"
+#include "core/monitor/predictedoutage.h"
 
 #include <QRandomGenerator>
 
@@ -37,22 +38,6 @@ const GuestView *guestCalled(const ClusterView &view, const QString &name)
     return firstOf(view.guests, [&name](const GuestView &guest) {
         return shortGuestName(guest.id, guest.name) == name;
     });
-}
-
-const Prediction *predictionForLossOf(const QList<Prediction> &predictions, const NodeName &node)
-{
-    return firstOf(predictions, [&node](const Prediction &prediction) {
-        return prediction.failures == QList<Failure>{{FailureKind::Hang, node}};
-    });
-}
-
-std::optional<std::chrono::milliseconds> predictedOutage(const Prediction &prediction, int guest)
-{
-    for (const Consequence &line : prediction.timeline) {
-        if (line.turn == Turn::Guests && line.guests.contains(guest) && line.after)
-            return line.after->most;
-    }
-    return std::nullopt;
 }
 } // namespace
 
@@ -332,8 +317,10 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
     }
     if (!fate || (fate->fate != Fate::Restarts && fate->fate != Fate::Unprotected))
         m_restartsWithCurrentData = false;
-    if (!added.until.isValid())
+    if (!added.until.isValid()) {
         m_down << added.guest;
+        m_replicas.wentDown(outage.guest, outage.host);
+    }
     if (!m_record.planned && m_record.type != IncidentType::ClusterUnreachable)
         m_record.severity = VerdictState::Bad;
     m_record.from = std::min(m_record.from, added.from);
@@ -345,6 +332,7 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
 void TrackedIncident::closeOutages(const TrackedMoment &moment)
 {
     const HaStatus *ha = haView(*moment.view.snapshot);
+    m_replicas.observe(moment.view);
     for (const QString &name : QSet(m_down)) {
         const GuestView *guest = guestCalled(moment.view, name);
         const bool runs = guest && !guest->hosts.isEmpty() && guest->state != GuestState::IoError;
@@ -363,6 +351,8 @@ void TrackedIncident::closeOutages(const TrackedMoment &moment)
                            [&name](const IncidentOutage &one) { return one.guest == name; });
         last->until = moment.now;
         last->untilBasis = runs ? TimeBasis::Measured : TimeBasis::Inferred;
+        last->replicaAt = runs ? m_replicas.takeReplicaTime(*guest) : QDateTime();
+        noteReplicaRestarts(m_record);
     }
 }
 
@@ -391,6 +381,7 @@ void TrackedIncident::inferOutages(const ClusterView &view)
         m_record.outages << IncidentOutage{
             .guest = name, .from = m_record.from, .fromBasis = TimeBasis::Inferred};
         m_down << name;
+        m_replicas.wentDown(guest.id, owner);
         m_restartsWithCurrentData = false;
     }
 }

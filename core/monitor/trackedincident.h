@@ -5,6 +5,7 @@
 #include "core/model/guestoutages.h"
 #include "core/monitor/eventlog.h"
 #include "core/monitor/incidentconditions.h"
+#include "core/monitor/replicarestarts.h"
 #include "core/store/journalentry.h"
 
 #include <QSet>
@@ -78,6 +79,7 @@ private:
     QList<Prediction> m_predictions;
     bool m_restartsWithCurrentData = true; // as predicted for every guest that went down
     Message m_dataAtRisk; // the latest; it changes too often to be stored each time
+    ReplicaRestarts m_replicas;
     QSet<QString> m_down; // guests with an ongoing outage
     QSet<QString> m_unobserved; // those of them that may have started unnoticed
 };

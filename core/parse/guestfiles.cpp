@@ -130,6 +130,33 @@ Expected<GuestSettings> parseGuestSettings(QByteArrayView text)
     return guest;
 }
 
+namespace
+{
+// The ZFS cache gives up memory on demand, down to its minimum size, but the kernel counts it as
+// used. Its statistics have the form "size 4 1073741824".
+Bytes reclaimableArcIn(QByteArrayView text)
+{
+    qint64 size = 0;
+    std::optional<qint64> minimum;
+    for (Lines lines(text); lines.nextFilled();) {
+        Cursor cursor = lines.cursor();
+        cursor.skipBlanks();
+        const QByteArrayView name = cursor.word();
+        cursor.skipBlanks();
+        cursor.digits();
+        cursor.skipBlanks();
+        const std::optional<qint64> bytes = cursor.number<qint64>();
+        if (!bytes || *bytes < 0 || *bytes > (1LL << 60))
+            continue;
+        if (name == QByteArrayView("size"))
+            size = *bytes;
+        else if (name == QByteArrayView("c_min"))
+            minimum = bytes;
+    }
+    return {minimum ? std::max<qint64>(0, size - *minimum) : 0};
+}
+} // namespace
+
 Expected<Capacity> parseCapacity(QByteArrayView text)
 {
     QMap<QByteArray, Bytes> memory;
@@ -151,6 +178,7 @@ Expected<Capacity> parseCapacity(QByteArrayView text)
         return lines.failure(1, Message::tr("the lines of /proc/meminfo"));
     const Bytes counted{memory["MemFree"].value + memory["Buffers"].value + memory["Cached"].value};
     capacity.freeMemory = memory.value("MemAvailable", counted);
+    capacity.freeMemory.value += reclaimableArcIn(text).value;
     if (memory.contains("MemTotal") && capacity.freeMemory < memory["MemTotal"])
         capacity.usedMemory = Bytes{memory["MemTotal"].value - capacity.freeMemory.value};
     return capacity;

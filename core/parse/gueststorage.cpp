@@ -114,7 +114,8 @@ QList<GuestCopy> copyJobsOf(const QList<PveSection> &sections)
             continue;
         GuestCopy job{.guest = section.name.section(u'-', 0, 0).toInt(), // "local: 100-0"
                       .target = NodeName(section.value("target")),
-                      .disabled = section.isTrue("disable")};
+                      .disabled = section.isTrue("disable"),
+                      .id = section.name};
         if (const QString schedule = section.value("schedule"); !schedule.isEmpty())
             job.schedule = schedule;
         jobs << job;
@@ -157,7 +158,8 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
                                       one.value("vgname"),
                                       one.isTrue("shared"),
                                       one.nodes(),
-                                      one.isTrue("disable")};
+                                      one.isTrue("disable"),
+                                      one.type == u"zfspool" ? one.value("pool") : QString()};
         found.copies = copyJobsOf(copies);
         return found;
     });

@@ -142,6 +142,8 @@ PveCopy copyOf(const QString &guest, const QString &job, const QJsonObject &told
     copy.target = NodeName(job.section(u'/', 1)); // "local/pve2"
     if (const qint64 last = told[QStringLiteral("last_sync")].toVariant().toLongLong())
         copy.last = QDateTime::fromSecsSinceEpoch(last, Qt::UTC);
+    if (const qint64 tried = told[QStringLiteral("last_try")].toVariant().toLongLong())
+        copy.lastTry = QDateTime::fromSecsSinceEpoch(tried, Qt::UTC);
     copy.failures = told[QStringLiteral("fail_count")].toVariant().toInt();
     copy.error = told[QStringLiteral("error")].toString().trimmed();
     copy.running = told.contains(QStringLiteral("pid"));

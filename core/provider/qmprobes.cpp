@@ -98,7 +98,7 @@ QByteArray storageScript(const MachineContext &context)
 set --
 for f in storage.cfg replication.cfg; do [ -e $f ] && set -- "$@" $f; done
 if [ $# -gt 0 ]; then
- grep -H -E '^([a-z]+:|[[:blank:]]+((vgname|nodes|target|schedule|remove_job)[[:blank:]]|(shared|disable)([[:blank:]]|$)))' "$@"
+ grep -H -E '^([a-z]+:|[[:blank:]]+((vgname|pool|nodes|target|schedule|remove_job)[[:blank:]]|(shared|disable)([[:blank:]]|$)))' "$@"
  [ $? -lt 2 ] || exit 1
 fi
 set --
@@ -116,7 +116,8 @@ QByteArray capacityScript(const MachineContext &context)
     return "cd " + rooted(context, QStringLiteral("/proc")) + R"( || exit 1
 set -- meminfo cpuinfo
 [ -r ../sys/devices/system/cpu/online ] && set -- "$@" ../sys/devices/system/cpu/online
-exec grep -h -m 5 -E '^(MemTotal|MemFree|MemAvailable|Buffers|Cached|model name|[0-9][-,0-9]*$)' "$@"
+[ -r spl/kstat/zfs/arcstats ] && set -- "$@" spl/kstat/zfs/arcstats
+exec grep -h -m 5 -E '^(MemTotal|MemFree|MemAvailable|Buffers|Cached|model name|size |c_min |[0-9][-,0-9]*$)' "$@"
 )";
 }
 } // namespace

@@ -22,6 +22,13 @@ void addGuestsTo(LogContext &context, const ClusterSnapshot &snapshot)
         context.guests.insert(
             name, {.shouldRun = shouldRun(guest), .downOn = isDown ? guest.home : NodeName()});
     }
+    for (const Teller<ZfsReplicas> &node : tellersOf(snapshot, &Machine::zfsReplicas)) {
+        for (const ZfsReplica &replica : node.told) {
+            const auto guest = context.guests.find(QString::number(replica.guest));
+            if (guest != context.guests.end())
+                guest->replicas.insert(node.machine.name, replica.takenAt);
+        }
+    }
 }
 
 void addReplicationTo(LogContext &context, const ClusterSnapshot &snapshot)

@@ -13,6 +13,7 @@ struct LogContext {
     struct Guest {
         bool shouldRun = false;
         NodeName downOn = {}; // its node, if that is unreachable and the guest runs nowhere
+        QMap<NodeName, QDateTime> replicas = {}; // known only while a node is offline
     };
 
     QDateTime now;

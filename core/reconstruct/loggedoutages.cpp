@@ -122,6 +122,12 @@ void GuestFollower::started(Guest &guest, const LogEvent &event)
     if (guest.down) {
         guest.down->outage.until = event.at;
         guest.down->restart = event;
+        // A replica from before the outage has not been replaced since, so the guest started on it.
+        const QDateTime replicaAt
+            = m_context.guests.value(event.subject).replicas.value(event.machine);
+        if (guest.down->lostNode == m_context.peerOf(event.machine)
+            && replicaAt <= guest.down->outage.from)
+            guest.down->outage.replicaAt = replicaAt;
         guest.lastOutage = m_ended.size();
         m_ended << *guest.down;
     }
@@ -209,7 +215,8 @@ void GuestFollower::goDownWith(Guest &guest, const QString &name, const NodeStop
     guest.certainlyDown = stop.certain;
     guest.migrating = false;
     guest.down = {.outage = {.guest = name, .from = stop.at, .fromBasis = TimeBasis::Inferred},
-                  .separation = separation};
+                  .separation = separation,
+                  .lostNode = stop.node};
 }
 
 std::optional<qsizetype> GuestFollower::separationAt(const QDateTime &time,

@@ -12,6 +12,7 @@ struct LoggedOutage {
     std::optional<qsizetype> separation = {}; // the index of the one that caused it
     std::optional<LogEvent> failure = {}; // the guest failed by itself
     std::optional<LogEvent> restart = {};
+    NodeName lostNode = {}; // the node that it went down with
 };
 
 // Follows each guest through the logs. An outage ends when the guest is started, because no log

@@ -3,6 +3,7 @@
 #include "core/reconstruct/nodeincident.h"
 
 #include "core/model/firstof.h"
+#include "core/monitor/replicarestarts.h"
 #include "core/reconstruct/logtimeline.h"
 
 #include <algorithm>
@@ -271,6 +272,7 @@ IncidentRecord nodeIncidentOf(const Separation &separation, const QList<Incident
     record.subject = separation.node.text();
     record.until = separation.until;
     record.outages = outages;
+    noteReplicaRestarts(record);
     const NodeIncident incident(separation, context);
     incident.classify(record, quorumServerLosses);
     record.timeline = incident.timeline(outages);

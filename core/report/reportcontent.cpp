@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/reportcontent.h"
 
+#include "core/monitor/replicarestarts.h"
 #include "core/report/keyfigures.h"
 #include "core/report/recommendations.h"
 #include "core/report/topologysection.h"
@@ -152,6 +153,22 @@ private:
         addText(dataLossSentence(m_incident.dataLoss));
         if (!m_incident.dataLossDetail.isEmpty())
             addText(m_incident.dataLossDetail);
+        addDataAges();
+    }
+
+    void addDataAges()
+    {
+        Table table{.columns = {{rendered(Message::tr("Guest"))},
+                                {rendered(Message::tr("Replica from"))},
+                                {rendered(Message::tr("Data age"))}}};
+        for (const IncidentOutage &outage : m_incident.outages) {
+            if (const auto age = dataAgeOf(outage))
+                table.rows << QList<Cell>{{outage.guest},
+                                          {reportTime(outage.replicaAt)},
+                                          {rendered(exactDuration(*age))}};
+        }
+        if (!table.rows.isEmpty())
+            m_blocks << table;
     }
 
     static Table entryTable(const QList<TimelineEntry> &entries)

@@ -3,7 +3,9 @@
 #include "core/store/historysampler.h"
 
 #include "core/model/freshfacts.h"
+#include "core/model/replicationjob.h"
 
+#include <algorithm>
 #include <cmath>
 
 namespace Core
@@ -14,6 +16,7 @@ namespace
 {
 constexpr auto longestHeld = 3s; // the fast probes come every 750 ms
 constexpr auto interfacesHeld = 15s; // they are asked every ten seconds
+constexpr auto replicasHeld = 60s; // they are polled every ten seconds, on the slow channel
 constexpr auto namesTake = 10s; // drbdadm is asked once a machine is connected
 // Nothing that these clusters have moves or counts more in a second; a counter that seems to was
 // reset.
@@ -101,6 +104,25 @@ void HistorySampler::addInterface(Sampling &to, const NetInterface &interface)
     addRate(to, Quantity::InterfaceSent, interface.txBytes, 1, 0);
 }
 
+void HistorySampler::addReplicaAges(QList<SeriesValue> &values, const SentReplicas &sent,
+                                    const QDateTime &now)
+{
+    NodeClock &clock = m_nodeClocks[sent.evidence.machine];
+    if (clock.shown != sent.nodeTime)
+        clock = {sent.nodeTime, now};
+    const QDateTime nodeTime = clock.shown.addMSecs(clock.at.msecsTo(now));
+    QMap<NodeName, double> oldest;
+    for (const SentReplicas::Replica &replica : sent.all) {
+        const GuestCopy &job = replica.job;
+        const auto age = double(std::max<qint64>(0, replica.takenAt.secsTo(nodeTime)));
+        values << SeriesValue{{job.target, QString::number(job.guest), Quantity::ReplicaAge}, age};
+        if (!job.disabled)
+            oldest[job.target] = std::max(oldest.value(job.target), age);
+    }
+    for (auto age = oldest.cbegin(); age != oldest.cend(); ++age)
+        values << SeriesValue{{age.key(), QStringLiteral("*"), Quantity::OldestReplicaAge}, *age};
+}
+
 QList<SeriesValue> HistorySampler::sample(const ClusterSnapshot &snapshot,
                                           const AnsweredAt &answeredAt, const QDateTime &now)
 {
@@ -127,6 +149,9 @@ QList<SeriesValue> HistorySampler::sample(const ClusterSnapshot &snapshot,
             for (const NetInterface &interface : *interfaces)
                 addInterface(*to, interface);
         }
+        const SentReplicas sent = replicasSentBy(machine);
+        if (!sent.all.isEmpty() && begin(machine, sent.evidence, replicasHeld))
+            addReplicaAges(values, sent, now);
     }
     return values;
 }

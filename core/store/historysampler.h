@@ -12,6 +12,8 @@
 
 namespace Core
 {
+struct SentReplicas;
+
 // When the answer behind a fact arrived (UTC); invalid when it never did.
 using AnsweredAt = std::function<QDateTime(const EvidenceRef &evidence)>;
 
@@ -30,14 +32,20 @@ private:
         CounterReading reading;
         std::optional<double> rate; // of the last two answers, held until the next
     };
+    struct NodeClock {
+        QDateTime shown; // in the node's last new output, which may then be served from a cache
+        QDateTime at; // when that output was first sampled
+    };
     struct Sampling;
     bool awaitsNames(const Machine &machine, std::chrono::milliseconds at);
     void addResource(Sampling &to, const DrbdResource &resource);
     void addInterface(Sampling &to, const NetInterface &interface);
+    void addReplicaAges(QList<SeriesValue> &values, const SentReplicas &sent, const QDateTime &now);
     void addRate(Sampling &to, Quantity quantity, const std::optional<quint64> &value, double unit,
                  quint64 wrap);
 
     QHash<SeriesKey, Counter> m_counters;
     QHash<NodeName, std::chrono::milliseconds> m_namelessSince;
+    QHash<NodeName, NodeClock> m_nodeClocks;
 };
 } // namespace Core

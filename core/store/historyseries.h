@@ -30,15 +30,17 @@ enum class Quantity : quint8 {
     ActivityLogWrites, // a second
     InterfaceReceived, // of a network interface of a node
     InterfaceSent,
+    ReplicaAge, // in seconds; the subject is a guest, and the node has its replica
+    OldestReplicaAge, // of all enabled jobs to the node
 };
 // For files: never changed.
 template <>
 inline constexpr auto enumWords<Quantity> = std::array{
-    "out-of-sync",   "resync-rate",      "resync-average",      "resync-wanted",
-    "network-sent",  "network-received", "disk-written",        "disk-read",
-    "pending",       "unacknowledged",   "activity-log-writes", "interface-received",
-    "interface-sent"};
-static_assert(enumWords<Quantity>.size() == size_t(Quantity::InterfaceSent) + 1);
+    "out-of-sync",    "resync-rate",      "resync-average",      "resync-wanted",
+    "network-sent",   "network-received", "disk-written",        "disk-read",
+    "pending",        "unacknowledged",   "activity-log-writes", "interface-received",
+    "interface-sent", "replica-age",      "oldest-replica-age"};
+static_assert(enumWords<Quantity>.size() == size_t(Quantity::OldestReplicaAge) + 1);
 
 // One curve: what `node` says of a resource ("r0", or "drbd3" while its name is not known) or of
 // an interface ("eth0").

@@ -263,7 +263,8 @@ bool mayFollowItself(const QString &format)
         QStringLiteral("drbd-names"),  QStringLiteral("net"),
         QStringLiteral("uptime"),      QStringLiteral("running-guests"),
         QStringLiteral("qemu-states"), QStringLiteral("capacity"),
-        QStringLiteral("boot-guests"), QStringLiteral("guest-storage")};
+        QStringLiteral("boot-guests"), QStringLiteral("guest-storage"),
+        QStringLiteral("zfs-pools"),   QStringLiteral("zfs-replicas")};
     return those.contains(format);
 }
 

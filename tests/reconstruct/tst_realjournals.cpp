@@ -85,6 +85,27 @@ private slots:
         QCOMPARE(found.split(u'\n'), QString::fromUtf8(expected.readAll()).split(u'\n'));
     }
 
+    // The snapshots on the survivor show which data a guest started on, until they are replaced.
+    void aRecoveredGuestGetsTheTimeOfItsReplica()
+    {
+        LoggedCluster cluster = capturedCluster(u"pve"_s);
+        const auto lossesWithReplicasFrom = [&cluster](const QDateTime &time) {
+            for (LogContext::Guest &guest : cluster.context.guests) {
+                for (const NodeName &node : std::as_const(cluster.context.nodes))
+                    guest.replicas.insert(node, time);
+            }
+            QList<IncidentRecord> records = cluster.incidents();
+            records.removeIf(
+                [](const IncidentRecord &one) { return one.dataLoss != DataLoss::Some; });
+            return records;
+        };
+        const QDateTime earlier = cluster.incidents().constFirst().from.addSecs(-600);
+        const QList<IncidentRecord> losses = lossesWithReplicasFrom(earlier);
+        QVERIFY(!losses.isEmpty());
+        QVERIFY(firstWith(losses.first().outages, &IncidentOutage::replicaAt, earlier));
+        QVERIFY(lossesWithReplicasFrom(earlier.addYears(1)).isEmpty());
+    }
+
     void idsAreUnique()
     {
         const QList<IncidentRecord> records = capturedCluster(u"pacemaker2"_s).incidents();

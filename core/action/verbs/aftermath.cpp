@@ -9,6 +9,7 @@
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
 #include "core/model/repairnotices.h"
+#include "core/model/replicationjob.h"
 #include "core/model/resourceterms.h"
 
 #include <algorithm>
@@ -130,6 +131,21 @@ Message guest(const Verb &verb, const ClusterSnapshot &snapshot)
         return Message::tr("guest %1 is not running on any node (HA service: %2)", {name, service});
     return Message::tr("guest %1 is running on %2 (HA service: %3)",
                        {name, listOf(guest->hosts, &NodeName::text), service});
+}
+
+Message replicaOfGuest(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const QString guest = QString::number(verb.vmid);
+    for (const GuestCopy &job : replicationJobsOf(snapshot)) {
+        if (job.guest != verb.vmid || (!verb.target.isEmpty() && job.target != verb.target))
+            continue;
+        const ReplicationJob judged = judgeReplication(job, snapshot);
+        if (judged.state != ReplicaState::Current || !judged.age)
+            return Message::tr("%1: %2", {guest, MessageList{judged.detail}});
+        return Message::tr("the replica of guest %1 on %2 is %3 old",
+                           {guest, job.target.text(), *judged.age});
+    }
+    return {};
 }
 
 Message frozen(const Verb &verb, const ClusterSnapshot &snapshot)
@@ -262,8 +278,9 @@ QList<Look> looksAfter(VerbKind kind)
     case Afterwards::Manager:
         return {haManager};
     case Afterwards::Guest:
-    case Afterwards::Replica:
         return {guest};
+    case Afterwards::Replica:
+        return {replicaOfGuest};
     case Afterwards::GuestAndFrozen:
         return {guest, frozen};
     case Afterwards::Versions:

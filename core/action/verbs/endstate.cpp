@@ -60,7 +60,7 @@ private:
     bool changesReplication() const
     {
         return m_changes.dataUnpredicted || isAbout(Afterwards::Copies)
-            || isAbout(Afterwards::SavedCopies);
+            || isAbout(Afterwards::SavedCopies) || isAbout(Afterwards::Replica);
     }
     bool changesHaRules() const
     {

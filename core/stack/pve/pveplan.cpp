@@ -15,6 +15,7 @@
 #include "core/stack/pve/pvemoves.h"
 #include "core/stack/pve/pvenodes.h"
 #include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/replicateplan.h"
 #include "core/stack/pve/takeoverplan.h"
 
 namespace Core
@@ -107,6 +108,7 @@ PlanOfVerb planOnPve(VerbKind kind)
         {planPveEmptyNode, {EmptyNode}},
         {planTakeOver, {TakeOverGuest}},
         {planPlainGuest, verbsOfGuest()},
+        {planReplicate, {Replicate}},
         {planManaged, verbsOfManaged()},
     };
     if (hasForCorosyncNode(kind))

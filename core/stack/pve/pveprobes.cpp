@@ -5,6 +5,7 @@
 #include "core/parse/proxmoxve.h"
 #include "core/parse/proxmoxveha.h"
 #include "core/provider/answers.h"
+#include "core/stack/pve/zfsprobes.h"
 
 namespace Core
 {
@@ -130,6 +131,6 @@ QList<Probe> pveProbes(const MachineContext &context)
     modes.channel = ProbeChannel::Heavy; // the journal may be large, and the disk busy
     modes.timeout = 10s;
     modes.facts = factsBy<parsePveModes>;
-    return {members, ha, copies, modes};
+    return QList<Probe>{members, ha, copies, modes} + zfsProbes(context);
 }
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pvestack.h"
 
+#include "core/model/poolhealth.h"
 #include "core/model/takeover.h"
 #include "core/parse/proxmoxve.h"
 #include "core/stack/corosync/corosyncprobes.h"
@@ -240,7 +241,8 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
 
 QList<Finding> PveStack::findings(const ClusterSnapshot &snapshot) const
 {
-    return modesIn(snapshot) + haFaultsIn(snapshot) + CorosyncStack::findings(snapshot);
+    return modesIn(snapshot) + haFaultsIn(snapshot) + poolFindings(snapshot)
+        + CorosyncStack::findings(snapshot);
 }
 
 bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/parsejsonzfs.h"
+
+namespace Ctl
+{
+void writePoolMembers(JsonWriter &json, const Core::ZfsPool &pool)
+{
+    const std::optional<Core::ZfsSpace> &space = pool.space;
+    json.members({{"name", pool.name},
+                  {"health", orNull(pool.health)},
+                  {"usedBytes", space ? std::optional(space->used) : std::nullopt},
+                  {"freeBytes", space ? std::optional(space->available) : std::nullopt}});
+}
+
+void write(JsonWriter &json, const Core::ZfsPools &pools)
+{
+    json.key("pools");
+    json.array(pools, [](JsonWriter &to, const Core::ZfsPool &pool) {
+        to.beginObject();
+        writePoolMembers(to, pool);
+        to.endObject();
+    });
+}
+
+void write(JsonWriter &json, const Core::ZfsReplicas &replicas)
+{
+    json.key("replicas");
+    json.array(replicas, [](JsonWriter &to, const Core::ZfsReplica &replica) {
+        to.object({{"vmid", replica.guest}, {"replicaAt", replica.takenAt}});
+    });
+}
+} // namespace Ctl

@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/ctl/jsonwriter.h"
+#include "core/model/zfs.h"
+
+namespace Ctl
+{
+void write(JsonWriter &json, const Core::ZfsPools &pools);
+void write(JsonWriter &json, const Core::ZfsReplicas &replicas);
+void writePoolMembers(JsonWriter &json, const Core::ZfsPool &pool);
+} // namespace Ctl

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/clustersnapshot.h"
+#include "core/monitor/incidentrecord.h"
+
+// The output of `binomectl replication`. `failover` is the last one on replicas, or null.
+namespace Ctl
+{
+QString replicationText(const Core::ClusterSnapshot &snapshot, const Core::IncidentRecord *failover,
+                        const QDateTime &now);
+// The keys are a public interface; see binomectl-replication(1).
+QByteArray replicationDocument(const Core::ClusterSnapshot &snapshot,
+                               const Core::IncidentRecord *failover, const QDateTime &now);
+} // namespace Ctl

@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/replicateplan.h"
+
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/plandraft.h"
+#include "core/model/firstof.h"
+#include "core/model/poolhealth.h"
+#include "core/model/replicationstatus.h"
+#include "core/stack/pve/replicationrun.h"
+
+#include <QSet>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+QSet<QString> replicatedPoolsOf(int guest, const GuestStorage &files)
+{
+    QSet<QString> pools;
+    for (const GuestDisk &disk : files.disks) {
+        const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
+        if (disk.guest == guest && storage && isReplicable(disk, *storage))
+            pools << poolOf(*storage);
+    }
+    return pools;
+}
+
+// The texts contain no figures, because a plan that changes must be confirmed again.
+void checkJobPools(PlanDraft &draft, const GuestStorage &files)
+{
+    const QSet<QString> pools = replicatedPoolsOf(draft.verb.vmid, files);
+    for (const PoolStatus &status : poolsOf(draft.snapshot)) {
+        if (status.state == PoolState::Healthy || !pools.contains(status.pool.name)
+            || !draft.plan.touches.contains(status.node))
+            continue;
+        const MessageList problem{status.verdict.headline};
+        const QList<EvidenceRef> &evidence = status.verdict.evidence;
+        if (status.state == PoolState::Full)
+            block(draft.plan, "replicate.pool",
+                  Message::tr("%1. Free some space first.", {problem}), "", evidence);
+        else if (status.state >= PoolState::NotImported)
+            block(draft.plan, "replicate.pool",
+                  Message::tr("%1. Restore the pool first.", {problem}), "", evidence);
+        else
+            warn(draft.plan, "replicate.pool", status.verdict.headline, "", evidence);
+    }
+}
+
+void checkJobState(PlanDraft &draft, const GuestCopy &job, const NodeName &source)
+{
+    if (job.disabled)
+        return draft.block(
+            "replicate.disabled",
+            Message::tr("The job is disabled. Enable it first: pvesr enable %1", {job.id}));
+    const PveCopies *runs = freshFact(draft.snapshot, source, &Machine::pveCopies);
+    if (!runs)
+        return draft.block(
+            "replicate.unknown",
+            Message::tr("%1 has not reported the state of the job", {source.text()}));
+    const PveCopy *run = firstOf(*runs, [&job](const PveCopy &one) {
+        return one.guest == job.guest && one.target == job.target;
+    });
+    if (run && run->failures > 0)
+        draft.warn("replicate.failing",
+                   Message::tr("The last replication failed: %1", {run->error.simplified()}));
+    // One note for both cases, so that a run that ends meanwhile does not change the plan.
+    const Message start = run && run->running
+        ? Message::tr("A replication is in progress. The new one starts after it has finished.")
+        : Message::tr("The scheduler starts the job within a minute, after any other due jobs.");
+    draft.note("replicate.start", message("%1", {MessageList{start}}));
+}
+
+Step replicateStep(const GuestCopy &job, const NodeName &source)
+{
+    const auto run = std::make_shared<ReplicationRun>(job.guest, job.id, QList{source, job.target});
+    const Condition seesNewerReplica
+        = [run, guest = job.guest](const ClusterSnapshot &now) -> Expected<void> {
+        for (const Teller<PveCopies> &node : tellersOf(now, &Machine::pveCopies)) {
+            if (firstOf(node.told, [&](const PveCopy &copy) {
+                    return copy.guest == guest && run->hasSucceeded(copy);
+                }))
+                return {};
+        }
+        return unseen(Message::tr("The replication has not finished yet."));
+    };
+    return {{.title = Message::tr("Run the replication job %1", {job.id}),
+             .preview = previewOf(run->command()),
+             .timeout = 12h,
+             .leftOnCancel = Message::tr("A replication that was already requested still runs")},
+            [run](Shell &shell) { return run->execute(shell); },
+            [seesNewerReplica](Shell &shell) { return awaitSoon(shell, seesNewerReplica, 60s); }};
+}
+} // namespace
+
+ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    const GuestStorage files = nodes.empty() ? GuestStorage() : nodes.front().told;
+    const QString name = longGuestName(verb.vmid, files.settings.value(verb.vmid).name);
+    PlanDraft draft{verb, snapshot,
+                    planFor(verb, snapshot, Message::tr("Replicate %1 now", {name}))};
+    const NodeName source = replicationSourceOf(verb.vmid, snapshot);
+    const GuestCopy *job = firstOf(files.copies, [&](const GuestCopy &one) {
+        return one.guest == verb.vmid && (verb.target.isEmpty() || one.target == verb.target);
+    });
+    if (nodes.empty() || (job && source.isEmpty())) {
+        draft.block("replicate.unknown", Message::tr("No node has reported the replication jobs"));
+    } else if (!job) {
+        draft.block("replicate.job", Message::tr("Guest %1 has no replication job", {name}));
+    } else if (job->target == source) {
+        draft.block("replicate.moved",
+                    Message::tr("The guest has moved to %1, and its job has not been reversed yet. "
+                                "Try again in a minute.",
+                                {source.text()}));
+    } else {
+        draft.plan.touches = {source, job->target};
+        draft.evidence = {machineOf(snapshot, source).pveCopies.evidence};
+        checkNode(draft.plan, source, snapshot);
+        checkNode(draft.plan, job->target, snapshot);
+        checkJobPools(draft, files);
+        checkJobState(draft, *job, source);
+        draft.add(replicateStep(*job, source));
+    }
+    return draft.made();
+}
+} // namespace Core

@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+namespace Core
+{
+// Runs the replication job of a guest now, and waits for a newer replica.
+ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot);
+} // namespace Core

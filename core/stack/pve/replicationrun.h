@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+namespace Core
+{
+// One run of a replication job, from the request to its result. Follows the guest if it moves.
+class ReplicationRun
+{
+public:
+    struct State {
+        NodeName source;
+        PveCopy copy;
+        bool inProgress = false; // unlike PveCopy::running, false if the process has died
+        bool schedulerIsBusy = false; // with any job of the source
+    };
+
+    // `nodes`: the job's source and target, in any order.
+    ReplicationRun(int guest, QString job, QList<NodeName> nodes);
+
+    Command command() const;
+    // None while neither node reports the guest, as during a move.
+    std::optional<State> read(Shell &shell) const;
+    // Waits for a run in progress, requests a new one and waits for its result.
+    Expected<void> execute(Shell &shell);
+    // Whether the job has succeeded since the request.
+    bool hasSucceeded(const PveCopy &copy) const;
+
+private:
+    Expected<void> request(Shell &shell, const State &state);
+    void report(Shell &shell, const Message &progress);
+
+    int m_guest;
+    QString m_job;
+    QList<NodeName> m_nodes;
+    std::optional<State> m_requested; // the state when the run was requested
+    Message m_progress;
+};
+} // namespace Core

@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/testmain.h"
+#include "tests/unit/machineroot.h"
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+template <typename T>
+std::optional<T> zfsFactIn(const Box &box, const QString &probe, const QString &shell)
+{
+    const Run run = box.run(probe, shell);
+    return valueOf<T>(patchOf(answer(probe, run.output, run.exitCode, run.errors)));
+}
+} // namespace
+
+class TstZfsProbes : public QObject
+{
+    Q_OBJECT
+private slots:
+    void healthComesFromTheKernel_data() { addShells(); }
+    void healthComesFromTheKernel()
+    {
+        QFETCH(const QString, shell);
+        const Box box;
+        box.command(u"zpool"_s, "exit 9");
+        box.command(u"zfs"_s, "printf 'tank\\t30\\t70\\n'");
+        QCOMPARE(zfsFactIn<ZfsPools>(box, u"zfs-pools"_s, shell), ZfsPools());
+        box.write(u"/proc/spl/kstat/zfs/tank/state"_s, "DEGRADED\n");
+        QCOMPARE(zfsFactIn<ZfsPools>(box, u"zfs-pools"_s, shell),
+                 (ZfsPools{{u"tank"_s, u"DEGRADED"_s, ZfsSpace{{30}, {70}}}}));
+    }
+
+    void noCommandRunsOnASuspendedPool_data() { addShells(); }
+    void noCommandRunsOnASuspendedPool()
+    {
+        QFETCH(const QString, shell);
+        const Box box;
+        box.command(u"zpool"_s, "exit 9");
+        box.command(u"zfs"_s, "exit 9");
+        box.write(u"/proc/spl/kstat/zfs/tank/state"_s, "SUSPENDED\n");
+        box.write(u"/etc/pve/.members"_s, "\"pve2\": { \"id\": 2, \"online\": 0}\n");
+        box.write(u"/etc/pve/replication.cfg"_s, "local: 100-0\n");
+        QCOMPARE(zfsFactIn<ZfsPools>(box, u"zfs-pools"_s, shell),
+                 (ZfsPools{{u"tank"_s, u"SUSPENDED"_s}}));
+        QCOMPARE(zfsFactIn<ZfsReplicas>(box, u"zfs-replicas"_s, shell), ZfsReplicas());
+        QCOMPARE(probeOf(u"zfs-pools"_s)->channel, ProbeChannel::Heavy);
+        QCOMPARE(probeOf(u"zfs-replicas"_s)->channel, ProbeChannel::Heavy);
+    }
+
+    void anOlderKernelNeedsZpool_data() { addShells(); }
+    void anOlderKernelNeedsZpool()
+    {
+        QFETCH(const QString, shell);
+        const Box box;
+        box.write(u"/etc/pve/storage.cfg"_s, "zfspool: local-zfs\n\tpool rpool/data\n");
+        box.command(u"zpool"_s, "printf 'rpool\\tONLINE\\n'");
+        box.command(u"zfs"_s, "printf 'rpool\\t1\\t2\\n'");
+        QCOMPARE(zfsFactIn<ZfsPools>(box, u"zfs-pools"_s, shell),
+                 (ZfsPools{{u"rpool"_s, u"ONLINE"_s, ZfsSpace{{1}, {2}}}}));
+        QCOMPARE(zfsFactIn<GuestStorage>(box, u"guest-storage"_s, shell)->storages.value(0).dataset,
+                 u"rpool/data"_s);
+        box.command(u"zpool"_s, "echo 'The ZFS modules are not loaded.' >&2; exit 1");
+        QVERIFY(!zfsFactIn<ZfsPools>(box, u"zfs-pools"_s, shell));
+    }
+
+    void snapshotsAreListedOnlyWhileANodeIsOffline_data() { addShells(); }
+    void snapshotsAreListedOnlyWhileANodeIsOffline()
+    {
+        QFETCH(const QString, shell);
+        const Box box;
+        const QString probe = u"zfs-replicas"_s;
+        box.write(u"/proc/spl/kstat/zfs/tank/state"_s, "ONLINE\n");
+        box.write(u"/etc/pve/replication.cfg"_s, "local: 100-0\n");
+        box.write(u"/etc/pve/.members"_s, "\"pve2\": { \"id\": 2, \"online\": 1}\n");
+        box.command(u"zfs"_s, "echo tank/vm-100-disk-0@__replicate_100-0_2000__; echo tank@daily");
+        QCOMPARE(zfsFactIn<ZfsReplicas>(box, probe, shell), ZfsReplicas());
+        box.write(u"/etc/pve/.members"_s, "\"pve2\": { \"id\": 2, \"online\": 0}\n");
+        QCOMPARE(zfsFactIn<ZfsReplicas>(box, probe, shell),
+                 (ZfsReplicas{{100, QDateTime::fromSecsSinceEpoch(2000, Qt::UTC)}}));
+        box.command(u"zfs"_s, "exit 1");
+        QVERIFY(!zfsFactIn<ZfsReplicas>(box, probe, shell));
+    }
+
+    void theArcAboveItsMinimumIsFreeMemory_data() { addShells(); }
+    void theArcAboveItsMinimumIsFreeMemory()
+    {
+        QFETCH(const QString, shell);
+        const Box box;
+        box.write(u"/proc/meminfo"_s, "MemTotal: 100 kB\nMemFree: 5 kB\nMemAvailable: 10 kB\n");
+        box.write(u"/proc/cpuinfo"_s, "model name\t: One\n");
+        box.write(u"/proc/spl/kstat/zfs/arcstats"_s,
+                  "9 1 0x01 147 39984 2815937381 90814226\nname   type data\nc      4    61440\n"
+                  "c_min  4    10240\nc_max  4    61440\nsize   4    51200\nl2_size 4   99999\n");
+        const Capacity capacity = zfsFactIn<Capacity>(box, u"capacity"_s, shell).value();
+        QCOMPARE(capacity.freeMemory, fromKiB(50));
+        QCOMPARE(capacity.usedMemory, fromKiB(50));
+    }
+};
+
+BINOME_TEST(TstZfsProbes)
+#include "tst_zfsprobes.moc"
