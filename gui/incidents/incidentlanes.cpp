@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/incidents/incidentlanes.h"
 
+#include "core/monitor/replicarestarts.h"
 #include "core/report/keyfigures.h"
 #include "gui/base/tabular.h"
 #include "gui/base/words.h"
@@ -15,6 +16,7 @@ namespace
 constexpr int barStep = 19; // px, as the rest
 constexpr int barGap = 8;
 constexpr qreal widestBarText = 140;
+constexpr qreal widestBarDuration = 260; // it may include the age of the data
 constexpr int timeLabelWidth = 110;
 
 bool hasProblemBetween(const Core::Lane &lane, const QDateTime &from, const QDateTime &until)
@@ -100,6 +102,8 @@ void IncidentLanes::addGuests(const Core::IncidentRecord &incident, const QDateT
         bar.duration = ofGuest.size() > 1
             ? tr("%n outage(s)", nullptr, int(ofGuest.size()))
             : Core::rendered(Core::outageDuration(ofGuest.first(), incident, now));
+        if (const auto age = Core::dataAgeOf(ofGuest.last()))
+            bar.duration = tr("%1, data %2 old").arg(bar.duration, Core::durationText(*age));
         m_bars << bar;
     }
 }
@@ -108,13 +112,14 @@ void IncidentLanes::addGuests(const Core::IncidentRecord &incident, const QDateT
 QRectF IncidentLanes::axis() const
 {
     const QFontMetricsF metrics(m_theme.font(TextSize::Small));
-    const auto widest = [&](QString Bar::*text) {
+    const auto widest = [&](QString Bar::*text, qreal limit) {
         qreal width = 0;
         for (const Bar &bar : m_bars)
             width = std::max(width, tabularWidth(metrics, bar.*text));
-        return std::min(width + 1, widestBarText) + barGap;
+        return std::min(width + 1, limit) + barGap;
     };
-    return QRectF(rect()).adjusted(widest(&Bar::title), 0, -widest(&Bar::duration), -barStep);
+    return QRectF(rect()).adjusted(widest(&Bar::title, widestBarText), 0,
+                                   -widest(&Bar::duration, widestBarDuration), -barStep);
 }
 
 qreal IncidentLanes::xOf(const QDateTime &time, const QRectF &axis) const

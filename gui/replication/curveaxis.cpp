@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/curveaxis.h"
 
+#include <algorithm>
 #include <cmath>
 
 namespace Gui
@@ -19,6 +20,19 @@ double decimalStep(double raw)
     }
     return 10 * power;
 }
+
+double durationStep(double raw)
+{
+    constexpr int minute = 60;
+    constexpr int hour = 60 * minute;
+    constexpr int day = 24 * hour;
+    for (const int step : {10, 30, minute, 2 * minute, 5 * minute, 10 * minute, 30 * minute, hour,
+                           2 * hour, 6 * hour, 12 * hour}) {
+        if (step >= raw * nearly)
+            return step;
+    }
+    return day * std::max(1.0, decimalStep(raw / day));
+}
 } // namespace
 
 double AmountTicker::roundStep(CurveUnit unit, double raw)
@@ -26,7 +40,16 @@ double AmountTicker::roundStep(CurveUnit unit, double raw)
     const bool bytes = unit == CurveUnit::Bytes || unit == CurveUnit::BytesPerSecond;
     if (!(raw > 0) || !std::isfinite(raw))
         return 1;
+    if (unit == CurveUnit::Seconds)
+        return durationStep(raw);
     return bytes ? std::max(1.0, std::exp2(std::ceil(std::log2(raw * nearly)))) : decimalStep(raw);
+}
+
+double AmountTicker::shortestAxis(CurveUnit unit)
+{
+    if (unit == CurveUnit::Seconds)
+        return 60;
+    return unit == CurveUnit::Bytes || unit == CurveUnit::BytesPerSecond ? 1024 : 1;
 }
 
 double AmountTicker::getTickStep(const QCPRange &range)

@@ -51,6 +51,8 @@ QString csvUnit(CurveUnit unit)
         return QStringLiteral(" (requests)");
     case CurveUnit::WritesPerSecond:
         return QStringLiteral(" (writes/s)");
+    case CurveUnit::Seconds:
+        return QStringLiteral(" (s)");
     }
     return {};
 }

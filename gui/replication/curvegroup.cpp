@@ -3,6 +3,8 @@
 #include "gui/replication/curvegroup.h"
 
 #include "core/base/message.h"
+#include "core/model/replicationjob.h"
+#include "core/monitor/clusterview.h"
 
 #include <QCollator>
 #include <QCoreApplication>
@@ -41,6 +43,7 @@ constexpr std::array<GroupRow, curveGroupCount> groups{{
     {QT_TRANSLATE_NOOP("Gui::Curves", "Open requests"), CurveUnit::Requests},
     {QT_TRANSLATE_NOOP("Gui::Curves", "Activity log"), CurveUnit::WritesPerSecond},
     {QT_TRANSLATE_NOOP("Gui::Curves", "Network interfaces"), CurveUnit::BytesPerSecond},
+    {QT_TRANSLATE_NOOP("Gui::Curves", "Replica age"), CurveUnit::Seconds},
 }};
 
 // The leading one of each group first.
@@ -49,7 +52,7 @@ struct QuantityRow {
     CurveGroup group;
     const char *name;
 };
-constexpr std::array<QuantityRow, 13> quantities{{
+constexpr std::array<QuantityRow, 14> quantities{{
     {Quantity::OutOfSync, CurveGroup::OutOfSync, QT_TRANSLATE_NOOP("Gui::Curves", "out of sync")},
     {Quantity::ResyncRate, CurveGroup::ResyncRate, QT_TRANSLATE_NOOP("Gui::Curves", "current")},
     {Quantity::ResyncAverage, CurveGroup::ResyncRate, QT_TRANSLATE_NOOP("Gui::Curves", "average")},
@@ -66,6 +69,7 @@ constexpr std::array<QuantityRow, 13> quantities{{
     {Quantity::InterfaceSent, CurveGroup::Interfaces, QT_TRANSLATE_NOOP("Gui::Curves", "sent")},
     {Quantity::InterfaceReceived, CurveGroup::Interfaces,
      QT_TRANSLATE_NOOP("Gui::Curves", "received")},
+    {Quantity::ReplicaAge, CurveGroup::ReplicaAge, QT_TRANSLATE_NOOP("Gui::Curves", "Replica age")},
 }};
 
 QString quantityName(Quantity quantity)
@@ -90,6 +94,17 @@ QString countText(double value)
     return QLocale().toString(value, 'f', value < 10 && value != std::floor(value) ? 1 : 0);
 }
 } // namespace
+
+QList<CurveGroup> curveGroupsOf(const Core::ClusterView &view)
+{
+    QList<CurveGroup> offered;
+    for (int i = 0; !view.replication.isEmpty() && isAboutDrbd(CurveGroup(i)); ++i)
+        offered << CurveGroup(i);
+    offered << CurveGroup::Interfaces;
+    if (!Core::replicationJobsOf(*view.snapshot).isEmpty())
+        offered << CurveGroup::ReplicaAge;
+    return offered;
+}
 
 QString curveGroupName(CurveGroup group)
 {
@@ -122,12 +137,16 @@ QString curveValue(CurveUnit unit, double value)
         return countText(value);
     case CurveUnit::WritesPerSecond:
         return GroupText::tr("%1/s").arg(countText(value));
+    case CurveUnit::Seconds:
+        return Core::durationText(std::chrono::seconds(qint64(value)));
     }
     return {};
 }
 
 QString axisValue(CurveUnit unit, double value)
 {
+    if (unit == CurveUnit::Seconds && value == 0)
+        return countText(value);
     static const QRegularExpression needless(QStringLiteral("[.,]0(?=[\\s\\x{a0}\\x{202f}])"));
     return curveValue(unit, value).remove(needless);
 }
@@ -148,6 +167,12 @@ QStringList subjectsOf(CurveGroup group, const QList<SeriesKey> &known)
 
 QList<SeriesKey> seriesOf(CurveGroup group, const QString &subject, const QList<SeriesKey> &known)
 {
+    if (group == CurveGroup::ReplicaAge && subject.isEmpty()) {
+        QList<SeriesKey> oldest = known;
+        oldest.removeIf(
+            [](const SeriesKey &key) { return key.quantity != Quantity::OldestReplicaAge; });
+        return oldest;
+    }
     QList<Quantity> drawn = quantitiesOf(group);
     if (subject.isEmpty())
         drawn = {drawn.first()};

@@ -7,6 +7,11 @@
 #include <QColor>
 #include <QList>
 
+namespace Core
+{
+struct ClusterView;
+}
+
 namespace Gui
 {
 // What is looked at together, on one axis.
@@ -18,10 +23,16 @@ enum class CurveGroup : quint8 {
     Requests, // pending and unacknowledged
     ActivityLog,
     Interfaces, // of the nodes, not of a resource
+    ReplicaAge, // of the guests with a ZFS replication job
 };
-constexpr int curveGroupCount = int(CurveGroup::Interfaces) + 1;
-enum class CurveUnit : quint8 { Bytes, BytesPerSecond, Requests, WritesPerSecond };
+constexpr int curveGroupCount = int(CurveGroup::ReplicaAge) + 1;
+enum class CurveUnit : quint8 { Bytes, BytesPerSecond, Requests, WritesPerSecond, Seconds };
 
+constexpr bool isAboutDrbd(CurveGroup group)
+{
+    return group < CurveGroup::Interfaces;
+}
+QList<CurveGroup> curveGroupsOf(const Core::ClusterView &view); // those that apply to the cluster
 QString curveGroupName(CurveGroup group);
 QList<Core::Quantity> quantitiesOf(CurveGroup group); // the leading one first
 CurveUnit unitOf(CurveGroup group);
@@ -33,6 +44,7 @@ QString axisValue(CurveUnit unit, double value);
 // What the series of a group are about, sorted as a person counts: r2 before r10.
 QStringList subjectsOf(CurveGroup group, const QList<Core::SeriesKey> &known);
 // The series to draw; an empty subject overlays all subjects by the leading quantities alone.
+// Guests may be too many for that, so the oldest replica on each node represents them.
 QList<Core::SeriesKey> seriesOf(CurveGroup group, const QString &subject,
                                 const QList<Core::SeriesKey> &known);
 

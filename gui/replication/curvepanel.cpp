@@ -123,6 +123,7 @@ const Resync *CurvePanel::resync() const
 void CurvePanel::updateResyncs(const ClusterView &view)
 {
     const bool hadResync = resync() != nullptr;
+    m_groups = curveGroupsOf(view);
     m_resyncs = resyncsOf(view, *m_source, m_resyncs);
     if (!m_resyncs.isEmpty() && !m_chosenByUser
         && (!resync() || m_range != CurveToolbar::resyncRange)) {
@@ -151,17 +152,17 @@ void CurvePanel::showResource(const QString &name)
     m_subject = name;
     if (resync())
         return showResync();
-    if (m_group == CurveGroup::Interfaces)
+    if (!isAboutDrbd(m_group))
         m_group = CurveGroup::OutOfSync;
     showSubject(name);
 }
 
 void CurvePanel::showGroup(CurveGroup group)
 {
-    if ((group == CurveGroup::Interfaces) != (m_group == CurveGroup::Interfaces))
+    if (group != m_group && !(isAboutDrbd(group) && isAboutDrbd(m_group)))
         m_subject.clear();
     m_group = group;
-    // Until DRBD is seen there is only one group, which must not keep a later resync from opening.
+    // A group that is chosen before DRBD is seen must not keep a later resync from opening.
     m_chosenByUser = m_source && !Core::replicationOf(*m_source->snapshot()).isEmpty();
     changeView();
 }
@@ -207,6 +208,7 @@ void CurvePanel::changeView()
 void CurvePanel::updateControls()
 {
     m_toolbar->setState({.group = m_group,
+                         .groups = m_groups,
                          .subjects = subjects(),
                          .subject = m_subject,
                          .range = m_range,

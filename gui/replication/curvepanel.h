@@ -41,6 +41,7 @@ public:
 
     static QList<std::chrono::seconds> ranges(); // 1 min to 30 days
     QStringList subjects() const { return subjectsOf(m_group, m_loader.known()); }
+    CurveGroup group() const { return m_group; }
     const QString &subject() const { return m_subject; }
     const Resync *resync() const; // of the subject; null: none
     bool isFollowing() const { return m_following; }
@@ -83,6 +84,7 @@ private:
     CurveLoader m_loader;
     QList<Resync> m_resyncs;
     QStringList m_hidden; // names of the curves that the user has hidden
+    QList<CurveGroup> m_groups; // that apply to the cluster
     CurveGroup m_group = CurveGroup::OutOfSync;
     QString m_subject; // empty: all
     int m_range = 0; // as CurveToolbar counts

@@ -264,10 +264,7 @@ void CurvePlot::fitAxes()
         for (auto point = from; point != points.end() && double(point->at) <= seen.to; ++point)
             highest = std::max(highest, double(point->maximum));
     }
-    const double least
-        = unitOf(m_group) == CurveUnit::Requests || unitOf(m_group) == CurveUnit::WritesPerSecond
-        ? 1
-        : 1024;
+    const double least = AmountTicker::shortestAxis(unitOf(m_group));
     yAxis->setRange(0, std::max(highest * headroom, least));
 }
 

@@ -38,7 +38,7 @@ CurveToolbar::CurveToolbar(QWidget *parent)
         = new WrappingRow(inRow({m_subjects, m_groups}, 6), inRow({m_ranges, m_live, m_export}, 6));
     setLayout(inRow({controls}, 0, {8, 0, 0, 0}));
     connect(m_groups, &QComboBox::activated, this,
-            [this](int index) { emit groupChosen(CurveGroup(index)); });
+            [this](int index) { emit groupChosen(m_listedGroups[index]); });
     connect(m_subjects, &QComboBox::activated, this,
             [this](int index) { emit subjectChosen(index > 0 ? m_listed[index] : QString()); });
     connect(m_ranges, &Switcher::chosen, this,
@@ -49,8 +49,11 @@ CurveToolbar::CurveToolbar(QWidget *parent)
 
 void CurveToolbar::setState(const State &state)
 {
-    QStringList listed{state.group == CurveGroup::Interfaces ? tr("All interfaces")
-                                                             : tr("All resources")};
+    QStringList listed{tr("All resources")};
+    if (state.group == CurveGroup::Interfaces)
+        listed = {tr("All interfaces")};
+    else if (state.group == CurveGroup::ReplicaAge)
+        listed = {tr("Oldest replica")};
     listed << state.subjects;
     if (!state.subject.isEmpty() && !state.subjects.contains(state.subject))
         listed << state.subject; // it has no history yet
@@ -61,11 +64,24 @@ void CurveToolbar::setState(const State &state)
     }
     m_subjects->setCurrentIndex(state.subject.isEmpty() ? 0
                                                         : int(listed.lastIndexOf(state.subject)));
-    m_groups->setCurrentIndex(int(state.group));
+    listGroups(state.groups, state.group);
     m_ranges->setOffered(0, state.offersResync);
     m_ranges->choose(state.range - resyncRange);
     m_live->setChecked(state.live);
     offerRanges();
+}
+
+void CurveToolbar::listGroups(QList<CurveGroup> groups, CurveGroup current)
+{
+    if (!groups.contains(current))
+        groups << current;
+    if (groups != m_listedGroups) {
+        m_listedGroups = groups;
+        m_groups->clear();
+        for (const CurveGroup group : std::as_const(groups))
+            m_groups->addItem(curveGroupName(group));
+    }
+    m_groups->setCurrentIndex(int(groups.indexOf(current)));
 }
 
 void CurveToolbar::resizeEvent(QResizeEvent *event)
@@ -88,9 +104,8 @@ void CurveToolbar::offerRanges()
 
 void CurveToolbar::retranslate()
 {
-    m_groups->clear();
-    for (int i = 0; i < curveGroupCount; ++i)
-        m_groups->addItem(curveGroupName(CurveGroup(i)));
+    for (int i = 0; i < m_listedGroups.size(); ++i)
+        m_groups->setItemText(i, curveGroupName(m_listedGroups[i]));
     m_ranges->setTexts({tr("This resync"), tr("1 min"), tr("10 min"), tr("1 h"), tr("6 h"),
                         tr("24 h"), tr("7 d"), tr("30 d")});
     m_ranges->setAccessibleName(tr("Time range"));
@@ -99,6 +114,6 @@ void CurveToolbar::retranslate()
     m_export->setText(tr("Export…"));
     m_export->setToolTip(whyNoSvg());
     m_groups->setAccessibleName(tr("Metric"));
-    m_subjects->setAccessibleName(tr("Resource or interface"));
+    m_subjects->setAccessibleName(tr("Resource, interface or guest"));
 }
 } // namespace Gui

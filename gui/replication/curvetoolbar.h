@@ -30,6 +30,7 @@ public:
 
     struct State {
         CurveGroup group = CurveGroup::OutOfSync;
+        QList<CurveGroup> groups; // to choose from
         QStringList subjects;
         QString subject; // empty: all
         int range = 0;
@@ -53,6 +54,7 @@ protected:
 
 private:
     void offerRanges();
+    void listGroups(QList<CurveGroup> groups, CurveGroup current);
 
     QComboBox *m_subjects;
     QComboBox *m_groups;
@@ -60,5 +62,6 @@ private:
     QToolButton *m_live;
     QToolButton *m_export;
     QStringList m_listed; // in m_subjects
+    QList<CurveGroup> m_listedGroups;
 };
 } // namespace Gui

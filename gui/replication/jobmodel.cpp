@@ -2,73 +2,75 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/jobmodel.h"
 
-#include "core/model/freshfacts.h"
-#include "core/model/replicationjob.h"
+#include "core/model/replicationstatus.h"
 
 namespace Gui
 {
 namespace
 {
-Cell jobState(Core::ReplicaState state)
+Tone toneOfReplica(Core::ReplicaState state)
 {
-    const auto cell = [state](const QString &text, Tone tone) {
-        return Cell{.text = text, .tone = tone, .sign = true, .order = int(state)};
-    };
-    switch (state) {
-    case Core::ReplicaState::Current:
-        return cell(JobModel::tr("On schedule"), Tone::Ok);
-    case Core::ReplicaState::FirstRun:
-        return cell(JobModel::tr("No replica yet"), Tone::Warning);
-    case Core::ReplicaState::Disabled:
-        return cell(JobModel::tr("Disabled"), Tone::Warning);
-    case Core::ReplicaState::Overdue:
-        return cell(JobModel::tr("Overdue"), Tone::Warning);
-    case Core::ReplicaState::Failing:
-        return cell(JobModel::tr("Failed"), Tone::Warning);
-    case Core::ReplicaState::Unknown:
-        break;
-    }
-    return cell(JobModel::tr("Unknown"), Tone::Unknown);
+    if (state == Core::ReplicaState::Current)
+        return Tone::Ok;
+    return state == Core::ReplicaState::Unknown ? Tone::Unknown : Tone::Warning;
 }
 
-Row jobRow(const Core::GuestCopy &job, const ClusterView &view)
+Cell jobTimeCell(const std::optional<std::chrono::milliseconds> &time)
 {
-    const Core::ReplicationJob judged = Core::judgeReplication(job, *view.snapshot);
+    return {.text = time ? Core::durationText(*time) : QString(),
+            .number = true,
+            .order = qlonglong(time ? time->count() : -1)};
+}
+
+// `now` is by the clock of the job's source.
+Row jobRow(const Core::JobStatus &status, const ClusterView &view, const QDateTime &now)
+{
+    const Core::GuestCopy &job = status.job;
     const Core::GuestView *guest = guestOf(view, job.guest);
-    const QString id = QString::number(job.guest);
-    Cell age{.number = true};
-    if (judged.age) {
-        age.text = Core::durationText(*judged.age);
-        age.order = qlonglong(judged.age->count());
-    }
-    QString details = Core::rendered(judged.detail);
-    if (judged.state == Core::ReplicaState::Unknown)
-        details = JobModel::tr("Unknown: %1").arg(details);
-    return {id + u'/' + job.target.text(),
+    const Core::ReplicaState state = status.judged.state;
+    return {QString::number(job.guest) + u'/' + job.target.text(),
             guestSubject(job.guest),
-            {plainCell(guest ? Core::longGuestName(job.guest, guest->name) : id),
-             jobState(judged.state), plainCell(job.target.text()), plainCell(job.schedule), age,
-             plainCell(details)}};
+            {{.text = Core::longGuestName(job.guest, guest ? guest->name : Core::VmName()),
+              .order = job.guest},
+             {.text = Core::rendered(Core::replicaStateName(state)),
+              .tone = toneOfReplica(state),
+              .sign = true,
+              .order = int(state)},
+             plainCell(job.target.text()),
+             plainCell(job.schedule),
+             jobTimeCell(status.ageAt(now)),
+             jobTimeCell(status.duration()),
+             {.text = Core::rendered(status.nextRunAt(now)),
+              .order = status.nextRun ? status.nextRun->toSecsSinceEpoch() : 0},
+             plainCell(Core::rendered(status.details()))}};
 }
 } // namespace
 
 QStringList JobModel::headings() const
 {
-    return {tr("Guest"),    tr("State"),       tr("Target"),
-            tr("Schedule"), tr("Replica age"), tr("Details")};
+    return {tr("Guest"), tr("State"),    tr("Target"),   tr("Schedule"),
+            tr("Age"),   tr("Duration"), tr("Next run"), tr("Details")};
 }
 
-void JobModel::show(const ClusterView &view, const ClusterSource &)
+void JobModel::show(const ClusterView &view, const ClusterSource &source)
 {
     QList<Row> rows;
-    const auto nodes = Core::tellersOf(*view.snapshot, &Core::Machine::guestStorage);
-    if (!nodes.empty()) {
-        const Core::GuestStorage &files = nodes.front().told;
-        for (const Core::GuestCopy &job : files.copies) {
-            if (files.settings.contains(job.guest)) // the scheduler skips a deleted guest's job
-                rows << jobRow(job, view);
-        }
+    m_verbs.clear();
+    for (const Core::JobStatus &status : Core::jobStatusesOf(*view.snapshot)) {
+        const std::chrono::milliseconds ahead
+            = source.path(status.source).clockOffset.value_or(std::chrono::milliseconds(0));
+        rows << jobRow(status, view, source.now() + ahead);
+        m_verbs.insert(rows.last().key,
+                       {.kind = Core::VerbKind::Replicate,
+                        .target = status.job.target,
+                        .vmid = status.job.guest});
     }
     setRows(rows);
+}
+
+std::optional<Core::Verb> JobModel::replicationAt(int row) const
+{
+    const auto verb = m_verbs.constFind(rows().value(row).key);
+    return verb == m_verbs.cend() ? std::nullopt : std::optional(*verb);
 }
 } // namespace Gui

@@ -7,15 +7,19 @@
 #include "gui/base/tablepanel.h"
 #include "gui/base/widgets.h"
 #include "gui/replication/curvepanel.h"
+#include "gui/replication/dataagemodel.h"
 #include "gui/replication/drbdmodel.h"
 #include "gui/replication/jobmodel.h"
 #include "gui/replication/policymodel.h"
+#include "gui/replication/poolmodel.h"
 #include "gui/replication/resourcebuttons.h"
 #include "gui/replication/resourceheadline.h"
+#include "gui/replication/unreplicatedmodel.h"
 
 #include <QFrame>
 #include <QHeaderView>
 #include <QLabel>
+#include <QPushButton>
 #include <QStackedWidget>
 
 namespace Gui
@@ -37,7 +41,12 @@ QFrame *replicationCard(QLayout *content)
 ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWidget *parent)
     : QWidget(parent), m_resources(new TablePage(theme, *new DrbdModel(this), selection, this)),
       m_buttons(new ResourceButtons(table())), m_switcher(new Switcher(Policies + 1, this)),
-      m_jobs(new TablePage(theme, *new JobModel(this), selection, this)),
+      m_pools(new TablePage(theme, *new PoolModel(this), selection, this)),
+      m_jobModel(new JobModel(this)), m_jobs(new TablePage(theme, *m_jobModel, selection, this)),
+      m_replicate(new QPushButton),
+      m_unreplicated(new TablePage(theme, *new UnreplicatedModel(this), selection, this)),
+      m_dataAges(new DataAgeModel(this)),
+      m_lastFailover(new TablePage(theme, *m_dataAges, selection, this)),
       m_curves(new CurvePanel(theme, this)),
       m_policies(new TablePage(theme, *new PolicyModel(this), selection, this)),
       m_pages(new QStackedWidget(this)), m_title(textLabel({}, "title")), m_figures(textLabel()),
@@ -46,9 +55,11 @@ ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWi
     table().verticalHeader()->setDefaultSectionSize(resourceRowHeight);
     table().setFillingColumn(DrbdModel::State);
     m_resources->setCompact(visibleResources);
+    m_pools->setCompact(visibleResources);
     m_policies->table().setFillingColumn(PolicyModel::Effect);
     m_figures->setFont(theme.font(TextSize::Body, true));
     buildCards();
+    connectJobs();
     connect(m_buttons, &ResourceButtons::planRequested, this, &ReplicationPanel::planRequested);
     connect(m_buttons, &ResourceButtons::repairRequested, this, &ReplicationPanel::repairRequested);
     connect(m_curves, &CurvePanel::viewChanged, this, &ReplicationPanel::updateHeadline);
@@ -56,22 +67,65 @@ ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWi
     connect(&selection, &Selection::changed, this, [this](const Subject &subject) {
         if (subject.kind == SubjectKind::Resource)
             m_curves->showResource(subject.id);
+        else if (subject.kind == SubjectKind::Guest && m_curves->group() == CurveGroup::ReplicaAge
+                 && m_jobModel->rowOf(subject) >= 0)
+            m_curves->showSubject(subject.id);
     });
     retranslate();
 }
 
 void ReplicationPanel::buildCards()
 {
-    for (QWidget *page : std::initializer_list<QWidget *>{m_jobs, m_curves, m_policies})
+    for (QWidget *page : std::initializer_list<QWidget *>{m_jobs, m_unreplicated, m_lastFailover,
+                                                          m_curves, m_policies})
         m_pages->addWidget(page);
     m_title->setWordWrap(false);
     m_figures->setWordWrap(false);
     m_figures->setObjectName(QStringLiteral("resyncFigures"));
     m_note->setObjectName(QStringLiteral("resyncNote"));
     QLayout *headline = inRow({m_title, m_figures, {m_note, 1}, m_switcher}, 16, {8, 0, 0, 0});
-    m_resourceCard = replicationCard(inColumn({m_resources}, 0, {8, 4, 8, 4}));
+    m_resourceCard = replicationCard(inColumn({m_resources, m_pools}, 0, {8, 4, 8, 4}));
     QFrame *lower = replicationCard(inColumn({headline, {m_pages, 1}}, 4, {8, 8, 8, 4}));
     setLayout(inColumn({m_resourceCard, {lower, 1}}, 10));
+}
+
+void ReplicationPanel::connectJobs()
+{
+    m_jobs->addToBar(m_replicate);
+    QWidget::setTabOrder(&jobs(), m_replicate);
+    connect(jobs().selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            [this] { m_replicate->setEnabled(selectedJob().has_value()); });
+    connect(m_replicate, &QPushButton::clicked, this, [this] {
+        if (const std::optional<Core::Verb> verb = selectedJob())
+            emit planRequested(*verb);
+    });
+}
+
+std::optional<Core::Verb> ReplicationPanel::selectedJob()
+{
+    const QModelIndexList rows = jobs().selectionModel()->selectedRows();
+    return rows.isEmpty() ? std::nullopt
+                          : m_jobModel->replicationAt(jobs().sourceRow(rows.first().row()));
+}
+
+QList<TablePage *> ReplicationPanel::tablePages() const
+{
+    return {m_resources, m_pools, m_jobs, m_unreplicated, m_lastFailover, m_policies};
+}
+
+TablePanel &ReplicationPanel::pools()
+{
+    return m_pools->table();
+}
+
+TablePanel &ReplicationPanel::unreplicated()
+{
+    return m_unreplicated->table();
+}
+
+TablePanel &ReplicationPanel::lastFailover()
+{
+    return m_lastFailover->table();
 }
 
 TablePanel &ReplicationPanel::table()
@@ -85,11 +139,12 @@ TablePanel &ReplicationPanel::jobs()
 }
 
 void ReplicationPanel::show(const ClusterView &view, const ClusterSource &source,
-                            const EventLog *log)
+                            const EventLog *log, const QList<Core::IncidentRecord> &incidents)
 {
     const bool otherLayout = &source != m_source || hasDrbd() == view.replication.isEmpty();
     m_view = view;
     m_source = &source;
+    m_dataAges->setIncidents(incidents);
     m_curves->setSource(&source, log);
     m_curves->updateResyncs(view);
     if (otherLayout)
@@ -114,7 +169,7 @@ void ReplicationPanel::fillTables()
 {
     if (!m_source)
         return;
-    for (const TablePage *page : {m_resources, m_jobs, m_policies})
+    for (const TablePage *page : tablePages())
         page->table().rows().show(m_view, *m_source);
     m_buttons->show(m_view);
     arrange();
@@ -122,8 +177,19 @@ void ReplicationPanel::fillTables()
 
 void ReplicationPanel::arrange()
 {
-    m_resourceCard->setVisible(hasDrbd());
-    m_switcher->setOffered(Jobs, !hasDrbd() || jobs().rows().rowCount() > 0);
+    const bool hasPools = pools().rows().rowCount() > 0;
+    const bool hasJobs = m_jobModel->rowCount() > 0;
+    const int withoutReplica = unreplicated().rows().rowCount();
+    m_resources->setVisible(hasDrbd());
+    m_pools->setVisible(hasPools);
+    m_resourceCard->setVisible(hasDrbd() || hasPools);
+    m_replicate->setVisible(hasJobs);
+    m_replicate->setEnabled(selectedJob().has_value());
+    m_switcher->setTexts({tr("Jobs"), tr("Not replicated (%1)").arg(withoutReplica),
+                          tr("Last failover"), tr("Graphs"), tr("Policies")});
+    m_switcher->setOffered(Jobs, !hasDrbd() || hasJobs);
+    m_switcher->setOffered(Unreplicated, withoutReplica > 0 || page() == Unreplicated);
+    m_switcher->setOffered(LastFailover, m_dataAges->rowCount() > 0 || page() == LastFailover);
     m_switcher->setOffered(Policies, hasDrbd());
     setFocusProxy(hasDrbd() ? m_resources : m_pages->currentWidget());
     jobs().setEmptyText(
@@ -139,8 +205,13 @@ void ReplicationPanel::showPage(Page page)
 {
     m_switcher->choose(page);
     m_pages->setCurrentIndex(page);
-    if (page == Curves && !hasDrbd()) // the other graphs are about DRBD
-        m_curves->showGroup(CurveGroup::Interfaces);
+    if (page == Curves && !hasDrbd()) { // the other graphs are about DRBD
+        const std::optional<Core::Verb> job = selectedJob();
+        m_curves->showGroup(m_jobModel->rowCount() > 0 ? CurveGroup::ReplicaAge
+                                                       : CurveGroup::Interfaces);
+        if (job)
+            m_curves->showSubject(QString::number(job->vmid));
+    }
     arrange();
 }
 
@@ -156,21 +227,29 @@ void ReplicationPanel::updateHeadline()
         : nullptr;
     const ResourceHeadline headline
         = resource ? headlineOf(*resource, m_view, *m_source) : ResourceHeadline();
-    const QStringList titles{tr("Replication jobs"), tr("Graphs"), tr("DRBD policies")};
+    const QStringList titles{tr("Replication jobs"), tr("Not replicated"), tr("Last failover"),
+                             tr("Graphs"), tr("DRBD policies")};
     m_title->setText(resource ? resource->name.text() : titles[page()]);
     m_figures->setText(headline.figures);
     m_figures->setVisible(!headline.figures.isEmpty());
-    m_note->setText(headline.note);
+    m_note->setText(page() == Jobs || page() == LastFailover ? m_dataAges->summary()
+                                                             : headline.note);
 }
 
 void ReplicationPanel::retranslate()
 {
-    for (const TablePage *page : {m_resources, m_jobs, m_policies})
+    for (const TablePage *page : tablePages())
         page->table().rows().retranslate();
-    m_switcher->setTexts({tr("Jobs"), tr("Graphs"), tr("Policies")});
+    m_replicate->setText(tr("Replicate now…"));
+    m_replicate->setToolTip(tr("Run the selected job now"));
     m_curves->retranslate();
     table().setAccessibleName(tr("DRBD resources"));
     jobs().setAccessibleName(tr("Replication jobs"));
+    pools().setAccessibleName(tr("ZFS pools"));
+    unreplicated().setAccessibleName(tr("Not replicated"));
+    unreplicated().setEmptyText(tr("No guest has a local disk without a replication job."));
+    lastFailover().setAccessibleName(tr("Last failover"));
+    lastFailover().setEmptyText(tr("No restart on a replica has been recorded."));
     m_policies->table().setAccessibleName(tr("DRBD policies"));
     m_policies->table().setEmptyText(tr("The DRBD configuration has not been read.\nIf it does not "
                                         "appear, check the connections on the Machines page."));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/monitor/incidentrecord.h"
 #include "core/plan/verbs.h"
 #include "gui/base/clusterview.h"
 #include "gui/base/eventlog.h"
@@ -11,11 +12,14 @@
 
 class QFrame;
 class QLabel;
+class QPushButton;
 class QStackedWidget;
 
 namespace Gui
 {
 class CurvePanel;
+class DataAgeModel;
+class JobModel;
 class ResourceButtons;
 class Selection;
 class Switcher;
@@ -23,18 +27,19 @@ class TablePage;
 class TablePanel;
 class Theme;
 
-// The Replication page: the DRBD resources above their graphs and policies. Without DRBD it lists
-// the ZFS replication jobs, or explains why there are none.
+// The Replication page. The upper card lists the DRBD resources and the ZFS pools; the lower one
+// has the replication jobs, graphs and policies.
 class ReplicationPanel : public QWidget
 {
     Q_OBJECT
 public:
-    enum Page { Jobs, Curves, Policies }; // of the lower card
+    enum Page { Jobs, Unreplicated, LastFailover, Curves, Policies }; // of the lower card
 
     ReplicationPanel(const Theme &theme, Selection &selection, QWidget *parent = nullptr);
 
     // The source and the log must outlive their use here. The log may be null.
-    void show(const ClusterView &view, const ClusterSource &source, const EventLog *log);
+    void show(const ClusterView &view, const ClusterSource &source, const EventLog *log,
+              const QList<Core::IncidentRecord> &incidents = {});
     void clear(); // no cluster is open
     void showPage(Page page);
     Page page() const;
@@ -43,6 +48,9 @@ public:
     CurvePanel &curves() { return *m_curves; }
     TablePanel &table(); // of the DRBD resources
     TablePanel &jobs();
+    TablePanel &pools();
+    TablePanel &unreplicated();
+    TablePanel &lastFailover();
 
 signals:
     void planRequested(const Core::Verb &verb);
@@ -53,6 +61,9 @@ protected:
 
 private:
     void buildCards();
+    void connectJobs();
+    QList<TablePage *> tablePages() const;
+    std::optional<Core::Verb> selectedJob();
     void fillTables();
     void arrange();
     void updateHeadline();
@@ -63,7 +74,13 @@ private:
     TablePage *m_resources;
     ResourceButtons *m_buttons;
     Switcher *m_switcher;
+    TablePage *m_pools;
+    JobModel *m_jobModel;
     TablePage *m_jobs;
+    QPushButton *m_replicate;
+    TablePage *m_unreplicated;
+    DataAgeModel *m_dataAges;
+    TablePage *m_lastFailover;
     CurvePanel *m_curves;
     TablePage *m_policies;
     QFrame *m_resourceCard = nullptr;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/clusterpage.h"
 
+#include "core/monitor/clustermonitor.h"
+#include "core/monitor/incidentstore.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalpanel.h"
@@ -200,7 +202,8 @@ void ClusterPage::refresh()
     m_picture.show(cluster->view, *cluster->source);
     for (const TablePanel *table : std::as_const(m_tables))
         table->rows().show(cluster->view, *cluster->source);
-    m_replication->show(cluster->view, *cluster->source, &cluster->log);
+    m_replication->show(cluster->view, *cluster->source, &cluster->log,
+                        cluster->source->monitor().incidents().records());
     m_timeline->show(&cluster->lanes, cluster->source->now());
     if (m_clusters.isTraining())
         m_exercises->show(cluster->view);
@@ -242,7 +245,8 @@ void ClusterPage::refreshAges()
             m_tables[id]->rows().show(cluster->view, *cluster->source);
     }
     if (m_replication->isVisible()) { // an end comes nearer by itself
-        m_replication->show(cluster->view, *cluster->source, &cluster->log);
+        m_replication->show(cluster->view, *cluster->source, &cluster->log,
+                            cluster->source->monitor().incidents().records());
         m_replication->curves().tick();
     }
     if (m_timeline->isVisible())

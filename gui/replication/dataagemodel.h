@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/monitor/incidentrecord.h"
+#include "gui/base/rowmodel.h"
+
+namespace Gui
+{
+// The guests that restarted on a replica in the last failover, and the age of their data.
+class DataAgeModel : public RowModel
+{
+    Q_OBJECT
+public:
+    enum Column { Guest, Age, Replica, Down, Restarted };
+
+    using RowModel::RowModel;
+    void setIncidents(const QList<Core::IncidentRecord> &records); // for the next show()
+    void show(const ClusterView &view, const ClusterSource &source) override;
+    QString summary() const; // empty without such a failover
+
+protected:
+    QStringList headings() const override;
+    QList<int> numbers() const override { return {Age}; }
+
+private:
+    Core::IncidentRecord m_failover;
+};
+} // namespace Gui
