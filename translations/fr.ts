@@ -15826,6 +15826,382 @@
         <source>The ZFS snapshots cannot be listed on %1</source>
         <translation>Impossible de lister les snapshots ZFS sur %1</translation>
     </message>
+    <message>
+        <source>list Proxmox VE guests, their failures and backups</source>
+        <translation>lister les VM Proxmox VE, leurs échecs et leurs sauvegardes</translation>
+    </message>
+    <message>
+        <source>Lists VMs, containers and templates with the age of the last backup, and the reason for each failed start, stop or migration. Requires Proxmox VE 4 to 9.</source>
+        <translation>Liste les VM, les conteneurs et les modèles avec l’âge de leur dernière sauvegarde, ainsi que la cause de chaque échec de démarrage, d’arrêt ou de migration. Nécessite Proxmox VE 4 à 9.</translation>
+    </message>
+    <message>
+        <source>list Proxmox VE tasks and read their logs</source>
+        <translation>lister les tâches Proxmox VE et lire leurs journaux</translation>
+    </message>
+    <message>
+        <source>Lists the recent tasks of both nodes, wherever they were started. log prints the log of one task. Requires Proxmox VE 4 to 9. For the HA state and rules, use: binomectl ha CLUSTER status</source>
+        <translation>Liste les tâches récentes des deux nœuds, quelle que soit leur origine. log affiche le journal d’une tâche. Nécessite Proxmox VE 4 à 9. Pour l’état et les règles de la HA&#xa0;: binomectl ha CLUSTER status</translation>
+    </message>
+    <message>
+        <source>template</source>
+        <translation>modèle</translation>
+    </message>
+    <message>
+        <source>I/O error</source>
+        <translation>erreur d’E/S</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Type</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Mémoire</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <translation>Dernière sauvegarde</translation>
+    </message>
+    <message>
+        <source>Backup failed: %1</source>
+        <translation>Échec de la sauvegarde&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>HA state</source>
+        <translation>État HA</translation>
+    </message>
+    <message>
+        <source>LRM state</source>
+        <translation>État LRM</translation>
+    </message>
+    <message>
+        <source>LRM mode</source>
+        <translation>Mode LRM</translation>
+    </message>
+    <message>
+        <source>Watchdog</source>
+        <translation>Watchdog</translation>
+    </message>
+    <message>
+        <source>HA guests</source>
+        <translation>VM en HA</translation>
+    </message>
+    <message>
+        <source>No HA rule or group is enabled.</source>
+        <translation>Aucune règle ni aucun groupe HA n’est actif.</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>Règle</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
+    </message>
+    <message>
+        <source>HA manager</source>
+        <translation>Gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Master</source>
+        <translation>Maître</translation>
+    </message>
+    <message>
+        <source>Shutdown policy</source>
+        <translation>Politique d’arrêt</translation>
+    </message>
+    <message>
+        <source>this command requires Proxmox VE 4 to 9</source>
+        <translation>cette commande nécessite Proxmox VE 4 à 9</translation>
+    </message>
+    <message>
+        <source>The log is long, so only its end is shown.</source>
+        <translation>Le journal est long&#xa0;: seule la fin est affichée.</translation>
+    </message>
+    <message>
+        <source>No tasks.</source>
+        <translation>Aucune tâche.</translation>
+    </message>
+    <message>
+        <source>Start time</source>
+        <translation>Début</translation>
+    </message>
+    <message>
+        <source>Task</source>
+        <translation>Tâche</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Utilisateur</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Résultat</translation>
+    </message>
+    <message>
+        <source>--guest requires a guest ID</source>
+        <translation>--guest attend un identifiant de VM</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER, or CLUSTER, log and a UPID</source>
+        <translation>arguments attendus&#xa0;: CLUSTER, ou CLUSTER, log et un UPID</translation>
+    </message>
+    <message>
+        <source>Update package database</source>
+        <translation>Mise à jour de la liste des paquets</translation>
+    </message>
+    <message>
+        <source>HA migration request</source>
+        <translation>Demande de migration HA</translation>
+    </message>
+    <message>
+        <source>HA shutdown request</source>
+        <translation>Demande d’extinction HA</translation>
+    </message>
+    <message>
+        <source>HA start request</source>
+        <translation>Demande de démarrage HA</translation>
+    </message>
+    <message>
+        <source>HA stop request</source>
+        <translation>Demande d’arrêt HA</translation>
+    </message>
+    <message>
+        <source>Bulk migration</source>
+        <translation>Migration groupée</translation>
+    </message>
+    <message>
+        <source>Clone VM</source>
+        <translation>Clonage de VM</translation>
+    </message>
+    <message>
+        <source>Create VM</source>
+        <translation>Création de VM</translation>
+    </message>
+    <message>
+        <source>Destroy VM</source>
+        <translation>Suppression de VM</translation>
+    </message>
+    <message>
+        <source>Migrate VM</source>
+        <translation>Migration de VM</translation>
+    </message>
+    <message>
+        <source>Reboot VM</source>
+        <translation>Redémarrage de VM</translation>
+    </message>
+    <message>
+        <source>Reset VM</source>
+        <translation>Réinitialisation de VM</translation>
+    </message>
+    <message>
+        <source>Restore VM</source>
+        <translation>Restauration de VM</translation>
+    </message>
+    <message>
+        <source>Resume VM</source>
+        <translation>Reprise de VM</translation>
+    </message>
+    <message>
+        <source>Shut down VM</source>
+        <translation>Arrêt de VM</translation>
+    </message>
+    <message>
+        <source>Snapshot VM</source>
+        <translation>Instantané de VM</translation>
+    </message>
+    <message>
+        <source>Start VM</source>
+        <translation>Démarrage de VM</translation>
+    </message>
+    <message>
+        <source>Stop VM</source>
+        <translation>Arrêt forcé de VM</translation>
+    </message>
+    <message>
+        <source>Bulk start</source>
+        <translation>Démarrage groupé</translation>
+    </message>
+    <message>
+        <source>Bulk shutdown</source>
+        <translation>Arrêt groupé</translation>
+    </message>
+    <message>
+        <source>Console</source>
+        <translation>Console</translation>
+    </message>
+    <message>
+        <source>Shell</source>
+        <translation>Shell</translation>
+    </message>
+    <message>
+        <source>Clone container</source>
+        <translation>Clonage de conteneur</translation>
+    </message>
+    <message>
+        <source>Create container</source>
+        <translation>Création de conteneur</translation>
+    </message>
+    <message>
+        <source>Destroy container</source>
+        <translation>Suppression de conteneur</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Sauvegarde</translation>
+    </message>
+    <message>
+        <source>Migrate container</source>
+        <translation>Migration de conteneur</translation>
+    </message>
+    <message>
+        <source>Reboot container</source>
+        <translation>Redémarrage de conteneur</translation>
+    </message>
+    <message>
+        <source>Restore container</source>
+        <translation>Restauration de conteneur</translation>
+    </message>
+    <message>
+        <source>Shut down container</source>
+        <translation>Arrêt de conteneur</translation>
+    </message>
+    <message>
+        <source>Snapshot container</source>
+        <translation>Instantané de conteneur</translation>
+    </message>
+    <message>
+        <source>Start container</source>
+        <translation>Démarrage de conteneur</translation>
+    </message>
+    <message>
+        <source>Stop container</source>
+        <translation>Arrêt forcé de conteneur</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable, so its latest tasks are missing</source>
+        <translation>%1 est injoignable&#xa0;: ses dernières tâches ne figurent pas dans la liste</translation>
+    </message>
+    <message>
+        <source>%1 has not reported its tasks</source>
+        <translation>%1 n’a pas transmis ses tâches</translation>
+    </message>
+    <message>
+        <source>Error: %1</source>
+        <translation>Erreur&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Result unknown</source>
+        <translation>Résultat inconnu</translation>
+    </message>
+    <message>
+        <source>last attempt failed</source>
+        <translation>dernier essai en échec</translation>
+    </message>
+    <message>
+        <source>%1 ago, last attempt failed</source>
+        <translation>il y a %1, dernier essai en échec</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>il y a %1</translation>
+    </message>
+    <message>
+        <source>Start failed on %1: %2</source>
+        <translation>Échec du démarrage sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Stop failed on %1: %2</source>
+        <translation>Échec de l’arrêt sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Migration from %1 failed: %2</source>
+        <translation>Échec de la migration depuis %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>HA error on %1: %2</source>
+        <translation>Erreur HA sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Guest %1 needs attention. %2</source>
+        <translation>La VM %1 nécessite une intervention. %2</translation>
+    </message>
+    <message>
+        <source>HA guests stay down until their node is back</source>
+        <translation>les VM en HA restent arrêtées jusqu’au retour de leur nœud</translation>
+    </message>
+    <message>
+        <source>HA guests stop, then restart on the other node</source>
+        <translation>les VM en HA s’arrêtent, puis redémarrent sur l’autre nœud</translation>
+    </message>
+    <message>
+        <source>HA guests migrate first, and return afterwards</source>
+        <translation>les VM en HA migrent d’abord, puis reviennent</translation>
+    </message>
+    <message>
+        <source>HA guests stay down during a reboot, and restart on the other node after a shutdown</source>
+        <translation>les VM en HA restent arrêtées pendant un redémarrage du nœud, et repartent sur l’autre nœud s’il est éteint</translation>
+    </message>
+    <message>
+        <source>active</source>
+        <translation>actif</translation>
+    </message>
+    <message>
+        <source>idle (no guest is under HA)</source>
+        <translation>en veille (aucune VM en HA)</translation>
+    </message>
+    <message>
+        <source>disarming</source>
+        <translation>en cours de désarmement</translation>
+    </message>
+    <message>
+        <source>disarmed (guests will not fail over)</source>
+        <translation>désarmé (les VM ne basculeront pas)</translation>
+    </message>
+    <message>
+        <source>armed</source>
+        <translation>armé</translation>
+    </message>
+    <message>
+        <source>not armed</source>
+        <translation>non armé</translation>
+    </message>
+    <message>
+        <source>Group, restricted</source>
+        <translation>Groupe restreint</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Groupe</translation>
+    </message>
+    <message>
+        <source>Keep separate</source>
+        <translation>Sur des nœuds distincts</translation>
+    </message>
+    <message>
+        <source>Keep together</source>
+        <translation>Sur le même nœud</translation>
+    </message>
+    <message>
+        <source>Node affinity, strict</source>
+        <translation>Affinité de nœud stricte</translation>
+    </message>
+    <message>
+        <source>Node affinity</source>
+        <translation>Affinité de nœud</translation>
+    </message>
+    <message>
+        <source>Cannot read the task list on %1</source>
+        <translation>Impossible de lire la liste des tâches sur %1</translation>
+    </message>
+    <message>
+        <source>Log of the failed task</source>
+        <translation>Journal de la tâche en échec</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -18813,6 +19189,22 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>The node where the guest was first detected, or the last node where it ran for a full week</source>
         <translation>Nœud sur lequel la VM a été détectée pour la première fois, ou dernier nœud sur lequel elle s’est exécutée pendant une semaine entière</translation>
     </message>
+    <message>
+        <source>template</source>
+        <translation>modèle</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Type</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <translation>Dernière sauvegarde</translation>
+    </message>
+    <message>
+        <source>From the vzdump logs of the nodes. Unknown does not mean that there is no backup</source>
+        <translation>D’après les journaux vzdump des nœuds. «&#xa0;Inconnu&#xa0;» ne signifie pas qu’il n’existe aucune sauvegarde</translation>
+    </message>
 </context>
 <context>
     <name>Gui::GuestOutages</name>
@@ -18837,6 +19229,101 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
             <numerusform>%n redémarrage non confirmé.</numerusform>
             <numerusform>%n redémarrages non confirmés.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::HaNodeModel</name>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>HA state</source>
+        <translation>État HA</translation>
+    </message>
+    <message>
+        <source>LRM state</source>
+        <translation>État LRM</translation>
+    </message>
+    <message>
+        <source>LRM mode</source>
+        <translation>Mode LRM</translation>
+    </message>
+    <message>
+        <source>Watchdog</source>
+        <translation>Watchdog</translation>
+    </message>
+    <message>
+        <source>HA guests</source>
+        <translation>VM en HA</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::HaPage</name>
+    <message>
+        <source>HA manager</source>
+        <translation>Gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Master</source>
+        <translation>Maître</translation>
+    </message>
+    <message>
+        <source>Shutdown policy</source>
+        <translation>Politique d’arrêt</translation>
+    </message>
+    <message>
+        <source>HA state of the nodes</source>
+        <translation>État HA des nœuds</translation>
+    </message>
+    <message>
+        <source>HA rules and groups</source>
+        <translation>Règles et groupes HA</translation>
+    </message>
+    <message>
+        <source>This page requires Proxmox VE 4 to 9.
+The HA state of each guest is on the Guests page.</source>
+        <translation>Cette page nécessite Proxmox VE 4 à 9.
+L’état HA de chaque VM figure sur la page VM.</translation>
+    </message>
+    <message>
+        <source>No HA rule or group is enabled.
+HA guests may run on either node. Rules are added in the Proxmox VE web interface.</source>
+        <translation>Aucune règle ni aucun groupe HA n’est actif.
+Les VM en HA peuvent tourner sur l’un ou l’autre nœud. Les règles se créent dans l’interface web de Proxmox VE.</translation>
+    </message>
+    <message>
+        <source>The HA rules are unknown.
+They appear once a Proxmox VE node reports them. Check the connections on the Machines page.</source>
+        <translation>Les règles HA sont inconnues.
+Elles s’affichent dès qu’un nœud Proxmox VE les transmet. Vérifiez les connexions sur la page Machines.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::HaRuleModel</name>
+    <message>
+        <source>Rule</source>
+        <translation>Règle</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Type</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
+    </message>
+    <message>
+        <source>HA guests</source>
+        <translation>VM en HA</translation>
+    </message>
+    <message>
+        <source>The node with the highest priority is preferred</source>
+        <translation>Le nœud dont la priorité est la plus élevée est choisi en premier</translation>
     </message>
 </context>
 <context>
@@ -19469,6 +19956,58 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
     <message>
         <source>%1, link state</source>
         <translation>%1, état du lien</translation>
+    </message>
+    <message>
+        <source>Failure</source>
+        <translation>Échec</translation>
+    </message>
+    <message>
+        <source>Failed at</source>
+        <translation>Date de l’échec</translation>
+    </message>
+    <message>
+        <source>HA journal</source>
+        <translation>Journal HA</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Type</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Mémoire</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <translation>Dernière sauvegarde</translation>
+    </message>
+    <message>
+        <source>unknown: none in the nodes’ logs</source>
+        <translation>inconnue&#xa0;: aucune dans les journaux des nœuds</translation>
+    </message>
+    <message>
+        <source>Failed backup</source>
+        <translation>Sauvegarde en échec</translation>
+    </message>
+    <message>
+        <source>template</source>
+        <translation>modèle</translation>
+    </message>
+    <message>
+        <source>A template can be cloned, but not started.</source>
+        <translation>Un modèle peut être cloné, mais pas démarré.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Conteneur</translation>
+    </message>
+    <message>
+        <source>VM</source>
+        <translation>VM</translation>
     </message>
 </context>
 <context>
@@ -21027,6 +21566,22 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <source>&amp;Incidents</source>
         <translation>&amp;Incidents</translation>
     </message>
+    <message>
+        <source>High availability</source>
+        <translation>Haute disponibilité</translation>
+    </message>
+    <message>
+        <source>High availabilit&amp;y</source>
+        <translation>&amp;Haute disponibilité</translation>
+    </message>
+    <message>
+        <source>Tasks</source>
+        <translation>Tâches</translation>
+    </message>
+    <message>
+        <source>Tas&amp;ks</source>
+        <translation>&amp;Tâches</translation>
+    </message>
 </context>
 <context>
     <name>Gui::PartsEditor</name>
@@ -22570,6 +23125,64 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
 </context>
 <context>
+    <name>Gui::TaskLogPane</name>
+    <message>
+        <source>Task log</source>
+        <translation>Journal de la tâche</translation>
+    </message>
+    <message>
+        <source>Select a task to read its log.</source>
+        <translation>Sélectionnez une tâche pour lire son journal.</translation>
+    </message>
+    <message>
+        <source>A recording does not contain task logs.</source>
+        <translation>Un enregistrement ne contient pas les journaux des tâches.</translation>
+    </message>
+    <message>
+        <source>Reading the log from %1…</source>
+        <translation>Lecture du journal sur %1…</translation>
+    </message>
+    <message>
+        <source>%1 (end of a long log)</source>
+        <translation>%1 (fin d’un long journal)</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::TaskModel</name>
+    <message>
+        <source>%1 s</source>
+        <translation>%1&#xa0;s</translation>
+    </message>
+    <message>
+        <source>Start time</source>
+        <translation>Début</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Durée</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>Task</source>
+        <translation>Tâche</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Objet</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Utilisateur</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Résultat</translation>
+    </message>
+</context>
+<context>
     <name>Gui::TaskStrip</name>
     <message>
         <source>Tasks</source>
@@ -22641,6 +23254,29 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>%1: interrupted (%2)</source>
         <translation>%1&#xa0;: action interrompue (%2)</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::TasksPage</name>
+    <message>
+        <source>Failed only</source>
+        <translation>Échecs uniquement</translation>
+    </message>
+    <message>
+        <source>Tasks</source>
+        <translation>Tâches</translation>
+    </message>
+    <message>
+        <source>No recent task has failed.
+Clear “Failed only” to list all tasks.</source>
+        <translation>Aucune tâche récente n’a échoué.
+Décochez «&#xa0;Échecs uniquement&#xa0;» pour afficher toutes les tâches.</translation>
+    </message>
+    <message>
+        <source>No tasks.
+On Proxmox VE 4 to 9, starts, migrations and backups are listed here, wherever they were started.</source>
+        <translation>Aucune tâche.
+Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figurent ici, quelle que soit leur origine.</translation>
     </message>
 </context>
 <context>
@@ -23329,6 +23965,10 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>This cluster has no incidents.</source>
         <translation>Ce cluster n’a aucun incident.</translation>
+    </message>
+    <message>
+        <source>This page requires Proxmox VE 4 to 9.</source>
+        <translation>Cette page nécessite Proxmox VE 4 à 9.</translation>
     </message>
 </context>
 <context>

@@ -8,6 +8,7 @@
 #include "core/ctl/check.h"
 #include "core/ctl/conf.h"
 #include "core/ctl/formats.h"
+#include "core/ctl/guestlist.h"
 #include "core/ctl/incidents.h"
 #include "core/ctl/journal.h"
 #include "core/ctl/lint.h"
@@ -17,6 +18,7 @@
 #include "core/ctl/setup.h"
 #include "core/ctl/splitbrain.h"
 #include "core/ctl/status.h"
+#include "core/ctl/tasks.h"
 #include "core/ctl/verbs.h"
 #include "core/ctl/watch.h"
 
@@ -67,6 +69,21 @@ constexpr std::array commands{
                                  "CLUSTER is the name of a saved cluster or the path of its "
                                  "profile. --watch keeps running and prints one JSON line per "
                                  "change. Exit status: 0 if healthy, 1 otherwise.")},
+    Subcommand{"guests", runGuests,
+               QT_TRANSLATE_NOOP("Core", "list Proxmox VE guests, their failures and backups"),
+               "guests CLUSTER [--json]",
+               QT_TRANSLATE_NOOP("Core",
+                                 "Lists VMs, containers and templates with the age of the last "
+                                 "backup, and the reason for each failed start, stop or migration. "
+                                 "Requires Proxmox VE 4 to 9.")},
+    Subcommand{"tasks", runTasks,
+               QT_TRANSLATE_NOOP("Core", "list Proxmox VE tasks and read their logs"),
+               "tasks CLUSTER [--failed] [--guest VMID] [--json] | CLUSTER log UPID [--json]",
+               QT_TRANSLATE_NOOP("Core",
+                                 "Lists the recent tasks of both nodes, wherever they were "
+                                 "started. log prints the log of one task. Requires Proxmox VE 4 "
+                                 "to 9. For the HA state and rules, use: binomectl ha CLUSTER "
+                                 "status")},
     Subcommand{"check", runCheck,
                QT_TRANSLATE_NOOP("Core", "check a cluster for Nagios, Icinga or Checkmk"),
                "check CLUSTER [--checkmk] [--only ITEM] [--timeout SECONDS]",
@@ -153,7 +170,8 @@ constexpr std::array commands{
                           "qm otherwise. --empty migrates all guests running on NODE.")},
     Subcommand{
         "ha", runHa, QT_TRANSLATE_NOOP("Core", "start and stop guests and their HA services"),
-        "ha CLUSTER ACTION VMID [NODE] [--plan] [--yes] [--confirm TEXT] [--reason TEXT] [--json]",
+        "ha CLUSTER status [--json] | CLUSTER ACTION VMID [NODE] [--plan] [--yes] [--confirm TEXT] "
+        "[--reason TEXT] [--json]",
         QT_TRANSLATE_NOOP(
             "Core",
             "For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or "

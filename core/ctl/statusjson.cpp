@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/statusjson.h"
 
+#include "core/ctl/guestlist.h"
 #include "core/ctl/statusfacts.h"
 #include "core/model/designrisks.h"
 #include "core/model/freshfacts.h"
@@ -188,17 +189,23 @@ void writeResources(JsonWriter &json, const ClusterSnapshot &snapshot)
     });
 }
 
-void writeGuest(JsonWriter &json, const GuestView &guest, const SnapshotStore &store)
+void writeGuests(JsonWriter &json, const SnapshotStore &store, const QDateTime &at)
 {
-    json.object(
-        {{"vmid", guest.id},
-         {"name", orNull(guest.name)},
-         {"highlyAvailable", guest.highlyAvailable},
-         {"home", orNull(guest.home)},
-         {"hosts", guest.hosts},
-         {"movingTo", orNull(guest.movingTo)},
-         {"ownerLost", guest.ownerLost},
-         {"state", factOf(scriptWord(guestWords, guest.state), guest.evidence.value(0), store)}});
+    const GuestList list(*store.current(), at);
+    json.array(list.guests(), [&](JsonWriter &to, const GuestView &guest) {
+        const QString state = scriptWord(guestWords, guest.state);
+        to.beginObject();
+        to.members({{"vmid", guest.id},
+                    {"name", orNull(guest.name)},
+                    {"highlyAvailable", guest.highlyAvailable},
+                    {"home", orNull(guest.home)},
+                    {"hosts", guest.hosts},
+                    {"movingTo", orNull(guest.movingTo)},
+                    {"ownerLost", guest.ownerLost},
+                    {"state", factOf(state, guest.evidence.value(0), store)}});
+        list.writeDetails(to, guest);
+        to.endObject();
+    });
 }
 
 void writeVerdicts(JsonWriter &json, const Health &health, const ClusterSnapshot &snapshot)
@@ -251,7 +258,7 @@ QByteArray statusDocument(const SnapshotStore &store, const QDateTime &at,
          {"links", listOf(snapshot.links, withStore(writeLink))},
          {"services", [&](JsonWriter &to) { writeServices(to, store); }},
          {"resources", [&](JsonWriter &to) { writeResources(to, snapshot); }},
-         {"vms", [&](JsonWriter &to) { to.array(guestsOf(snapshot), withStore(writeGuest)); }},
+         {"vms", [&](JsonWriter &to) { writeGuests(to, store, at); }},
          {"findings", listOf(health.findings, writeFinding)}});
     return json.document();
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/statustext.h"
 
+#include "core/ctl/texttable.h"
 #include "core/model/designrisks.h"
 #include "core/model/incident.h"
 #include "core/model/nextfailure.h"
@@ -72,32 +73,6 @@ QString quorumText(const Machine &machine)
     return rendered(message(words, {qint64(quorum.totalVotes)}, quorum.expectedVotes));
 }
 
-QString columns(const QStringList &cells, const QList<int> &widths)
-{
-    QString line;
-    for (int i = 0; i < cells.size(); ++i)
-        line += i + 1 < cells.size()
-            ? cells[i].leftJustified(widths.value(i)) + QStringLiteral("  ")
-            : cells[i];
-    while (line.endsWith(u' '))
-        line.chop(1);
-    return line + u'\n';
-}
-
-QString table(const QList<QStringList> &rows)
-{
-    QList<int> widths;
-    for (const QStringList &row : rows) {
-        widths.resize(std::max(widths.size(), row.size()));
-        for (int i = 0; i < row.size(); ++i)
-            widths[i] = std::max(widths[i], int(row[i].size()));
-    }
-    QString text;
-    for (const QStringList &row : rows)
-        text += columns(row, widths);
-    return text;
-}
-
 QStringList verdictRow(const QString &name, const Verdict &verdict)
 {
     QString words = rendered(verdict.headline);
@@ -136,7 +111,7 @@ QString failuresText(const Health &health, const ClusterSnapshot &snapshot)
                             rendered(outcomeOf(pair))};
     return rows.isEmpty()
         ? QString()
-        : u'\n' + rendered(Message::tr("Failure scenarios:")) + u'\n' + table(rows);
+        : u'\n' + rendered(Message::tr("Failure scenarios:")) + u'\n' + textTable(rows);
 }
 
 QString risksText(const Health &health)
@@ -147,8 +122,9 @@ QString risksText(const Health &health)
                             risk.accepted ? rendered(Message::tr("accepted"))
                                           : verdictText(risk.state),
                             rendered(sentenceOf(risk)), rendered(outcomeOf(risk))};
-    return rows.isEmpty() ? QString()
-                          : u'\n' + rendered(Message::tr("Design risks:")) + u'\n' + table(rows);
+    return rows.isEmpty()
+        ? QString()
+        : u'\n' + rendered(Message::tr("Design risks:")) + u'\n' + textTable(rows);
 }
 
 QString incidentText(const ClusterSnapshot &snapshot, const QDateTime &at)
@@ -188,10 +164,10 @@ QString statusText(const SnapshotStore &store, const QDateTime &at)
     for (const Machine &machine : snapshot.machines)
         machines << machineRow(machine, snapshot);
     QString text = snapshot.clusterName + QStringLiteral("\n\n") + incidentText(snapshot, at)
-        + table({verdictRow(rendered(Message::tr("Service")), health.service),
-                 verdictRow(rendered(Message::tr("Data")), health.data),
-                 verdictRow(rendered(Message::tr("Failover")), health.nextFailure)})
-        + u'\n' + table(machines) + failuresText(health, snapshot) + risksText(health);
+        + textTable({verdictRow(rendered(Message::tr("Service")), health.service),
+                     verdictRow(rendered(Message::tr("Data")), health.data),
+                     verdictRow(rendered(Message::tr("Failover")), health.nextFailure)})
+        + u'\n' + textTable(machines) + failuresText(health, snapshot) + risksText(health);
     for (const Finding &finding : health.findings)
         text += (&finding == &health.findings.first() ? QStringLiteral("\n") : QString())
             + QStringLiteral("- ") + findingText(finding) + u'\n';

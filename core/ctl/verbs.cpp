@@ -3,6 +3,7 @@
 #include "core/ctl/verbs.h"
 
 #include "core/ctl/actioncall.h"
+#include "core/ctl/hastatus.h"
 #include "core/ctl/powerstatus.h"
 #include "core/stack/stacks.h"
 
@@ -114,6 +115,10 @@ int runMigrate(const QStringList &given)
 
 int runHa(const QStringList &arguments)
 {
+    QStringList query = arguments;
+    const bool json = query.removeAll(QStringLiteral("--json")) > 0;
+    if (query.size() == 2 && query.at(1) == u"status")
+        return printHaStatus(query.at(0), json);
     return runOrder("ha", arguments, [](const QStringList &words) -> Order {
         const std::optional<VerbKind> kind = kindIn("ha", words.value(1));
         const int guest = guestIn(words.value(2));

@@ -75,6 +75,14 @@ QByteArrayView bridgeOf(const KeyValue &pair)
     return {};
 }
 
+// "2048", or "current=2048" since Proxmox VE 8.1.
+std::optional<qint64> memoryMibOf(QByteArrayView value)
+{
+    Cursor cursor(value);
+    cursor.skipPast("current=");
+    return number<qint64>(cursor.until(','));
+}
+
 // "MemTotal:       32768000 kB"
 std::optional<Bytes> sizeOf(QByteArrayView value)
 {
@@ -95,11 +103,15 @@ bool isDrive(QByteArrayView key)
 void takeSetting(GuestSettings &guest, const KeyValue &pair, int line)
 {
     if (pair.key == QByteArrayView("memory")) {
-        const std::optional<qint64> mib = number<qint64>(pair.value);
+        const std::optional<qint64> mib = memoryMibOf(pair.value);
         if (!mib || *mib <= 0 || *mib >= (1LL << 40))
             return;
         guest.memory = Bytes{*mib * 1024 * 1024};
         guest.memoryLine = line;
+    } else if (isOneOf(pair.key, "name|hostname")) {
+        guest.name = VmName(shortened(pair.value));
+    } else if (pair.key == QByteArrayView("template")) {
+        guest.isTemplate = isOneOf(pair.value, "1|on|yes|true");
     } else if (pair.key == QByteArrayView("cpu")) {
         guest.cpu = shortened(pair.value);
         guest.cpuLine = line;

@@ -104,7 +104,7 @@ fi
 set --
 for f in nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf; do [ -f "$f" ] && set -- "$@" "$f"; done
 [ $# -gt 0 ] || exit 0
-grep -H -E '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|serial|parallel|unused|net|mp)[0-9]+:|rootfs:|(memory|cpu|lock|vmstate):|\[)' -- "$@"
+grep -H -E '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|serial|parallel|unused|net|mp)[0-9]+:|rootfs:|(memory|cpu|lock|vmstate|name|hostname|template):|\[)' -- "$@"
 [ $? -lt 2 ]
 )";
 }
@@ -163,7 +163,9 @@ QList<Probe> qmProbes(const MachineContext &context)
     list.period = 60s;
     list.timeout = 30s;
     list.channel = ProbeChannel::Heavy;
-    list.follows = placements.id; // a guest that arrives would have no name for a minute
+    // qm takes a second of CPU time. Its list changes only with a guest's file or process.
+    list.follows = placements.id;
+    list.traces = tracesIn(context, {u"/var/run/qemu-server"_s}, 1h);
     list.facts = factsBy<parseQmList>;
     list.refusal = QT_TRANSLATE_NOOP("Core", "qm cannot list the guests of %1");
     Probe states;

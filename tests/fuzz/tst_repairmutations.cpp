@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/df.h"
 #include "core/parse/drbdadm.h"
+#include "core/parse/pvehistory.h"
 #include "core/parse/repairrecordjson.h"
 #include "core/parse/taskindex.h"
 #include "tests/testmain.h"
@@ -69,7 +70,7 @@ template <typename Parser> void fuzz(Parser parse, const QByteArray &sample)
 }
 } // namespace
 
-// The parsers of the facts that a split-brain repair uses.
+// The parsers of the facts that a split-brain repair uses, and of the other Proxmox VE logs.
 class TstRepairMutations : public QObject
 {
     Q_OBJECT
@@ -101,6 +102,20 @@ private slots:
         fuzz(parseTaskIndex,
              "UPID:n1:0A:0B:52665A10:qmstart:100:root@pam: 52665A12 OK\n"
              "UPID:n1:0A:0B:52665B10:qmshutdown:100:root@pam: 1 52665B12 OK\n");
+    }
+
+    void proxmoxHistory()
+    {
+        fuzz(parsePveTasks,
+             "UPID:n1:0A:0B:52665A10:qmigrate:100:root@pam: 52665A12 migration aborted\n"
+             "before 2013-10-22 02:58:00 [n2] no\nerror 2013-10-22 02:58:00 ERROR: exit code\n"
+             "UPID:n1:0A:0B:52665B10:vzdump::root@pam: 0\n");
+        fuzz(parsePveHaMessages, "5.1 n1 pve-ha-lrm[1]: unable to start service ct:200\n");
+        fuzz(parsePveBackups,
+             "written 1382410680 lxc-200.log\n"
+             "lxc-200.log:2013-10-22 02:58:00 ERROR: Backup of VM 200 failed - no space\n"
+             "0/UPID:n1:0A:0B:52665A10:vzdump::root@pam::INFO: Finished Backup of VM 200 (1)\n"
+             "UPID:n1:0A:0B:52665B10:vzdestroy:200:root@pam: 52665B12 OK\n");
     }
 
     void splitPolicies()

@@ -55,6 +55,9 @@ offers cold-start binomectl node atelier --plan co
 offers test-power-loss binomectl node atelier t
 offers test-network-loss binomectl node atelier test-n
 offers recover binomectl ha atelier ''
+offers status binomectl ha atelier st
+offers log binomectl tasks atelier l
+offers --failed binomectl tasks atelier --
 offers shutdown binomectl ha atelier sh
 offers status binomectl power atelier node1 s
 offers identify binomectl power atelier node1 i

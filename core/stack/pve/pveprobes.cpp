@@ -5,6 +5,7 @@
 #include "core/parse/proxmoxve.h"
 #include "core/parse/proxmoxveha.h"
 #include "core/provider/answers.h"
+#include "core/stack/pve/pvehistoryprobes.h"
 #include "core/stack/pve/zfsprobes.h"
 
 namespace Core
@@ -131,6 +132,7 @@ QList<Probe> pveProbes(const MachineContext &context)
     modes.channel = ProbeChannel::Heavy; // the journal may be large, and the disk busy
     modes.timeout = 10s;
     modes.facts = factsBy<parsePveModes>;
-    return QList<Probe>{members, ha, copies, modes} + zfsProbes(context);
+    return QList<Probe>{members, ha, copies, modes} + zfsProbes(context)
+        + pveHistoryProbes(context);
 }
 } // namespace Core

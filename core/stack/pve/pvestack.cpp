@@ -7,6 +7,7 @@
 #include "core/parse/proxmoxve.h"
 #include "core/stack/corosync/corosyncprobes.h"
 #include "core/stack/corosync/corosyncstack.h"
+#include "core/stack/pve/guestfailures.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/pveplan.h"
@@ -241,8 +242,8 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
 
 QList<Finding> PveStack::findings(const ClusterSnapshot &snapshot) const
 {
-    return modesIn(snapshot) + haFaultsIn(snapshot) + poolFindings(snapshot)
-        + CorosyncStack::findings(snapshot);
+    return modesIn(snapshot) + haFaultsIn(snapshot) + haFailureFindings(snapshot)
+        + poolFindings(snapshot) + CorosyncStack::findings(snapshot);
 }
 
 bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const

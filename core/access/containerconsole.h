@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QString>
+
+namespace Core
+{
+// The line for the shell of the container's node that attaches to its text console. It needs a
+// terminal, and uses sudo unless the user is root. After an error it prints `pressEnter` and waits,
+// so that the terminal stays open.
+QString containerConsoleLine(int container, const QString &pressEnter);
+} // namespace Core

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/pollonce.h"
+
+#include "core/ctl/commandtable.h"
+#include "core/ctl/onecluster.h"
+#include "core/model/freshfacts.h"
+#include "core/stack/pve/clustertasks.h"
+
+#include <QEventLoop>
+
+namespace Ctl
+{
+using namespace Core;
+
+namespace
+{
+std::optional<int> refuseUnreachable(const ClusterSnapshot &snapshot)
+{
+    const QList<NodeName> nodes = nodesOf(snapshot);
+    for (const NodeName &node : nodes) {
+        if (answers(machineOf(snapshot, node)))
+            return std::nullopt;
+    }
+    int code = CannotReach;
+    for (const NodeName &node : nodes) {
+        const Contact &contact = machineOf(snapshot, node).contact;
+        complain(contact.error ? node.text() + QStringLiteral(": ") + rendered(contact.error->what)
+                               : rendered(Message::tr("%1 is unreachable", {node.text()})));
+        if (contact.state == ContactState::Refused || contact.state == ContactState::NeedsAnswer)
+            code = NotAllowed;
+    }
+    return code;
+}
+} // namespace
+
+int pollOnce(const QString &cluster, const char *commandName,
+             const std::function<int(Session &session)> &report)
+{
+    const std::variant<ClusterProfile, int> profile = profileOf(cluster, commandName);
+    if (const int *wrong = std::get_if<int>(&profile))
+        return *wrong;
+    OneCluster polled(withoutBmcs(std::get<ClusterProfile>(profile)));
+    QEventLoop loop;
+    QObject::connect(&polled, &OneCluster::ready, &loop, &QEventLoop::quit);
+    if (const int interrupted = loop.exec())
+        return interrupted;
+    if (const std::optional<int> code = refuseUnreachable(*polled.session().store().current()))
+        return *code;
+    return report(polled.session());
+}
+
+std::optional<int> refuseOtherStacks(const ClusterSnapshot &snapshot)
+{
+    if (isProxmoxVe4OrLater(snapshot))
+        return std::nullopt;
+    return ended(WrongUsage, Message::tr("this command requires Proxmox VE 4 to 9"));
+}
+} // namespace Ctl

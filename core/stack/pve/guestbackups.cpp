@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/guestbackups.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+// An invalid time is earlier than any other.
+bool isLater(const QDateTime &time, const QDateTime &other)
+{
+    return time.isValid() && (!other.isValid() || time > other);
+}
+
+void mergeBackup(PveBackup &merged, const PveBackup &ofNode)
+{
+    if (isLater(ofNode.succeeded, merged.succeeded))
+        merged.succeeded = ofNode.succeeded;
+    if (isLater(ofNode.destroyed, merged.destroyed))
+        merged.destroyed = ofNode.destroyed;
+    if (isLater(ofNode.failed, merged.failed)) {
+        merged.failed = ofNode.failed;
+        merged.error = ofNode.error;
+    }
+}
+} // namespace
+
+QMap<int, GuestBackup> guestBackupsOf(const ClusterSnapshot &snapshot)
+{
+    QMap<int, PveBackup> merged;
+    for (const Machine &machine : snapshot.machines) {
+        const PveBackups ofNode = machine.pveBackups.value.value_or(PveBackups());
+        for (const PveBackup &backup : ofNode)
+            mergeBackup(merged[backup.guest], backup);
+    }
+    QMap<int, GuestBackup> backups;
+    for (auto logged = merged.cbegin(); logged != merged.cend(); ++logged) {
+        GuestBackup backup;
+        if (isLater(logged->succeeded, logged->destroyed))
+            backup.succeeded = logged->succeeded;
+        if (isLater(logged->failed, logged->destroyed)
+            && isLater(logged->failed, logged->succeeded)) {
+            backup.failed = logged->failed;
+            backup.error = logged->error;
+        }
+        if (backup.succeeded.isValid() || backup.failed.isValid())
+            backups.insert(logged.key(), backup);
+    }
+    return backups;
+}
+
+Message backupAgeOf(const GuestBackup &backup, const QDateTime &now)
+{
+    if (!backup.succeeded.isValid())
+        return backup.failed.isValid() ? Message::tr("last attempt failed")
+                                       : Message::tr("unknown");
+    // Less than two minutes would be shown in seconds, which the polling interval cannot support.
+    const std::chrono::milliseconds age
+        = std::chrono::minutes(std::max<qint64>(backup.succeeded.secsTo(now) / 60, 2));
+    return backup.failed.isValid() ? Message::tr("%1 ago, last attempt failed", {age})
+                                   : Message::tr("%1 ago", {age});
+}
+} // namespace Core

@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/clustersnapshot.h"
+
+// The last vzdump backup of each guest, from the logs of all nodes. A guest without an entry may
+// still have a backup: one made by another tool, or on a node that is unreachable or was
+// reinstalled. Pure; any thread.
+namespace Core
+{
+struct GuestBackup {
+    QDateTime succeeded; // invalid: unknown
+    QDateTime failed; // invalid unless the last attempt failed
+    QString error; // of that attempt
+};
+
+QMap<int, GuestBackup> guestBackupsOf(const ClusterSnapshot &snapshot); // by guest
+
+// "14 h ago", "unknown", or "3 days ago, last attempt failed".
+Message backupAgeOf(const GuestBackup &backup, const QDateTime &now);
+} // namespace Core

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/finding.h"
+#include "core/model/guests.h"
+
+// Why the last start, stop or migration of a guest failed on Proxmox VE 4 to 9. Pure; any thread.
+namespace Core
+{
+enum class FailedOperation : quint8 { Start, Stop, Migration, Recovery };
+
+struct GuestFailure {
+    FailedOperation operation = FailedOperation::Start;
+    NodeName node; // that logged it
+    QDateTime at;
+    QString reason; // in Proxmox's words
+    QString upid; // empty: the reason is from the HA journal
+    QString haMessage; // the HA manager's last error about the guest; empty: none, or the reason
+};
+
+// By guest. A failure is listed until the guest has reached the requested state or the operation is
+// tried again, and for at most a day unless HA has given up on the guest.
+QMap<int, GuestFailure> guestFailuresOf(const QList<GuestView> &guests,
+                                        const ClusterSnapshot &snapshot, const QDateTime &now);
+Message summaryOf(const GuestFailure &failure); // "Start failed on pve1: ..."
+
+// One for each guest that HA has given up on for a known reason.
+QList<Finding> haFailureFindings(const ClusterSnapshot &snapshot);
+} // namespace Core
