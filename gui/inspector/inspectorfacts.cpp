@@ -7,6 +7,7 @@
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
 #include "gui/inspector/evidence.h"
+#include "gui/inspector/guestfacts.h"
 #include "gui/inspector/linkfacts.h"
 #include "gui/inspector/linkstatsfacts.h"
 #include "gui/inspector/otherresourcefacts.h"
@@ -107,77 +108,6 @@ InspectorFacts inspectMachine(const Core::Machine &machine, const ClusterView &v
     if (machine.quorum.error)
         facts.note = Core::rendered(machine.quorum.error->what);
     quote(facts, machine.quorum.evidence, source);
-    return facts;
-}
-
-// ---- a guest
-
-// clustat -x, crm_mon's XML, or the first column of qm list.
-bool speaksOf(const QString &line, const Core::GuestView &guest)
-{
-    return (guest.service && line.contains(guest.service->name.text() + u'"'))
-        || line.contains(QStringLiteral("<resource id=\"%1\"").arg(guest.name.text()))
-        || line.trimmed().startsWith(QStringLiteral("%1 ").arg(guest.id));
-}
-
-// The line that speaks of the guest: of the HA manager or of qm, unless something graver was told
-// in a line. The bare numbers of its process are a proof, but nothing to be read.
-Core::EvidenceRef lineAbout(const Core::GuestView &guest, const ClusterView &view,
-                            const ClusterSource &source)
-{
-    const Core::EvidenceRef first = guest.evidence.value(0);
-    if (first.firstLine > 0)
-        return first;
-    QList<Core::EvidenceRef> told = guest.evidence;
-    for (const Core::NodeName &host : guest.hosts + QList<Core::NodeName>{guest.home})
-        told << view.snapshot->machines.value(host).vms.evidence;
-    for (const Core::EvidenceRef &ref : std::as_const(told)) {
-        const QStringList lines = QString::fromUtf8(source.evidence(ref).output).split(u'\n');
-        for (int i = 0; i < lines.size(); ++i) {
-            if (speaksOf(lines[i], guest))
-                return {ref.machine, ref.probe, i + 1, i + 1};
-        }
-    }
-    return first;
-}
-
-InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &view,
-                            const ClusterSource &source)
-{
-    InspectorFacts facts;
-    facts.title = Core::longGuestName(guest.id, guest.name);
-    facts.badge = Words::guest(guest.state);
-    facts.tone = guestTone(guest);
-    facts.note = guestWord(guest);
-    if (const Core::GuestHome *home = awayOf(view, guest))
-        facts.note = InspectorText::tr("%1 since %2 (usual node: %3)")
-                         .arg(facts.note, Words::moment(home->since), home->node.text());
-    add(facts, InspectorText::tr("Usual node"),
-        view.homes.value(guest.id, {guest.home, {}, {}}).node.text());
-    if (guest.service) {
-        add(facts, InspectorText::tr("HA service"), guest.service->name.text());
-        add(facts,
-            InspectorText::tr("%1 reports").arg(Core::kindOf(*view.snapshot).words().haManager),
-            Core::word(*guest.service));
-        add(facts, InspectorText::tr("Owner"),
-            guest.service->owner.value_or(Core::NodeName()).text());
-        add(facts, InspectorText::tr("Last owner"),
-            guest.service->lastOwner.value_or(Core::NodeName()).text());
-        if (guest.service->since)
-            add(facts, InspectorText::tr("Since"), Words::clock(*guest.service->since));
-        add(facts, InspectorText::tr("Frozen"),
-            guest.service->frozen ? InspectorText::tr("yes") : InspectorText::tr("no"));
-    } else {
-        const Core::ClusterWords kind = Core::kindOf(*view.snapshot).words();
-        add(facts, InspectorText::tr("HA service"),
-            guest.highlyAvailable ? InspectorText::tr("in %1, not reported by %2")
-                                        .arg(kind.configuration, kind.haManager)
-                                  : InspectorText::tr("not managed"));
-        add(facts, InspectorText::tr("Start at boot"),
-            guest.startsAtBoot ? InspectorText::tr("yes") : InspectorText::tr("no"));
-    }
-    if (const Core::EvidenceRef line = lineAbout(guest, view, source); !line.machine.isEmpty())
-        quote(facts, line, source);
     return facts;
 }
 
@@ -369,8 +299,9 @@ InspectorFacts inspect(const Subject &subject, const ClusterView &view, const Cl
         break;
     }
     case SubjectKind::Guest:
-        if (const Core::GuestView *guest = guestOf(view, subject.id.toInt()))
-            return inspectGuest(*guest, view, source);
+        if (const std::optional<InspectorFacts> facts
+            = guestFacts(subject.id.toInt(), view, source))
+            return *facts;
         if (const auto other = Core::otherResourceOf(subject.id.toInt(), *view.snapshot))
             return otherResourceFacts(*other);
         break;

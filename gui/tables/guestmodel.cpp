@@ -2,30 +2,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/tables/guestmodel.h"
 
+#include "core/stack/pve/clustertasks.h"
+#include "core/stack/pve/guestbackups.h"
+#include "core/stack/pve/guestfailures.h"
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
+#include "gui/inspector/guestfacts.h"
 #include "gui/inspector/otherresourcefacts.h"
-
-#include <QHash>
 
 namespace Gui
 {
 namespace
 {
-QHash<int, Core::Bytes> memoryByGuest(const ClusterView &view)
-{
-    QHash<int, Core::Bytes> sizes;
-    for (const Core::Machine &machine : view.snapshot->machines) {
-        if (!machine.vms.value)
-            continue;
-        for (const Core::Vm &vm : *machine.vms.value) {
-            if (vm.memory.value > 0 && !sizes.contains(vm.id))
-                sizes.insert(vm.id, vm.memory);
-        }
-    }
-    return sizes;
-}
-
 Cell memoryCell(Core::Bytes size)
 {
     if (size.value == 0)
@@ -51,12 +39,36 @@ Cell haSinceCell(const Core::GuestView &guest, const QDate &today)
     return {.text = at.toLocalTime().date() == today ? Words::clock(at) : Words::moment(at),
             .order = at.toMSecsSinceEpoch()};
 }
+
+Cell guestStateCell(const Core::GuestView &guest, const QMap<int, Core::GuestFailure> &failures)
+{
+    if (guest.isTemplate)
+        return plainCell(GuestModel::tr("template"));
+    Cell cell{.text = guestWord(guest), .tone = guestTone(guest), .sign = true};
+    if (const auto failure = failures.constFind(guest.id); failure != failures.cend()) {
+        cell.text = Words::joined({cell.text, Core::rendered(Core::summaryOf(*failure))});
+        cell.tone = cell.tone == Tone::Bad ? Tone::Bad : Tone::Warning;
+    }
+    return cell;
+}
+
+// Sorts by age, with the unknown ones after the oldest.
+Cell backupCell(const Core::GuestBackup &backup, const QDateTime &now)
+{
+    const bool failed = backup.failed.isValid();
+    const QString age = Core::rendered(Core::backupAgeOf(backup, now));
+    return {.text = failed ? age + u'\n' + backup.error : age,
+            .tone = failed ? Tone::Warning : Tone::Neutral,
+            .sign = failed,
+            .order = backup.succeeded.isValid() ? -backup.succeeded.toSecsSinceEpoch() : 0LL};
+}
 } // namespace
 
 QStringList GuestModel::headings() const
 {
-    return {tr("ID"),       tr("Name"),           tr("State"), tr("Usual node"),
-            tr("HA state"), tr("Last HA change"), tr("Memory")};
+    return {tr("ID"),         tr("Name"),     tr("State"),
+            tr("Usual node"), tr("HA state"), tr("Last HA change"),
+            tr("Memory"),     tr("Type"),     tr("Last backup")};
 }
 
 QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int role) const
@@ -64,27 +76,38 @@ QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int ro
     if (section == UsualNode && orientation == Qt::Horizontal && role == Qt::ToolTipRole)
         return tr("The node where the guest was first detected, or the last node where it ran for "
                   "a full week");
+    if (section == Backup && orientation == Qt::Horizontal && role == Qt::ToolTipRole)
+        return tr(
+            "From the vzdump logs of the nodes. Unknown does not mean that there is no backup");
     return RowModel::headerData(section, orientation, role);
 }
 
 void GuestModel::show(const ClusterView &view, const ClusterSource &source)
 {
-    const QHash<int, Core::Bytes> memory = memoryByGuest(view);
-    const QDate today = source.now().toLocalTime().date();
+    const Core::ClusterSnapshot &snapshot = *view.snapshot;
+    // The HA manager of Proxmox VE 4 to 9 does not report when a service changed.
+    setUnusedColumns(Core::isProxmoxVe4OrLater(snapshot) ? QList<int>{HaSince}
+                                                         : QList<int>{Type, Backup});
+    const QDateTime now = source.now();
+    const QDate today = now.toLocalTime().date();
+    const auto failures = Core::guestFailuresOf(view.guests, snapshot, now);
+    const auto backups = Core::guestBackupsOf(snapshot);
     QList<Row> rows;
-    for (const Core::GuestView &guest : view.guests) {
+    for (const Core::GuestView &guest : view.guests + Core::templatesOf(snapshot)) {
         rows << Row{
             QString::number(guest.id),
             guestSubject(guest.id),
             {{Core::shortGuestName(guest.id, guest.name), Tone::Neutral, false, true, guest.id},
              plainCell(guest.name.text()),
-             {guestWord(guest), guestTone(guest), true, false, {}},
+             guestStateCell(guest, failures),
              plainCell(view.homes.value(guest.id, {guest.home, {}, {}}).node.text()),
-             plainCell(haText(guest)),
+             plainCell(guest.isTemplate ? QString() : haText(guest)),
              haSinceCell(guest, today),
-             memoryCell(memory.value(guest.id))}};
+             memoryCell(guest.memory.value_or(Core::Bytes())),
+             plainCell(guestTypeWord(guest)),
+             backupCell(backups.value(guest.id), now)}};
     }
-    for (const Core::OtherResource &other : Core::otherResources(*view.snapshot)) {
+    for (const Core::OtherResource &other : Core::otherResources(snapshot)) {
         const InspectorFacts facts = otherResourceFacts(other);
         rows << Row{QString::number(other.number),
                     guestSubject(other.number),
@@ -94,7 +117,9 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
                      {},
                      {},
                      {},
-                     memoryCell({})}};
+                     memoryCell({}),
+                     {},
+                     {}}};
     }
     setRows(rows);
 }

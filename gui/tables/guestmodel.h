@@ -6,12 +6,12 @@
 
 namespace Gui
 {
-// One row per guest, then one per Pacemaker group, clone and fence device.
+// One row per guest, then one per template, Pacemaker group, clone and fence device.
 class GuestModel : public RowModel
 {
     Q_OBJECT
 public:
-    enum Column { Id, Name, State, UsualNode, Ha, HaSince, Memory };
+    enum Column { Id, Name, State, UsualNode, Ha, HaSince, Memory, Type, Backup };
 
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;

@@ -22,6 +22,7 @@
 #include "gui/tour/touractions.h"
 #include "gui/window/commandpalette.h"
 #include "gui/window/helpdialog.h"
+#include "gui/window/panel.h"
 
 #include <QDir>
 #include <QTimer>
@@ -138,8 +139,10 @@ void Tour::planWindow()
     addWindow(QStringLiteral("welcome"), [this] { m_window.setCurrentCluster({}); });
     if (m_cluster.isEmpty())
         return;
-    for (const QString &panel : MainWindow::panelIds()) {
-        addWindow(panel, [this, panel] {
+    for (const Panel &page : Panel::all()) {
+        if (page.needsProxmoxVe) // the training cluster runs Proxmox VE 3
+            continue;
+        addWindow(page.id, [this, panel = page.id] {
             m_window.setCurrentCluster(m_cluster);
             m_window.topology().setTree(false);
             m_window.showPanel(panel);

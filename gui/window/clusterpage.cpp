@@ -19,6 +19,8 @@
 #include "gui/replication/replicationpanel.h"
 #include "gui/setup/setuppage.h"
 #include "gui/tables/eventmodel.h"
+#include "gui/tables/hapage.h"
+#include "gui/tables/taskspage.h"
 #include "gui/timeline/replaybar.h"
 #include "gui/timeline/timeline.h"
 #include "gui/topology/topologypanel.h"
@@ -64,7 +66,8 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_exercises(new ExercisePanel(theme, this)), m_failover(new FailoverPage(theme, this)),
       m_failoverControl(
           new FailoverControl(*m_failover, m_picture, center, m_journal->model(), this)),
-      m_setup(new SetupPage(theme, this)), m_incidents(new IncidentsPage(theme, this))
+      m_setup(new SetupPage(theme, this)), m_incidents(new IncidentsPage(theme, this)),
+      m_ha(new HaPage(theme, selection, this)), m_tasks(new TasksPage(theme, this))
 {
     setLayout(inColumn(
         {m_replayBar, {inColumn({m_banner, {m_pageRow, 1}}, 10, {12, 12, 12, 12}), 1}}, 0));
@@ -93,6 +96,8 @@ void ClusterPage::addPages()
     m_pages->add(QStringLiteral("failover"), m_failover, m_failover);
     m_pages->add(QStringLiteral("replication"), m_replication, m_replication);
     m_pages->add(QStringLiteral("incidents"), m_incidents, m_incidents);
+    m_pages->add(QStringLiteral("ha"), pageCard(inColumn({m_ha})), m_ha);
+    m_pages->add(QStringLiteral("tasks"), pageCard(inColumn({m_tasks})), m_tasks);
     for (const Panel &panel : Panel::all()) {
         if (panel.table.rows)
             addTable(panel);
@@ -204,6 +209,8 @@ void ClusterPage::refresh()
         table->rows().show(cluster->view, *cluster->source);
     m_replication->show(cluster->view, *cluster->source, &cluster->log,
                         cluster->source->monitor().incidents().records());
+    m_ha->show(cluster->view, *cluster->source);
+    m_tasks->show(cluster->view, *cluster->source);
     m_timeline->show(&cluster->lanes, cluster->source->now());
     if (m_clusters.isTraining())
         m_exercises->show(cluster->view);
@@ -240,7 +247,8 @@ void ClusterPage::refreshAges()
     cluster->monitor.refreshAges();
     showVerdicts();
     m_picture.show(cluster->view, *cluster->source);
-    for (const QString &id : {QStringLiteral("nodes"), QStringLiteral("power")}) {
+    for (const QString &id :
+         {QStringLiteral("guests"), QStringLiteral("nodes"), QStringLiteral("power")}) {
         if (m_tables[id]->isVisible())
             m_tables[id]->rows().show(cluster->view, *cluster->source);
     }
@@ -285,6 +293,12 @@ void ClusterPage::showIncident(const QString &id)
 {
     m_pages->showPage(QStringLiteral("incidents"));
     m_incidents->select(id);
+}
+
+void ClusterPage::showTask(const QString &upid)
+{
+    m_pages->showPage(QStringLiteral("tasks"));
+    m_tasks->selectTask(upid);
 }
 
 void ClusterPage::showEvent(QShowEvent *event)

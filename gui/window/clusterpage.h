@@ -18,6 +18,7 @@ class EventModel;
 class ExercisePanel;
 class FailoverControl;
 class FailoverPage;
+class HaPage;
 class HealthBanner;
 class IncidentsPage;
 class Inspector;
@@ -28,6 +29,7 @@ class ReplayBar;
 class ReplicationPanel;
 class SetupPage;
 class TablePanel;
+class TasksPage;
 class Theme;
 class Timeline;
 class TopologyPanel;
@@ -61,6 +63,7 @@ public:
     FailoverPage &failover() const { return *m_failover; }
     IncidentsPage &incidents() const { return *m_incidents; }
     void showIncident(const QString &id); // on its page
+    void showTask(const QString &upid); // on its page, with its log
     SetupPage &setup() const { return *m_setup; }
     Trial &trial() const;
 
@@ -111,6 +114,8 @@ private:
     FailoverControl *m_failoverControl;
     SetupPage *m_setup;
     IncidentsPage *m_incidents;
+    HaPage *m_ha;
+    TasksPage *m_tasks;
     QTimer m_second;
     QTimer m_awaitRelease;
 };

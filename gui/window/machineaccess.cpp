@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/machineaccess.h"
 
+#include "core/access/containerconsole.h"
 #include "core/access/serialconsole.h"
 #include "core/access/webpages.h"
 #include "core/base/whendone.h"
 #include "core/diagnostics/filenames.h"
 #include "core/diagnostics/machinetools.h"
 #include "core/model/freshfacts.h"
+#include "core/stack/pve/clustertasks.h"
+#include "core/stack/pve/guestfailures.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/base/openbox.h"
 #include "gui/machines/bmcview.h"
@@ -104,7 +107,7 @@ QList<ToolOffer> MachineAccess::offersFor(const Subject &subject)
         return offers;
     for (ToolOffer &offer : offers) // in a guest's menu, these have to name their node
         offer.shortTitle.clear();
-    return consolesOf(*guest) + offers;
+    return consolesOf(*guest) + failedTaskOf(*guest) + offers;
 }
 
 QList<ToolOffer> MachineAccess::allOffers()
@@ -118,6 +121,20 @@ QList<ToolOffer> MachineAccess::allOffers()
     for (const Core::GuestView &guest : cluster->view.guests)
         offers += consolesOf(guest);
     return offers;
+}
+
+QList<ToolOffer> MachineAccess::failedTaskOf(const Core::GuestView &guest)
+{
+    const OpenCluster &cluster = *m_clusters.current();
+    const QString upid
+        = Core::guestFailuresOf({guest}, *cluster.view.snapshot, cluster.source->now())
+              .value(guest.id)
+              .upid;
+    if (upid.isEmpty())
+        return {};
+    return {{Core::Message::tr("Log of the failed task"), {}, [this, upid] {
+                 emit taskRequested(upid);
+             }}};
 }
 
 // A machine that does not answer us may answer a person who tries in another way.
@@ -256,6 +273,10 @@ void MachineAccess::showBmc(const Core::NodeName &node)
 
 void MachineAccess::showConsole(int guest, const Core::NodeName &host)
 {
+    const OpenCluster *cluster = m_clusters.current();
+    if (cluster && Core::isProxmoxVe4OrLater(*cluster->view.snapshot)
+        && Core::isContainer(guest, *cluster->view.snapshot))
+        return showContainerConsole(guest, host);
     const auto same = [&](const ConsoleView &open) {
         return !open.isOver() && open.guest() == guest && open.host() == host;
     };
@@ -265,6 +286,19 @@ void MachineAccess::showConsole(int guest, const Core::NodeName &host)
     keep(view);
     view->show();
     view->start(viewerProgram());
+}
+
+void MachineAccess::showContainerConsole(int container, const Core::NodeName &host)
+{
+    if (!tools())
+        return;
+    const QString line
+        = Core::containerConsoleLine(container, tr("Press Enter to close this terminal."));
+    const auto opened = tools()->terminal(host, line).and_then([](const QStringList &arguments) {
+        return openTerminal(arguments);
+    });
+    if (!opened)
+        tell(tr("Console"), opened.error());
 }
 
 void MachineAccess::showSerialConsole(const Core::NodeName &asker, const Core::FenceDevice &bmc)

@@ -28,11 +28,15 @@ public:
     void saveBundle(); // for whoever helps from afar; asks where to
     void close(const QString &cluster); // what is open, at once: its connections go next
 
+signals:
+    void taskRequested(const QString &upid);
+
 private:
     QString whyNot(const Core::NodeName &machine) const; // it cannot be asked; empty: it can
     QString whyNoShell(const QString &whyNot) const; // the same where somebody could type
     QList<ToolOffer> waysTo(const Core::Machine &machine);
     QList<ToolOffer> consolesOf(const Core::GuestView &guest);
+    QList<ToolOffer> failedTaskOf(const Core::GuestView &guest);
     QList<ToolOffer> serialConsolesOf(const Core::NodeName &node, const QString &whyNot);
 
     Core::MachineTools *tools() const; // null: nothing can be asked
@@ -41,6 +45,7 @@ private:
     void showLog(const Core::NodeName &machine, Core::NodeLog log);
     void showBmc(const Core::NodeName &node);
     void showConsole(int guest, const Core::NodeName &host);
+    void showContainerConsole(int container, const Core::NodeName &host);
     void showSerialConsole(const Core::NodeName &asker, const Core::FenceDevice &bmc);
     void showTerminal(const Core::NodeName &machine);
     void copyTerminalLine(const Core::NodeName &machine);

@@ -104,6 +104,7 @@ void MainWindow::connectParts()
     connect(&m_page->banner(), &HealthBanner::remedyWanted, m_menus, &ActionMenus::askRemedy);
     connect(this, &MainWindow::currentClusterChanged, m_center, &ActionCenter::setCurrentCluster);
     connect(this, &MainWindow::currentClusterChanged, m_menus, &ActionMenus::closeSplitBrain);
+    connect(m_machines, &MachineAccess::taskRequested, m_page, &ClusterPage::showTask);
     connect(m_sidebar, &Sidebar::clusterChosen, this, &MainWindow::setCurrentCluster);
     connect(m_sidebar, &Sidebar::panelChosen, this, &MainWindow::showPanel);
     connect(m_actions, &WindowActions::refused, m_whyNotice, &WhyNotice::tell);
@@ -261,7 +262,7 @@ void MainWindow::refreshSidebar()
     for (const Panel &panel : cluster ? Panel::all() : QList<Panel>()) {
         const PanelBadge badge = panel.badge ? panel.badge(*cluster) : PanelBadge();
         if ((!panel.isTraining() || m_clusters.isTraining())
-            && (!panel.isSetup() || cluster->setup()))
+            && (!panel.isSetup() || cluster->setup()) && panel.appliesTo(cluster->view))
             panels << SidebarEntry{.id = panel.id,
                                    .text = panel.titleOn(cluster->view),
                                    .icon = QString::fromLatin1(panel.icon),

@@ -4,6 +4,7 @@
 
 #include "core/model/resourceterms.h"
 #include "core/monitor/incidentstore.h"
+#include "core/stack/pve/clustertasks.h"
 #include "gui/base/clusterview.h"
 #include "gui/base/words.h"
 #include "gui/incidents/incidentreminder.h"
@@ -70,6 +71,7 @@ PanelBadge setupBadge(const OpenCluster &cluster)
 
 struct PanelList {
     static QList<Panel> clusterPages();
+    static QList<Panel> proxmoxPages();
     static QList<Panel> toolPages();
     Q_DECLARE_TR_FUNCTIONS(Gui::Panel)
 };
@@ -121,6 +123,25 @@ QList<Panel> PanelList::clusterPages()
          .table = {made<PowerModel>,
                    QT_TR_NOOP("No BMC has been checked.\nBMC addresses come from the fencing "
                               "configuration. To add one yourself, edit the cluster.")}},
+    };
+}
+
+QList<Panel> PanelList::proxmoxPages()
+{
+    return {
+        {.id = QStringLiteral("ha"),
+         .title = QT_TR_NOOP("High availability"),
+         .inMenu = QT_TR_NOOP("High availabilit&y"),
+         .keys = "Ctrl+Shift+A",
+         .icon = "ha",
+         .inspects = true,
+         .needsProxmoxVe = true},
+        {.id = QStringLiteral("tasks"),
+         .title = QT_TR_NOOP("Tasks"),
+         .inMenu = QT_TR_NOOP("Tas&ks"),
+         .keys = "Ctrl+Shift+K",
+         .icon = "console",
+         .needsProxmoxVe = true},
     };
 }
 
@@ -185,9 +206,15 @@ QString Panel::titleOn(const ClusterView &view) const
     return id == u"guests" && Core::usesResourceTerms(*view.snapshot) ? tr("Resources") : tr(title);
 }
 
+bool Panel::appliesTo(const ClusterView &view) const
+{
+    return !needsProxmoxVe || Core::isProxmoxVe4OrLater(*view.snapshot);
+}
+
 const QList<Panel> &Panel::all()
 {
-    static const QList<Panel> panels = PanelList::clusterPages() + PanelList::toolPages();
+    static const QList<Panel> panels
+        = PanelList::clusterPages() + PanelList::proxmoxPages() + PanelList::toolPages();
     return panels;
 }
 

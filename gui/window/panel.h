@@ -33,8 +33,10 @@ struct Panel {
     bool inspects = false; // the inspector appears beside it while something is selected
     PanelBadge (*badge)(const OpenCluster &) = nullptr;
     PanelTable table = {};
+    bool needsProxmoxVe = false; // 4 to 9
 
     QString titleOn(const ClusterView &view) const; // translated, in the words of the stack
+    bool appliesTo(const ClusterView &view) const; // to its type of cluster
     bool isTraining() const { return id == u"training"; } // only on the training cluster
     bool isSetup() const { return id == u"setup"; } // only where OpenCluster::setup() applies
 

@@ -194,9 +194,12 @@ void WindowCommands::updateReasons() const
 {
     const OpenCluster *cluster = m_window.clusters().current();
     const QString noCluster = cluster ? QString() : OpenClusters::whyNone();
-    for (const Panel &panel : Panel::all())
-        m_actions.setReason(actionOfPanel(panel.id),
-                            panel.isTraining() ? whyNoExercise() : noCluster);
+    for (const Panel &panel : Panel::all()) {
+        QString reason = panel.isTraining() ? whyNoExercise() : noCluster;
+        if (cluster && !panel.appliesTo(cluster->view))
+            reason = tr("This page requires Proxmox VE 4 to 9.");
+        m_actions.setReason(actionOfPanel(panel.id), reason);
+    }
     for (const ActionId id : {ActionId::CloseCluster, ActionId::ResetPanels, ActionId::WhatIf})
         m_actions.setReason(id, noCluster);
     const bool onOverview = m_window.currentPanel() == PageStack::overviewId;

@@ -12,6 +12,7 @@
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
+#include "tests/gui/pveworkdaysource.h"
 #include "tests/gui/resyncsource.h"
 #include "tests/incidentsample.h"
 #include "tests/setupsample.h"
@@ -105,7 +106,8 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     save(window.topology(), folder, QStringLiteral("topology"));
     window.resize(narrow);
     for (const QString &panel : Gui::MainWindow::panelIds().mid(1)) {
-        if (panel == u"replication" || panel == u"setup" || panel == u"incidents")
+        if (panel == u"replication" || panel == u"setup" || panel == u"incidents" || panel == u"ha"
+            || panel == u"tasks")
             continue; // see the functions below
         if (panel == QStringLiteral("failover")) // the other samples leave requirements unchecked
             source.publish(Sample::proven());
@@ -160,6 +162,19 @@ void paintIncidentsPage(Gui::Theme &theme, const QDir &folder)
     save(*window.page().pages().page(panel), folder, panel);
 }
 
+void paintProxmoxPages(Gui::Theme &theme, const QDir &folder)
+{
+    PveWorkdaySource source;
+    Gui::MainWindow window(theme);
+    window.addCluster(QStringLiteral("duo"), source);
+    window.resize(narrow);
+    window.show();
+    window.showPanel(QStringLiteral("ha"));
+    save(*window.page().pages().page(QStringLiteral("ha")), folder, QStringLiteral("ha"));
+    window.page().showTask(QString::fromUtf8(Testing::PveWorkday::failedMigration().upid()));
+    save(*window.page().pages().page(QStringLiteral("tasks")), folder, QStringLiteral("tasks"));
+}
+
 // node2 was fenced, and its guest without HA is down.
 void paintIncident(Gui::Theme &theme, const QDir &folder)
 {
@@ -184,6 +199,7 @@ void paintManual(Gui::Theme &theme, const QDir &folder)
     paintResync(theme, folder);
     paintSetup(theme, folder);
     paintPanels(theme, folder);
+    paintProxmoxPages(theme, folder);
     SampleCluster::Source split(SampleCluster::provenSplit());
     Gui::SplitBrainDialog dialog(theme, split);
     dialog.show();

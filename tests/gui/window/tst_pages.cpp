@@ -4,6 +4,7 @@
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
+#include "tests/gui/pveworkdaysource.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
@@ -92,7 +93,12 @@ private slots:
     void aPageFillsTheAreaAndTakesTheFocus()
     {
         QFETCH(const QString, id);
+        PveWorkdaySource proxmox;
         Laptop laptop;
+        if (id == u"ha"_s || id == u"tasks"_s) {
+            laptop.window.addCluster(u"duo"_s, proxmox);
+            laptop.window.setCurrentCluster(u"duo"_s);
+        }
         laptop.window.setFocus();
         laptop.trigger(actionOfPanel(id));
         QTRY_COMPARE(laptop.page(id).size(), laptop.window.page().pages().size());

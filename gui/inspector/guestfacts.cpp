@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/inspector/guestfacts.h"
+
+#include "core/model/clusterkind.h"
+#include "core/stack/pve/clustertasks.h"
+#include "core/stack/pve/guestbackups.h"
+#include "core/stack/pve/guestfailures.h"
+#include "gui/base/words.h"
+#include "gui/inspector/cardfacts.h"
+#include "gui/inspector/evidence.h"
+
+#include <QCoreApplication>
+
+namespace Gui
+{
+namespace
+{
+struct GuestText {
+    Q_DECLARE_TR_FUNCTIONS(Gui::Inspector)
+};
+
+// clustat -x, crm_mon's XML, or the first column of qm list.
+bool speaksOf(const QString &line, const Core::GuestView &guest)
+{
+    return (guest.service && line.contains(guest.service->name.text() + u'"'))
+        || line.contains(QStringLiteral("<resource id=\"%1\"").arg(guest.name.text()))
+        || line.trimmed().startsWith(QStringLiteral("%1 ").arg(guest.id));
+}
+
+// The line that speaks of the guest: of the HA manager or of qm, unless something graver was told
+// in a line. The bare numbers of its process are a proof, but nothing to be read.
+Core::EvidenceRef lineAbout(const Core::GuestView &guest, const ClusterView &view,
+                            const ClusterSource &source)
+{
+    const Core::EvidenceRef first = guest.evidence.value(0);
+    if (first.firstLine > 0)
+        return first;
+    QList<Core::EvidenceRef> told = guest.evidence;
+    for (const Core::NodeName &host : guest.hosts + QList<Core::NodeName>{guest.home})
+        told << view.snapshot->machines.value(host).vms.evidence;
+    for (const Core::EvidenceRef &ref : std::as_const(told)) {
+        const QStringList lines = QString::fromUtf8(source.evidence(ref).output).split(u'\n');
+        for (int i = 0; i < lines.size(); ++i) {
+            if (speaksOf(lines[i], guest))
+                return {ref.machine, ref.probe, i + 1, i + 1};
+        }
+    }
+    return first;
+}
+
+QList<Fact> guestFailureFacts(const Core::GuestView &guest, const ClusterView &view,
+                              const QDateTime &now)
+{
+    const auto failures = Core::guestFailuresOf({guest}, *view.snapshot, now);
+    if (failures.isEmpty())
+        return {};
+    const Core::GuestFailure &failure = failures.first();
+    return {{GuestText::tr("Failure"), Core::rendered(Core::summaryOf(failure)), Tone::Warning},
+            {GuestText::tr("Failed at"), Words::moment(failure.at)},
+            {GuestText::tr("HA journal"), failure.haMessage}};
+}
+
+QList<Fact> guestServiceFacts(const Core::GuestView &guest, const ClusterView &view)
+{
+    const Core::ClusterWords &kind = Core::kindOf(*view.snapshot).words();
+    const auto yesOrNo = [](bool yes) { return yes ? GuestText::tr("yes") : GuestText::tr("no"); };
+    if (!guest.service)
+        return {{GuestText::tr("HA service"),
+                 guest.highlyAvailable ? GuestText::tr("in %1, not reported by %2")
+                                             .arg(kind.configuration, kind.haManager)
+                                       : GuestText::tr("not managed")},
+                {GuestText::tr("Start at boot"), yesOrNo(guest.startsAtBoot)}};
+    const Core::HaService &service = *guest.service;
+    return {{GuestText::tr("HA service"), service.name.text()},
+            {GuestText::tr("%1 reports").arg(kind.haManager), Core::word(service)},
+            {GuestText::tr("Owner"), service.owner.value_or(Core::NodeName()).text()},
+            {GuestText::tr("Last owner"), service.lastOwner.value_or(Core::NodeName()).text()},
+            {GuestText::tr("Since"), service.since ? Words::clock(*service.since) : QString()},
+            {GuestText::tr("Frozen"), yesOrNo(service.frozen)}};
+}
+
+QList<Fact> proxmoxGuestFacts(const Core::GuestView &guest, const ClusterView &view)
+{
+    if (!Core::isProxmoxVe4OrLater(*view.snapshot))
+        return {};
+    const Core::GuestBackup backup = Core::guestBackupsOf(*view.snapshot).value(guest.id);
+    QList<Fact> facts{
+        {GuestText::tr("Type"), guestTypeWord(guest)},
+        {GuestText::tr("Memory"), guest.memory ? Core::sizeText(*guest.memory) : QString()},
+        {GuestText::tr("Last backup"),
+         backup.succeeded.isValid() ? Words::moment(backup.succeeded)
+                                    : GuestText::tr("unknown: none in the nodes’ logs")}};
+    if (backup.failed.isValid())
+        facts << Fact{GuestText::tr("Failed backup"),
+                      Words::joined({Words::moment(backup.failed), backup.error}), Tone::Warning};
+    return facts;
+}
+
+InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &view,
+                            const ClusterSource &source)
+{
+    InspectorFacts facts;
+    facts.title = Core::longGuestName(guest.id, guest.name);
+    facts.badge = Words::guest(guest.state);
+    facts.tone = guestTone(guest);
+    facts.note = guestWord(guest);
+    if (const Core::GuestHome *home = awayOf(view, guest))
+        facts.note = GuestText::tr("%1 since %2 (usual node: %3)")
+                         .arg(facts.note, Words::moment(home->since), home->node.text());
+    facts.facts << guestFailureFacts(guest, view, source.now())
+                << Fact{GuestText::tr("Usual node"),
+                        view.homes.value(guest.id, {guest.home, {}, {}}).node.text()}
+                << guestServiceFacts(guest, view) << proxmoxGuestFacts(guest, view);
+    if (const Core::EvidenceRef line = lineAbout(guest, view, source); !line.machine.isEmpty()) {
+        facts.quoted = quotedLines(line, source);
+        facts.source = sourceLine(line, source);
+    }
+    return facts;
+}
+
+InspectorFacts inspectTemplate(const Core::GuestView &guest, const ClusterView &view)
+{
+    InspectorFacts facts;
+    facts.title = Core::longGuestName(guest.id, guest.name);
+    facts.badge = GuestText::tr("template");
+    facts.tone = Tone::Neutral;
+    facts.note = GuestText::tr("A template can be cloned, but not started.");
+    facts.facts << Fact{GuestText::tr("Node"), guest.home.text()} << proxmoxGuestFacts(guest, view);
+    return facts;
+}
+} // namespace
+
+std::optional<InspectorFacts> guestFacts(int id, const ClusterView &view,
+                                         const ClusterSource &source)
+{
+    std::optional<InspectorFacts> facts;
+    if (const Core::GuestView *guest = guestOf(view, id))
+        facts = inspectGuest(*guest, view, source);
+    for (const Core::GuestView &guest : Core::templatesOf(*view.snapshot)) {
+        if (guest.id == id)
+            facts = inspectTemplate(guest, view);
+    }
+    if (facts)
+        facts->facts.removeIf([](const Fact &fact) { return fact.value.isEmpty(); });
+    return facts;
+}
+
+QString guestTypeWord(const Core::GuestView &guest)
+{
+    return guest.isContainer ? GuestText::tr("Container") : GuestText::tr("VM");
+}
+} // namespace Gui

@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/base/tablepanel.h"
+#include "gui/base/theme.h"
+#include "gui/inspector/inspectorfacts.h"
+#include "gui/tables/guestmodel.h"
+#include "gui/window/mainwindow.h"
+#include "tests/gui/pveworkdaysource.h"
+#include "tests/testmain.h"
+
+#include <QCheckBox>
+#include <QLabel>
+#include <QMenu>
+#include <QPlainTextEdit>
+#include <QScrollBar>
+
+using namespace Gui;
+using namespace Qt::StringLiterals;
+using Testing::PveWorkday;
+
+namespace
+{
+struct ProxmoxDesk {
+    explicit ProxmoxDesk(const QString &page, const PveWorkday &day = {})
+        : source(day), window(theme)
+    {
+        window.addCluster(u"duo"_s, source);
+        window.resize(1280, 800);
+        window.show();
+        window.showPanel(page);
+    }
+    QWidget &page() const { return *window.page().pages().page(window.currentPanel()); }
+    TablePanel &table(int index = 0) const
+    {
+        return *page().findChildren<TablePanel *>().at(index);
+    }
+    QString label(const QString &name) const { return page().findChild<QLabel *>(name)->text(); }
+    QString log() const { return page().findChild<QPlainTextEdit *>(u"taskLog"_s)->toPlainText(); }
+
+    Theme theme;
+    PveWorkdaySource source;
+    MainWindow window;
+};
+} // namespace
+
+// The Guests, High availability and Tasks pages on Proxmox VE 4 to 9.
+class TstProxmoxPages : public QObject
+{
+    Q_OBJECT
+private slots:
+    void guestsShowTypeFailureAndBackup()
+    {
+        const ProxmoxDesk desk(u"guests"_s);
+        const QStringList lines = desk.table().asText().split(u'\n');
+        QCOMPARE(lines.size(), 5);
+        QCOMPARE(lines[0], u"ID\tName\tState\tUsual node\tHA state\tMemory\tType\tLast backup"_s);
+        QVERIFY(lines[1].endsWith(u"VM\t20 h ago"));
+        QVERIFY(lines[2].contains(u"Start failed on pve2: zfs error"));
+        QVERIFY(lines[3].startsWith(u"200\tdns\trunning on pve1"));
+        QVERIFY(lines[3].contains(u"512 MiB\tContainer"));
+        QVERIFY(lines[4].startsWith(u"900\tdebian-13\ttemplate"));
+    }
+
+    void twoHundredGuestsFitALaptopScreen()
+    {
+        PveWorkday day;
+        for (int id = 300; id < 496; ++id) {
+            const QByteArray number = QByteArray::number(id);
+            day.moreGuests += ",\"" + number + "\":{\"node\":\"pve1\",\"type\":\"qemu\"}";
+            day.pair.storage += "nodes/pve1/qemu-server/" + number + ".conf:name: worker\n";
+        }
+        const ProxmoxDesk desk(u"guests"_s, day);
+        QCOMPARE(desk.table().rows().rowCount(), 200);
+        QCoreApplication::processEvents();
+        QTRY_COMPARE(desk.table().horizontalScrollBar()->maximum(), 0);
+    }
+
+    void theInspectorGivesTheReasonAndKnowsTemplates()
+    {
+        PveWorkdaySource source;
+        const ClusterView view = viewOf(source.snapshot());
+        const InspectorFacts failed = inspect(guestSubject(101), view, source);
+        QVERIFY(failed.facts.at(0).value.contains(u"dataset does not exist"));
+        QVERIFY(failed.facts.at(2).value.startsWith(u"recovery policy for service vm:101"));
+        QCOMPARE(inspect(guestSubject(900), view, source).badge, u"template"_s);
+    }
+
+    void aLogIsReadOnlyForTheSelectedTask()
+    {
+        const ProxmoxDesk desk(u"tasks"_s);
+        QCOMPARE(desk.table().rows().rowCount(), 6);
+        desk.page().findChild<QCheckBox *>(u"failedTasksOnly"_s)->click();
+        QCOMPARE(desk.table().rows().rowCount(), 2);
+        desk.table().selectSource(0);
+        desk.table().selectSource(1);
+        QTRY_VERIFY(desk.log().endsWith(u"TASK ERROR: migration problems"));
+        const QString upid = QString::fromUtf8(PveWorkday::failedMigration().upid());
+        QVERIFY(desk.source.tools.taskLogs == QList{std::pair(Testing::pve1, upid)});
+    }
+
+    void aLogThatCannotBeReadSaysWhy()
+    {
+        ProxmoxDesk desk(u"tasks"_s);
+        desk.source.tools.taskLogAnswer = Core::failure(
+            Core::ErrorKind::CommandFailed, Core::message("%1", {u"No log"_s}), u"No such file"_s);
+        desk.table().selectSource(1);
+        QTRY_COMPARE(desk.label(u"taskLogHeading"_s), u"No log\nNo such file"_s);
+    }
+
+    void anUnreachableNodeIsNamedAboveTheTasks()
+    {
+        PveWorkday day;
+        day.pair.dead = Testing::pve2;
+        const ProxmoxDesk desk(u"tasks"_s, day);
+        QVERIFY(desk.label(u"taskListGaps"_s).startsWith(u"pve2 is unreachable"));
+    }
+
+    void aGuestsMenuOpensTheLogOfItsFailure()
+    {
+        ProxmoxDesk desk(u"guests"_s);
+        desk.window.selection().select(guestSubject(101));
+        QAction *offer = nullptr;
+        for (const QAction *entry : desk.window.actions().actionMenu()->actions()) {
+            if (!entry->menu())
+                continue;
+            emit entry->menu()->aboutToShow();
+            if (const auto *tools = entry->menu()->findChild<QMenu *>(u"machineTools"_s))
+                offer = tools->actions().value(1);
+        }
+        QVERIFY(offer);
+        QCOMPARE(offer->text(), u"Log of the failed task"_s);
+        offer->trigger();
+        QTRY_COMPARE(desk.window.currentPanel(), u"tasks"_s);
+        QTRY_COMPARE(desk.label(u"taskLogHeading"_s),
+                     QString::fromUtf8(PveWorkday::failedStart().upid()));
+    }
+
+    void theHaPageShowsMasterPolicyNodesAndRules()
+    {
+        const ProxmoxDesk desk(u"ha"_s);
+        QCOMPARE(desk.label(u"haMaster"_s), u"pve1"_s);
+        QVERIFY(desk.label(u"haShutdownPolicy"_s).startsWith(u"migrate"));
+        QVERIFY(desk.table(0).asText().contains(u"pve2\tonline\tactive\tactive\tarmed\t1"));
+        QVERIFY(desk.table(1).asText().contains(u"Node affinity\tpve1:2, pve2:1\tvm:100"));
+    }
+
+    void otherStacksDoNotOfferThesePages()
+    {
+        Theme theme;
+        SampleCluster::Source source(SampleCluster::healthy());
+        MainWindow window(theme);
+        window.addCluster(u"pve-ha"_s, source);
+        QVERIFY(!window.actions().action(actionOfPanel(u"tasks"_s))->isEnabled());
+        QVERIFY(!window.actions().action(actionOfPanel(u"ha"_s))->isEnabled());
+    }
+};
+
+BINOME_TEST(TstProxmoxPages)
+#include "tst_proxmoxpages.moc"
