@@ -16202,6 +16202,286 @@
         <source>Log of the failed task</source>
         <translation>Journal de la tâche en échec</translation>
     </message>
+    <message>
+        <source>Steps</source>
+        <translation>Étapes</translation>
+    </message>
+    <message>
+        <source>a package and its version</source>
+        <translation>un paquet et sa version</translation>
+    </message>
+    <message>
+        <source>The upgrade would remove %2 from %1. Check the node&apos;s package sources</source>
+        <translation>La mise à jour supprimerait %2 de %1. Vérifiez les sources de paquets du nœud</translation>
+    </message>
+    <message>
+        <source>The upgrade removes packages from %1: %2</source>
+        <translation>La mise à jour supprime des paquets de %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%2 on %1 has less than %3 free. Free some space first</source>
+        <translation>Il reste moins de %3 dans %2 sur %1. Libérez d’abord de l’espace</translation>
+    </message>
+    <message>
+        <source>to be removed</source>
+        <translation>à supprimer</translation>
+    </message>
+    <message>
+        <source>%1 (new)</source>
+        <translation>%1 (nouveau)</translation>
+    </message>
+    <message>
+        <source>%1 does not have apt, the only supported package manager</source>
+        <translation>%1 n’a pas apt, le seul gestionnaire de paquets pris en charge</translation>
+    </message>
+    <message>
+        <source>%1 uses %2, and only apt is supported. Update each node manually while it is in standby</source>
+        <translation>%1 utilise %2, et seul apt est pris en charge. Mettez chaque nœud à jour manuellement pendant qu’il est en standby</translation>
+    </message>
+    <message>
+        <source>apt cannot calculate the upgrade of %1: %2</source>
+        <translation>apt ne peut pas calculer la mise à jour de %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The package lists of %1 are more than a day old. Refresh them to get the latest updates</source>
+        <translation>Les listes de paquets de %1 datent de plus d’un jour. Actualisez-les pour obtenir les dernières mises à jour</translation>
+    </message>
+    <message>
+        <source>This would upgrade %1 to another release (%2 %3). Follow the distribution&apos;s upgrade guide instead</source>
+        <translation>%1 changerait de version majeure (%2 %3). Suivez plutôt le guide de mise à niveau de la distribution</translation>
+    </message>
+    <message>
+        <source>%1 has no kernel in /boot, so its modules cannot be checked. The node was not rebooted</source>
+        <translation>%1 n’a aucun noyau dans /boot, ses modules ne peuvent donc pas être vérifiés. Le nœud n’a pas été redémarré</translation>
+    </message>
+    <message>
+        <source>Kernel %2 on %1 has no %3 module, so the node was not rebooted. Install or build the module for this kernel</source>
+        <translation>Le noyau %2 de %1 n’a pas de module %3, le nœud n’a donc pas été redémarré. Installez ou compilez le module pour ce noyau</translation>
+    </message>
+    <message>
+        <source>Kernel %2 on %1 has %3 %4 instead of %5, so the node was not rebooted. Install or build the module for this kernel</source>
+        <translation>Le noyau %2 de %1 fournit %3 %4 au lieu de %5, le nœud n’a donc pas été redémarré. Installez ou compilez le module pour ce noyau</translation>
+    </message>
+    <message>
+        <source>Pending packages</source>
+        <translation>Paquets en attente</translation>
+    </message>
+    <message>
+        <source>Package</source>
+        <translation>Paquet</translation>
+    </message>
+    <message>
+        <source>Some resources will end up on the other node, because they have neither stickiness nor a preferred node</source>
+        <translation>Certaines ressources finiront sur l’autre nœud, car elles n’ont ni adhérence (stickiness) ni nœud préféré</translation>
+    </message>
+    <message>
+        <source>The outage cannot be predicted, because the simulation failed</source>
+        <translation>L’interruption ne peut pas être prévue, car la simulation a échoué</translation>
+    </message>
+    <message>
+        <source>“%1” would interrupt %2, which the plan did not predict</source>
+        <translation>«&#xa0;%1&#xa0;» interromprait %2, ce que le plan ne prévoyait pas</translation>
+    </message>
+    <message>
+        <source>none (live migration)</source>
+        <translation>aucune (migration à chaud)</translation>
+    </message>
+    <message>
+        <source>Predicted outage</source>
+        <translation>Interruption prévue</translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Ressources</translation>
+    </message>
+    <message>
+        <source>Guests</source>
+        <translation>VM et conteneurs</translation>
+    </message>
+    <message>
+        <source>Moves</source>
+        <translation>Déplacements</translation>
+    </message>
+    <message>
+        <source>Total outage of each</source>
+        <translation>Interruption totale par service</translation>
+    </message>
+    <message>
+        <source>The packages of %1 could not be read: %2</source>
+        <translation>Les paquets de %1 n’ont pas pu être lus&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Read the pending packages</source>
+        <translation>Lire les paquets en attente</translation>
+    </message>
+    <message>
+        <source>The progress record of an earlier update on %1 cannot be read. Abandon that update first</source>
+        <translation>L’avancement d’une mise à jour précédente est illisible sur %1. Abandonnez d’abord cette mise à jour</translation>
+    </message>
+    <message>
+        <source>An upgrade is still running on %1</source>
+        <translation>Une mise à jour est encore en cours sur %1</translation>
+    </message>
+    <message>
+        <source>%1 has partly installed packages: %2. Run “dpkg --configure -a” there first</source>
+        <translation>%1 a des paquets partiellement installés&#xa0;: %2. Lancez-y d’abord «&#xa0;dpkg --configure -a&#xa0;»</translation>
+    </message>
+    <message>
+        <source>The cluster is not ready for an update. %1</source>
+        <translation>Le cluster n’est pas prêt pour une mise à jour. %1</translation>
+    </message>
+    <message>
+        <source>Both nodes are up to date</source>
+        <translation>Les deux nœuds sont à jour</translation>
+    </message>
+    <message>
+        <source>Resume the update of both nodes</source>
+        <translation>Reprendre la mise à jour des deux nœuds</translation>
+    </message>
+    <message>
+        <source>An update stopped while upgrading %1. Current state: %2</source>
+        <translation>Une mise à jour s’est arrêtée pendant le traitement de %1. État actuel&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>An update stopped while returning %1 to service. Current state: %2</source>
+        <translation>Une mise à jour s’est arrêtée pendant la remise en service de %1. État actuel&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 has partly installed packages: %2</source>
+        <translation>%1 a des paquets partiellement installés&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 has no pending packages, but needs a reboot</source>
+        <translation>%1 n’a aucun paquet en attente, mais doit redémarrer</translation>
+    </message>
+    <message>
+        <source>There is no failover while a node is being updated</source>
+        <translation>Aucune bascule n’est possible pendant la mise à jour d’un nœud</translation>
+    </message>
+    <message>
+        <source>Refresh the package lists of %1</source>
+        <translation>Actualiser les listes de paquets de %1</translation>
+    </message>
+    <message>
+        <source>There is no unfinished update</source>
+        <translation>Il n’y a aucune mise à jour inachevée</translation>
+    </message>
+    <message>
+        <source>Only the progress record is removed. The nodes stay as they are: %1</source>
+        <translation>Seul l’avancement enregistré est supprimé. Les nœuds restent en l’état&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Refresh the package lists of both nodes</source>
+        <translation>Actualiser les listes de paquets des deux nœuds</translation>
+    </message>
+    <message>
+        <source>Update both nodes, starting with %1</source>
+        <translation>Mettre à jour les deux nœuds, en commençant par %1</translation>
+    </message>
+    <message>
+        <source>Abandon the unfinished update</source>
+        <translation>Abandonner la mise à jour inachevée</translation>
+    </message>
+    <message>
+        <source>This action requires exactly two nodes</source>
+        <translation>Cette action nécessite exactement deux nœuds</translation>
+    </message>
+    <message>
+        <source>%1 is in service and runs nothing</source>
+        <translation>%1 est en service et n’héberge rien</translation>
+    </message>
+    <message>
+        <source>%1 is in service and runs %2</source>
+        <translation>%1 est en service et héberge %2</translation>
+    </message>
+    <message>
+        <source>The replication of guest %1 is in progress</source>
+        <translation>La réplication de la VM %1 est en cours</translation>
+    </message>
+    <message>
+        <source>%1 is in standby or maintenance</source>
+        <translation>%1 est en standby ou en maintenance</translation>
+    </message>
+    <message>
+        <source>%1. Current state: %2. To resume, run “Update both nodes” again</source>
+        <translation>%1. État actuel&#xa0;: %2. Pour reprendre, relancez «&#xa0;Mettre à jour les deux nœuds&#xa0;»</translation>
+    </message>
+    <message>
+        <source>The update is not finished. To resume, run “Update both nodes” again</source>
+        <translation>La mise à jour n’est pas terminée. Pour reprendre, relancez «&#xa0;Mettre à jour les deux nœuds&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Drain %1</source>
+        <translation>Évacuer %1</translation>
+    </message>
+    <message>
+        <source>Upgrade the packages of %1</source>
+        <translation>Mettre à jour les paquets de %1</translation>
+    </message>
+    <message>
+        <source>Check that the next kernel of %1 has these modules: %2</source>
+        <translation>Vérifier que le prochain noyau de %1 fournit ces modules&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Reboot %1 if needed</source>
+        <translation>Redémarrer %1 si nécessaire</translation>
+    </message>
+    <message>
+        <source>Return %1 to service</source>
+        <translation>Remettre %1 en service</translation>
+    </message>
+    <message>
+        <source>Wait until the data is in sync and Failover is ready</source>
+        <translation>Attendre que les données soient synchronisées et la bascule prête</translation>
+    </message>
+    <message>
+        <source>Move the guests of %1 back</source>
+        <translation>Ramener les VM de %1</translation>
+    </message>
+    <message>
+        <source>Download the packages on %1</source>
+        <translation>Télécharger les paquets sur %1</translation>
+    </message>
+    <message>
+        <source>Remove the progress record from the nodes</source>
+        <translation>Supprimer l’avancement enregistré sur les nœuds</translation>
+    </message>
+    <message>
+        <source>The upgrade of %1 was interrupted. See %2 on the node</source>
+        <translation>La mise à jour de %1 a été interrompue. Consultez %2 sur le nœud</translation>
+    </message>
+    <message>
+        <source>The upgrade of %1 stopped at a question about %2. Run “dpkg --configure -a” on the node and answer the question</source>
+        <translation>La mise à jour de %1 s’est arrêtée sur une question concernant %2. Lancez «&#xa0;dpkg --configure -a&#xa0;» sur le nœud et répondez-y</translation>
+    </message>
+    <message>
+        <source>The upgrade of %1 failed at package %2. See %3 on the node</source>
+        <translation>La mise à jour de %1 a échoué sur le paquet %2. Consultez %3 sur le nœud</translation>
+    </message>
+    <message>
+        <source>The upgrade of %1 failed: %2. See %3 on the node</source>
+        <translation>La mise à jour de %1 a échoué&#xa0;: %2. Consultez %3 sur le nœud</translation>
+    </message>
+    <message>
+        <source>Setting up %1</source>
+        <translation>Paramétrage de %1</translation>
+    </message>
+    <message>
+        <source>The upgrade of %1 could not be followed and may still be running: %2</source>
+        <translation>La mise à jour de %1 n’a pas pu être suivie et est peut-être encore en cours&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 has not come back from its reboot. Check its console</source>
+        <translation>%1 n’est pas revenu après son redémarrage. Consultez sa console</translation>
+    </message>
+    <message>
+        <source>The pending packages of %1 have changed since the plan was shown, so none were installed</source>
+        <translation>Les paquets en attente sur %1 ont changé depuis l’affichage du plan, aucun n’a donc été installé</translation>
+    </message>
+    <message>
+        <source>%1 does not need a reboot</source>
+        <translation>%1 n’a pas besoin de redémarrer</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -21174,6 +21454,18 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <source>Restore the votes</source>
         <translation>Rétablir les votes</translation>
     </message>
+    <message>
+        <source>Refresh package lists</source>
+        <translation>Actualiser les listes de paquets</translation>
+    </message>
+    <message>
+        <source>Update both nodes, starting with this one</source>
+        <translation>Mettre à jour les deux nœuds, celui-ci d’abord</translation>
+    </message>
+    <message>
+        <source>Abandon the unfinished update</source>
+        <translation>Abandonner la mise à jour inachevée</translation>
+    </message>
 </context>
 <context>
     <name>Gui::NodeGauges</name>
@@ -21632,6 +21924,13 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <message>
         <source>Add the PDUs used for fencing: %1</source>
         <translation>Ajouter les PDU utilisés pour le fencing&#xa0;: %1</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::PlanTablesView</name>
+    <message>
+        <source>Show all (%1)</source>
+        <translation>Tout afficher (%1)</translation>
     </message>
 </context>
 <context>

@@ -47,6 +47,25 @@ QString endStateText(const EndState &end)
     return text;
 }
 
+QString planTableText(const PlanTable &table)
+{
+    constexpr qsizetype widestColumn = 48; // a longer cell shifts only its own row
+    const QList<QList<Message>> rows = QList<QList<Message>>{table.columns} + table.rows;
+    QList<qsizetype> widths(table.columns.size());
+    for (const QList<Message> &row : rows) {
+        for (qsizetype i = 0; i < widths.size(); ++i)
+            widths[i] = std::clamp(rendered(row.value(i)).size(), widths[i], widestColumn);
+    }
+    QString text = rendered(table.title) + u'\n';
+    for (const QList<Message> &row : rows) {
+        for (qsizetype i = 0; i < widths.size(); ++i)
+            text += QStringLiteral("  ")
+                + rendered(row.value(i)).leftJustified(i + 1 < widths.size() ? widths[i] : 0);
+        text += u'\n';
+    }
+    return text;
+}
+
 // One action over the time of one call. Main thread.
 class ActionCall : public QObject
 {
@@ -261,6 +280,10 @@ QString planText(const ActionPlan &plan, const EndState &end)
         text += QStringLiteral("  %1  %2  (%3)\n")
                     .arg(rendered(message(word(finding.severity))), rendered(finding.text),
                          finding.source.isEmpty() ? finding.id : finding.source);
+    for (const PlanTable &table : plan.tables)
+        text += planTableText(table);
+    if (!plan.tables.isEmpty() && !plan.steps.empty())
+        text += rendered(Message::tr("Steps")) + u'\n';
     for (int i = 0; i < int(plan.steps.size()); ++i) {
         const StepInfo &info = plan.steps[size_t(i)].info;
         if (i == plan.noReturn())

@@ -23,6 +23,26 @@ void writeStep(JsonWriter &json, const Step &step)
                  {"effect", [&step](JsonWriter &to) { writeEffect(to, step.info.effect); }}});
 }
 
+void writeCells(JsonWriter &json, const QList<Message> &cells)
+{
+    json.array(cells, [](JsonWriter &to, const Message &cell) { to.value(rendered(cell)); });
+}
+
+void writePlanTable(JsonWriter &json, const PlanTable &table)
+{
+    json.object({{"id", table.id},
+                 {"title", rendered(table.title)},
+                 {"columns", [&table](JsonWriter &to) { writeCells(to, table.columns); }},
+                 {"rows", listOf(table.rows, writeCells)}});
+}
+
+void writeOutageRange(JsonWriter &json, const TimeRange &outage)
+{
+    using std::chrono::seconds;
+    json.object({{"leastSeconds", std::chrono::floor<seconds>(outage.least)},
+                 {"mostSeconds", std::chrono::ceil<seconds>(outage.most)}});
+}
+
 std::optional<bool> isPresent(Presence presence)
 {
     return presence == Presence::Unpredicted ? std::nullopt
@@ -56,6 +76,7 @@ void writeEndState(JsonWriter &json, const ActionPlan &plan, const EndState &end
     const Impact impact = plan.impact();
     json.object({{"harm", scriptWord(harmWords, impact.harm)},
                  {"impact", rendered(impact.text)},
+                 {"outage", orNull(plan.changes.outage, writeOutageRange)},
                  {"guests", listOf(end.guests, writeGuestEnd)},
                  {"nodes", listOf(end.nodes, writeNodeEnd)},
                  {"votes", end.voter.isEmpty() ? std::nullopt : std::optional(end.votes.left)},
@@ -75,6 +96,7 @@ void writePlan(JsonWriter &json, const ActionPlan &plan)
                        to.object({{"type", orNull(asked.expected)}, {"reason", asked.reason}});
                    }},
                   {"findings", listOf(plan.findings, writeFinding)},
+                  {"tables", listOf(plan.tables, writePlanTable)},
                   {"steps", listOf(plan.steps, writeStep)}});
 }
 

@@ -27,6 +27,10 @@ bool intends(const Verb &verb, const IncidentCondition &condition)
     using enum VerbKind;
     const bool stopsCluster = isOneOf(verb.kind, {StopBoth, ColdStart});
     const bool reconfigures = verb.kind == ActivateConfig;
+    if (verb.kind == UpdateNodes) // it takes each node out of service in turn
+        return QList{IncidentType::NodeFailure, IncidentType::ReplicationLost,
+                     IncidentType::FailoverNotReady, IncidentType::Maintenance}
+            .contains(condition.type);
     switch (condition.type) {
     case IncidentType::NodeFailure:
         return stopsCluster

@@ -16,6 +16,7 @@
 #include "core/stack/pacemaker/pacemakermodes.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
+#include "core/stack/pacemaker/pacemakerupdate.h"
 
 namespace Core
 {
@@ -246,6 +247,7 @@ PlanOfVerb planOnPacemaker(VerbKind kind)
         {planForceQuorum, {LowerVotes}},
         {planRestoreVotes, {RestoreVotes}},
         {planWatched, {DisarmHa, ArmHa}},
+        {planPacemakerUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate}},
     };
     if (rowOf(kind, nodeVerbs)) // fenced by Pacemaker itself, not by the BMC
         return planPacemakerNode;

@@ -15,6 +15,7 @@
 #include "core/stack/pve/pvemoves.h"
 #include "core/stack/pve/pvenodes.h"
 #include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/pveupdate.h"
 #include "core/stack/pve/replicateplan.h"
 #include "core/stack/pve/takeoverplan.h"
 
@@ -109,6 +110,7 @@ PlanOfVerb planOnPve(VerbKind kind)
         {planTakeOver, {TakeOverGuest}},
         {planPlainGuest, verbsOfGuest()},
         {planReplicate, {Replicate}},
+        {planPveUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate}},
         {planManaged, verbsOfManaged()},
     };
     if (hasForCorosyncNode(kind))

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/error.h"
+
+#include <QByteArrayView>
+#include <QMap>
+#include <QStringList>
+
+// The output of the script that reads a node's packages and kernels before and during an update.
+namespace Core
+{
+struct PackageChange {
+    QString name;
+    QString from; // empty: newly installed
+    QString to; // empty: removed
+    friend bool operator==(const PackageChange &, const PackageChange &) = default;
+};
+
+using KernelModules = QMap<QString, QString>; // version by name; a version may be empty
+
+struct BootKernel {
+    QString release;
+    KernelModules modules = {};
+};
+
+struct PackageSurvey {
+    QString manager; // "apt-get", "dnf", "zypper"; empty: none of them
+    QByteArray record; // the progress of an unfinished update; empty: none
+    bool upgrading = false; // the packages are not listed then
+    std::optional<std::chrono::seconds> listsAge;
+    QList<PackageChange> changes; // by name
+    QStringList unconfigured; // dpkg has not finished installing them
+    QString aptError; // why the changes are unknown
+    QString runningKernel;
+    QList<BootKernel> bootKernels; // those that may boot next, the most likely first
+    KernelModules loadedModules; // only DRBD and ZFS
+    bool rebootRequested = false;
+    QMap<QString, Bytes> freeSpace; // by path
+
+    bool needsReboot() const;
+};
+
+// One fact a line, and the "Inst" and "Remv" lines of `apt-get --simulate`. The last line is "end".
+Expected<PackageSurvey> parsePackageSurvey(QByteArrayView text);
+} // namespace Core

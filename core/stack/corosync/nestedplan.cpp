@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/nestedplan.h"
+
+#include "core/model/firstof.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+LimitedShell::LimitedShell(Shell &shell, std::chrono::milliseconds limit)
+    : m_shell(shell), m_limit(limit)
+{
+}
+
+Expected<CommandOutput> LimitedShell::run(const NodeName &on, const Command &command)
+{
+    return m_shell.run(on, command);
+}
+
+Expected<CommandOutput> LimitedShell::follow(const NodeName &on, const Command &command,
+                                             const Heard &heard)
+{
+    return m_shell.follow(on, command, heard);
+}
+
+Expected<void> LimitedShell::setPower(const BmcWay &of, PowerState wanted)
+{
+    return m_shell.setPower(of, wanted);
+}
+
+Expected<void> LimitedShell::order(const BmcWay &of, BmcOrder order)
+{
+    return m_shell.order(of, order);
+}
+
+bool LimitedShell::sleepFor(std::chrono::milliseconds time)
+{
+    m_slept += time;
+    return m_slept <= m_limit && std::chrono::steady_clock::now() - m_start <= m_limit
+        && m_shell.sleepFor(time);
+}
+
+Expected<void> awaitWithin(Shell &shell, std::chrono::milliseconds limit,
+                           const Condition &condition)
+{
+    LimitedShell limited(shell, limit);
+    return awaitCondition(limited, condition);
+}
+
+Expected<ActionPlan> planNested(Shell &shell, const Planner &planner)
+{
+    for (LimitedShell limited(shell, 1min);;) {
+        ActionPlan plan = planner(*shell.freshSnapshot());
+        while (const std::optional<PlanQuery> query = plan.query)
+            plan = query->complete(shell.run(query->on, query->command));
+        const Finding *problem = firstOf(
+            plan.findings, [](const Finding &one) { return one.severity >= Severity::Error; });
+        if (!problem)
+            return plan;
+        if (!limited.sleepFor(3s))
+            return refused(
+                Message::tr("%1: %2", {MessageList{plan.title}, MessageList{problem->text}}));
+    }
+}
+
+Expected<void> runNestedStep(Shell &shell, const Step &step)
+{
+    LimitedShell executing(shell, step.info.timeout);
+    const Expected<void> done = step.execute(executing);
+    const bool replyLost = !done && shell.sent() && step.info.effect.kind != EffectKind::Check
+        && (done.error().kind == ErrorKind::Unreachable || done.error().kind == ErrorKind::Timeout);
+    if (!done && !replyLost)
+        return done;
+    LimitedShell verifying(shell, step.info.timeout);
+    const Expected<void> seen = step.verify(verifying);
+    return seen || done ? seen : done;
+}
+
+Expected<void> runNested(Shell &shell, const ActionPlan &plan)
+{
+    Expected<void> result;
+    for (const Step &step : plan.steps) {
+        if (!result && !step.info.wayBack)
+            continue;
+        shell.tell({step.info.title, {}});
+        const Expected<void> done = runNestedStep(shell, step);
+        if (result)
+            result = done;
+    }
+    return result;
+}
+} // namespace Core

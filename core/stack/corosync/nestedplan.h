@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/steps/steps.h"
+
+// Runs the plan of another action inside a step. The plan is made when its turn comes, because it
+// depends on what the earlier steps did.
+namespace Core
+{
+// Gives part of a step a shorter time limit: sleepFor() fails once the limit has passed.
+class LimitedShell final : public Shell
+{
+public:
+    LimitedShell(Shell &shell, std::chrono::milliseconds limit);
+
+    Expected<CommandOutput> run(const NodeName &on, const Command &command) override;
+    Expected<CommandOutput> follow(const NodeName &on, const Command &command,
+                                   const Heard &heard) override;
+    bool sent() const override { return m_shell.sent(); }
+    Expected<PowerState> power(const BmcWay &of) override { return m_shell.power(of); }
+    Expected<void> setPower(const BmcWay &of, PowerState wanted) override;
+    Expected<void> order(const BmcWay &of, BmcOrder order) override;
+    SnapshotPtr freshSnapshot() override { return m_shell.freshSnapshot(); }
+    SnapshotPtr latestSnapshot() override { return m_shell.latestSnapshot(); }
+    bool sleepFor(std::chrono::milliseconds time) override;
+    void tell(const StepProgress &progress) override { m_shell.tell(progress); }
+
+private:
+    Shell &m_shell;
+    const std::chrono::milliseconds m_limit;
+    const std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
+    std::chrono::milliseconds m_slept{0};
+};
+
+Expected<void> awaitWithin(Shell &shell, std::chrono::milliseconds limit,
+                           const Condition &condition);
+
+// Plans from a fresh snapshot and runs the plan's queries. Fails if the plan is blocked or would
+// need an override. A blocker may pass, such as a guest's lock, so it tries for a minute.
+Expected<ActionPlan> planNested(Shell &shell, const Planner &planner);
+// Executes and verifies a step as the engine does.
+Expected<void> runNestedStep(Shell &shell, const Step &step);
+// Runs each step once. After a failure, only the recovery steps run.
+Expected<void> runNested(Shell &shell, const ActionPlan &plan);
+} // namespace Core

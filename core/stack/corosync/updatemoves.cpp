@@ -1,0 +1,206 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/updatemoves.h"
+
+#include "core/action/steps/guestplan.h"
+#include "core/model/clusterkind.h"
+#include "core/model/replicationjob.h"
+#include "core/stack/corosync/nestedplan.h"
+#include "core/stack/corosync/updatereadiness.h"
+#include "core/stack/corosync/updatescripts.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto replicationTakes = 30min;
+constexpr auto recoveryTakes = 10min; // until a problem other than a resync counts as lasting
+
+Expected<ActionPlan> planUpdatePart(Shell &shell, const UpdateStack &stack, const Verb &verb)
+{
+    return planNested(
+        shell, [&](const ClusterSnapshot &now) { return stack.planOf(verb.kind)(verb, now); });
+}
+
+// The user has approved only the predicted kind of interruption for each guest.
+Expected<void> checkAsApproved(const ActionPlan &plan, const UpdateRecord &record)
+{
+    for (auto change = plan.changes.guests.cbegin(); change != plan.changes.guests.cend();
+         ++change) {
+        const auto approved = record.guests.constFind(change.key());
+        const bool mayRestart
+            = approved != record.guests.cend() && (!approved->live || approved->dependent);
+        if (change->kind == GuestChangeKind::Stops
+            || (change->kind == GuestChangeKind::Restarts && !mayRestart))
+            return refused(Message::tr("“%1” would interrupt %2, which the plan did not predict",
+                                       {MessageList{plan.title}, change->name}));
+    }
+    return {};
+}
+
+Expected<void> runUpdatePart(Shell &shell, const UpdateStack &stack, const Verb &verb,
+                             const UpdateRecord &record)
+{
+    return planUpdatePart(shell, stack, verb).and_then([&](const ActionPlan &plan) {
+        return checkAsApproved(plan, record).and_then([&] { return runNested(shell, plan); });
+    });
+}
+
+// Some administrators do not let the cluster start at boot, and an upgrade may leave it stopped.
+Expected<void> awaitManager(Shell &shell, const UpdateStack &stack, const UpdateRecord &record)
+{
+    const Condition hasJoined = seesThat(
+        [&](const ClusterSnapshot &now) {
+            return isSoundNode(record.node, now) && stack.runsManager(record.node, now);
+        },
+        Message::tr("%1 has not joined the cluster yet", {record.node.text()}));
+    if (!stack.planOf(VerbKind::JoinCluster))
+        return awaitWithin(shell, recoveryTakes, hasJoined);
+    return awaitWithin(shell, 90s, hasJoined).or_else([&](const Error &) {
+        return runUpdatePart(shell, stack, {.kind = VerbKind::JoinCluster, .node = record.node},
+                             record);
+    });
+}
+
+// A job that failed while its target was down would only be retried up to 30 minutes later.
+Expected<void> rerunLateReplications(Shell &shell, const UpdateStack &stack,
+                                     const UpdateRecord &record)
+{
+    if (!stack.planOf(VerbKind::Replicate))
+        return {};
+    const SnapshotPtr now = shell.freshSnapshot();
+    for (const Teller<PveCopies> &source : tellersOf(*now, &Machine::pveCopies)) {
+        for (const PveCopy &job : source.told) {
+            if (job.failures == 0 || job.running || job.target != record.node)
+                continue;
+            // The scheduler may be faster; the wait that follows decides.
+            const Expected<void> done = runUpdatePart(
+                shell, stack, {.kind = VerbKind::Replicate, .vmid = job.guest}, record);
+            if (!done)
+                shell.tell({done.error().what, {}});
+        }
+    }
+    return {};
+}
+
+bool isCopyingData(const ClusterSnapshot &snapshot)
+{
+    return !checkNoReplicationRunning(snapshot)
+        || std::ranges::any_of(replicationOf(snapshot),
+                               [](const ReplicationView &view) { return view.sync.has_value(); });
+}
+
+// Waits for as long as data is being copied, and otherwise only briefly.
+Expected<void> awaitWhileCopying(Shell &shell, const Condition &condition)
+{
+    for (LimitedShell limited(shell, resyncTakes);;) {
+        const Expected<void> seen = awaitWithin(limited, recoveryTakes, condition);
+        if (seen || !isCopyingData(*shell.latestSnapshot()) || !limited.sleepFor(1s))
+            return seen;
+    }
+}
+
+Expected<void> moveGuestBack(Shell &shell, const UpdateStack &stack, const UpdateRecord &record,
+                             int guest)
+{
+    const Verb verb{.kind = VerbKind::Migrate, .target = record.node, .vmid = guest};
+    return planUpdatePart(shell, stack, verb).and_then([&](const ActionPlan &plan) {
+        // The HA manager prefers the other node, and the update does not overrule it.
+        if (firstWith(plan.findings, &Finding::id, QStringLiteral("impact.constraint")))
+            return Expected<void>();
+        return checkAsApproved(plan, record).and_then([&] { return runNested(shell, plan); });
+    });
+}
+} // namespace
+
+QList<Verb> drainVerbs(const UpdateStack &stack, const NodeName &node,
+                       const ClusterSnapshot &snapshot)
+{
+    QList<Verb> verbs;
+    if (stack.hasMaintenance(snapshot) && !kindOf(snapshot).isInMaintenance(node, snapshot))
+        verbs << Verb{.kind = VerbKind::Maintenance, .node = node};
+    if (stack.planOf(VerbKind::EmptyNode)
+        && !std::ranges::all_of(guestsOn(node, snapshot), &GuestView::highlyAvailable))
+        verbs << Verb{.kind = VerbKind::EmptyNode, .node = node};
+    return verbs;
+}
+
+Expected<void> saveUpdateRecord(Shell &shell, const UpdateRecord &record)
+{
+    const Command command = writeUpdateRecordCommand(updateRecordText(record));
+    const NodeName peer = peerOf(*shell.latestSnapshot(), record.node);
+    return executed(shell, peer, command).and_then([&] {
+        return executed(shell, record.node, command);
+    });
+}
+
+Expected<void> drainNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record)
+{
+    const Condition mayDrain = [&](const ClusterSnapshot &now) {
+        const bool resumes = kindOf(now).isInMaintenance(record.node, now);
+        return resumes ? checkInService(stack, peerOf(now, record.node), now)
+                       : checkRedundant(stack, now);
+    };
+    const Condition isVacated
+        = [&](const ClusterSnapshot &now) { return stack.checkVacated(record.node, now); };
+    Expected<void> done = awaitWhileCopying(shell, both(mayDrain, checkNoReplicationRunning));
+    done = done.and_then([&] { return saveUpdateRecord(shell, record); });
+    for (const Verb &verb : drainVerbs(stack, record.node, *shell.latestSnapshot())) {
+        if (done && verb.kind == VerbKind::EmptyNode)
+            done = awaitWithin(shell, 1h, both(isVacated, checkNoReplicationRunning));
+        done = done.and_then([&] { return runUpdatePart(shell, stack, verb, record); });
+    }
+    return done.and_then([&] {
+        return awaitWithin(shell, recoveryTakes, [&](const ClusterSnapshot &now) {
+            return checkDrained(stack, record.node, now);
+        });
+    });
+}
+
+Expected<void> returnNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record)
+{
+    Expected<void> done = saveUpdateRecord(shell, record).and_then([&] {
+        return awaitManager(shell, stack, record);
+    });
+    // The guests return as soon as maintenance ends, so their data must be there first.
+    if (done && stack.replicatesInMaintenance)
+        done = rerunLateReplications(shell, stack, record).and_then([&] {
+            return awaitWhileCopying(shell, both(checkDataInSync, checkNoReplicationRunning));
+        });
+    const SnapshotPtr now = shell.freshSnapshot();
+    if (!done || !kindOf(*now).isInMaintenance(record.node, *now))
+        return done;
+    return runUpdatePart(shell, stack, {.kind = VerbKind::EndMaintenance, .node = record.node},
+                         record);
+}
+
+Expected<void> awaitRedundancy(Shell &shell, const UpdateStack &stack)
+{
+    return awaitWhileCopying(
+        shell, [&](const ClusterSnapshot &now) { return checkRedundant(stack, now); });
+}
+
+Expected<void> moveGuestsBack(Shell &shell, const UpdateStack &stack, const UpdateRecord &record)
+{
+    SnapshotPtr now = shell.freshSnapshot();
+    for (auto guest = record.guests.cbegin(); guest != record.guests.cend(); ++guest) {
+        if (guest->home != record.node)
+            continue;
+        const std::optional<GuestView> view = guestNumber(guest.key(), *now);
+        if (!view || view->hosts.isEmpty() || view->hosts.contains(record.node))
+            continue;
+        const Expected<void> moved
+            = awaitWithin(shell, replicationTakes, checkNoReplicationRunning).and_then([&] {
+                  return moveGuestBack(shell, stack, record, guest.key());
+              });
+        if (!moved)
+            return moved;
+        now = shell.freshSnapshot(); // other members of its group have moved with it
+    }
+    return awaitRedundancy(shell, stack); // a move reverses the guest's replication
+}
+} // namespace Core

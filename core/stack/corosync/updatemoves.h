@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/stack/corosync/updaterecord.h"
+#include "core/stack/corosync/updatestack.h"
+
+// The parts of a rolling update that take a node out of service and put it back. Each can be
+// repeated, and runs the plans of the actions that an administrator would use.
+namespace Core
+{
+// The actions that drain the node from its present state.
+QList<Verb> drainVerbs(const UpdateStack &stack, const NodeName &node,
+                       const ClusterSnapshot &snapshot);
+
+// Each acts on `record.node`.
+Expected<void> drainNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);
+Expected<void> returnNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);
+Expected<void> moveGuestsBack(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);
+
+inline constexpr std::chrono::hours resyncTakes{6};
+// Waits until the data is in sync and Failover is ready.
+Expected<void> awaitRedundancy(Shell &shell, const UpdateStack &stack);
+
+// Writes the record to both nodes.
+Expected<void> saveUpdateRecord(Shell &shell, const UpdateRecord &record);
+} // namespace Core

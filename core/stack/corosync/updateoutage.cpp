@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/updateoutage.h"
+
+#include "core/action/steps/guestplan.h"
+#include "core/model/resourceterms.h"
+
+#include <map>
+
+namespace Core
+{
+namespace
+{
+struct GuestJourney {
+    int moves = 0;
+    int restarts = 0;
+    NodeName end;
+};
+
+GuestJourney journeyOf(const UpdatedGuest &guest, const NodeName &host,
+                       const QList<UpdateTurn> &turns, const ClusterSnapshot &snapshot)
+{
+    GuestJourney journey{.end = host};
+    for (const UpdateTurn &turn : turns) {
+        if (turn.from == UpdatePhase::Upgrading && journey.end == turn.node) {
+            journey.end = peerOf(snapshot, turn.node);
+            ++journey.moves;
+        }
+        if (guest.home == turn.node && journey.end != turn.node) {
+            journey.end = turn.node;
+            ++journey.moves;
+        }
+    }
+    // What it depends on leaves its node and returns.
+    journey.restarts = (guest.live ? 0 : journey.moves) + (guest.dependent ? 2 : 0);
+    return journey;
+}
+
+TimeRange outageOfRestarts(const UpdateStack &stack, int restarts)
+{
+    return {stack.restart.least * restarts, stack.restart.most * restarts};
+}
+
+QList<Message> outageRow(const UpdateStack &stack, const QStringList &names, int moves,
+                         int restarts)
+{
+    const TimeRange outage = outageOfRestarts(stack, restarts);
+    return {message("%1", {names.join(QStringLiteral(", "))}), message("%1", {qint64(moves)}),
+            restarts == 0 ? Message::tr("none (live migration)")
+                          : Message::tr("%1 to %2", {outage.least, outage.most})};
+}
+} // namespace
+
+void predictUpdateOutage(ActionPlan &plan, const UpdateStack &stack, const UpdateRecord &record,
+                         const QList<UpdateTurn> &turns, const ClusterSnapshot &snapshot)
+{
+    std::map<std::pair<int, int>, QStringList, std::greater<>> names; // by restarts and moves
+    for (const GuestView &view : guestsOf(snapshot)) {
+        if (view.hosts.isEmpty() || !record.guests.contains(view.id))
+            continue;
+        const GuestJourney journey
+            = journeyOf(record.guests.value(view.id), view.hosts.first(), turns, snapshot);
+        if (journey.moves == 0 && journey.restarts == 0)
+            continue;
+        names[{journey.restarts, journey.moves}] << guestName(view);
+        plan.changes.guests.insert(
+            view.id,
+            {.kind = journey.restarts > 0 ? GuestChangeKind::Restarts : GuestChangeKind::Migrates,
+             .name = guestName(view),
+             .to = journey.end});
+    }
+    if (names.empty())
+        return;
+    if (const int mostRestarts = names.begin()->first.first; mostRestarts > 0)
+        plan.changes.outage = outageOfRestarts(stack, mostRestarts);
+    PlanTable table{
+        .id = QStringLiteral("outage"),
+        .title = Message::tr("Predicted outage"),
+        .columns = {usesResourceTerms(snapshot) ? Message::tr("Resources") : Message::tr("Guests"),
+                    Message::tr("Moves"), Message::tr("Total outage of each")},
+        .rows = {}};
+    for (const auto &[counts, group] : names)
+        table.rows << outageRow(stack, group, counts.second, counts.first);
+    plan.tables << table;
+}
+} // namespace Core

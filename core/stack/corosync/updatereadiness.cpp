@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/updatereadiness.h"
+
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/preflight.h"
+#include "core/model/clusterkind.h"
+#include "core/model/replicationjob.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+Expected<void> checkVerdictOk(const Message &name, const Verdict &verdict)
+{
+    if (verdict.state == VerdictState::Ok)
+        return {};
+    const Message text = Message::tr("%1: %2", {MessageList{name}, MessageList{verdict.headline}});
+    if (verdict.reason.isEmpty())
+        return unseen(text);
+    return unseen(Message::tr("%1 (%2)", {MessageList{text}, MessageList{verdict.reason}}));
+}
+
+Expected<void> checkQuorumAlone(const ClusterSnapshot &snapshot)
+{
+    ActionPlan checks;
+    for (const NodeName &node : nodesOf(snapshot))
+        checkVotes(checks, node, snapshot);
+    return checks.blocked() ? unseen(checks.findings.first().text) : Expected<void>();
+}
+
+Message nodeUpdateState(const UpdateStack &stack, const NodeName &node,
+                        const ClusterSnapshot &snapshot)
+{
+    if (const Expected<void> serves = checkInService(stack, node, snapshot); !serves)
+        return serves.error().what;
+    const QList<GuestView> guests = guestsOn(node, snapshot);
+    if (guests.isEmpty())
+        return Message::tr("%1 is in service and runs nothing", {node.text()});
+    return Message::tr("%1 is in service and runs %2", {node.text(), namesOf(guests)});
+}
+} // namespace
+
+Expected<void> checkDataInSync(const ClusterSnapshot &snapshot)
+{
+    for (const ReplicationView &view : replicationOf(snapshot)) {
+        if (view.state != VerdictState::Ok || view.sync)
+            return unseen(Message::tr("%1: %2", {view.name.text(), MessageList{view.summary}}));
+    }
+    const std::optional<Verdict> jobs = replicationJobsVerdict(snapshot);
+    return jobs ? checkVerdictOk(Message::tr("Data"), *jobs) : Expected<void>();
+}
+
+Expected<void> checkRedundant(const UpdateStack &stack, const ClusterSnapshot &snapshot)
+{
+    const QList<NodeName> nodes = nodesOf(snapshot);
+    for (const NodeName &node : nodes) {
+        if (const Expected<void> serves = checkInService(stack, node, snapshot); !serves)
+            return serves;
+    }
+    if (const Expected<void> inSync = checkDataInSync(snapshot); !inSync)
+        return inSync;
+    // Failover is never ready without a guest under HA, but each node must keep quorum alone.
+    if (!nodes.isEmpty() && std::ranges::none_of(guestsOf(snapshot), &GuestView::highlyAvailable))
+        return checkQuorumAlone(snapshot);
+    const auto justRead = [](const EvidenceRef &) { return std::chrono::milliseconds(0); };
+    return checkVerdictOk(Message::tr("Failover"), healthOf(snapshot, justRead).nextFailure);
+}
+
+Expected<void> checkNoReplicationRunning(const ClusterSnapshot &snapshot)
+{
+    for (const Teller<PveCopies> &source : tellersOf(snapshot, &Machine::pveCopies)) {
+        if (const PveCopy *job = firstWith(source.told, &PveCopy::running, true))
+            return unseen(Message::tr("The replication of guest %1 is in progress",
+                                      {QString::number(job->guest)}));
+    }
+    return {};
+}
+
+Expected<void> checkInService(const UpdateStack &stack, const NodeName &node,
+                              const ClusterSnapshot &snapshot)
+{
+    if (!answers(machineOf(snapshot, node)))
+        return unseen(Message::tr("%1 is unreachable", {node.text()}));
+    if (!isSoundNode(node, snapshot))
+        return unseen(Message::tr("%1 is not a member of a quorate cluster", {node.text()}));
+    if (kindOf(snapshot).isInMaintenance(node, snapshot))
+        return unseen(Message::tr("%1 is in standby or maintenance", {node.text()}));
+    if (!stack.runsManager(node, snapshot))
+        return unseen(Message::tr("%1 is not active on %2",
+                                  {kindOf(snapshot).words().haManager, node.text()}));
+    return {};
+}
+
+Expected<void> checkDrained(const UpdateStack &stack, const NodeName &node,
+                            const ClusterSnapshot &snapshot)
+{
+    if (!answers(machineOf(snapshot, node)))
+        return unseen(Message::tr("%1 is unreachable", {node.text()}));
+    if (const QList<GuestView> guests = guestsOn(node, snapshot); !guests.isEmpty())
+        return unseen(Message::tr("still running on %1: %2", {node.text(), namesOf(guests)}));
+    return stack.checkVacated(node, snapshot).and_then([&] {
+        return checkInService(stack, peerOf(snapshot, node), snapshot);
+    });
+}
+
+Message updateStateText(const UpdateStack &stack, const ClusterSnapshot &snapshot)
+{
+    const QList<NodeName> nodes = nodesOf(snapshot);
+    if (nodes.size() != 2)
+        return Message::tr("unknown");
+    return Message::tr("%1; %2",
+                       {MessageList{nodeUpdateState(stack, nodes[0], snapshot)},
+                        MessageList{nodeUpdateState(stack, nodes[1], snapshot)}});
+}
+} // namespace Core

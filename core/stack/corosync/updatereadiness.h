@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/stack/corosync/updatestack.h"
+
+// The states of the cluster that a rolling update waits for. Each error says what is missing. Pure.
+namespace Core
+{
+// DRBD is UpToDate on both nodes, the pools are healthy and every replication job is current.
+Expected<void> checkDataInSync(const ClusterSnapshot &snapshot);
+// Both nodes are in service, the data is in sync and Failover is ready.
+Expected<void> checkRedundant(const UpdateStack &stack, const ClusterSnapshot &snapshot);
+Expected<void> checkNoReplicationRunning(const ClusterSnapshot &snapshot);
+// The node is a quorate member with a working HA manager, and is not in maintenance.
+Expected<void> checkInService(const UpdateStack &stack, const NodeName &node,
+                              const ClusterSnapshot &snapshot);
+// Nothing runs on the node, and the other node is in service.
+Expected<void> checkDrained(const UpdateStack &stack, const NodeName &node,
+                            const ClusterSnapshot &snapshot);
+
+// Whether each node is in service, and how much runs on it.
+Message updateStateText(const UpdateStack &stack, const ClusterSnapshot &snapshot);
+} // namespace Core

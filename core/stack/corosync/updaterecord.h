@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/parse/packagesurvey.h"
+
+// The progress of a rolling update. Both nodes keep a copy, so any console can resume it.
+namespace Core
+{
+// Every step of a phase can be repeated, so a resumed update starts its phase again.
+enum class UpdatePhase : quint8 {
+    Upgrading, // drain, upgrade, reboot
+    Returning, // leave maintenance, resync, move the guests back
+};
+
+struct UpdatedGuest {
+    NodeName home; // where it runs after the update
+    bool live = false; // it migrates without an outage
+    bool dependent = false; // it also restarts when resources of the other node move
+    friend bool operator==(const UpdatedGuest &, const UpdatedGuest &) = default;
+};
+
+struct UpdateRecord {
+    NodeName first;
+    NodeName node; // whose turn it is
+    UpdatePhase phase = UpdatePhase::Upgrading;
+    QMap<int, UpdatedGuest> guests = {};
+    // What either node had loaded at the start. A node in standby may not load DRBD after a reboot.
+    KernelModules modules = {};
+
+    bool isAheadOf(const UpdateRecord &other) const;
+    friend bool operator==(const UpdateRecord &, const UpdateRecord &) = default;
+};
+
+QByteArray updateRecordText(const UpdateRecord &record); // one line of JSON
+// None: damaged, or from a later release.
+std::optional<UpdateRecord> parseUpdateRecord(const QByteArray &text);
+} // namespace Core

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/steps/verbtable.h"
+
+namespace Core
+{
+// Predicts where the HA manager itself places each guest after both nodes were drained in turn.
+struct PlacementSimulation {
+    Command (*command)(const NodeName &first, const NodeName &second);
+    QMap<int, NodeName> (*placementIn)(const QByteArray &output);
+};
+
+// What a rolling update needs to know about a cluster type.
+struct UpdateStack {
+    PlanOfVerb (*planOf)(VerbKind kind);
+    // Whether the HA manager has a maintenance mode for its nodes at present.
+    bool (*hasMaintenance)(const ClusterSnapshot &snapshot);
+    // Succeeds once the HA manager has moved everything that it manages off the node.
+    Expected<void> (*checkVacated)(const NodeName &node, const ClusterSnapshot &snapshot);
+    // Whether the HA manager works on the node, in maintenance or not.
+    bool (*runsManager)(const NodeName &node, const ClusterSnapshot &snapshot);
+    bool replicatesInMaintenance = false; // false: the HA manager runs the replication
+    TimeRange restart; // the estimated outage of a guest that moves with a restart
+    QString enterMaintenance; // a command for display, with %1 for the node
+    QString leaveMaintenance;
+    QString moveGuest;
+    std::optional<PlacementSimulation> rebalancing = {}; // none: it never rebalances
+};
+} // namespace Core

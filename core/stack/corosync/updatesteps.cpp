@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/corosync/updatesteps.h"
+
+#include "core/action/steps/steps.h"
+#include "core/stack/corosync/updatemoves.h"
+#include "core/stack/corosync/updatereadiness.h"
+#include "core/stack/corosync/updatescripts.h"
+#include "core/stack/corosync/upgradenode.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// Each wait inside a step has its own, shorter limit.
+constexpr auto updateStepTakes = 24h;
+
+using UpdateWork = std::function<Expected<void>(Shell &)>;
+
+// A failure also reports the state of the cluster, and how to continue.
+UpdateWork reportingState(const UpdateStack &stack, UpdateWork work)
+{
+    return [&stack, work = std::move(work)](Shell &shell) {
+        return work(shell).map_error([&](Error error) {
+            error.what
+                = Message::tr("%1. Current state: %2. To resume, run “Update both nodes” again",
+                              {MessageList{error.what},
+                               MessageList{updateStateText(stack, *shell.latestSnapshot())}});
+            return error;
+        });
+    };
+}
+
+StepInfo updateStepInfo(Message title, QString preview, const NodeName &node)
+{
+    return {.title = std::move(title),
+            .preview = std::move(preview),
+            .timeout = updateStepTakes,
+            .mayBeLeftOut = true,
+            .mayStopWatching = true,
+            .goesOnAlone = true,
+            .effect = {.node = node},
+            .leftOnCancel
+            = Message::tr("The update is not finished. To resume, run “Update both nodes” again")};
+}
+
+// The work verifies its own effect, so nothing is left to verify, and nothing else proves it.
+Step updateStep(const UpdateStack &stack, StepInfo info, UpdateWork work)
+{
+    return provenByAnswer({std::move(info), reportingState(stack, std::move(work)),
+                           [](Shell &) { return Expected<void>(); }});
+}
+
+void addUpgradeSteps(std::vector<Step> &steps, const UpdateStack &stack, const UpdateRecord &record,
+                     const QList<PackageChange> &changes)
+{
+    const NodeName node = record.node;
+    const QList<Argument> name{node.text()};
+    steps.push_back(
+        updateStep(stack,
+                   updateStepInfo(Message::tr("Drain %1", name),
+                                  stack.enterMaintenance.arg(node.text()), node),
+                   [&stack, record](Shell &shell) { return drainNode(shell, stack, record); }));
+    steps.push_back(updateStep(stack,
+                               updateStepInfo(Message::tr("Upgrade the packages of %1", name),
+                                              previewOf(startUpgradeCommand()), node),
+                               [&stack, node, changes](Shell &shell) {
+                                   return upgradePackages(shell, stack, node, changes);
+                               }));
+    if (!record.modules.isEmpty()) {
+        const QStringList modules = record.modules.keys();
+        steps.push_back(lookStep(
+            updateStepInfo(Message::tr("Check that the next kernel of %1 has these modules: %2",
+                                       {node.text(), modules.join(u", "_s)}),
+                           u"modinfo -k KERNEL "_s + modules.join(u' '), node),
+            reportingState(stack, [record](Shell &shell) {
+                return checkNextKernel(shell, record.node, record.modules);
+            })));
+    }
+    steps.push_back(updateStep(
+        stack, updateStepInfo(Message::tr("Reboot %1 if needed", name), u"shutdown -r now"_s, node),
+        [&stack, record](Shell &shell) {
+            return rebootIfNeeded(shell, stack, record.node, record.modules);
+        }));
+}
+
+void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const UpdateRecord &record)
+{
+    const NodeName node = record.node;
+    steps.push_back(
+        updateStep(stack,
+                   updateStepInfo(Message::tr("Return %1 to service", {node.text()}),
+                                  stack.leaveMaintenance.arg(node.text()), node),
+                   [&stack, record](Shell &shell) { return returnNode(shell, stack, record); }));
+    steps.push_back(watchStep(
+        updateStepInfo(Message::tr("Wait until the data is in sync and Failover is ready"),
+                       u"binomectl status"_s, {}),
+        reportingState(stack, [&stack](Shell &shell) { return awaitRedundancy(shell, stack); })));
+    if (!firstWith(record.guests, &UpdatedGuest::home, node))
+        return;
+    StepInfo moving = updateStepInfo(Message::tr("Move the guests of %1 back", {node.text()}),
+                                     stack.moveGuest.arg(node.text()), node);
+    moving.mayStopWatching = moving.goesOnAlone = false; // a move may have to clean up after itself
+    steps.push_back(updateStep(stack, moving, [&stack, record](Shell &shell) {
+        return moveGuestsBack(shell, stack, record);
+    }));
+}
+} // namespace
+
+std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &record,
+                              const QList<UpdateTurn> &turns, const QList<NodeName> &nodes)
+{
+    std::vector<Step> steps;
+    for (const UpdateTurn &turn : turns) {
+        // apt downloads nothing while dpkg has unfinished work.
+        if (turn.from == UpdatePhase::Returning || turn.survey.changes.isEmpty()
+            || !turn.survey.unconfigured.isEmpty())
+            continue;
+        steps.push_back(provenByAnswer(
+            commandStep({.title = Message::tr("Download the packages on %1", {turn.node.text()}),
+                         .timeout = 1h},
+                        turn.node, downloadPackagesCommand())));
+    }
+    const size_t firstChange = steps.size();
+    for (const UpdateTurn &turn : turns) {
+        UpdateRecord progress = record;
+        progress.node = turn.node;
+        progress.phase = turn.from;
+        if (turn.from == UpdatePhase::Upgrading)
+            addUpgradeSteps(steps, stack, progress, turn.survey.changes);
+        progress.phase = UpdatePhase::Returning;
+        addReturnSteps(steps, stack, progress);
+    }
+    steps.push_back(removeUpdateRecordStep(nodes));
+    steps[firstChange].info.pointOfNoReturn = true;
+    return steps;
+}
+
+Step removeUpdateRecordStep(const QList<NodeName> &nodes)
+{
+    const auto remove = [nodes](Shell &shell) {
+        Expected<void> removed;
+        for (const NodeName &node : nodes) {
+            if (removed)
+                removed = executed(shell, node, removeUpdateRecordCommand());
+        }
+        return removed;
+    };
+    return provenByAnswer({{.title = Message::tr("Remove the progress record from the nodes"),
+                            .preview = previewOf(removeUpdateRecordCommand())},
+                           remove,
+                           [](Shell &) { return Expected<void>(); }});
+}
+} // namespace Core

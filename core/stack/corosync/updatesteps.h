@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/stack/corosync/updaterecord.h"
+#include "core/stack/corosync/updatestack.h"
+
+namespace Core
+{
+// The part of a rolling update that concerns one node.
+struct UpdateTurn {
+    NodeName node;
+    UpdatePhase from = UpdatePhase::Upgrading;
+    PackageSurvey survey = {};
+};
+
+// `record` provides the guests and modules. `stack` must outlive the steps.
+std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &record,
+                              const QList<UpdateTurn> &turns, const QList<NodeName> &nodes);
+Step removeUpdateRecordStep(const QList<NodeName> &nodes);
+} // namespace Core

@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerupdate.h"
+
+#include "core/parse/pacemakersimulation.h"
+#include "core/stack/corosync/updateplan.h"
+#include "core/stack/pacemaker/pacemakerplan.h"
+#include "core/stack/pacemaker/pacemakerscripts.h"
+#include "core/stack/pacemaker/pacemakerstack.h"
+#include "core/stack/pacemaker/pacemakersteps.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+Expected<void> checkEmptyStandby(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PacemakerStatus *status = pacemakerOn(pacemakerNode(snapshot), snapshot);
+    const std::optional<PacemakerNode> member = nodeTold(node, snapshot);
+    if (!status || !member)
+        return unseen(Message::tr("No quorate node reports a Pacemaker status"));
+    if (!member->standby)
+        return unseen(Message::tr("%1 is not in standby", {node.text()}));
+    if (const QStringList left = resourcesOn(node, *status); !left.isEmpty())
+        return unseen(Message::tr("still running on %1: %2", {node.text(), left.join(u", "_s)}));
+    return {};
+}
+
+bool runsPacemaker(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const std::optional<PacemakerNode> member = nodeTold(node, snapshot);
+    return member && member->online && !member->pending && pacemakerOn(node, snapshot);
+}
+
+Command bothStandbysTrial(const NodeName &first, const NodeName &second)
+{
+    const auto endStandby = [](const NodeName &node) {
+        return Command{u"crm_standby"_s, {u"--node"_s, node.text(), u"--delete"_s}};
+    };
+    const Command settle = shellCommand(
+        R"(crm_simulate --xml-file "$CIB_file" --simulate --save-output "$CIB_file" >/dev/null)");
+    return trialCommand(
+        {standbyCommand(first), settle, endStandby(first), settle, standbyCommand(second)},
+        {endStandby(second)});
+}
+
+QMap<int, NodeName> placementAfterStandbys(const QByteArray &output)
+{
+    QMap<int, NodeName> placement;
+    const Expected<PacemakerTrial> trial = parsePacemakerTrial(output);
+    if (!trial || !trial->followUp)
+        return placement;
+    for (const PacemakerResource &guest : guestResources(trial->followUp->atFirst())) {
+        if (guest.nodes.size() == 1)
+            placement.insert(numberOfName(guest.id), guest.nodes.first());
+    }
+    return placement;
+}
+} // namespace
+
+ActionPlan planPacemakerUpdate(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    static const UpdateStack stack{
+        .planOf = planOnPacemaker,
+        .hasMaintenance = [](const ClusterSnapshot &) { return true; },
+        .checkVacated = checkEmptyStandby,
+        .runsManager = runsPacemaker,
+        .restart = {1s, 60s},
+        .enterMaintenance = u"crm_standby --node %1 --update on"_s,
+        .leaveMaintenance = u"crm_standby --node %1 --delete"_s,
+        .moveGuest = u"crm_resource --resource RESOURCE --move --node %1"_s,
+        .rebalancing = PlacementSimulation{bothStandbysTrial, placementAfterStandbys}};
+    return planUpdateVerb(stack, verb, snapshot);
+}
+} // namespace Core

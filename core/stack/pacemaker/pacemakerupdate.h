@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+namespace Core
+{
+// Plans the verbs of a rolling update. A node is drained by standby.
+ActionPlan planPacemakerUpdate(const Verb &verb, const ClusterSnapshot &snapshot);
+} // namespace Core

@@ -1,0 +1,37 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# `shutdown` for the nodes of machines.sh, which have no init system. To be sourced after it.
+# shellcheck disable=SC2154
+
+# install_shutdown NODE. Like systemd, it stops the cluster in order. serve_shutdowns does the rest.
+install_shutdown()
+{
+    install -m 755 /dev/stdin "$world/$1/root/usr/local/bin/shutdown" <<'END'
+#!/bin/sh
+setsid sh -c 'for daemon in pacemakerd corosync-qdevice corosync; do
+    process=$(pidof $daemon) && kill $process
+    while grep -qs "^State:.[^Z]" /proc/$process/status; do sleep 0.1; done
+done
+touch "/shutdown$1"' sh "$1" </dev/null >/dev/null 2>&1 &
+END
+}
+
+# In the background. Notes each node in $world/shutdowns or $world/reboots.
+serve_shutdowns()
+{
+    local name
+    while sleep 0.2; do
+        for name in n1 n2; do
+            if rm "$world/$name/root/shutdown-h" 2>/dev/null; then
+                say "$name" >>"$world/shutdowns"
+                power_off "$name"
+            elif rm "$world/$name/root/shutdown-r" 2>/dev/null; then
+                power_off "$name"
+                say "$name" >>"$world/reboots"
+                power_on "$name"
+            fi
+        done
+    done
+}

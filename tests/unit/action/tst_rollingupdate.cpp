@@ -1,0 +1,230 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/testmain.h"
+#include "tests/unit/updatedpair.h"
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+#define VERIFY_MENTIONS(text, part)                                                                \
+    do {                                                                                           \
+        const QString whole(text);                                                                 \
+        QVERIFY2(whole.contains(QStringLiteral(part)), qPrintable(whole));                         \
+    } while (false)
+
+namespace
+{
+QString updateFindings(const ActionPlan &plan)
+{
+    return QString::fromUtf8(PvePair::told(plan));
+}
+
+QString tableText(const ActionPlan &plan, const QString &id)
+{
+    QStringList rows;
+    for (const PlanTable &table : plan.tables) {
+        for (const QList<Message> &row : table.id == id ? table.rows : QList<QList<Message>>())
+            rows << listOf(row, logText);
+    }
+    return rows.join(u'\n');
+}
+
+const QString wholeUpdate = u"pve1 out, pve1 upgrade, pve1 reboot, pve1 in, "
+                            "pve2 out, pve2 upgrade, pve2 reboot, pve2 in"_s;
+} // namespace
+
+class TstRollingUpdate : public QObject
+{
+    Q_OBJECT
+private slots:
+    void thePlanListsThePackagesAndTheOutage()
+    {
+        UpdatedPair cluster;
+        const ActionPlan plan = cluster.plan();
+        QVERIFY2(!plan.blocked(), qPrintable(updateFindings(plan)));
+        VERIFY_MENTIONS(tableText(plan, u"packages"_s),
+                        "pve-manager, 9.0.3 → 9.0.10, 9.0.3 → 9.0.10");
+        QCOMPARE(tableText(plan, u"outage"_s), u"100, 101, 2, none (live migration)"_s);
+        QCOMPARE(plan.impact().harm, Harm::Pause);
+        QVERIFY(plan.sameAs(cluster.plan()));
+        QVERIFY(cluster.changes.isEmpty());
+    }
+
+    void theNodesAreUpdatedOneAfterTheOther()
+    {
+        UpdatedPair cluster;
+        QCOMPARE(cluster.carryOut(cluster.plan()), QString());
+        QCOMPARE(cluster.changes.join(u", "_s), wholeUpdate);
+        VERIFY_MENTIONS(updateFindings(cluster.plan()), "Both nodes are up to date");
+    }
+
+    void aNodeThatIsUpToDateStaysInService()
+    {
+        UpdatedPair cluster;
+        cluster.nodes[pve1].pending.clear();
+        QCOMPARE(cluster.carryOut(cluster.plan()), QString());
+        QCOMPARE(cluster.changes.join(u", "_s), u"pve2 out, pve2 upgrade, pve2 reboot, pve2 in"_s);
+    }
+
+    void unsafeUpgradesAreBlocked_data()
+    {
+        QTest::addColumn<QByteArray>("fact");
+        QTest::addColumn<QString>("id");
+        const auto row = [](const char *fact, const char *id) {
+            QTest::newRow(fact) << QByteArray(fact) << QString::fromLatin1(id);
+        };
+        row("manager dnf", "update.manager");
+        row("Remv proxmox-ve [9.0.0]", "update.removesCluster");
+        row("Inst base-files [12.4+deb12u5] (13.8 Debian:13 [amd64])", "update.release");
+        row("free /boot 20000", "update.space");
+        row("unconfigured libc6", "update.unconfigured");
+        row("apt-error E: Unmet dependencies.", "update.apt");
+        row("record {\"formatVersion\":2}", "update.record");
+        row("upgrading", "update.running");
+        row("Inst", "update.unread");
+    }
+    void unsafeUpgradesAreBlocked()
+    {
+        QFETCH(QByteArray, fact);
+        QFETCH(QString, id);
+        UpdatedPair cluster;
+        cluster.nodes[pve2].facts += fact + '\n';
+        const ActionPlan plan = cluster.plan();
+        QVERIFY(plan.blocked() && plan.steps.empty());
+        QCOMPARE(plan.findings.first().id, id);
+    }
+
+    void anUpdateNeedsAReadyFailover()
+    {
+        UpdatedPair cluster;
+        cluster.pair.thirdVote = "NA,NV,NMW";
+        VERIFY_MENTIONS(cluster.carryOut(cluster.plan()), "not ready for an update. Failover");
+    }
+
+    void theSecondNodeWaitsForFailover()
+    {
+        UpdatedPair cluster;
+        const ActionPlan plan = cluster.plan();
+        ActionPlan firstHalf = plan;
+        firstHalf.steps.resize(7);
+        QCOMPARE(cluster.carryOut(firstHalf), QString());
+        QCOMPARE(cluster.changes.last(), u"pve1 in"_s);
+        cluster.pair.thirdVote = "NA,NV,NMW";
+        ActionPlan secondHalf = plan;
+        secondHalf.steps.erase(secondHalf.steps.begin(), secondHalf.steps.begin() + 7);
+        VERIFY_MENTIONS(cluster.carryOut(secondHalf), "Failover: ");
+        QCOMPARE(cluster.changes.last(), u"pve1 in"_s);
+    }
+
+    void aReplicationInProgressDelaysTheDrain()
+    {
+        UpdatedPair cluster;
+        cluster.pair.copies
+            = R"({"101":{"local/pve1":{"last_sync":1797810000,"pid":7,"ptime":9}}})";
+        bool waited = false;
+        cluster.afterSleep = [&] {
+            waited = waited || cluster.changes.isEmpty();
+            cluster.pair.copies.clear();
+        };
+        QCOMPARE(cluster.carryOut(cluster.plan()), QString());
+        QVERIFY(waited);
+    }
+
+    void packagesThatWereNotShownAreNotInstalled()
+    {
+        UpdatedPair cluster;
+        const ActionPlan plan = cluster.plan();
+        cluster.nodes[pve1].pending += "Inst corosync [3.1.9] (3.1.10 Proxmox:13 [amd64])\n";
+        VERIFY_MENTIONS(cluster.carryOut(plan), "packages of pve1 have changed");
+        QCOMPARE(cluster.changes.join(u", "_s), u"pve1 out"_s);
+    }
+
+    void aFailedUpgradeStopsAndResumes()
+    {
+        UpdatedPair cluster;
+        cluster.nodes[pve1].upgrade = {
+            .exitCode = 100, .out = "dpkg: error processing package pve-manager (--configure):\n"};
+        const QString error = cluster.carryOut(cluster.plan());
+        VERIFY_MENTIONS(error, "failed at package pve-manager");
+        VERIFY_MENTIONS(error,
+                        "pve1 is in standby or maintenance; pve2 is in service and runs 100");
+        QCOMPARE(cluster.changes.join(u", "_s), u"pve1 out, pve1 upgrade"_s);
+
+        cluster.nodes[pve1].upgrade = {.exitCode = 0};
+        cluster.changes.removeLast();
+        const ActionPlan resumed = cluster.plan();
+        QCOMPARE(tableText(resumed, u"outage"_s),
+                 u"101, 2, none (live migration)\n100, 1, none (live migration)"_s);
+        QCOMPARE(cluster.carryOut(resumed), QString());
+        QCOMPARE(cluster.changes.join(u", "_s), wholeUpdate);
+    }
+
+    void aLostConnectionDoesNotRestartTheUpgrade()
+    {
+        UpdatedPair cluster;
+        cluster.lostConnections = 3;
+        QCOMPARE(cluster.carryOut(cluster.plan()), QString());
+        QCOMPARE(cluster.changes.join(u", "_s), wholeUpdate);
+    }
+
+    void aKernelWithoutZfsIsNotBooted()
+    {
+        UpdatedPair cluster;
+        cluster.nodes[pve1].bootModules.clear();
+        VERIFY_MENTIONS(cluster.carryOut(cluster.plan()),
+                        "6.14.11-2-pve on pve1 has no zfs module");
+        cluster.nodes[pve1].facts = "manager apt-get\n"; // the record still knows the module
+        cluster.nodes[pve2].facts = "manager apt-get\n";
+        VERIFY_MENTIONS(cluster.carryOut(cluster.plan()), "has no zfs module");
+        QCOMPARE(cluster.changes.join(u", "_s), u"pve1 out, pve1 upgrade"_s);
+    }
+
+    void aNodeThatDoesNotComeBackStopsTheUpdate()
+    {
+        UpdatedPair cluster;
+        cluster.nodes[pve1].returnsFromReboot = false;
+        VERIFY_MENTIONS(cluster.carryOut(cluster.plan()), "pve1 has not come back from its reboot");
+        const ActionPlan meanwhile = cluster.plan();
+        QVERIFY(meanwhile.blocked());
+        VERIFY_MENTIONS(updateFindings(meanwhile),
+                        "stopped while upgrading pve1. Current state: pve1 is unreachable");
+        cluster.pair.dead = {};
+        QCOMPARE(cluster.carryOut(cluster.plan()), QString());
+        QCOMPARE(cluster.changes.join(u", "_s), wholeUpdate);
+    }
+
+    void aConsoleClosedAfterAnyStepCanResume()
+    {
+        const size_t count = UpdatedPair().plan().steps.size();
+        for (size_t done = 1; done < count; ++done) {
+            UpdatedPair cluster;
+            ActionPlan plan = cluster.plan();
+            plan.steps.resize(done);
+            QCOMPARE(cluster.carryOut(plan), QString());
+            QCOMPARE(cluster.carryOut(cluster.plan()), QString());
+            QCOMPARE(cluster.changes.join(u", "_s), wholeUpdate);
+            QVERIFY(cluster.nodes[pve1].record.isEmpty() && cluster.nodes[pve2].record.isEmpty());
+        }
+    }
+
+    void theMoreAdvancedRecordCounts()
+    {
+        UpdatedPair cluster;
+        cluster.nodes[pve1].record = updateRecordText({pve1, pve2, UpdatePhase::Upgrading});
+        cluster.nodes[pve2].record = updateRecordText({pve1, pve1, UpdatePhase::Returning});
+        VERIFY_MENTIONS(updateFindings(cluster.plan()), "stopped while upgrading pve2");
+    }
+
+    void abandoningRemovesOnlyTheRecord()
+    {
+        UpdatedPair cluster;
+        QVERIFY(cluster.plan(VerbKind::AbandonUpdate).blocked());
+        cluster.nodes[pve2].record = "damaged";
+        QCOMPARE(cluster.carryOut(cluster.plan(VerbKind::AbandonUpdate)), QString());
+        QVERIFY(cluster.nodes[pve2].record.isEmpty() && cluster.changes.isEmpty());
+    }
+};
+
+BINOME_TEST(TstRollingUpdate)
+#include "tst_rollingupdate.moc"

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/stack/corosync/updaterecord.h"
+#include "core/stack/corosync/updatescripts.h"
+#include "tests/unit/pvepair.h"
+
+// A Proxmox VE pair that reacts to the commands of a rolling update. VM 100 is at home on pve1, and
+// VM 101 on pve2. Both nodes have a new kernel pending.
+namespace Testing
+{
+class UpdatedPair : public Core::Shell
+{
+public:
+    struct Node {
+        QByteArray pending = "Inst proxmox-kernel-6.14.11-2-pve (6.14.11-2 Proxmox:13 [amd64])\n"
+                             "Inst pve-manager [9.0.3] (9.0.10 Proxmox:13 [all])\n";
+        QByteArray facts = "manager apt-get\nloaded zfs 2.3.3-pve1\nfree /usr 9000000\n";
+        QByteArray runningKernel = "6.14.8-2-pve";
+        QByteArray bootKernel = "6.14.8-2-pve";
+        QByteArray bootModules = "module zfs 2.3.4-pve1\n";
+        QByteArray record;
+        Core::CommandOutput upgrade{.exitCode = 0};
+        bool returnsFromReboot = true;
+    };
+
+    PvePair pair;
+    QMap<Core::NodeName, Node> nodes{{pve1, {}}, {pve2, {}}};
+    QStringList changes; // "pve1 upgrade"
+    int lostConnections = 0; // while following an upgrade
+    std::function<void()> afterSleep = [] {};
+
+    Core::ActionPlan plan(Core::VerbKind kind = Core::VerbKind::UpdateNodes)
+    {
+        Core::ActionPlan made = Core::planVerb({.kind = kind, .node = pve1}, pair.snapshot());
+        while (const std::optional<Core::PlanQuery> query = made.query)
+            made = query->complete(run(query->on, query->command));
+        return made;
+    }
+
+    // The text of the error; empty if every step succeeded.
+    QString carryOut(const Core::ActionPlan &approved)
+    {
+        if (approved.blocked())
+            return QString::fromUtf8(PvePair::told(approved));
+        for (const Core::Step &step : approved.steps) {
+            const auto done = step.execute(*this).and_then([&] { return step.verify(*this); });
+            if (!done)
+                return Core::logText(done.error().what);
+        }
+        return {};
+    }
+
+    Core::Expected<Core::CommandOutput> run(const Core::NodeName &on,
+                                            const Core::Command &command) override
+    {
+        using namespace Core;
+        Node &node = nodes[on];
+        if (on == pair.dead || (command == followUpgradeCommand() && lostConnections-- > 0))
+            return failure(ErrorKind::Unreachable, message("connection lost"));
+        if (command == followUpgradeCommand())
+            return node.upgrade;
+        if (command == rebootPendingCommand())
+            return CommandOutput{.exitCode = node.runningKernel == node.bootKernel ? 1 : 0};
+        if (command == packageSurveyCommand())
+            return CommandOutput{.exitCode = 0, .out = surveyOf(node)};
+        obey(on, command);
+        return CommandOutput{.exitCode = 0};
+    }
+    Core::Expected<Core::PowerState> power(const Core::BmcWay &) override { return {}; }
+    Core::Expected<void> setPower(const Core::BmcWay &, Core::PowerState) override { return {}; }
+    Core::Expected<void> order(const Core::BmcWay &, Core::BmcOrder) override { return {}; }
+    Core::SnapshotPtr freshSnapshot() override
+    {
+        ++pair.managerTime;
+        return std::make_shared<const Core::ClusterSnapshot>(pair.snapshot());
+    }
+    bool sleepFor(std::chrono::milliseconds) override
+    {
+        afterSleep();
+        return true;
+    }
+    void tell(const Core::StepProgress &) override { }
+
+private:
+    static QByteArray surveyOf(const Node &node)
+    {
+        return "running " + node.runningKernel + "\nboot " + node.bootKernel + '\n'
+            + node.bootModules + node.facts + node.pending
+            + (node.record.isEmpty() ? QByteArray() : "record " + node.record + '\n') + "end\n";
+    }
+
+    void obey(const Core::NodeName &on, const Core::Command &command)
+    {
+        using namespace Core;
+        using namespace Qt::StringLiterals;
+        Node &node = nodes[on];
+        if (command == writeUpdateRecordCommand(command.input)
+            || command == removeUpdateRecordCommand()) {
+            node.record = command.input;
+        } else if (command == startUpgradeCommand()) {
+            changes << on.text() + u" upgrade"_s;
+            if (node.upgrade.exitCode == 0) {
+                node.pending.clear();
+                node.bootKernel = "6.14.11-2-pve";
+            }
+        } else if (command.program == u"shutdown") {
+            changes << on.text() + u" reboot"_s;
+            node.runningKernel = node.bootKernel;
+            if (!node.returnsFromReboot)
+                pair.dead = on;
+        } else if (command.arguments.contains(u"node-maintenance"_s)) {
+            const bool enables = command.arguments.contains(u"enable"_s);
+            changes << command.arguments.last() + (enables ? u" out"_s : u" in"_s);
+            setMaintenance(enables ? command.arguments.last().toUtf8() : QByteArray());
+        }
+    }
+
+    void setMaintenance(const QByteArray &node)
+    {
+        const QByteArray names[] = {"pve1", "pve2"};
+        QByteArrayList services;
+        pair.maintenanceOf = node;
+        pair.running[0] = pair.running[1] = {};
+        for (int home = 0; home < 2; ++home) {
+            const bool isAway = node == names[home];
+            const int host = isAway ? 1 - home : home;
+            const QByteArray id = QByteArray::number(100 + home);
+            pair.nodeStates[home] = isAway ? "maintenance" : "online";
+            pair.running[host] += id + '\n';
+            services << PvePair::service(
+                "vm:" + id, names[host], "started",
+                R"("running":1)"
+                    + (isAway ? R"(,"maintenance_node":")" + node + '"' : QByteArray()));
+        }
+        pair.services = services.join(',');
+    }
+};
+} // namespace Testing
