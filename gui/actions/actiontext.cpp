@@ -181,6 +181,16 @@ QString asText(const Core::ActionPlan &plan, const ClusterSource *source)
     QStringList lines{Core::rendered(plan.title), summary(plan), QString()};
     for (const int i : worstFirst(plan.findings))
         lines << findingLines(plan.findings[i], source);
+    for (const Core::PlanTable &table : plan.tables) {
+        lines << QString() << Core::rendered(table.title);
+        for (const QList<Core::Message> &row :
+             QList<QList<Core::Message>>{table.columns} + table.rows) {
+            QStringList cells;
+            for (const Core::Message &cell : row)
+                cells << Core::rendered(cell);
+            lines << cells.join(u'\t');
+        }
+    }
     lines << QString();
     const int noReturn = plan.noReturn();
     for (int i = 0; i < int(plan.steps.size()); ++i) {

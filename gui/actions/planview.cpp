@@ -7,6 +7,7 @@
 #include "gui/actions/endstateview.h"
 #include "gui/actions/failoverchange.h"
 #include "gui/actions/impactview.h"
+#include "gui/actions/plantablesview.h"
 #include "gui/base/widgets.h"
 
 #include <QPointer>
@@ -19,14 +20,15 @@ namespace Gui
 PlanView::PlanView(const Theme &theme, QWidget *parent)
     : QScrollArea(parent), m_theme(theme), m_impact(new ImpactView(theme)),
       m_failover(new FailoverChange(theme)), m_problems(new ActionFindings(theme)),
-      m_detailsFold(makeFold("detailsFold")), m_details(new ActionFindings(theme)),
-      m_endStateFold(makeFold("endStateFold")), m_endState(new EndStateView(theme)),
-      m_stepsFold(makeFold("stepsFold")), m_steps(new ActionSteps(theme))
+      m_tables(new PlanTablesView(theme)), m_detailsFold(makeFold("detailsFold")),
+      m_details(new ActionFindings(theme)), m_endStateFold(makeFold("endStateFold")),
+      m_endState(new EndStateView(theme)), m_stepsFold(makeFold("stepsFold")),
+      m_steps(new ActionSteps(theme))
 {
     auto *content = new QWidget;
     content->setObjectName(QStringLiteral("panelText"));
     content->setLayout(inColumn(
-        {m_impact, m_failover, m_problems,
+        {m_impact, m_failover, m_problems, m_tables,
          inColumn({m_detailsFold, m_details, m_endStateFold, m_endState, m_stepsFold, m_steps}, 4),
          space},
         10));
@@ -50,6 +52,7 @@ void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::Acti
 {
     setAccessibleName(tr("Plan"));
     m_problems->showProblems(plan, before);
+    m_tables->show(plan.tables);
     m_details->showDetails(plan, facts);
     m_steps->show(plan, before);
     m_stepSeen = -1;
@@ -96,6 +99,7 @@ void PlanView::updateParts()
     m_impact->setVisible(m_asking && m_hasImpact);
     m_failover->setVisible(hasEndState);
     m_problems->setVisible(m_asking);
+    m_tables->setVisible(m_asking && !m_tables->isEmpty());
     m_detailsFold->setVisible(hasDetails);
     m_details->setVisible(hasDetails && m_detailsFold->isChecked());
     m_endStateFold->setVisible(hasEndState);

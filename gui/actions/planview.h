@@ -17,6 +17,7 @@ class ActionSteps;
 class EndStateView;
 class FailoverChange;
 class ImpactView;
+class PlanTablesView;
 
 // The scrolling part of the action sheet: the impact, the problems, and the folded details.
 class PlanView : public QScrollArea
@@ -42,6 +43,7 @@ private:
     ImpactView *m_impact;
     FailoverChange *m_failover;
     ActionFindings *m_problems;
+    PlanTablesView *m_tables;
     QToolButton *m_detailsFold;
     ActionFindings *m_details;
     QToolButton *m_endStateFold;

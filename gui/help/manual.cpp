@@ -138,7 +138,7 @@ Manual::Manual(QWidget *parent)
 QStringList Manual::chapters()
 {
     return QStringLiteral("start setup setup-proxmox setup-proxmox3 topology failover "
-                          "replication split-brain guests machines power ha tasks "
+                          "replication split-brain guests machines power update ha tasks "
                           "diagnosis configuration incidents alerts events journal training "
                           "procedure proxmox-ve "
                           "pacemaker failed-node rules install troubleshooting")

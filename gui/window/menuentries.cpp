@@ -76,6 +76,9 @@ public:
         {DisarmHa, QT_TR_NOOP("Disarm HA")},
         {ArmHa, QT_TR_NOOP("Arm HA")},
         {ClearBans, QT_TR_NOOP("Clear constraints")},
+        {RefreshPackages, QT_TR_NOOP("Refresh package lists")},
+        {UpdateNodes, QT_TR_NOOP("Update both nodes, starting with this one")},
+        {AbandonUpdate, QT_TR_NOOP("Abandon the unfinished update")},
         {DrillPowerLoss, QT_TR_NOOP("Test a power loss")},
         {DrillNetworkLoss, QT_TR_NOOP("Test a network loss")},
     };

@@ -4,6 +4,7 @@
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/failoverchange.h"
 #include "gui/actions/impactview.h"
+#include "gui/actions/plantablesview.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
@@ -114,6 +115,22 @@ private slots:
         view.show({{u"<b>db</b>"_s, u"Restarts"_s, Tone::Warning}}, false);
         QVERIFY(
             QTextDocumentFragment::fromHtml(view.text()).toPlainText().contains(u"<b>db</b>"_s));
+    }
+
+    void aLongTableIsCutShortAndNeverMarkup()
+    {
+        const Gui::Theme theme;
+        PlanTablesView view(theme);
+        PlanTable table{u"packages"_s, message("Pending"), {message("Package")}, {}};
+        for (int i = 1; i <= 30; ++i)
+            table.rows << QList{message("%1", {u"<b>lib%1</b>"_s.arg(i)})};
+        const auto shown
+            = [&view] { return QTextDocumentFragment::fromHtml(view.text()).toPlainText(); };
+        view.show({table});
+        QVERIFY(shown().contains(u"<b>lib1</b>"_s) && shown().contains(u"Show all (30)"_s));
+        QVERIFY(!shown().contains(u"lib30"_s));
+        emit view.linkActivated(u"all"_s);
+        QVERIFY(shown().contains(u"lib30"_s) && !shown().contains(u"Show all"_s));
     }
 
     void failoverIsShownBeforeAndAfter()
