@@ -11173,6 +11173,7 @@
     </message>
     <message>
         <source>The cluster uses the quorum server %1. Undo this stage before you add another one.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Le cluster utilise déjà le serveur de quorum %1. Annulez cette phase avant d’en ajouter un autre.</translation>
     </message>
     <message>
@@ -16482,6 +16483,166 @@
         <source>%1 does not need a reboot</source>
         <translation>%1 n’a pas besoin de redémarrer</translation>
     </message>
+    <message>
+        <source>--new-disk requires the stage replace-disk and NODE:DEVICE</source>
+        <translation>--new-disk exige la phase replace-disk et NODE:DEVICE</translation>
+    </message>
+    <message>
+        <source>A quorum disk cannot be replaced in one step. If its server is lost, undo this stage, then apply it with the new address.</source>
+        <translation>Un disque de quorum ne se remplace pas en une seule opération. Si son serveur est perdu, annulez cette phase, puis appliquez-la avec la nouvelle adresse.</translation>
+    </message>
+    <message>
+        <source>Setup did not create this quorum disk and cannot replace it. If its server is lost, replace the disk by hand.</source>
+        <translation>L’assistant n’a pas créé ce disque de quorum et ne peut pas le remplacer. Si son serveur est perdu, remplacez le disque à la main.</translation>
+    </message>
+    <message>
+        <source>If this quorum server is lost, enter the address of a new one. The old server is not needed.</source>
+        <translation>Si ce serveur de quorum est perdu, saisissez l’adresse d’un nouveau serveur. L’ancien n’est pas nécessaire.</translation>
+    </message>
+    <message>
+        <source>Quorum server not replaced</source>
+        <translation>Serveur de quorum non remplacé</translation>
+    </message>
+    <message>
+        <source>Replace the quorum server %1 with %2</source>
+        <translation>Remplacer le serveur de quorum %1 par %2</translation>
+    </message>
+    <message>
+        <source>Both nodes must stay up until the new server votes.</source>
+        <translation>Les deux nœuds doivent rester en marche jusqu’au vote du nouveau serveur.</translation>
+    </message>
+    <message>
+        <source>LVM on %1 would access %2 without DRBD. Reject all names of this device in the filter of lvm.conf, then run this stage again.</source>
+        <translation>Sur %1, LVM accéderait à %2 sans passer par DRBD. Rejetez tous les noms de ce périphérique dans le filtre de lvm.conf, puis relancez cette phase.</translation>
+    </message>
+    <message>
+        <source>Check that LVM ignores the new disk</source>
+        <translation>Vérifier que LVM ignore le nouveau disque</translation>
+    </message>
+    <message>
+        <source>Change the disk of %1 in %2 on %3</source>
+        <translation>Changer le disque de %1 dans %2 sur %3</translation>
+    </message>
+    <message>
+        <source>%1 on %2 does not name the new disk.</source>
+        <translation>%1 sur %2 ne désigne pas le nouveau disque.</translation>
+    </message>
+    <message>
+        <source>%1 was on another disk, which requires a separate replacement.</source>
+        <translation>%1 se trouvait sur un autre disque, à remplacer séparément.</translation>
+    </message>
+    <message>
+        <source>%1 has no proven UpToDate copy of %2, so there is nothing to copy from. Keep the failed disk of %3: it may hold the only good data.</source>
+        <translation>Rien ne prouve que %1 possède une copie UpToDate de %2&#xa0;: il n’y a donc pas de source à copier. Conservez le disque en panne de %3, qui contient peut-être les seules données valides.</translation>
+    </message>
+    <message>
+        <source>%1 holds the good copy of %2: UpToDate, data generation %3.</source>
+        <translation>%1 possède la bonne copie de %2&#xa0;: UpToDate, génération de données %3.</translation>
+    </message>
+    <message>
+        <source>%1 has external metadata. Replace its disk by hand.</source>
+        <translation>%1 utilise des métadonnées externes. Remplacez son disque à la main.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is not in use and holds no data.</source>
+        <translation>%1 sur %2 est inutilisé et ne contient aucune donnée.</translation>
+    </message>
+    <message>
+        <source>%1 may have written data to %2 that %3 never received. Keep the old disk, and reconnect the resource first.</source>
+        <translation>%1 a peut-être écrit sur %2 des données que %3 n’a jamais reçues. Conservez l’ancien disque et reconnectez d’abord la ressource.</translation>
+    </message>
+    <message>
+        <source>%1 is StandAlone on %2. Connect it there first.</source>
+        <translation>%1 est StandAlone sur %2. Connectez d’abord la ressource sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>%1 has volumes on other disks. Start and connect it on %2 first.</source>
+        <translation>%1 a des volumes sur d’autres disques. Démarrez et connectez d’abord la ressource sur %2.</translation>
+    </message>
+    <message>
+        <source>Pacemaker would stop the resync, because %1 is in standby. Bring it back online first.</source>
+        <translation>Pacemaker arrêterait la resynchronisation, car %1 est en standby. Remettez d’abord ce nœud en ligne.</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected, so writes that reached only the failed disk cannot be detected. It will be started as Secondary on %2.</source>
+        <translation>La ressource %1 est déconnectée&#xa0;: les écritures qui n’ont atteint que le disque en panne sont indétectables. Elle sera démarrée en Secondary sur %2.</translation>
+    </message>
+    <message>
+        <source>%1 is not a disk, a partition or a logical volume. Recreate it on %2 as a blank device of at least %3, then check again without a new disk.</source>
+        <translation>%1 n’est ni un disque, ni une partition, ni un volume logique. Recréez-le sur %2, vierge et d’au moins %3, puis vérifiez à nouveau sans indiquer de nouveau disque.</translation>
+    </message>
+    <message>
+        <source>The volume group %1 still exists on %2. Remove the failed disk from the server. If the group has other disks, repair it with vgreduce and vgextend, then check again without a new disk.</source>
+        <translation>Le groupe de volumes %1 existe encore sur %2. Retirez le disque en panne du serveur. Si le groupe a d’autres disques, réparez-le avec vgreduce et vgextend, puis vérifiez à nouveau sans indiquer de nouveau disque.</translation>
+    </message>
+    <message>
+        <source>Enter the new disk of %1. It must be blank and have at least %2. If the old disk is healthy, attach it instead.</source>
+        <translation>Saisissez le nouveau disque de %1. Il doit être vierge et faire au moins %2. Si l’ancien disque est sain, rattachez-le plutôt.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is too small by %3. At least %4 is required.</source>
+        <translation>%1 sur %2 est trop petit de %3. Il faut au moins %4.</translation>
+    </message>
+    <message>
+        <source>No DRBD resources</source>
+        <translation>Aucune ressource DRBD</translation>
+    </message>
+    <message>
+        <source>UpToDate on both nodes</source>
+        <translation>UpToDate sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>No disk is detached or missing, but DRBD is not in sync. See the Replication page. To replace a disk that is still attached, detach it first.</source>
+        <translation>Aucun disque n’est détaché ou absent, mais DRBD n’est pas synchronisé. Consultez la page Réplication. Pour remplacer un disque encore attaché, détachez-le d’abord.</translation>
+    </message>
+    <message>
+        <source>No failed disk found</source>
+        <translation>Aucun disque en panne trouvé</translation>
+    </message>
+    <message>
+        <source>Failed disk on %1</source>
+        <translation>Disque en panne sur %1</translation>
+    </message>
+    <message>
+        <source>Wait for the resync to finish</source>
+        <translation>Attendre la fin de la resynchronisation</translation>
+    </message>
+    <message>
+        <source>Replace the failed disk of %1</source>
+        <translation>Remplacer le disque en panne de %1</translation>
+    </message>
+    <message>
+        <source>Disk replacement</source>
+        <translation>Remplacement de disque</translation>
+    </message>
+    <message>
+        <source>Rebuilds the DRBD volumes of a failed disk on a new disk, from the copy on the other node. Guests keep running.</source>
+        <translation>Reconstruit sur un nouveau disque les volumes DRBD d’un disque en panne, à partir de la copie de l’autre nœud. Les VM restent en service.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 cannot be changed automatically. Set a blank device as the disk of %2 by hand, then check again.</source>
+        <translation>La configuration de %1 ne peut pas être modifiée automatiquement. Déclarez à la main un périphérique vierge comme disque de %2, puis vérifiez à nouveau.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is missing, in use, too small or not blank. Nothing was written to it.</source>
+        <translation>%1 sur %2 est absent, utilisé, trop petit ou non vierge. Rien n’y a été écrit.</translation>
+    </message>
+    <message>
+        <source>The resync of %1 has not started. Check the kernel log of %2.</source>
+        <translation>La resynchronisation de %1 n’a pas démarré. Consultez le journal du noyau de %2.</translation>
+    </message>
+    <message>
+        <source>Copy %1 from %2 to the new disk of %3</source>
+        <translation>Copier %1 depuis %2 vers le nouveau disque de %3</translation>
+    </message>
+    <message>
+        <source>The copy of %1 on %2 is no longer the one that was confirmed. Check again.</source>
+        <translation>La copie de %1 sur %2 n’est plus celle qui a été confirmée. Vérifiez à nouveau.</translation>
+    </message>
+    <message>
+        <source>New disk</source>
+        <translation>Nouveau disque</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -16657,6 +16818,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>No disconnected DRBD resource was found.</source>
         <translation>Aucune ressource DRBD déconnectée n’a été détectée.</translation>
+    </message>
+    <message>
+        <source>Replace…</source>
+        <translation>Remplacer…</translation>
     </message>
 </context>
 <context>
@@ -19358,6 +19523,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Fix the problems listed under “Sequence of events”</source>
         <translation>Corriger les problèmes signalés sous «&#xa0;Déroulement&#xa0;»</translation>
+    </message>
+    <message>
+        <source>If the quorum server is lost, replace it</source>
+        <translation>Si le serveur de quorum est perdu, remplacez-le</translation>
     </message>
 </context>
 <context>
@@ -22306,6 +22475,25 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     </message>
 </context>
 <context>
+    <name>Gui::ReplaceOffers</name>
+    <message>
+        <source>The training cluster has no spare hardware.</source>
+        <translation>Le cluster d’entraînement n’a pas de matériel de rechange.</translation>
+    </message>
+    <message>
+        <source>No node is connected.</source>
+        <translation>Aucun nœud n’est connecté.</translation>
+    </message>
+    <message>
+        <source>This cluster has no DRBD resources.</source>
+        <translation>Ce cluster n’a aucune ressource DRBD.</translation>
+    </message>
+    <message>
+        <source>This cluster has no quorum server.</source>
+        <translation>Ce cluster n’a pas de serveur de quorum.</translation>
+    </message>
+</context>
+<context>
     <name>Gui::ReplayBar</name>
     <message>
         <source>× %1</source>
@@ -22513,6 +22701,10 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>Configured rate</source>
         <translation>Débit configuré</translation>
+    </message>
+    <message>
+        <source>Replace disk…</source>
+        <translation>Remplacer le disque…</translation>
     </message>
 </context>
 <context>
@@ -24189,6 +24381,14 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>Export the i&amp;ncident report…</source>
         <translation>Exporter le rapport d’i&amp;ncident…</translation>
+    </message>
+    <message>
+        <source>Replace a failed &amp;disk…</source>
+        <translation>Remplacer un &amp;disque en panne…</translation>
+    </message>
+    <message>
+        <source>Replace the &amp;quorum server…</source>
+        <translation>Remplacer le serveur de &amp;quorum…</translation>
     </message>
 </context>
 <context>

@@ -280,6 +280,19 @@ Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &
          Message::tr("check with corosync-quorumtool -s that both nodes show the 2Node flag")});
 }
 
+Expected<Recipe> withQuorumServerMoved(const QByteArray &file, const QString &host,
+                                       const LintContext &known)
+{
+    CorosyncFileDraft draft(file, known);
+    const QList<int> net = draft.conf().all(u"quorum.device.net");
+    if (net.isEmpty())
+        draft.refuse(Message::tr("no quorum server is configured"));
+    checkAddress(draft, host);
+    if (!draft.failed())
+        draft.set(net.first(), u"host"_s, host);
+    return draft.finished({});
+}
+
 Expected<Recipe> withTieBreaker(const QByteArray &file, const QString &node,
                                 const LintContext &known)
 {

@@ -32,6 +32,9 @@ Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &
 Expected<Recipe> withQuorumDeviceSection(const QByteArray &file, const QString &host,
                                          const LintContext &known);
 Expected<Recipe> withoutQuorumDeviceSection(const QByteArray &file, const LintContext &known);
+// Changes only the address, so the votes stay as they are. The caller creates the certificates.
+Expected<Recipe> withQuorumServerMoved(const QByteArray &file, const QString &host,
+                                       const LintContext &known);
 // The node that gets the quorum server's vote when only the nodes lose each other.
 Expected<Recipe> withTieBreaker(const QByteArray &file, const QString &node,
                                 const LintContext &known);

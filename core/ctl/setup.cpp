@@ -7,6 +7,8 @@
 #include "core/ctl/addcluster.h"
 #include "core/ctl/commandtable.h"
 #include "core/ctl/setupreport.h"
+#include "core/setup/repair/replacediskstage.h"
+#include "core/setup/repair/volumesurvey.h"
 #include "core/setup/runbook.h"
 
 #include <QCoreApplication>
@@ -68,6 +70,8 @@ struct SetupCall {
             = QCoreApplication::exec() == Done ? checks.stages() : QList<StageStatus>();
         if (stages.isEmpty())
             return tl::unexpected(Interrupted);
+        if (!stage.isEmpty())
+            stages << checks.repairs();
         stages.removeIf([this](const StageStatus &status) {
             return !stage.isEmpty() && stage != QLatin1StringView(status.stage->id);
         });
@@ -157,6 +161,30 @@ std::optional<int> takeStage(const QStringList &arguments, SetupCall &call)
     return wrongUsage(Message::tr("STAGE is one of: %1", {ids.join(u", ")}), "setup");
 }
 
+// It applies to this run only, and is never saved.
+std::optional<int> takeNewDisk(const std::optional<QString> &given, SetupCall &call)
+{
+    if (!given)
+        return std::nullopt;
+    const QString device = given->section(u':', 1);
+    const NodeName name(given->section(u':', 0, 0));
+    if (call.stage != QLatin1StringView(replaceDiskStage().id) || device.isEmpty()
+        || !call.spec.nodeNames().contains(name))
+        return wrongUsage(Message::tr("--new-disk requires the stage replace-disk and NODE:DEVICE"),
+                          "setup");
+    for (ProfileMachine &machine : call.profile.machines)
+        setSetupValue(machine.unknown, QString::fromLatin1(newDiskSetting().key),
+                      machine.name == name ? device : QString());
+    const Expected<SetupSpec> spec = setupSpecOf(call.profile);
+    if (!spec) {
+        Message invalid = newDiskSetting().invalid;
+        invalid.args = {device};
+        return ended(BadInput, invalid);
+    }
+    call.spec = *spec;
+    return std::nullopt;
+}
+
 // The new quorum server is saved only by a command that applies it.
 std::optional<int> loadSetup(const QStringList &arguments, const std::optional<QString> &server,
                              SetupCall &call)
@@ -185,8 +213,10 @@ int runSetup(const QStringList &arguments)
     std::optional<QString> bmcFile;
     std::optional<QString> pduFile;
     std::optional<QString> server;
+    std::optional<QString> newDisk;
     if (!takeText(rest, u"--bmc-password-file"_s, bmcFile)
         || !takeText(rest, u"--pdu-password-file"_s, pduFile)
+        || !takeText(rest, u"--new-disk"_s, newDisk)
         || !takeText(rest, u"--quorum-server"_s, server))
         return wrongUsage(Message::tr("%1 requires a value", {rest.last()}), "setup");
     std::optional<int> wrong = takeHostKeys(rest, call.hostKeys, "setup");
@@ -196,6 +226,8 @@ int runSetup(const QStringList &arguments)
         wrong = takeStage(rest, call);
     if (!wrong)
         wrong = loadSetup(rest, server, call);
+    if (!wrong)
+        wrong = takeNewDisk(newDisk, call);
     if (wrong)
         return *wrong;
     const Expected<BmcPasswords> bmcPasswords = readPasswords(bmcFile, call.spec);

@@ -75,14 +75,6 @@ void addQuorumServerCondition(Conditions &conditions, const ClusterSnapshot &sna
     conditions << condition;
 }
 
-bool hasLostDisk(const ReplicationView &resource)
-{
-    return resource.state == VerdictState::Bad
-        && std::ranges::any_of(resource.sides, [](const DrbdResource &side) {
-               return side.disk == DiskState::Diskless || side.disk == DiskState::Failed;
-           });
-}
-
 QString resourceNamesOf(const QList<Apart> &resources)
 {
     QStringList names;
@@ -292,6 +284,14 @@ bool hasRecovered(const IncidentRecord &record, const ClusterView &view)
     return hasMaintenanceEnded(snapshot);
 }
 } // namespace
+
+bool hasLostDisk(const ReplicationView &resource)
+{
+    return resource.state == VerdictState::Bad
+        && std::ranges::any_of(resource.sides, [](const DrbdResource &side) {
+               return side.disk == DiskState::Diskless || side.disk == DiskState::Failed;
+           });
+}
 
 QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionContext &context)
 {

@@ -50,6 +50,7 @@ struct ConditionContext {
     bool wereSeparated = false; // a moment ago, both nodes were running without a link
 };
 
+bool hasLostDisk(const ReplicationView &resource);
 QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionContext &context);
 enum class Recovery : quint8 {
     Witnessed, // just now, so the problem may return

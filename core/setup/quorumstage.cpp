@@ -4,6 +4,7 @@
 
 #include "core/clusterconf/corosyncrecipes.h"
 #include "core/clusterconf/corosynctext.h"
+#include "core/setup/clusterlinks.h"
 #include "core/setup/quorumsteps.h"
 #include "core/setup/setupsteps.h"
 
@@ -43,6 +44,24 @@ QList<NodeName> nodesWithoutVote(const SetupState &state)
             });
     });
     return nodes;
+}
+
+bool replacesServer(const SetupState &state)
+{
+    const QString configured = configuredServer(state);
+    return !configured.isEmpty() && configured != state.spec.quorumAddress;
+}
+
+// An interrupted plan has written the address of the server, but corosync has not loaded it.
+bool hasUnloadedServer(const SetupState &state)
+{
+    const auto namesServer = [&state](const NodeName &node) {
+        const CorosyncText conf(QString::fromUtf8(state.of(node).corosyncConf));
+        return conf.value(u"quorum.device.net.host") == state.spec.quorumAddress;
+    };
+    return state.needsReload() && corosyncHomeOf(state) == CorosyncHome::EachNode
+        && !state.spec.quorumServer.isEmpty() && nodesWithoutVote(state).size() == 2
+        && std::ranges::any_of(state.spec.nodeNames(), namesServer);
 }
 
 // A quorum server that was reinstalled has a new certificate authority.
@@ -92,17 +111,13 @@ void checkChangeIsSafe(const SetupState &state, StageReport &report)
         report.block("setup.cluster.files",
                      Message::tr("corosync.conf differs between the nodes. Activate one version on "
                                  "the Configuration page."));
-    const QString configured = configuredServer(state);
-    if (configured.isEmpty() && state.of(state.spec.quorumServer).qnetdClusters.contains(cluster))
+    const bool isNewServer = configuredServer(state) != state.spec.quorumAddress
+        && nodesWithoutVote(state).size() == 2;
+    if (isNewServer && state.of(state.spec.quorumServer).qnetdClusters.contains(cluster))
         report.block("setup.quorum.name",
                      Message::tr("The quorum server already serves another cluster named %1. Use "
                                  "another quorum server.",
                                  {cluster}));
-    if (!configured.isEmpty() && configured != state.spec.quorumAddress)
-        report.block("setup.quorum.other",
-                     Message::tr("The cluster uses the quorum server %1. Undo this stage before "
-                                 "you add another one.",
-                                 {configured}));
     const PacemakerStatus status
         = state.of(state.spec.nodes[0].name).crmMon.value_or(PacemakerStatus());
     if (std::ranges::count(status.fencing, FenceOutcome::Pending, &FenceEvent::outcome) > 0)
@@ -114,9 +129,13 @@ StageReport checkQuorum(const SetupState &state)
 {
     if (!state.isPairUp())
         return waitingForCluster();
+    StageReport report;
+    if (hasUnloadedServer(state)) {
+        checkConfiguredPair(state, report);
+        return runningPairReport(state, report).value_or(report);
+    }
     if (state.needsReload())
         return {.state = StageState::Waiting, .summary = Message::tr("Requires the Cluster stage")};
-    StageReport report;
     const QString configured = configuredServer(state);
     const NodeName &server = state.spec.quorumServer;
     if (hasQuorumServerVote(state)) {
@@ -137,16 +156,22 @@ StageReport checkQuorum(const SetupState &state)
         report.block("setup.unreachable",
                      Message::tr("%1 could not be checked: %2",
                                  {server.text(), MessageList{state.failures[server].what}}));
+        if (configured == state.spec.quorumAddress)
+            report.note("setup.quorum.lost",
+                        Message::tr("If this quorum server is lost, enter the address of a new "
+                                    "one. The old server is not needed."));
         return report.concluded(StageState::Blocked, {});
     }
     checkQuorumMachine(state, report);
     checkChangeIsSafe(state, report);
+    if (replacesServer(state))
+        return report.concluded(StageState::Ready, Message::tr("Quorum server not replaced"));
     return report.concluded(StageState::Ready,
                             configured.isEmpty() ? Message::tr("Quorum server not added")
                                                  : Message::tr("Quorum server vote missing"));
 }
 
-// The cluster is untouched until these steps have passed.
+// corosync.conf is untouched until these steps have passed.
 std::vector<Step> preparationSteps(const SetupState &state, const QString &clusterName)
 {
     const SetupSpec &spec = state.spec;
@@ -161,17 +186,42 @@ std::vector<Step> preparationSteps(const SetupState &state, const QString &clust
     if (!server.has("qnetd") || !server.has("qnetd-ca"))
         steps.push_back(startQnetdStep(spec));
     steps.push_back(reachQnetdStep(spec));
+    if (replacesServer(state))
+        steps.push_back(leaveQuorumServerStep(spec));
     if (needsCertificates(state))
         steps.push_back(certificatesStep(spec, clusterName));
     return steps;
 }
 
-void planQuorum(const StageRequest &request, ActionPlan &plan)
+// The device section stays in the file, so the two nodes keep 2 of 3 votes at every step.
+void planServerReplacement(const StageRequest &request, ActionPlan &plan)
 {
     const SetupState &state = request.state;
     const SetupSpec &spec = state.spec;
+    plan.title = Message::tr("Replace the quorum server %1 with %2",
+                             {configuredServer(state), spec.quorumAddress});
+    plan.confirmation = {ConfirmationKind::TypeName, spec.quorumAddress, false};
+    plan.changes.failoverUnpredicted = true;
+    warn(plan, "setup.quorum.guest",
+         Message::tr("The quorum server must not be a guest of this cluster."));
+    warn(plan, "setup.quorum.both",
+         Message::tr("Both nodes must stay up until the new server votes."));
+    addCorosyncChange(
+        request,
+        withQuorumServerMoved(confBytesOf(state), spec.quorumAddress, runningContext(request)),
+        plan, {startVoteStep(spec, spec.nodeNames(), {})});
+}
+
+void planQuorum(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    if (hasUnloadedServer(state))
+        return planRunningPair(request, plan);
+    const SetupSpec &spec = state.spec;
     plan.touches << spec.quorumServer;
     plan.steps = preparationSteps(state, confValue(state, u"totem.cluster_name"));
+    if (replacesServer(state))
+        return planServerReplacement(request, plan);
     if (!configuredServer(state).isEmpty()) {
         plan.title = Message::tr("Restore the vote of the quorum server");
         plan.steps.push_back(startVoteStep(

@@ -15,12 +15,20 @@ constexpr auto voteTakes = 30s;
 const QString nodeDatabase = u"/etc/corosync/qdevice/net/nssdb/"_s;
 const QString serverDatabase = u"/etc/corosync/qnetd/nssdb/"_s;
 
-constexpr auto startQnetdScript
-    = R"(test -s /etc/corosync/qnetd/nssdb/qnetd-cacert.crt || corosync-qnetd-certutil -i || exit
+// On Debian, the daemon reads its database through its group.
+constexpr auto startQnetdScript = R"(db=/etc/corosync/qnetd/nssdb
+if [ ! -s $db/qnetd-cacert.crt ]; then
+  corosync-qnetd-certutil -i -G || exit
+  ! getent group coroqnetd >/dev/null || chgrp coroqnetd $db $db/*.db || exit
+fi
 corosync-qnetd-tool -s || systemctl enable --now corosync-qnetd)";
 
 constexpr auto moveDatabaseScript = R"sh(db=/etc/corosync/qdevice/net/nssdb
 [ ! -e $db ] || mv $db "$db-$(date +%Y%m%d-%H%M%S)")sh";
+
+constexpr auto leaveServerScript = R"sh(corosync-quorumtool -s | grep -q '^Nodes: *2$' ||
+  { echo 'The other node is not a member' >&2; exit 1; }
+systemctl stop corosync-qdevice)sh";
 
 // Runs a command with standard input as a private file, whose name is its last argument.
 constexpr auto withFileScript = R"sh(file=$(mktemp) || exit
@@ -211,6 +219,16 @@ Step stopVoteStep(const SetupSpec &spec)
     return testedStep(
         {.title = Message::tr("Stop corosync-qdevice on both nodes"), .pointOfNoReturn = true},
         {{spec.nodes[0].name, stop}, {spec.nodes[1].name, stop}},
+        testsOnBothNodes(spec, visibleScript("! pidof corosync-qdevice"),
+                         Message::tr("corosync-qdevice is still running.")));
+}
+
+Step leaveQuorumServerStep(const SetupSpec &spec)
+{
+    const Command leave = visibleScript(leaveServerScript);
+    return testedStep(
+        {.title = Message::tr("Stop corosync-qdevice on both nodes"), .timeout = 2min},
+        {{spec.nodes[0].name, leave}, {spec.nodes[1].name, leave}},
         testsOnBothNodes(spec, visibleScript("! pidof corosync-qdevice"),
                          Message::tr("corosync-qdevice is still running.")));
 }

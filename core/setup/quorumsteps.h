@@ -17,4 +17,7 @@ Step certificatesStep(const SetupSpec &spec, const QString &clusterName);
 Step startVoteStep(const SetupSpec &spec, const QList<NodeName> &nodes,
                    const QByteArray &fallbackConf, CorosyncHome home = CorosyncHome::EachNode);
 Step stopVoteStep(const SetupSpec &spec);
+// Stops the daemons before they get another server, and only while both nodes are members. Nodes
+// that used different servers could both get a vote after a network split.
+Step leaveQuorumServerStep(const SetupSpec &spec);
 } // namespace Core

@@ -24,8 +24,11 @@ SetupChecks::SetupChecks(const ClusterProfile &profile, ActionSource &source, QO
 void SetupChecks::listStages(const Platform &platform)
 {
     m_stages.clear();
-    for (const Stage &stage : platform.stages)
-        m_stages << StageStatus{.stage = &stage, .report = {.summary = Message::tr("Not checked")}};
+    for (const Stage &stage : platform.stages) {
+        if (!stage.isRepair)
+            m_stages << StageStatus{.stage = &stage,
+                                    .report = {.summary = Message::tr("Not checked")}};
+    }
 }
 
 void SetupChecks::check()
@@ -76,6 +79,11 @@ void SetupChecks::finish(const SetupState &state)
             !saved)
             qCWarning(lcStore) << logText(saved.error().what) << saved.error().detail;
         status.failingSince = history.failingSince(id);
+    }
+    m_repairs.clear();
+    for (const Stage &stage : platformOf(state).stages) {
+        if (stage.isRepair)
+            m_repairs << StageStatus{.stage = &stage, .report = checkStage(stage, state)};
     }
     emit finished();
 }

@@ -31,6 +31,7 @@ public:
     void check();
     bool isChecking() const { return m_pending > 0; }
     const QList<StageStatus> &stages() const { return m_stages; } // Unknown before the first result
+    const QList<StageStatus> &repairs() const { return m_repairs; } // empty before the first result
     const std::optional<SetupState> &state() const { return m_state; }
     const QDateTime &checkedAt() const { return m_checkedAt; }
     // "Setup: 2 of 5 stages done" while the cluster does not exist yet; otherwise empty.
@@ -48,6 +49,7 @@ private:
     const Expected<SetupSpec> m_spec;
     ActionSource &m_source;
     QList<StageStatus> m_stages;
+    QList<StageStatus> m_repairs;
     std::optional<SetupState> m_state;
     QDateTime m_checkedAt;
     QTimer m_daily;

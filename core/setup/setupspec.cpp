@@ -6,6 +6,7 @@
 #include "core/config/jsonobjectreader.h"
 #include "core/config/writtenaddress.h"
 #include "core/setup/platform.h"
+#include "core/setup/repair/volumesurvey.h"
 
 #include <QRegularExpression>
 
@@ -230,6 +231,8 @@ void setQuorumServer(ClusterProfile &profile, const QString &written)
     }
     ProfileMachine &server = *std::ranges::find_if(machines, isServer);
     const WrittenAddress address = writtenAddress(written);
+    if (server.address != address.host)
+        setSetupValue(server.unknown, u"clusterAddress"_s, {}); // that of the previous server
     server.address = address.host;
     server.port = address.port.value_or(22);
     server.user = address.user.isEmpty() ? u"root"_s : address.user;
@@ -243,6 +246,7 @@ ClusterProfile exportedSetup(ClusterProfile profile)
         machine.identityFile.clear();
         machine.knownHostsFile.clear();
         setSetupValue(machine.unknown, u"bmcGuid"_s, {});
+        setSetupValue(machine.unknown, QString::fromLatin1(newDiskSetting().key), {});
     }
     return profile;
 }

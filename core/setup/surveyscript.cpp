@@ -3,6 +3,7 @@
 #include "core/setup/surveyscript.h"
 
 #include "core/setup/platform.h"
+#include "core/setup/repair/volumesurvey.h"
 #include "core/setup/trainingroot.h"
 
 namespace Core
@@ -147,6 +148,8 @@ Command surveyCommand(const SetupSpec &spec, const NodeName &machine)
         for (const Platform &platform : platforms)
             script += QByteArray("if ") + platform.test + "; then fact platform " + platform.id
                 + '\n' + platform.survey(spec, machine) + "fi\n";
+        if (!spec.isTraining()) // it does not simulate DRBD's metadata
+            script += volumesSurvey(spec.node(machine));
         const Command guid = bmcGuidCommand(spec, spec.peerOf(machine).name);
         arguments << guid.program << guid.arguments;
     }

@@ -100,11 +100,11 @@ QString chosenDisk(const SetupState &state, const NodeName &node)
 {
     return state.spec.node(node).settings[diskSetting()];
 }
+} // namespace
 
-void checkUnusedDisk(const SetupState &state, const NodeName &node, StageReport &report)
+void checkUnusedDisk(const NodeName &node, const QString &device, const SurveyedDisk &disk,
+                     StageReport &report)
 {
-    const QString device = chosenDisk(state, node);
-    const SurveyedDisk disk = surveyedDisk(state.of(node));
     if (device.isEmpty())
         report.block("setup.disk.missing", Message::tr("Enter the disk of %1.", {node.text()}));
     else if (disk.device.isEmpty())
@@ -119,7 +119,6 @@ void checkUnusedDisk(const SetupState &state, const NodeName &node, StageReport 
                                 {device, node.text(), Bytes{disk.size},
                                  disk.serial.isEmpty() ? u"?"_s : disk.serial}));
 }
-} // namespace
 
 QByteArray unusedDiskSurvey(const QString &device, const QString &root)
 {
@@ -127,6 +126,12 @@ QByteArray unusedDiskSurvey(const QString &device, const QString &root)
         return listDisksScript;
     return "root=" + quoted(root) + "\ndevice=" + quoted(device) + '\n' + identifyDiskScript
         + probeDiskScript;
+}
+
+QByteArray unusedDiskFunction()
+{
+    return QByteArray("probeDisk() {\nroot= device=$1\n") + identifyDiskScript + probeDiskScript
+        + "}\n";
 }
 
 SurveyedDisk surveyedDisk(const MachineSurvey &survey)
@@ -142,6 +147,14 @@ SurveyedDisk surveyedDisk(const MachineSurvey &survey)
     if (!survey.has("disk-probed"))
         disk.uses << Message::tr("the checks did not finish");
     return disk;
+}
+
+QString partitionOf(const QString &disk, int number)
+{
+    if (disk.startsWith(u"/dev/disk/"))
+        return disk + u"-part"_s + QString::number(number);
+    const bool endsWithDigit = !disk.isEmpty() && disk.back().isDigit();
+    return disk + (endsWithDigit ? u"p"_s : QString()) + QString::number(number);
 }
 
 void listDisks(const SetupState &state, StageReport &report)
@@ -160,7 +173,7 @@ void listDisks(const SetupState &state, StageReport &report)
 void checkUnusedDisks(const SetupState &state, const QList<NodeName> &nodes, StageReport &report)
 {
     for (const NodeName &node : nodes)
-        checkUnusedDisk(state, node, report);
+        checkUnusedDisk(node, chosenDisk(state, node), surveyedDisk(state.of(node)), report);
     if (nodes.size() < 2 || report.isBlocked())
         return;
     const SurveyedDisk first = surveyedDisk(state.of(nodes[0]));
@@ -176,28 +189,38 @@ void checkUnusedDisks(const SetupState &state, const QList<NodeName> &nodes, Sta
                                 {Bytes{std::min(first.size, second.size)}}));
 }
 
+QString warnOfOverwrite(const NodeName &node, const QString &device, const SurveyedDisk &disk,
+                        ActionPlan &plan)
+{
+    if (disk.serial.isEmpty()) {
+        warn(plan, "setup.disk.serial",
+             Message::tr("%1 on %2 reports no serial number. Make sure that it is the right disk.",
+                         {device, node.text()}));
+        return node.text() + u':' + device;
+    }
+    warn(plan, "setup.disk.write",
+         Message::tr("%1 on %2 will be overwritten (serial number %3).",
+                     {device, node.text(), disk.serial}));
+    return disk.serial;
+}
+
 void confirmWithSerials(const SetupState &state, const QList<NodeName> &nodes, ActionPlan &plan)
 {
     QStringList serials;
-    for (const NodeName &node : nodes) {
-        const QString serial = surveyedDisk(state.of(node)).serial;
-        serials << (serial.isEmpty() ? node.text() + u':' + chosenDisk(state, node) : serial);
-        if (serial.isEmpty())
-            warn(plan, "setup.disk.serial",
-                 Message::tr("%1 on %2 reports no serial number. Make sure that it is the right "
-                             "disk.",
-                             {chosenDisk(state, node), node.text()}));
-        else
-            warn(plan, "setup.disk.write",
-                 Message::tr("%1 on %2 will be overwritten (serial number %3).",
-                             {chosenDisk(state, node), node.text(), serial}));
-    }
+    for (const NodeName &node : nodes)
+        serials << warnOfOverwrite(node, chosenDisk(state, node), surveyedDisk(state.of(node)),
+                                   plan);
     plan.confirmation = {ConfirmationKind::TypeName, serials.join(u' '), false};
 }
 
 Step onUnusedDisk(const SetupState &state, const NodeName &node, Step step, const QString &root)
 {
-    const SurveyedDisk confirmed = surveyedDisk(state.of(node));
+    return onUnusedDisk(node, surveyedDisk(state.of(node)), std::move(step), root);
+}
+
+Step onUnusedDisk(const NodeName &node, const SurveyedDisk &confirmed, Step step,
+                  const QString &root)
+{
     Command probe = scriptCommand(u"exec 2>/dev/null\n"_s
                                   + QString::fromUtf8(unusedDiskSurvey(confirmed.device, root)));
     probe.shownAs = u"wipefs -n "_s + confirmed.device;

@@ -11,6 +11,8 @@ namespace Core
 // A part of a survey script that probes `device`, or lists the disks if it is empty. `root`
 // precedes every path.
 QByteArray unusedDiskSurvey(const QString &device, const QString &root = {});
+// Defines the shell function "probeDisk DEVICE", which prints the same facts.
+QByteArray unusedDiskFunction();
 
 struct SurveyedDisk {
     QString device; // /dev/disk/by-id/... if the disk has such a name; empty: no such disk
@@ -21,14 +23,23 @@ struct SurveyedDisk {
     MessageList uses; // empty: unused
 };
 SurveyedDisk surveyedDisk(const MachineSurvey &survey);
+// A partition of a disk, under the same kind of name.
+QString partitionOf(const QString &disk, int number);
 
 // Lists the disks of both nodes, for a stage whose disk has not been chosen yet.
 void listDisks(const SetupState &state, StageReport &report);
 // Reports what was found on the disks of these nodes. Blocks unless each one is unused.
 void checkUnusedDisks(const SetupState &state, const QList<NodeName> &nodes, StageReport &report);
+void checkUnusedDisk(const NodeName &node, const QString &device, const SurveyedDisk &disk,
+                     StageReport &report);
+// Returns the text that confirms this disk: its serial number, if it has one.
+QString warnOfOverwrite(const NodeName &node, const QString &device, const SurveyedDisk &disk,
+                        ActionPlan &plan);
 // The user must type the serial numbers, separated by a space.
 void confirmWithSerials(const SetupState &state, const QList<NodeName> &nodes, ActionPlan &plan);
 // Repeats every probe just before the step, and sends nothing unless the same disk is still unused.
 Step onUnusedDisk(const SetupState &state, const NodeName &node, Step step,
+                  const QString &root = {});
+Step onUnusedDisk(const NodeName &node, const SurveyedDisk &confirmed, Step step,
                   const QString &root = {});
 } // namespace Core

@@ -109,6 +109,21 @@ on n2 systemctl stop corosync-qdevice
 ends_with 1 'vote missing.*Failing since' setup check
 ends_with 0 'quorum-server +done' setup apply --yes
 
+behaviour "a lost quorum server is replaced by one with another address and authority, and quorum is kept"
+since=$(date +%s)
+on qs sh -ec "systemctl stop corosync-qnetd; rm -r /etc/corosync/qnetd/nssdb
+    ip address flush dev lan; ip address add 192.0.2.4/24 dev lan"
+for node in n1 n2; do wait_for "$patience" like 'Total votes: *2' on $node corosync-quorumtool -s; done
+ends_with 0 'Replace the quorum server.*quorum-server +done' setup apply quorum-server --yes \
+    --quorum-server 192.0.2.4 --confirm 192.0.2.4 --reason lost --host-key "$(fingerprint qs)"
+like 'Node ID 1.*Node ID 2|Node ID 2.*Node ID 1' on qs corosync-qnetd-tool -l
+for node in n1 n2; do
+    like 'Total votes: *3' on $node corosync-quorumtool -s
+    on $node journalctl --quiet --since "@$since" >"$world/journal"
+    grep -q corosync "$world/journal"
+    appears_nowhere -E 'non-primary|Quorum lost|stop operation for web' "$world/journal"
+done
+
 behaviour "a file that was written but not loaded is reloaded"
 for node in n1 n2; do on $node sed -i 's/config_version: .*/config_version: 50/' /etc/corosync/corosync.conf; done
 ends_with 0 'Reload corosync.conf.*quorum-server +done' setup apply --yes

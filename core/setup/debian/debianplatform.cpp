@@ -13,6 +13,7 @@
 #include "core/setup/fencingstage.h"
 #include "core/setup/networkstage.h"
 #include "core/setup/quorumstage.h"
+#include "core/setup/repair/replacediskstage.h"
 #include "core/setup/serversstage.h"
 #include "core/setup/surveyscript.h"
 
@@ -36,6 +37,6 @@ Platform debianPlatform()
             .survey = debianSurvey,
             .stages = {serversStage(), networkStage(), clusterStage(), fencingStage(),
                        quorumStage(), pduStage(), debianStorageStage(), debianGuestStage(),
-                       debianMigrationStage(), debianDrillStage()}};
+                       debianMigrationStage(), debianDrillStage(), replaceDiskStage()}};
 }
 } // namespace Core

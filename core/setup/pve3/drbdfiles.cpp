@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/drbdfiles.h"
 
+#include "core/setup/unuseddisk.h"
+
 #include <QRegularExpression>
 
 namespace Core::Pve3
@@ -83,14 +85,6 @@ Setting drbdPolicySetting()
 bool usesDrbdFencing(const SetupSpec &spec)
 {
     return spec.settings[drbdPolicySetting()] == u"stonith";
-}
-
-QString partitionOf(const QString &disk, int number)
-{
-    if (disk.startsWith(u"/dev/disk/"))
-        return disk + u"-part"_s + QString::number(number);
-    const bool endsWithDigit = !disk.isEmpty() && disk.back().isDigit();
-    return disk + (endsWithDigit ? u"p"_s : QString()) + QString::number(number);
 }
 
 DrbdResourceFile resourceFile(const SetupSpec &spec, int number,

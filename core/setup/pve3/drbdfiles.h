@@ -11,8 +11,6 @@ namespace Core::Pve3
 Setting drbdPolicySetting();
 bool usesDrbdFencing(const SetupSpec &spec);
 
-// Partition 1 or 2 of a disk, under the same kind of name.
-QString partitionOf(const QString &disk, int number);
 // r1 or r2, in the syntax of DRBD 8.3, which 8.4 also reads. `disks` has the disk of each node.
 DrbdResourceFile resourceFile(const SetupSpec &spec, int number,
                               const QMap<NodeName, QString> &disks);

@@ -17,6 +17,7 @@ encoded interfaces cat /etc/network/interfaces
 encoded cluster-conf cat /etc/pve/cluster.conf
 holds interfaces-pending test -e /etc/network/interfaces.new
 sed -n 's/^InitiatorName=/initiator /p' /etc/iscsi/initiatorname.iscsi
+timeout 10 iscsiadm -m node | sed -n 's/^\(.*\):3260,.* iqn.2013-10.local.binome:.*/quorum-portal \1/p'
 holds cman-key test -e /var/lib/pve-cluster/corosync.authkey
 encoded cman timeout 10 cman_tool status
 timeout 10 fence_tool ls | sed -n 's/^member count */fence-members /p; s/^victim count */fence-victims /p'

@@ -130,6 +130,29 @@ void checkInitiators(const SetupState &state, StageReport &report)
                 {name}));
 }
 
+// qdiskd cannot move to another disk while it runs.
+void checkOfflineDisk(const SetupState &state, StageReport &report)
+{
+    const SetupSpec &spec = state.spec;
+    const bool isOurs = isRecorded(state, u"quorum-disk"_s);
+    const bool usesOtherServer = std::ranges::any_of(spec.nodeNames(), [&](const NodeName &node) {
+        const QStringList portals = state.of(node).values("quorum-portal");
+        return portals.count(spec.quorumAddress) < portals.size();
+    });
+    if (isOurs && !spec.quorumServer.isEmpty() && !usesOtherServer
+        && !state.failures.contains(spec.quorumServer))
+        return;
+    report.block("setup.quorum.disk",
+                 Message::tr("The quorum disk is offline on at least one node. Check the quorum "
+                             "server, the iSCSI sessions and qdiskd."));
+    report.note("setup.quorum.lost",
+                isOurs
+                    ? Message::tr("A quorum disk cannot be replaced in one step. If its server is "
+                                  "lost, undo this stage, then apply it with the new address.")
+                    : Message::tr("Setup did not create this quorum disk and cannot replace it. "
+                                  "If its server is lost, replace the disk by hand."));
+}
+
 StageReport checkQuorumDisk(const SetupState &state)
 {
     if (!isCmanUp(state))
@@ -139,11 +162,8 @@ StageReport checkQuorumDisk(const SetupState &state)
     const bool hasServer = !state.spec.quorumServer.isEmpty();
     if (hasDisk && isDiskOnline(state))
         return report.concluded(StageState::Done, Message::tr("Quorum disk online"));
-    if (hasDisk && (!hasServer || !isRecorded(state, u"quorum-disk"_s)))
-        report.block(
-            "setup.quorum.disk",
-            Message::tr("The quorum disk is offline on at least one node. Check the quorum server, "
-                        "the iSCSI sessions and qdiskd."));
+    if (hasDisk)
+        checkOfflineDisk(state, report);
     if (!hasServer || report.isBlocked())
         return report.concluded(StageState::Skipped, Message::tr("No address entered"));
     if (const std::optional<StageReport> waiting = waitingForFencing(state))

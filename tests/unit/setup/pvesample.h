@@ -94,8 +94,10 @@ struct Pair : Core::SetupState {
     {
         const QByteArrayList words{"unknown", "waiting", "skipped", "blocked", "ready", "done"};
         QByteArrayList all;
-        for (const Core::Stage &one : Core::platformOf(*this).stages)
-            all << words[int(Core::checkStage(one, *this).state)];
+        for (const Core::Stage &one : Core::platformOf(*this).stages) {
+            if (!one.isRepair)
+                all << words[int(Core::checkStage(one, *this).state)];
+        }
         return all.join(' ');
     }
     QByteArray summary(const char *id) const

@@ -231,6 +231,17 @@ private slots:
                     .contains(u"rm -f /var/lib/binome/setup/fencing"));
     }
 
+    void aQuorumDiskIsNotMovedToAnotherServer()
+    {
+        SetupState state = Pve3::stateAfter(fenced(), [](const Document &conf) {
+            return withQuorumDisk(conf, {.label = u"pve_quorum"_s});
+        });
+        setBoth(state, "record-quorum-disk yes\nquorum-portal 192.0.2.3");
+        QCOMPARE(stateOf("quorum-server", state), StageState::Ready);
+        state.spec.quorumAddress = u"192.0.2.4"_s;
+        QCOMPARE(commandsOf("quorum-server", state), u"setup.quorum.disk"_s);
+    }
+
     void undoRestoresTheVotesBeforeItStopsTheDisk()
     {
         SetupState state = Pve3::stateAfter(fenced(), [](const Document &conf) {

@@ -51,7 +51,8 @@ private slots:
     {
         const Pair pair("complete");
         for (const Stage &stage : platformOf(pair).stages)
-            QCOMPARE(findings(pair.plan(stage.id)), "setup.done");
+            QCOMPARE(findings(pair.plan(stage.id)),
+                     stage.isRepair ? "setup.waiting" : "setup.done");
     }
 
     void anOldClusterBuiltByHandIsNotBlocked()

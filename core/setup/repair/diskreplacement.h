@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/repair/volumesurvey.h"
+
+// Decides what the replacement of a failed disk must do. The progress of an interrupted replacement
+// is read from the node, so it can be resumed from any workstation. Pure; any thread.
+namespace Core
+{
+struct VolumeReplacement {
+    SurveyedVolume failed;
+    SurveyedVolume good; // on the peer
+    QString device; // the backing device after the replacement
+    bool reusesBacking = false; // the configured device is ready, so none is created
+
+    qint64 requiredSize() const;
+    qint64 requiredMebibytes() const;
+    QString partitionName() const;
+};
+
+struct DiskReplacement {
+    NodeName node; // with the failed disk
+    NodeName peer;
+    QString chosenDisk; // as the user wrote it; may be empty
+    NewDisk newDisk;
+    QList<VolumeReplacement> volumes; // empty: no disk has failed
+    BackingKind layout = BackingKind::Other; // of the devices to create
+    bool initializesDisk = false;
+
+    QList<VolumeReplacement> volumesToCreate() const;
+};
+
+// Adds the evidence and the blockers to `report`.
+DiskReplacement diskReplacementOf(const SetupState &state, StageReport &report);
+
+// "group/volume" for /dev/group/volume or /dev/mapper/group-volume; otherwise empty.
+QString logicalVolumeOf(const QString &device);
+} // namespace Core

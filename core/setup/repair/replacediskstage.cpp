@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/repair/replacediskstage.h"
+
+#include "core/action/steps/steps.h"
+#include "core/setup/repair/backingsteps.h"
+#include "core/setup/repair/resyncsteps.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+std::vector<Step> runningResyncSteps(const SetupState &state)
+{
+    std::vector<Step> steps;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        for (const SurveyedVolume &volume : surveyedVolumes(state.of(node))) {
+            if (volume.isSyncTarget())
+                steps.push_back(
+                    awaitBothUpToDateStep(node, state.spec.peerOf(node).name, volume.target));
+        }
+    }
+    return steps;
+}
+
+StageReport checkWithoutFailedDisk(const SetupState &state)
+{
+    const QList<SurveyedVolume> first = surveyedVolumes(state.of(state.spec.nodes[0].name));
+    const QList<SurveyedVolume> second = surveyedVolumes(state.of(state.spec.nodes[1].name));
+    StageReport report;
+    if (first.isEmpty() && second.isEmpty())
+        return report.concluded(StageState::Skipped, Message::tr("No DRBD resources"));
+    if (!runningResyncSteps(state).empty())
+        return report.concluded(StageState::Ready, Message::tr("Resync in progress"));
+    if (first.size() == second.size()
+        && std::ranges::all_of(first + second, &SurveyedVolume::isInSync))
+        return report.concluded(StageState::Done, Message::tr("UpToDate on both nodes"));
+    report.note("replace.attached",
+                Message::tr("No disk is detached or missing, but DRBD is not in sync. See the "
+                            "Replication page. To replace a disk that is still attached, detach "
+                            "it first."));
+    return report.concluded(StageState::Waiting, Message::tr("No failed disk found"));
+}
+
+StageReport checkDiskReplacement(const SetupState &state)
+{
+    StageReport report;
+    const DiskReplacement replacement = diskReplacementOf(state, report);
+    if (replacement.volumes.isEmpty())
+        return checkWithoutFailedDisk(state);
+    if (replacement.initializesDisk && replacement.chosenDisk.isEmpty())
+        listDisks(state, report);
+    report = report.concluded(StageState::Ready, {});
+    report.summary = Message::tr("Failed disk on %1", {replacement.node.text()});
+    return report;
+}
+
+// A resumed replacement requires the same text as the first run.
+void confirmReplacement(const DiskReplacement &replacement, ActionPlan &plan)
+{
+    plan.confirmation = {ConfirmationKind::TypeName, replacement.node.text(), false};
+    if (!replacement.chosenDisk.isEmpty())
+        plan.confirmation.expected = warnOfOverwrite(replacement.node, replacement.chosenDisk,
+                                                     replacement.newDisk.disk, plan);
+}
+
+void planDiskReplacement(const StageRequest &request, ActionPlan &plan)
+{
+    const SetupState &state = request.state;
+    StageReport checked;
+    const DiskReplacement replacement = diskReplacementOf(state, checked);
+    plan.changes.dataUnpredicted = true;
+    if (replacement.volumes.isEmpty()) {
+        plan.title = Message::tr("Wait for the resync to finish");
+        plan.steps = runningResyncSteps(state);
+        return;
+    }
+    plan.title = Message::tr("Replace the failed disk of %1", {replacement.node.text()});
+    confirmReplacement(replacement, plan);
+    for (const Step &step : backingSteps(state, replacement, plan))
+        plan.steps.push_back(whileGoodCopyExists(replacement.peer, replacement.volumes, step));
+    append(plan.steps, attachSteps(replacement));
+    append(plan.steps, runningResyncSteps(state));
+    for (const VolumeReplacement &volume : replacement.volumes)
+        plan.steps.push_back(
+            awaitBothUpToDateStep(replacement.node, replacement.peer, volume.failed.target));
+}
+} // namespace
+
+Stage replaceDiskStage()
+{
+    return {.id = "replace-disk",
+            .title = Message::tr("Disk replacement"),
+            .purpose = Message::tr("Rebuilds the DRBD volumes of a failed disk on a new disk, from "
+                                   "the copy on the other node. Guests keep running."),
+            .check = checkDiskReplacement,
+            .plan = planDiskReplacement,
+            .undo = nullptr,
+            .allSteps = [](const SetupSpec &) { return std::vector<Step>(); },
+            .settings = {newDiskSetting()},
+            .isRepair = true};
+}
+} // namespace Core

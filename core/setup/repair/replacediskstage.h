@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+namespace Core
+{
+// Rebuilds the DRBD volumes of a failed disk on a new one, while the guests keep running.
+Stage replaceDiskStage();
+} // namespace Core

@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/repair/resyncsteps.h"
+
+#include "core/setup/drbdsteps.h"
+#include "core/setup/setupsteps.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto recheckTakes = 2min;
+
+// Pacemaker has given up on a resource that it could not start, until its failure is cleared.
+constexpr auto startResourceScript = R"sh(trap '' HUP PIPE
+modprobe drbd && drbdadm adjust "$1" </dev/null || exit
+[ -z "$2" ] || crm_resource --cleanup --resource "$2" --node "$3")sh";
+constexpr auto isAttachedScript
+    = R"sh(drbdadm dstate "$1" | grep -xE '(Inconsistent|UpToDate)/UpToDate')sh";
+
+Expected<SurveyedVolume> readVolume(Shell &shell, const NodeName &node, const QString &target)
+{
+    return ran(shell, node, volumeQuery(target)).map([](const CommandOutput &output) {
+        return parseVolume(output.out);
+    });
+}
+
+Step afterCheck(std::function<Expected<void>(Shell &)> check, Step step)
+{
+    step.info.timeout += recheckTakes;
+    step.execute = [check = std::move(check), write = step.execute](Shell &shell) {
+        return check(shell).and_then([&] { return write(shell); });
+    };
+    return step;
+}
+
+Step whileBackingIs(BackingContent content, const NodeName &node, const VolumeReplacement &volume,
+                    Step step)
+{
+    step.info.pointOfNoReturn = true;
+    const auto check = [=](Shell &shell) -> Expected<void> {
+        const Expected<SurveyedVolume> found = readVolume(shell, node, volume.failed.target);
+        if (!found)
+            return tl::unexpected(found.error());
+        if (found->isDetached() && found->backing == volume.device && found->content == content
+            && found->backingSize >= volume.requiredSize())
+            return {};
+        return refused(Message::tr("%1 on %2 is missing, in use, too small or not blank. Nothing "
+                                   "was written to it.",
+                                   {volume.device, node.text()}));
+    };
+    return afterCheck(check, std::move(step));
+}
+
+// `volumes` is one volume of a connected resource, or every volume of a disconnected one.
+Step attachStep(const DiskReplacement &replacement, const QList<VolumeReplacement> &volumes)
+{
+    const NodeName &node = replacement.node;
+    const SurveyedVolume &first = volumes.first().failed;
+    const QString name = first.isConnected() ? first.target : first.resource();
+    const Command attach = first.isConnected()
+        ? commandLine({u"drbdadm"_s, u"attach"_s, name})
+        : visibleScript(startResourceScript, {name, first.pacemakerId, node.text()});
+    QList<StateTest> tests;
+    for (const VolumeReplacement &volume : volumes)
+        tests.append({node, visibleScript(isAttachedScript, {volume.failed.target}),
+                      Message::tr("The resync of %1 has not started. Check the kernel log of %2.",
+                                  {volume.failed.target, node.text()})});
+    Step step = testedStep({.title = Message::tr("Copy %1 from %2 to the new disk of %3",
+                                                 {name, replacement.peer.text(), node.text()}),
+                            .timeout = 2min},
+                           {{node, attach}}, tests);
+    for (const VolumeReplacement &volume : volumes)
+        step = whileBackingIs(BackingContent::NewMetadata, node, volume, step);
+    return whileGoodCopyExists(replacement.peer, volumes, step);
+}
+} // namespace
+
+Step whileGoodCopyExists(const NodeName &peer, const QList<VolumeReplacement> &volumes, Step step)
+{
+    const auto check = [=](Shell &shell) -> Expected<void> {
+        for (const VolumeReplacement &volume : volumes) {
+            const Expected<SurveyedVolume> found = readVolume(shell, peer, volume.good.target);
+            if (!found)
+                return tl::unexpected(found.error());
+            if (found->disk != u"UpToDate"
+                || !found->generation.descendsFrom(volume.good.generation))
+                return refused(Message::tr("The copy of %1 on %2 is no longer the one that was "
+                                           "confirmed. Check again.",
+                                           {volume.good.target, peer.text()}));
+        }
+        return {};
+    };
+    return afterCheck(check, std::move(step));
+}
+
+std::vector<Step> attachSteps(const DiskReplacement &replacement)
+{
+    const NodeName &node = replacement.node;
+    std::vector<Step> steps;
+    QMap<QString, QList<VolumeReplacement>> attachedTogether;
+    for (const VolumeReplacement &volume : replacement.volumes) {
+        const SurveyedVolume &failed = volume.failed;
+        attachedTogether[failed.isConnected() ? failed.target : failed.resource()] << volume;
+        if (volume.reusesBacking && failed.content == BackingContent::NewMetadata)
+            continue;
+        const Step create = createDrbdMetadataStep(node, failed.target, volume.device);
+        steps.push_back(
+            whileGoodCopyExists(replacement.peer, {volume},
+                                whileBackingIs(BackingContent::Blank, node, volume, create)));
+    }
+    for (const QList<VolumeReplacement> &volumes : std::as_const(attachedTogether))
+        steps.push_back(attachStep(replacement, volumes));
+    return steps;
+}
+
+Step awaitBothUpToDateStep(const NodeName &node, const NodeName &peer, const QString &target)
+{
+    const StateTest confirmed{
+        peer, visibleScript(R"(drbdadm dstate "$1" | grep -x UpToDate/UpToDate)", {target}),
+        Message::tr("%1 is not in sync yet.", {target})};
+    Step step = awaitDrbdSyncStep(node, target);
+    step.verify = [confirmed, synced = step.verify](Shell &shell) {
+        return synced(shell).and_then([&] { return awaitTests(shell, {confirmed}, 30s); });
+    };
+    return step;
+}
+} // namespace Core

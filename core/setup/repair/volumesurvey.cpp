@@ -1,0 +1,258 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/repair/volumesurvey.h"
+
+#include "core/setup/commonsettings.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr qsizetype generationUuids = 4;
+constexpr QStringView justCreatedUuid = u"0000000000000004";
+constexpr QStringView emptyUuid = u"0000000000000000";
+
+// While a resource is down, "drbdadm dstate" prints the state that is stored in its metadata.
+constexpr auto volumeFunctions = R"sh(kernelName() { basename "$(readlink -f "$1")"; }
+describeAttached() {
+  block=/sys/class/block/$(kernelName "$backing")
+  echo "sectors $(cat "/sys/block/drbd$minor/size")"
+  echo "backing-sectors $(cat "$block/size")"
+  if grep -qs ^LVM- "$block/dm/uuid"; then echo "kind volume"
+  elif [ -e "$block/partition" ]; then echo "kind partition"
+  elif [ -e "$block/device" ]; then echo "kind disk"; fi
+  ! dd if="$backing" bs=4096 count=1 iflag=direct | grep -q LABELONE || echo "holds-lvm yes"
+}
+describeDetached() {
+  if ! timeout 10 dd if="$backing" of=/dev/null bs=4096 count=1 iflag=direct; then
+    echo "missing yes"; return
+  fi
+  own=$(kernelName "$backing") new=/sys/class/block/$(kernelName "${newDisk:-/dev/null}")
+  if [ "$own" = "${new##*/}" ] || [ -e "$new/$own" ] || [ -e "$new/holders/$own" ]; then
+    echo "on-new-disk yes"
+  fi
+  probeDisk "$backing"
+}
+describeVolume() {
+  resource=${1%/*} disks=
+  connection=$(timeout 10 drbdadm cstate "$resource" | grep -vx Unconfigured | head -n 1)
+  [ -z "$connection" ] || disks=$(timeout 10 drbdadm dstate "$1")
+  printf 'target %s\nconnection %s\ndisks %s\n' "$1" "$connection" "$disks"
+  [ "$disks" != UpToDate/UpToDate ] || return 0
+  backing=$(drbdadm sh-ll-dev "$1") minor=$(drbdadm sh-minor "$1")
+  printf 'backing %s\nminor %s\nmetadata %s\n' "$backing" "$minor" "$(drbdadm sh-md-idx "$1")"
+  echo "role $(timeout 10 drbdadm role "$resource" | head -n 1)"
+  echo "generation $(timeout 20 drbdadm get-gi "$1" </dev/null | head -n 1)"
+  timeout 10 drbdadm status "$resource" | sed -n 's/.*replication:.*Sync.*/resync yes/p'
+  case $disks in '' | Diskless* | Failed*) describeDetached;; *) describeAttached;; esac
+}
+)sh";
+
+// The output of "drbdadm dump" and the resource files contain the shared secrets.
+constexpr auto allVolumesSurvey = R"sh(describeWithFile() {
+  describeVolume "$1"
+  [ "$disks" != UpToDate/UpToDate ] || return 0
+  grep -lsE "^[[:space:]]*resource[[:space:]]+\"?$resource\"?([[:space:]{]|\$)" \
+    /etc/drbd.conf /etc/drbd.d/*.res | while read -r file; do
+    echo "file $(readlink -f "$file")"
+    encoded file-text perl -0777 -pe 's/(shared-secret\s+)("(\\.|[^"\\])*"|[^\s;]+)/$1"***"/g' "$file"
+  done
+  ! pidof pacemakerd >/dev/null || timeout 10 cibadmin --query --xpath \
+    "//primitive[.//nvpair[@name='drbd_resource' and @value='$resource']]" |
+    sed -n 's/.*<primitive\( [^>]*\)\? id="\([^"]*\)".*/pacemaker \2/p'
+}
+describeNewDisk() {
+  probeDisk "$newDisk"
+  for part in "$block/$name"*; do
+    [ ! -e "$part/partition" ] ||
+      echo "partition $(cat "$part/partition") $(blkid -p -o value -s PART_ENTRY_NAME "/dev/${part##*/}")"
+  done
+  echo "group $(timeout 20 pvs --noheadings -o vg_name "$disk")"
+}
+volumeFacts=$(for resource in $(timeout 10 drbdadm sh-resources); do
+  targets=$(drbdadm dump "$resource" | sed -n "s|^ *volume \([0-9]*\) {|$resource/\1|p" | sort -u)
+  for target in ${targets:-$resource}; do encoded drbd-volume describeWithFile "$target"; done
+done)
+if [ -n "$volumeFacts" ]; then
+  echo "$volumeFacts"
+  holds has-parted command -v parted
+  encoded current-lvm-conf cat /etc/lvm/lvm.conf
+  timeout 20 vgs --noheadings --units b --nosuffix -o vg_name,vg_free | sed 's/^/lvm-group /'
+  timeout 20 lvs --noheadings --separator / -o vg_name,lv_name | sed 's/^/lvm-volume /'
+  [ -z "$newDisk" ] || encoded new-disk describeNewDisk
+fi
+)sh";
+
+MachineSurvey factsOf(QByteArrayView output)
+{
+    MachineSurvey survey;
+    survey.facts = parseSurveyFacts(output);
+    return survey;
+}
+
+qint64 bytesOfSectors(const QString &sectors)
+{
+    return qint64(sectors.left(15).toULongLong()) * 512;
+}
+
+BackingKind backingKindOf(const QString &word)
+{
+    static const QMap<QString, BackingKind> kinds{{u"disk"_s, BackingKind::Disk},
+                                                  {u"partition"_s, BackingKind::Partition},
+                                                  {u"volume"_s, BackingKind::LogicalVolume}};
+    return kinds.value(word, BackingKind::Other);
+}
+
+// A backing device is expected to be named in the DRBD configuration.
+BackingContent contentOf(const MachineSurvey &facts, const DataGeneration &generation)
+{
+    if (facts.has("missing"))
+        return BackingContent::Missing;
+    const bool isNew = generation.isJustCreated();
+    const qint64 size = surveyedDisk(facts).size;
+    const auto isExpected = [&](const QString &use) {
+        const bool isInMetadata
+            = use.startsWith(u"data ") && use.mid(5).toLongLong() >= size - drbdMetadataSize(size);
+        return use.startsWith(u"file /etc/drbd.")
+            || (isNew && (isInMetadata || use == u"signature drbd"));
+    };
+    if (!facts.has("disk-probed") || !std::ranges::all_of(facts.values("disk-use"), isExpected))
+        return BackingContent::Data;
+    return isNew ? BackingContent::NewMetadata : BackingContent::Blank;
+}
+} // namespace
+
+DataGeneration::DataGeneration(const QString &printed)
+{
+    static const QRegularExpression fourUuids(uR"(\A([0-9A-F]{16}:){4})"_s);
+    if (printed.contains(fourUuids))
+        m_uuids = printed.split(u':').first(generationUuids);
+}
+
+bool DataGeneration::isJustCreated() const
+{
+    return current() == justCreatedUuid && m_uuids.count(emptyUuid) == generationUuids - 1;
+}
+
+bool DataGeneration::hasData() const
+{
+    return !m_uuids.isEmpty() && current() != justCreatedUuid && current() != emptyUuid;
+}
+
+// The lowest bit of a UUID is the role of the node.
+bool DataGeneration::descendsFrom(const DataGeneration &earlier) const
+{
+    const auto withoutRole
+        = [](const QString &uuid) { return uuid.toULongLong(nullptr, 16) >> 1U; };
+    return earlier.hasData()
+        && std::ranges::count(m_uuids, withoutRole(earlier.current()), withoutRole) > 0;
+}
+
+bool SurveyedVolume::isConnected() const
+{
+    static const QRegularExpression connected(
+        uR"(\A(Connected|(Starting|Paused)?Sync|WFBitMap|WFSyncUUID|Verify))"_s);
+    return connection.contains(connected);
+}
+
+bool SurveyedVolume::isDetached() const
+{
+    return !isUp() || disk == u"Diskless" || disk == u"Failed";
+}
+
+bool SurveyedVolume::isInSync() const
+{
+    return disk == u"UpToDate" && peerDisk == u"UpToDate";
+}
+
+bool SurveyedVolume::isSyncTarget() const
+{
+    return disk == u"Inconsistent" && peerDisk == u"UpToDate" && isConnected()
+        && (connection != u"Connected" || reportsResync);
+}
+
+Setting newDiskSetting()
+{
+    Setting setting = diskSetting();
+    setting.key = "newDisk";
+    setting.label = Message::tr("New disk");
+    setting.example = "/dev/sdc";
+    return setting;
+}
+
+QByteArray volumesSurvey(const SetupNode &node)
+{
+    return "newDisk=" + quoted(node.settings[newDiskSetting()]) + '\n' + unusedDiskFunction()
+        + volumeFunctions + allVolumesSurvey;
+}
+
+QList<SurveyedVolume> surveyedVolumes(const MachineSurvey &survey)
+{
+    QList<SurveyedVolume> volumes;
+    for (const QString &encoded : survey.values("drbd-volume"))
+        volumes << parseVolume(QByteArray::fromBase64(encoded.toLatin1()));
+    return volumes;
+}
+
+NewDisk surveyedNewDisk(const MachineSurvey &survey)
+{
+    const MachineSurvey facts = factsOf(survey.decoded("new-disk"));
+    NewDisk found{.disk = surveyedDisk(facts), .partitions = {}, .group = facts.value("group")};
+    for (const QString &line : facts.values("partition"))
+        found.partitions.insert(line.section(u' ', 1), line.section(u' ', 0, 0).toInt());
+    return found;
+}
+
+Command volumeQuery(const QString &target)
+{
+    const QByteArray script = "exec 2>/dev/null\n" + unusedDiskFunction() + volumeFunctions
+        + "describeVolume \"$1\"; exit 0\n";
+    Command command = scriptCommand(QString::fromUtf8(script), {target});
+    command.shownAs = u"drbdadm dstate %1; drbdadm get-gi %1"_s.arg(target);
+    command.timeout = std::chrono::minutes(2);
+    return command;
+}
+
+SurveyedVolume parseVolume(QByteArrayView output)
+{
+    const MachineSurvey facts = factsOf(output);
+    SurveyedVolume volume;
+    volume.target = facts.value("target");
+    volume.connection = facts.value("connection");
+    volume.disk = facts.value("disks").section(u'/', 0, 0);
+    volume.peerDisk = facts.value("disks").section(u'/', 1);
+    volume.isPrimary = facts.value("role").startsWith(u"Primary");
+    volume.reportsResync = facts.has("resync");
+    volume.minor = facts.value("minor").toInt();
+    volume.backing = facts.value("backing");
+    volume.hasInternalMetadata = facts.value("metadata") == u"internal";
+    volume.generation = DataGeneration(facts.value("generation"));
+    volume.backingSize
+        = bytesOfSectors(facts.value(volume.isDetached() ? "disk-sectors" : "backing-sectors"));
+    if (facts.values("file").size() == 1) {
+        volume.file = facts.value("file");
+        volume.fileText = facts.decoded("file-text");
+    }
+    volume.pacemakerId = facts.value("pacemaker");
+    volume.size = bytesOfSectors(facts.value("sectors"));
+    volume.kind = backingKindOf(facts.value("kind"));
+    volume.holdsLvm = facts.has("holds-lvm");
+    volume.content = contentOf(facts, volume.generation);
+    volume.isOnNewDisk = facts.has("on-new-disk");
+    return volume;
+}
+
+// The bitmap has a bit for each 4 KiB. The activity log and the superblock take 36 KiB.
+qint64 drbdMetadataSize(qint64 bytes)
+{
+    constexpr qint64 dataPerBitmapByte = 32768;
+    constexpr qint64 fixedPart = 1024LL * 1024;
+    return bytes / dataPerBitmapByte + fixedPart;
+}
+} // namespace Core

@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/unuseddisk.h"
+
+// What the replacement of a disk reads about the DRBD volumes of a node, for DRBD 8.3 to 9.
+// Pure; any thread.
+namespace Core
+{
+enum class BackingKind : quint8 { Other, Disk, Partition, LogicalVolume };
+
+enum class BackingContent : quint8 {
+    Data, // or anything else that is not proven empty
+    Missing, // or unreadable
+    Blank,
+    NewMetadata, // blank but for metadata that has never been synchronized
+};
+
+// The data generation identifiers of one replica: current, bitmap and history.
+class DataGeneration
+{
+public:
+    DataGeneration() = default;
+    explicit DataGeneration(const QString &printed); // by "drbdadm get-gi"
+
+    QString current() const { return m_uuids.value(0); } // empty: unknown
+    bool isJustCreated() const;
+    bool hasData() const;
+    // Whether this is `earlier` or a later generation of it.
+    bool descendsFrom(const DataGeneration &earlier) const;
+
+private:
+    QStringList m_uuids;
+};
+
+// A volume that is UpToDate on both nodes has only its names and states.
+struct SurveyedVolume {
+    QString target; // for drbdadm: "r0" or "r0/1"
+    QString connection; // empty: the resource is down
+    QString disk;
+    QString peerDisk;
+    bool isPrimary = false;
+    bool reportsResync = false; // DRBD 9 does not show it in the connection state
+    int minor = 0;
+    QString backing;
+    bool hasInternalMetadata = false;
+    DataGeneration generation;
+    qint64 backingSize = 0;
+    QString file; // empty unless exactly one file defines the resource
+    QByteArray fileText; // without the shared secret
+    QString pacemakerId; // empty: Pacemaker does not manage it
+
+    // Of an attached volume.
+    qint64 size = 0;
+    BackingKind kind = BackingKind::Other;
+    bool holdsLvm = false;
+
+    // Of a detached volume.
+    BackingContent content = BackingContent::Data;
+    bool isOnNewDisk = false;
+
+    QString resource() const { return target.section(u'/', 0, 0); }
+    int number() const { return target.section(u'/', 1).toInt(); }
+    bool isUp() const { return !connection.isEmpty(); }
+    bool isConnected() const;
+    bool isDetached() const;
+    bool isInSync() const;
+    bool isSyncTarget() const;
+};
+
+struct NewDisk {
+    SurveyedDisk disk;
+    QMap<QString, int> partitions; // their numbers by their GPT names
+    QString group; // the volume group that it belongs to
+};
+
+Setting newDiskSetting();
+// The part of the survey script of a node.
+QByteArray volumesSurvey(const SetupNode &node);
+QList<SurveyedVolume> surveyedVolumes(const MachineSurvey &survey);
+NewDisk surveyedNewDisk(const MachineSurvey &survey);
+
+// Reads one volume again, for a step that is about to write.
+Command volumeQuery(const QString &target);
+SurveyedVolume parseVolume(QByteArrayView output);
+
+// An upper bound for the internal metadata of a device of this size.
+qint64 drbdMetadataSize(qint64 bytes);
+} // namespace Core

@@ -1,0 +1,247 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/repair/diskreplacement.h"
+#include "core/setup/repair/resourcefileedit.h"
+#include "tests/failedvolumes.h"
+#include "tests/fakecluster/fakeshell.h"
+#include "tests/stageplans.h"
+#include "tests/testmain.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+using SetupSample::n1;
+using SetupSample::n2;
+namespace Failed = FailedVolumes;
+
+namespace
+{
+ActionPlan replacementPlan(const SetupState &state)
+{
+    return StagePlans::planOf(u"replace-disk"_s, state);
+}
+
+StageState replacementState(const SetupState &state)
+{
+    return checkStage(*stageNamed(u"replace-disk"_s), state).state;
+}
+
+QByteArray stoppedVolume(QByteArray facts)
+{
+    return facts.replace("connection Connected\n", "").replace("disks Diskless/UpToDate\n", "");
+}
+
+QByteArray waitingPeer()
+{
+    return "connection WFConnection\ndisks UpToDate/DUnknown\n" + Failed::good;
+}
+
+// Answers the queries of the steps, and records every other command.
+class RecheckedPair : public Testing::FakeShell
+{
+public:
+    RecheckedPair(QByteArray failed, QByteArray peer)
+        : FakeShell({}), m_failed(std::move(failed)), m_peer(std::move(peer))
+    {
+    }
+    Expected<CommandOutput> run(const NodeName &on, const Command &command) override
+    {
+        if (command == volumeQuery(u"r1"_s))
+            return CommandOutput{.exitCode = 0, .out = on == n1 ? m_peer : m_failed};
+        sent << on.text() + u"# "_s + QString::fromUtf8(shownLine(command));
+        return CommandOutput{.exitCode = 0};
+    }
+
+private:
+    QByteArray m_failed;
+    QByteArray m_peer;
+};
+} // namespace
+
+class TstReplaceDisk : public QObject
+{
+    Q_OBJECT
+private slots:
+    void partitionsAreRecreatedAndThePeerIsNeverForced()
+    {
+        const ActionPlan plan = replacementPlan(Failed::state(Failed::missing));
+        QCOMPARE(StagePlans::blockersOf(plan), QString());
+        QCOMPARE(plan.confirmation.expected, u"NEW"_s);
+        const QString commands = StagePlans::commandsOf(plan);
+        qsizetype position = 0;
+        for (const char *expected :
+             {"ata-NEW unit MiB mklabel gpt mkpart binome-drbd1 1 17",
+              "+  on n2 { disk /dev/disk/by-id/ata-NEW-part1; }\nn1#",
+              "+  on n2 { disk /dev/disk/by-id/ata-NEW-part1; }\nn2#", "drbdadm create-md",
+              "n2# drbdadm attach r1", "n2# drbdadm dstate r1"}) {
+            position = commands.indexOf(QLatin1StringView(expected), position);
+            QVERIFY2(position >= 0, expected);
+        }
+        for (const char *forbidden : {"force", "overwrite", "primary", "invalidate", "discard"})
+            QVERIFY2(!commands.contains(QLatin1StringView(forbidden)), forbidden);
+    }
+
+    void logicalVolumesKeepTheirNames()
+    {
+        SetupState state = Failed::state("backing /dev/binome/vm1\n" + Failed::missing,
+                                         "kind volume\n" + Failed::good);
+        const QString commands = StagePlans::commandsOf(replacementPlan(state));
+        QVERIFY(commands.contains(u"set -- binome /dev/disk/by-id/ata-NEW --addtag binome"));
+        QVERIFY(commands.contains(u"set -- binome/vm1 16 --addtag binome"));
+        QVERIFY(!commands.contains(u"n1#"));
+        StagePlans::setFact(state, n2, "lvm-group", u"binome  999999999"_s);
+        QCOMPARE(StagePlans::blockersOf(replacementPlan(state)), u"replace.group"_s);
+        QCOMPARE(logicalVolumeOf(u"/dev/mapper/my--vg-lv--1"_s), u"my-vg/lv-1"_s);
+        QCOMPARE(logicalVolumeOf(u"/dev/mapper/crypt"_s), QString());
+    }
+
+    void aReplicatedVolumeGroupIsHiddenOnTheNewDisk()
+    {
+        SetupState state = Failed::state(Failed::missing, "holds-lvm yes\n" + Failed::good);
+        StagePlans::setFact(state, n2, "current-lvm-conf",
+                            QString::fromLatin1("devices {\n}\n"_ba.toBase64()));
+        const QString commands = StagePlans::commandsOf(replacementPlan(state));
+        QVERIFY(commands.contains(u"r|^/dev/disk/by-id/ata-NEW-part1$|"));
+        QVERIFY(commands.first(commands.indexOf(u"create-md")).contains(u"lvmdiskscan"));
+    }
+
+    void anythingUnprovenBlocks_data()
+    {
+        QTest::addColumn<QByteArray>("failed");
+        QTest::addColumn<QByteArray>("peer");
+        QTest::addColumn<QByteArray>("disk");
+        QTest::addColumn<QString>("blocker");
+        const auto row = [](const char *name, const char *blocker, const QByteArray &failed,
+                            const QByteArray &peer = Failed::good,
+                            const QByteArray &disk = Failed::blankDisk) {
+            QTest::newRow(name) << failed << peer << disk << QString::fromLatin1(blocker);
+        };
+        const QByteArray &lost = Failed::missing;
+        const QByteArray &good = Failed::good;
+        row("outdated peer", "replace.source", lost, "disks Outdated/Diskless\n" + good);
+        row("views differ", "replace.source", "disks Diskless/Outdated\n" + lost);
+        row("no generation", "replace.source", lost, "generation ?\n" + good);
+        row("not on the peer", "replace.source", lost, "target r9\n" + good);
+        row("external metadata", "replace.metadata", "metadata 0\n" + lost);
+        row("encrypted", "replace.layout", "backing /dev/mapper/crypt\n" + lost);
+        row("RAID", "replace.layout", lost, "kind other\n" + good);
+        row("no disk", "setup.disk.missing", lost, good, {});
+        row("used disk", "setup.disk.used", lost, good, "disk-use data 0\n" + Failed::blankDisk);
+        row("small disk", "replace.size", lost, good, "disk-sectors 34816\n" + Failed::blankDisk);
+        row("small backing", "replace.size", "disk-sectors 32000\n" + Failed::blankBacking);
+        row("data under new metadata", "setup.disk.missing",
+            "disk-use data 512\n" + Failed::newMetadata, good, {});
+        row("two files", "replace.file", "file /etc/drbd.conf\n" + lost);
+        row("StandAlone peer", "replace.standalone", stoppedVolume(lost),
+            "connection StandAlone\n" + waitingPeer());
+        row("Primary alone", "replace.newer",
+            "connection StandAlone\nrole Primary/Unknown\n" + lost, waitingPeer());
+        row("newer old disk", "replace.newer",
+            "connection StandAlone\ngeneration "
+            "1111111111111110:7667B796F3400CF4:0000000000000000:0000000000000000:0\n"
+                + Failed::detached,
+            waitingPeer());
+    }
+    void anythingUnprovenBlocks()
+    {
+        QFETCH(const QByteArray, failed);
+        QFETCH(const QByteArray, peer);
+        QFETCH(const QByteArray, disk);
+        QTEST(StagePlans::blockersOf(replacementPlan(Failed::state(failed, peer, disk))),
+              "blocker");
+    }
+
+    void aResourceThatCouldNotStartIsStartedAndCleanedUp()
+    {
+        const SetupState state
+            = Failed::state("pacemaker drbd-r1\n" + stoppedVolume(Failed::missing), waitingPeer());
+        QVERIFY(StagePlans::commandsOf(replacementPlan(state)).contains(u"set -- r1 drbd-r1 n2"));
+        // With its data intact, it was only stopped.
+        QCOMPARE(replacementState(Failed::state(stoppedVolume(Failed::detached), waitingPeer())),
+                 StageState::Waiting);
+    }
+
+    void anInterruptedReplacementContinues()
+    {
+        const QByteArray partitioned
+            = "partition 1 binome-drbd1\ndisk-use partition sdc1\n" + Failed::blankDisk;
+        const auto remaining = [&](const QByteArray &failed, const QByteArray &peer) {
+            const ActionPlan plan = replacementPlan(Failed::state(failed, peer, partitioned));
+            return plan.blocked() ? 0 : int(plan.steps.size());
+        };
+        const QByteArray edited = "resource r1 { on n2 { disk /dev/disk/by-id/ata-NEW-part1; } }";
+        QCOMPARE(remaining(Failed::missing, Failed::good), 5);
+        QCOMPARE(remaining(Failed::missing, "file-text " + edited.toBase64() + '\n' + Failed::good),
+                 4);
+        QCOMPARE(remaining(Failed::blankBacking, Failed::good), 3);
+        QCOMPARE(remaining(Failed::newMetadata, Failed::good), 2);
+        QCOMPARE(remaining("connection SyncTarget\ndisks Inconsistent/UpToDate\n" + Failed::good,
+                           "connection SyncSource\ndisks UpToDate/Inconsistent\n" + Failed::good),
+                 1);
+        // A disk from an earlier replacement has the same partition names.
+        QCOMPARE(remaining("on-new-disk yes\n" + Failed::detached, Failed::good), 0);
+    }
+
+    void doneRequiresUpToDateOnBothNodes()
+    {
+        const QByteArray synced = "disks UpToDate/UpToDate\n" + Failed::good;
+        QCOMPARE(replacementState(Failed::state(synced, synced)), StageState::Done);
+        QCOMPARE(replacementState(Failed::state(synced, waitingPeer())), StageState::Waiting);
+        QCOMPARE(replacementState(SetupSample::state("complete")), StageState::Skipped);
+    }
+
+    void eachWriteChecksBothNodesAgain()
+    {
+        const ActionPlan plan = replacementPlan(Failed::state(Failed::blankBacking));
+        const auto writes = [&plan](size_t step, const QByteArray &failed, const QByteArray &peer) {
+            RecheckedPair pair(failed, peer);
+            const bool executed = plan.steps.at(step).execute(pair).has_value();
+            return executed || !pair.sent.isEmpty();
+        };
+        const QByteArray later
+            = "generation AAAAAAAAAAAAAAAB:BDFC54094D695890:0000000000000004:0000000000000000:1\n";
+        const QByteArray unrelated = QByteArray(later).replace("BDFC", "0123");
+        for (const size_t step : {0U, 1U}) {
+            const QByteArray &ready = step == 0 ? Failed::blankBacking : Failed::newMetadata;
+            QVERIFY(writes(step, ready, Failed::good));
+            QVERIFY(writes(step, ready, later + Failed::good));
+            QVERIFY(!writes(step, ready, unrelated + Failed::good));
+            QVERIFY(!writes(step, ready, "disks Diskless/Diskless\n" + Failed::good));
+            QVERIFY(!writes(step, "disk-use mount /srv\n" + ready, Failed::good));
+            QVERIFY(!writes(step, "backing /dev/sda1\n" + ready, Failed::good));
+            QVERIFY(!writes(step, "disk-sectors 100\n" + ready, Failed::good));
+        }
+        QVERIFY(!writes(1, later + Failed::newMetadata, Failed::good));
+    }
+
+    void onlyTheDiskOfOneHostChanges_data()
+    {
+        QTest::addColumn<QByteArray>("before");
+        QTest::addColumn<QByteArray>("after"); // empty: refused
+        const auto row = [](const char *before, const char *after) {
+            QTest::newRow(before) << QByteArray(before) << QByteArray(after);
+        };
+        row("resource q{on b{disk /a;}} resource r{on a{disk /a;} on b{#disk /x;\ndisk \"/a\" ;}}",
+            "resource q{on b{disk /a;}} resource r{on a{disk /a;} on b{#disk /x;\ndisk /new ;}}");
+        row("resource r{disk /a; disk{al-extents 7;} on b{}}",
+            "resource r{disk /a; disk{al-extents 7;} on b{ disk /new;}}");
+        row("resource r{on b{volume 0{disk /a;} volume 1{disk /b;}}}",
+            "resource r{on b{volume 0{disk /new;} volume 1{disk /b;}}}");
+        row("resource r{volume 0{disk /a;} on b{}}",
+            "resource r{volume 0{disk /a;} on b{ volume 0 { disk /new; }}}");
+        row("resource r{on a b{disk /a;}}", "");
+        row("resource r{floating 192.0.2.1:7788{disk /a;}}", "");
+        row("resource r{on b{disk /a;}", "");
+    }
+    void onlyTheDiskOfOneHostChanges()
+    {
+        QFETCH(const QByteArray, before);
+        QTEST(withBackingDevice(before, {u"r"_s, 0, u"b"_s, u"/new"_s}).value_or(QByteArray()),
+              "after");
+        QVERIFY(!withBackingDevice(before, {u"r"_s, 0, u"b"_s, u"/new\"; }"_s}));
+    }
+};
+
+BINOME_TEST(TstReplaceDisk)
+#include "tst_replacedisk.moc"
