@@ -165,8 +165,10 @@ private:
         else if (includes(m_prediction, Core::FailureKind::QuorumDisk) && !m_lost.isEmpty())
             add({tr("If the quorum server fails, repair it promptly: without it, a single node has "
                     "no quorum")});
-        else
+        else {
             addChecks(tr("Restore the missing quorum vote"));
+            addSetup(tr("If the quorum server is lost, replace it"));
+        }
     }
 
     void fixFencing()

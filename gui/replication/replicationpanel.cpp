@@ -62,6 +62,8 @@ ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWi
     connectJobs();
     connect(m_buttons, &ResourceButtons::planRequested, this, &ReplicationPanel::planRequested);
     connect(m_buttons, &ResourceButtons::repairRequested, this, &ReplicationPanel::repairRequested);
+    connect(m_buttons, &ResourceButtons::replacementRequested, this,
+            &ReplicationPanel::replacementRequested);
     connect(m_curves, &CurvePanel::viewChanged, this, &ReplicationPanel::updateHeadline);
     connect(m_switcher, &Switcher::chosen, this, [this](int page) { showPage(Page(page)); });
     connect(&selection, &Selection::changed, this, [this](const Subject &subject) {

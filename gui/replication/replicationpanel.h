@@ -55,6 +55,7 @@ public:
 signals:
     void planRequested(const Core::Verb &verb);
     void repairRequested(); // of a split brain
+    void replacementRequested(); // of a failed disk
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -3,6 +3,7 @@
 #include "gui/replication/resourcebuttons.h"
 
 #include "core/model/freshfacts.h"
+#include "core/monitor/incidentconditions.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/base/tablepanel.h"
@@ -53,12 +54,14 @@ ResourceButtons::buttonsFor(const Core::ReplicationView &resource) const
 {
     const auto apart = std::ranges::find(m_view.apart, resource.name, &Core::Apart::volume);
     if (apart != m_view.apart.end() && apart->kind == Core::ApartKind::SplitBrain)
-        return {{tr("Repair…"), std::nullopt}};
+        return {{tr("Repair…"), Request::SplitBrainRepair}};
+    if (Core::hasLostDisk(resource))
+        return {{tr("Replace disk…"), Request::DiskReplacement}};
 
     QList<Button> buttons;
     const auto add = [&](const QString &text, const Core::Verb &verb) {
         if (Core::hasVerb(verb.kind, *m_view.snapshot))
-            buttons << Button{text, verb};
+            buttons << Button{text, Request::Plan, verb};
     };
     Core::NodeName reachable;
     Core::NodeName pausedOn;
@@ -112,11 +115,15 @@ QWidget *ResourceButtons::makeRow(const QList<Button> &buttons, const Core::Reso
 
 void ResourceButtons::press(const Button &button, QPushButton &widget)
 {
-    if (!button.verb) {
+    if (button.request == Request::SplitBrainRepair) {
         emit repairRequested();
         return;
     }
-    const Core::Verb &verb = *button.verb;
+    if (button.request == Request::DiskReplacement) {
+        emit replacementRequested();
+        return;
+    }
+    const Core::Verb &verb = button.verb;
     if (verb.kind != VerbKind::SetRate) {
         emit planRequested(verb);
         return;

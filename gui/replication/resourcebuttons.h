@@ -26,11 +26,14 @@ public:
 signals:
     void planRequested(const Core::Verb &verb);
     void repairRequested(); // of a split brain
+    void replacementRequested(); // of a failed disk
 
 private:
+    enum class Request : quint8 { Plan, SplitBrainRepair, DiskReplacement };
     struct Button {
         QString text;
-        std::optional<Core::Verb> verb; // none: the split-brain assistant
+        Request request = Request::Plan;
+        Core::Verb verb = {}; // of the plan
         friend bool operator==(const Button &, const Button &) = default;
     };
     class ButtonRow;

@@ -123,10 +123,11 @@ QLayout *SetupPage::buildButtons()
     m_primary->setObjectName(u"applyStage"_s);
     m_primary->setProperty("role", u"primary"_s);
     connect(m_primary, &QPushButton::clicked, this, [this] {
-        if (m_form->isModified())
-            emit saveRequested();
-        else
-            requestPlan(Core::StageDirection::Apply);
+        if (!m_form->isModified())
+            return requestPlan(Core::StageDirection::Apply);
+        if (selected().stage->isRepair)
+            m_wantedStage = QString::fromLatin1(selected().stage->id);
+        emit saveRequested();
     });
     return inColumn({inRow({runbook, file, space}), inRow({m_undo, space, m_check, m_primary})}, 4);
 }
@@ -142,6 +143,7 @@ void SetupPage::show(Core::SetupChecks *checks, const Core::SnapshotPtr &snapsho
     if (checks) {
         connect(checks, &Core::SetupChecks::started, this, &SetupPage::refresh);
         connect(checks, &Core::SetupChecks::finished, this, &SetupPage::takeResult);
+        listStages();
     }
     loadSettings();
     if (checks && checks->state())
@@ -153,16 +155,43 @@ void SetupPage::applySettingsTo(Core::ClusterProfile &profile) const
     m_form->applyTo(profile);
 }
 
+void SetupPage::showStage(const QString &id)
+{
+    if (!m_checks)
+        return;
+    m_wantedStage = id;
+    selectWantedStage();
+    m_checks->check();
+}
+
 const Core::StageStatus &SetupPage::selected() const
 {
-    return m_checks
-        ->stages()[std::clamp(m_list->currentRow(), 0, int(m_checks->stages().size()) - 1)];
+    return m_stages[std::clamp(m_list->currentRow(), 0, int(m_stages.size()) - 1)];
+}
+
+void SetupPage::listStages()
+{
+    m_stages = m_checks->stages();
+    for (const Core::StageStatus &repair : m_checks->repairs()) {
+        if (repair.report.state != Core::StageState::Skipped
+            && repair.report.state != Core::StageState::Unknown)
+            m_stages << repair;
+    }
+}
+
+void SetupPage::selectWantedStage()
+{
+    for (int row = 0; row < m_stages.size() && !m_form->isModified(); ++row) {
+        if (m_wantedStage == QLatin1StringView(m_stages[row].stage->id))
+            m_list->setCurrentRow(row);
+    }
 }
 
 // Moves to the first open stage on the first result, and when the selected stage has just passed.
 void SetupPage::takeResult()
 {
-    const QList<Core::StageStatus> &stages = m_checks->stages();
+    listStages();
+    const QList<Core::StageStatus> &stages = m_stages;
     if (m_form->stage() != selected().stage || m_list->count() != stages.size())
         loadSettings(); // the survey found another platform
     const auto open = firstOpenStage(stages);
@@ -174,6 +203,8 @@ void SetupPage::takeResult()
     const bool advances = hasPassed && openRow > m_list->currentRow();
     if ((isFirst || advances) && open != stages.end() && !m_form->isModified())
         m_list->setCurrentRow(openRow);
+    selectWantedStage();
+    m_wantedStage.clear();
     refresh();
 }
 
@@ -181,9 +212,9 @@ void SetupPage::loadSettings()
 {
     if (m_checks) {
         const QSignalBlocker blocker(m_list);
-        while (m_list->count() > m_checks->stages().size())
+        while (m_list->count() > m_stages.size())
             delete m_list->item(m_list->count() - 1);
-        while (m_list->count() < m_checks->stages().size())
+        while (m_list->count() < m_stages.size())
             (new QListWidgetItem(m_list))->setSizeHint({0, stageRowHeight});
         m_list->setCurrentRow(std::max(0, m_list->currentRow()));
         m_form->load(*selected().stage, m_checks->profile());
@@ -223,7 +254,7 @@ void SetupPage::refresh()
 void SetupPage::refreshList()
 {
     for (int row = 0; row < m_list->count(); ++row) {
-        const Core::StageStatus &status = m_checks->stages()[row];
+        const Core::StageStatus &status = m_stages[row];
         QListWidgetItem *item = m_list->item(row);
         item->setText(Core::rendered(status.stage->title) + u'\n'
                       + Core::rendered(status.report.summary));

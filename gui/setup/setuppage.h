@@ -30,6 +30,9 @@ public:
     // `checks` is null if the cluster has no setup. Cheap if it is the same as before.
     void show(Core::SetupChecks *checks, const Core::SnapshotPtr &snapshot);
     void applySettingsTo(Core::ClusterProfile &profile) const;
+    // Checks again, and selects the stage. A repair is listed only once the check has found its
+    // subject.
+    void showStage(const QString &id);
 
 signals:
     void planRequested(const Core::Planner &planner);
@@ -43,6 +46,8 @@ private:
     QWidget *buildDetails();
     QLayout *buildButtons();
     const Core::StageStatus &selected() const;
+    void listStages();
+    void selectWantedStage();
     void takeResult();
     void loadSettings();
     void refresh();
@@ -57,6 +62,8 @@ private:
 
     const Theme &m_theme;
     QPointer<Core::SetupChecks> m_checks;
+    QList<Core::StageStatus> m_stages; // of the setup, then the repairs that apply
+    QString m_wantedStage; // to select after the next check
     Core::SnapshotPtr m_snapshot;
     QString m_cluster; // whose first open stage was selected
     bool m_selectedWasReady = false;

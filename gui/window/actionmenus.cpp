@@ -13,6 +13,7 @@
 #include "gui/topology/topologyscene.h"
 #include "gui/training/trainingfaults.h"
 #include "gui/window/menuentries.h"
+#include "gui/window/replaceoffers.h"
 
 #include <QMenu>
 
@@ -28,13 +29,6 @@ namespace
 bool hasRecipes(const ClusterView &view)
 {
     return Core::kindOf(*view.snapshot).words().configuration == u"cluster.conf";
-}
-
-// A DRBD resource or the Data verdict.
-bool isData(const Subject &subject)
-{
-    return subject.kind == SubjectKind::Resource
-        || subject == Subject{SubjectKind::Verdict, QStringLiteral("data")};
 }
 
 bool hasSeparatorAbove(const ActionOffer &offer)
@@ -101,6 +95,8 @@ void ActionMenus::open(const Subject &subject, const QPoint &at, const QList<Act
 void ActionMenus::addEntries(QMenu &menu, const Subject &subject)
 {
     if (const OpenCluster *cluster = m_clusters.current()) {
+        if (const std::optional<ActionId> replace = replacementFor(subject, cluster->view))
+            menu.addAction(m_actions.action(*replace));
         addActions(menu, subject, cluster->view);
         addFault(menu, subject);
     }
@@ -273,6 +269,10 @@ QList<InspectorAction> ActionMenus::buttonsOf(const Subject &subject, const Open
     if (isData(subject) && needsAssistant(cluster.view))
         buttons << InspectorAction{tr("Repair…"), tr("Repair a split brain…"), whyNoSplitBrain(),
                                    [this] { openSplitBrain(); }};
+    if (const std::optional<ActionId> id = replacementFor(subject, cluster.view))
+        buttons << InspectorAction{tr("Replace…"), m_actions.action(*id)->text().remove(u'&'),
+                                   whyNoReplacement(*id, m_clusters),
+                                   [this, id] { m_actions.run(*id); }};
     for (const MainOffer &main : mainOffers(subject, cluster.view))
         buttons << InspectorAction{main.name, tr("%1…").arg(Core::rendered(main.offer.plan.title)),
                                    whyNot(main.offer),

@@ -101,6 +101,8 @@ void MainWindow::connectParts()
     connect(&m_page->banner(), &HealthBanner::repairWanted, m_menus, &ActionMenus::openSplitBrain);
     connect(&replication(), &ReplicationPanel::repairRequested, m_menus,
             &ActionMenus::openSplitBrain);
+    connect(&replication(), &ReplicationPanel::replacementRequested, this,
+            [this] { m_actions->run(ActionId::ReplaceDisk); });
     connect(&m_page->banner(), &HealthBanner::remedyWanted, m_menus, &ActionMenus::askRemedy);
     connect(this, &MainWindow::currentClusterChanged, m_center, &ActionCenter::setCurrentCluster);
     connect(this, &MainWindow::currentClusterChanged, m_menus, &ActionMenus::closeSplitBrain);

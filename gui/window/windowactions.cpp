@@ -66,6 +66,8 @@ public:
         {ActionId::PowerOn, 2, QT_TR_NOOP("Po&wer on the selected node…"), "Ctrl+Shift+U"},
         {ActionId::PowerOff, 2, QT_TR_NOOP("Power &off the selected node…"), "Ctrl+Shift+D"},
         {ActionId::SplitBrain, 2, QT_TR_NOOP("Repair a split &brain…"), "Ctrl+B", true},
+        {ActionId::ReplaceDisk, 2, QT_TR_NOOP("Replace a failed &disk…"), ""},
+        {ActionId::ReplaceQuorumServer, 2, QT_TR_NOOP("Replace the &quorum server…"), ""},
         {ActionId::CurrentTask, 2, QT_TR_NOOP("Show the current &task"), "Ctrl+J", true},
         {ActionId::NextCluster, 3, QT_TR_NOOP("&Next cluster"), "Ctrl+Tab", true},
         {ActionId::Palette, 4, QT_TR_NOOP("&Find a command…"), "Ctrl+K"},
@@ -127,6 +129,14 @@ void WindowActions::answerKeys(ActionId id, QWidget &window)
         emit refused(withoutAmpersand(action(id)->text()), action(id)->toolTip());
     });
     m_refusals.insert(int(id), keys);
+}
+
+void WindowActions::run(ActionId id)
+{
+    if (action(id)->isEnabled())
+        action(id)->trigger();
+    else
+        emit refused(withoutAmpersand(action(id)->text()), action(id)->toolTip());
 }
 
 void WindowActions::fill(QMenuBar &bar)

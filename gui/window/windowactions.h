@@ -48,6 +48,8 @@ enum class ActionId : quint8 {
     PowerOn,
     PowerOff,
     SplitBrain,
+    ReplaceDisk,
+    ReplaceQuorumServer,
     CurrentTask,
     NextCluster,
     Palette,
@@ -72,6 +74,7 @@ public:
     {
         connect(action(id), &QAction::triggered, &receiver, std::move(does));
     }
+    void run(ActionId id); // emits refused() if the action is disabled
     void fill(QMenuBar &bar);
     QMenu *actionMenu() const { return m_menus.value(2); } // what is done to the cluster
     // Off with the reason as tool tip; an empty reason switches it on.

@@ -13,6 +13,7 @@
 #include "gui/help/programlogview.h"
 #include "gui/incidents/incidentspage.h"
 #include "gui/inspector/inspector.h"
+#include "gui/setup/setuppage.h"
 #include "gui/topology/exportpicture.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/training.h"
@@ -20,6 +21,7 @@
 #include "gui/window/helpdialog.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/panel.h"
+#include "gui/window/replaceoffers.h"
 
 #include <QClipboard>
 #include <QFileDialog>
@@ -35,6 +37,9 @@ constexpr std::pair<ActionId, Core::VerbKind> verbs[]
        {ActionId::Fence, Core::VerbKind::Fence},
        {ActionId::PowerOn, Core::VerbKind::PowerOn},
        {ActionId::PowerOff, Core::VerbKind::PowerOff}};
+
+constexpr std::pair<ActionId, const char *> replacementStages[]
+    = {{ActionId::ReplaceDisk, "replace-disk"}, {ActionId::ReplaceQuorumServer, "quorum-server"}};
 
 void showUntilClosed(QDialog *dialog)
 {
@@ -87,6 +92,11 @@ void WindowCommands::connectSelected()
         m_actions.on(id, m_menus,
                      [this, kind = kind] { m_menus.ask(kind, m_window.selection().subject()); });
     m_actions.on(ActionId::SplitBrain, m_menus, &ActionMenus::openSplitBrain);
+    for (const auto &[id, stage] : replacementStages)
+        m_actions.on(id, m_window, [this, stage = QString::fromLatin1(stage)] {
+            m_window.showPanel(QStringLiteral("setup"));
+            m_window.page().setup().showStage(stage);
+        });
     m_actions.on(ActionId::CurrentTask, m_window.actionCenter(), &ActionCenter::showCurrentTask);
     m_actions.on(ActionId::Palette, *this, [this] {
         auto *offers = new QObject; // the actions of this moment
@@ -226,6 +236,8 @@ void WindowCommands::updateReasons() const
     for (const auto &[id, kind] : verbs)
         m_actions.setReason(id, m_menus.whyNot(kind, subject));
     m_actions.setReason(ActionId::SplitBrain, m_menus.whyNoSplitBrain());
+    for (const auto &[id, stage] : replacementStages)
+        m_actions.setReason(id, whyNoReplacement(id, m_window.clusters()));
 }
 
 // These are of the picture that is.
