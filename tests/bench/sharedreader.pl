@@ -23,6 +23,7 @@ sub read_file {
 sub shared_output {
     my ($id, $script) = @_;
     my $path = "$ENV{HOME}/.shared-$id";
+    $path .= "-$nonce" if $id =~ /^binome\./;    # discovery and the clock belong to one connection
     my $is_current = sub { time - ((stat $path)[9] // 0) < $SHARED_SECONDS };
     if (!$is_current->()) {
         open my $lock, '>', "$path.lock" or die "$path.lock: $!";
