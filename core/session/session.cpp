@@ -15,6 +15,7 @@
 #include "core/session/endpoints.h"
 #include "core/session/incidentlogreader.h"
 #include "core/session/incidentrecordings.h"
+#include "core/session/laststack.h"
 #include "core/session/profileparts.h"
 #include "core/session/watcherlink.h"
 #include "core/stack/stacks.h"
@@ -42,10 +43,11 @@ QList<Machine> machinesOf(const ClusterProfile &profile)
 }
 
 // A cluster may be called anything; a file may not, and two names may not share one.
-QString fileOf(const QString &cluster, const QString &folder)
+QString fileOf(const QString &cluster, const QString &folder,
+               const QString &suffix = QStringLiteral(".db"))
 {
     return stateFolder() + u'/' + folder + u'/'
-        + QString::fromLatin1(cluster.toUtf8().toPercentEncoding()) + QStringLiteral(".db");
+        + QString::fromLatin1(cluster.toUtf8().toPercentEncoding()) + suffix;
 }
 
 BmcFactory bmcFactory(const ClusterProfile &profile)
@@ -83,7 +85,10 @@ Session::Session(ClusterProfile profile, SharedSecrets given)
       m_collector(m_store, allProviders(), bmcFactory(m_profile), m_clock),
       m_prompts(m_keychain, std::move(given))
 {
-    m_store.reset(m_profile.name, machinesOf(m_profile));
+    const QString stackFile
+        = fileOf(m_profile.name, QStringLiteral("stacks"), QStringLiteral(".txt"));
+    m_store.reset(m_profile.name, machinesOf(m_profile), readLastStack(stackFile));
+    keepLastStack(m_store, stackFile);
     if (!m_profile.acceptedRisks.isEmpty())
         m_store.apply(
             {{.observer = Workstation(), .facts = {AcceptedRisksFact{m_profile.acceptedRisks}}}});

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QString>
+
+// The cluster type is detected on the nodes. It is stored for the time when both are off.
+namespace Core
+{
+class ClusterKind;
+class SnapshotStore;
+
+// Null if the file is missing or names no known type.
+const ClusterKind *readLastStack(const QString &path);
+// Updates the file whenever the store detects another type.
+void keepLastStack(SnapshotStore &store, const QString &path);
+} // namespace Core
