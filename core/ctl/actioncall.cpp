@@ -73,7 +73,7 @@ public:
     ActionCall(const ClusterProfile &profile, const ActionOptions &options, MakePlanner make,
                const char *commandName)
         : m_name(profile.name), m_options(options), m_make(std::move(make)), m_command(commandName),
-          m_cluster(profile, toAct, options.fencePaths)
+          m_cluster(profile, options.longestWait.value_or(toAct), options.fencePaths)
     {
         connect(&m_cluster, &OneCluster::ready, this, [this] {
             if (const std::optional<int> ended = begin())
@@ -81,6 +81,11 @@ public:
         });
         if (m_options.plan)
             return;
+        if (!m_options.until.isForever())
+            QTimer::singleShot(int(m_options.until.remainingTime()), Qt::PreciseTimer, this, [] {
+                complain(Message::tr("The time limit has passed"));
+                QCoreApplication::exit(NotWell);
+            });
         connect(&actions(), &ActionRunner::lookedUp, this, &ActionCall::printUnfinished);
         actions().concludeUnfinished();
     }

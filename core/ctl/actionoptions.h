@@ -4,6 +4,8 @@
 
 #include "core/action/engine/actionrunner.h"
 
+#include <QDeadlineTimer>
+
 namespace Ctl
 {
 struct ActionOptions {
@@ -13,6 +15,8 @@ struct ActionOptions {
     std::optional<QString> confirm; // given for what a person would type
     QString reason;
     bool fencePaths = false; // by the command: the plan rests on them, and they are tried before it
+    std::optional<std::chrono::seconds> longestWait; // for the first snapshot; none: toAct
+    QDeadlineTimer until = QDeadlineTimer(QDeadlineTimer::Forever); // then it is given up
     // Printed when the action has ended: what is left to do.
     std::function<QString(const Core::ClusterSnapshot &)> epilogue;
 };

@@ -13,6 +13,7 @@
 #include "core/ctl/journal.h"
 #include "core/ctl/lint.h"
 #include "core/ctl/parse.h"
+#include "core/ctl/powerfailure.h"
 #include "core/ctl/replication.h"
 #include "core/ctl/risk.h"
 #include "core/ctl/setup.h"
@@ -149,6 +150,17 @@ constexpr std::array commands{
                    "or with ipmitool from the other node if that fails; the power state is read "
                    "twice. A cluster member is never powered off. reset is for a hung node, soft "
                    "presses the power button, and identify turns on the identification LED.")},
+    Subcommand{
+        "power-failure", runPowerFailure,
+        QT_TRANSLATE_NOOP("Core", "shut the cluster down before a UPS runs out"),
+        "power-failure CLUSTER --deadline SECONDS [--first NODE] [--reason TEXT] "
+        "--plan|--yes",
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Stops the guests and both nodes in order, NODE first. If that is blocked or "
+            "fails, the nodes are shut down directly. After two thirds of SECONDS, each node "
+            "shuts itself down, even if it has lost contact with this computer. Exit status "
+            "0 means that the ordered stop completed.")},
     Subcommand{
         "node", runNode,
         QT_TRANSLATE_NOOP("Core", "manage node maintenance, membership and shutdown"),

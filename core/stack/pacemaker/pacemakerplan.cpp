@@ -17,6 +17,7 @@
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 #include "core/stack/pacemaker/pacemakerupdate.h"
+#include "core/stack/pacemaker/pacemakerwholecluster.h"
 
 namespace Core
 {
@@ -87,9 +88,6 @@ void planCut(NodeDraft &draft)
 
 // ---- corosync and Pacemaker of one node
 
-// The daemon of the third vote is there only where the cluster has one.
-constexpr auto joinScript = R"(systemctl start corosync pacemaker || exit
-! systemctl is-enabled -q corosync-qdevice 2>/dev/null || systemctl start corosync-qdevice)";
 constexpr auto leaveScript = R"(systemctl stop pacemaker || exit
 systemctl stop corosync-qdevice 2>/dev/null
 systemctl stop corosync)";
@@ -125,11 +123,10 @@ void planJoined(NodeDraft &draft)
         const std::optional<PacemakerNode> told = nodeTold(node, now);
         return told && told->online && pacemakerOn(node, now);
     };
-    draft.add(
-        managerStep(draft.node(), Message::tr("Start corosync and Pacemaker on %1", name),
-                    serviceScript(joinScript),
-                    seesThat(isMember, Message::tr("%1 has not joined the cluster yet", name)),
-                    pacemakerTakes));
+    draft.add(managerStep(
+        draft.node(), Message::tr("Start corosync and Pacemaker on %1", name), joinCommand(),
+        seesThat(isMember, Message::tr("%1 has not joined the cluster yet", name)),
+        pacemakerTakes));
 }
 
 void warnOfUnmanaged(NodeDraft &draft, const QList<GuestView> &guests)
@@ -248,6 +245,7 @@ PlanOfVerb planOnPacemaker(VerbKind kind)
         {planRestoreVotes, {RestoreVotes}},
         {planWatched, {DisarmHa, ArmHa}},
         {planPacemakerUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate}},
+        {planPacemakerWholeCluster, {StopBoth, ColdStart}},
     };
     if (rowOf(kind, nodeVerbs)) // fenced by Pacemaker itself, not by the BMC
         return planPacemakerNode;

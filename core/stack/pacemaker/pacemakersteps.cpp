@@ -47,6 +47,15 @@ Command standbyCommand(const NodeName &node)
         {QStringLiteral("--node"), node.text(), QStringLiteral("--update"), QStringLiteral("on")}};
 }
 
+Command joinCommand()
+{
+    constexpr auto script = R"(systemctl start corosync pacemaker || exit
+! systemctl is-enabled -q corosync-qdevice 2>/dev/null || systemctl start corosync-qdevice)";
+    return {.program = QStringLiteral("sh"),
+            .arguments = {QStringLiteral("-c"), QString::fromLatin1(script)},
+            .timeout = pacemakerTakes};
+}
+
 QStringList resourcesOn(const NodeName &node, const PacemakerStatus &status)
 {
     QStringList names;

@@ -18,6 +18,7 @@ Step pacemakerStep(const NodeName &on, Message title, const QString &program,
 inline constexpr std::chrono::seconds pacemakerTakes{600}; // to move a node's resources
 
 Command standbyCommand(const NodeName &node);
+Command joinCommand(); // starts corosync, Pacemaker and, if it is enabled, the QDevice daemon
 // By displayName(), without fence devices.
 QStringList resourcesOn(const NodeName &node, const PacemakerStatus &status);
 } // namespace Core

@@ -16,6 +16,7 @@
 #include "core/stack/pve/pvenodes.h"
 #include "core/stack/pve/pvesteps.h"
 #include "core/stack/pve/pveupdate.h"
+#include "core/stack/pve/pvewholecluster.h"
 #include "core/stack/pve/replicateplan.h"
 #include "core/stack/pve/takeoverplan.h"
 
@@ -111,6 +112,7 @@ PlanOfVerb planOnPve(VerbKind kind)
         {planPlainGuest, verbsOfGuest()},
         {planReplicate, {Replicate}},
         {planPveUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate}},
+        {planPveWholeCluster, {StopBoth, ColdStart}},
         {planManaged, verbsOfManaged()},
     };
     if (hasForCorosyncNode(kind))

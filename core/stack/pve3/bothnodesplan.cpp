@@ -7,6 +7,7 @@
 #include "core/action/node/nodedraft.h"
 #include "core/action/node/nodesteps.h"
 #include "core/action/node/resyncstep.h"
+#include "core/action/node/wholeclusterconditions.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/stack/pve3/haguests.h"
@@ -43,21 +44,6 @@ void takeGuest(BothDraft &draft, const GuestView &guest)
             addFinding(draft.plan, finding);
     }
     draft.add(stopping.steps);
-}
-
-Condition seesNoGuest(const QList<NodeName> &nodes)
-{
-    return [nodes](const ClusterSnapshot &now) -> Expected<void> {
-        for (const NodeName &node : nodes) {
-            const RunningGuests *running = freshFact(now, node, &Machine::running);
-            if (!running)
-                return unseen(Message::tr("%1 does not report its guests", {node.text()}));
-            if (!running->ids.isEmpty())
-                return unseen(Message::tr("Guest %1 is still running on %2",
-                                          {qint64(running->ids.constFirst()), node.text()}));
-        }
-        return {};
-    };
 }
 
 // Its volumes are closed first: an active one holds the device open.
@@ -180,12 +166,6 @@ void checkDownNow(BothDraft &draft, const NodeName &node)
             Message::tr("%1 is unreachable but its BMC reports power on. It is booting or hung",
                         {node.text()}),
             "rule 4");
-}
-
-Condition seesQuorate(const NodeName &node)
-{
-    return seesThat([node](const ClusterSnapshot &now) { return isSoundNode(node, now); },
-                    Message::tr("%1 has not joined a quorate cluster yet", {node.text()}));
 }
 
 Condition seesServed(const NodeName &node)

@@ -1,0 +1,10 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+namespace Core
+{
+ActionPlan planPacemakerWholeCluster(const Verb &verb, const ClusterSnapshot &snapshot);
+} // namespace Core

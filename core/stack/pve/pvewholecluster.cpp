@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/pvewholecluster.h"
+
+#include "core/action/node/wholeclusterconditions.h"
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/memberconditions.h"
+#include "core/model/firstof.h"
+#include "core/stack/corosync/wholecluster.h"
+#include "core/stack/pve/haservices.h"
+#include "core/stack/pve/hawatch.h"
+#include "core/stack/pve/pvesteps.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr auto allGuestsStopWithin = 30min;
+
+// The list in /etc/pve lets any console restore the requested states after an interruption.
+constexpr auto stopServicesScript = R"(printf '%s\n' "$@" >>/etc/pve/binome-stopped-guests || exit
+for service; do ha-manager set "$service" --state stopped || exit; done)";
+constexpr auto restoreServicesScript = R"(list=/etc/pve/binome-stopped-guests
+[ -e $list ] || exit 0
+for service in $(sort -u $list); do
+  if grep -qxF "${service%%:*}: ${service#*:}" /etc/pve/ha/resources.cfg; then
+    ha-manager set "$service" --state started || exit
+  fi
+done
+rm $list)";
+
+Step longCommandStep(Message title, const NodeName &on, Command command, Condition condition = {})
+{
+    command.timeout = allGuestsStopWithin;
+    return commandStep(
+        {.title = std::move(title), .timeout = allGuestsStopWithin, .pointOfNoReturn = true}, on,
+        command, std::move(condition));
+}
+
+Condition seesOnlyHaGuestsOn(const NodeName &node)
+{
+    return [node](const ClusterSnapshot &now) -> Expected<void> {
+        QList<GuestView> left = guestsOn(node, now);
+        left.removeIf([](const GuestView &guest) { return guest.service.has_value(); });
+        if (left.isEmpty())
+            return {};
+        return unseen(Message::tr("Still running: %1", {namesOf(left)}));
+    };
+}
+
+// stopall follows the configured shutdown order and time limits, and skips HA guests.
+void stopGuestsOutsideHa(WholeClusterDraft &draft, const NodeName &node)
+{
+    const Condition stopped = seesOnlyHaGuestsOn(node);
+    if (!stopped(draft.snapshot))
+        draft.add(longCommandStep(
+            Message::tr("Shut down the guests of %1 that are not under HA", {node.text()}), node,
+            {u"pvesh"_s, {u"create"_s, u"/nodes/%1/stopall"_s.arg(node.text())}}, stopped));
+}
+
+// Returns the services that are stopped.
+QStringList stopHaGuests(WholeClusterDraft &draft, const NodeName &by)
+{
+    QStringList services;
+    HaGoal goal;
+    for (const GuestView &guest : guestsOf(draft.snapshot)) {
+        if (!guest.service || guest.hosts.isEmpty())
+            continue;
+        services << guest.service->name.text();
+        goal.services << HaServiceGoal{guest.service->name, HaGoalState::Stopped};
+        if (!goal.workers.contains(guest.hosts.constFirst()))
+            goal.workers << guest.hosts.constFirst();
+    }
+    if (services.isEmpty())
+        return {};
+    checkArmed(draft.plan, draft.snapshot);
+    for (const NodeName &node : std::as_const(goal.workers))
+        checkLrm(draft.plan, node, draft.snapshot);
+    draft.warn("service.killed",
+               Message::tr("HA powers off a VM that has not shut down after 60 s. Other guests "
+                           "have their own shutdown timeout, 180 s by default"));
+    draft.add(longCommandStep(Message::tr("Ask the HA manager to stop its guests"), by,
+                              shellCommand(stopServicesScript, services)));
+    draft.add(haWatchStep(Message::tr("Wait until the HA guests have stopped"), goal,
+                          allGuestsStopWithin));
+    return services;
+}
+
+Condition seesServicesFrozen(const QStringList &services)
+{
+    const auto areFrozen = [services](const ClusterSnapshot &now) {
+        const PveHaStatus *status = currentHaStatus(now);
+        return status && !firstOf(status->services, [&services](const PveHaService &service) {
+                   return services.contains(service.name.text())
+                       && service.state != PveServiceState::Freeze;
+               });
+    };
+    return seesThat(areFrozen, Message::tr("The HA manager has not frozen its guests yet"));
+}
+
+// Stopping the daemons closes the watchdogs, so the last node does not reset without quorum.
+void stopHaDaemons(WholeClusterDraft &draft, const QStringList &services)
+{
+    const auto stopOnEachNode = [&draft](const QString &unit) {
+        for (const NodeName &node : std::as_const(draft.nodes))
+            draft.add(longCommandStep(Message::tr("Stop %1 on %2", {unit, node.text()}), node,
+                                      {u"systemctl"_s, {u"stop"_s, unit}}));
+    };
+    stopOnEachNode(u"pve-ha-lrm"_s);
+    if (!services.isEmpty())
+        draft.add(conditionStep(Message::tr("Wait until the HA guests are frozen"),
+                                "ha-manager status", 3min, seesServicesFrozen(services)));
+    stopOnEachNode(u"pve-ha-crm"_s);
+}
+
+void addRestoreServices(WholeClusterDraft &draft, const NodeName &by)
+{
+    draft.add(longCommandStep(Message::tr("Restore the requested state of the HA guests"), by,
+                              shellCommand(restoreServicesScript)));
+}
+
+void stopPveGuests(WholeClusterDraft &draft)
+{
+    const NodeName by = *firstOf(
+        draft.nodes, [&draft](const NodeName &node) { return isSoundNode(node, draft.snapshot); });
+    for (const NodeName &node : std::as_const(draft.nodes))
+        stopGuestsOutsideHa(draft, node);
+    const QStringList services = stopHaGuests(draft, by);
+    draft.add(conditionStep(Message::tr("Check that no guest is running on either node"),
+                            "ls /var/run/qemu-server", 60s, seesNoGuest(draft.nodes)));
+    stopHaDaemons(draft, services);
+    addRestoreServices(draft, by);
+}
+} // namespace
+
+ActionPlan planPveWholeCluster(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const auto release
+        = [](WholeClusterDraft &draft) { addRestoreServices(draft, draft.nodes.constFirst()); };
+    return planWholeCluster(
+        verb, snapshot,
+        {.stopGuests = stopPveGuests,
+         .startServices = {.program = u"systemctl"_s,
+                           .arguments = {u"start"_s, u"pve-ha-crm"_s, u"pve-ha-lrm"_s},
+                           .timeout = 5min},
+         .releaseGuests = release,
+         .statusCommand = "ha-manager status"});
+}
+} // namespace Core

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/node/powerfailure.h"
+#include "core/stack/stacks.h"
+#include "tests/testmain.h"
+#include "tests/unit/pacemakerpair.h"
+#include "tests/unit/pvepair.h"
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+ActionPlan wholeClusterPlan(VerbKind kind, const NodeName &first, const ClusterSnapshot &now)
+{
+    return planVerb({.kind = kind, .node = first}, now);
+}
+
+QStringList stepTitles(const ActionPlan &plan)
+{
+    QStringList titles;
+    for (const Step &step : plan.steps)
+        titles << logText(step.info.title);
+    return titles;
+}
+
+ClusterSnapshot bothNodesOff()
+{
+    ClusterSnapshot now = PvePair().snapshot();
+    for (const NodeName &node : {pve1, pve2}) {
+        now.machines[node] = {};
+        now.machines[node].name = node;
+        now.machines[node].contact.state = ContactState::Lost;
+    }
+    return now;
+}
+} // namespace
+
+class TstWholeCluster : public QObject
+{
+    Q_OBJECT
+private slots:
+    void proxmoxRestoresRequestedStatesOnlyAfterHaHasStopped()
+    {
+        const ActionPlan plan = wholeClusterPlan(VerbKind::StopBoth, pve2, PvePair().snapshot());
+        QCOMPARE(stepTitles(plan),
+                 (QStringList{u"Ask the HA manager to stop its guests"_s,
+                              u"Wait until the HA guests have stopped"_s,
+                              u"Check that no guest is running on either node"_s,
+                              u"Stop pve-ha-lrm on pve2"_s, u"Stop pve-ha-lrm on pve1"_s,
+                              u"Wait until the HA guests are frozen"_s,
+                              u"Stop pve-ha-crm on pve2"_s, u"Stop pve-ha-crm on pve1"_s,
+                              u"Restore the requested state of the HA guests"_s,
+                              u"Shut down pve2 and wait until it stops responding"_s,
+                              u"Shut down pve1 and wait until it stops responding"_s}));
+        QVERIFY(plan.steps.front().info.preview.endsWith(u"vm:100 vm:101"));
+        QCOMPARE(plan.impact().harm, Harm::Down);
+    }
+
+    void aDisarmedManagerBlocksTheStop()
+    {
+        PvePair pair;
+        pair.disarmed = true;
+        QVERIFY(wholeClusterPlan(VerbKind::StopBoth, pve1, pair.snapshot()).blocked());
+    }
+
+    void theLastNodeCanBeStoppedAlone()
+    {
+        PvePair pair;
+        pair.dead = pve2;
+        const ActionPlan plan = wholeClusterPlan(VerbKind::StopBoth, pve2, pair.snapshot());
+        QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+        QCOMPARE(plan.touches, QList{pve1});
+        QVERIFY(PvePair::told(plan).contains("pve2 is unreachable and will not be shut down"));
+    }
+
+    void aMemberWithoutSshBlocksTheStop()
+    {
+        ClusterSnapshot now = PvePair().snapshot();
+        now.machines[pve2].contact.state = ContactState::Lost;
+        const ActionPlan plan = wholeClusterPlan(VerbKind::StopBoth, pve1, now);
+        QVERIFY(plan.blocked());
+        QVERIFY(PvePair::told(plan).contains("pve2 is a cluster member"));
+    }
+
+    void pacemakerKeepsAnExistingStopAllResources()
+    {
+        const auto script = [](const PacemakerPair::Outputs &outputs) {
+            const ActionPlan plan
+                = wholeClusterPlan(VerbKind::StopBoth, PacemakerPair::n1, outputs.snapshot());
+            return plan.steps.at(0).info.preview;
+        };
+        QVERIFY(script(PacemakerPair::Outputs()).contains(u"stop-all-resources --delete"));
+        QVERIFY(!script(PacemakerPair::Outputs().replace("stop-all-resources=\"false\"",
+                                                         "stop-all-resources=\"true\""))
+                     .contains(u"stop-all-resources"));
+    }
+
+    void theStartUsesTheLastKnownClusterType()
+    {
+        const ActionPlan plan = wholeClusterPlan(VerbKind::ColdStart, pve2, bothNodesOff());
+        QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+        QVERIFY(stepTitles(plan).contains(u"Restore the requested state of the HA guests"_s));
+    }
+
+    void thePeerIsNotPoweredOnBeforeANodeWithoutBmc()
+    {
+        ClusterSnapshot now = bothNodesOff();
+        now.machines[pve1].bmc[Workstation()].value = BmcState{PowerState::Off};
+        const ActionPlan plan = wholeClusterPlan(VerbKind::ColdStart, pve2, now);
+        QCOMPARE(stepTitles(plan).value(0), u"Wait for pve2 to boot and respond"_s);
+        QCOMPARE(plan.steps.at(1).info.preview, u"ipmi chassis power on"_s);
+    }
+
+    void aPowerFailureNeedsOnlyOneReachableNode()
+    {
+        PvePair pair;
+        pair.dead = pve2;
+        pair.registered[0] = false; // no quorum either
+        for (const ActionPlan &plan :
+             {planShutdownTimers(pair.snapshot(), 60s, QDeadlineTimer(60s)),
+              planImmediateShutdown(pair.snapshot())}) {
+            QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+            QCOMPARE(plan.touches, QList{pve1});
+        }
+        QVERIFY(planImmediateShutdown(bothNodesOff()).blocked());
+    }
+
+    void passingTimeDoesNotChangeTheTimerPlan()
+    {
+        const ClusterSnapshot now = PvePair().snapshot();
+        QVERIFY(planShutdownTimers(now, 60s, QDeadlineTimer(60s))
+                    .sameAs(planShutdownTimers(now, 60s, QDeadlineTimer(10s))));
+    }
+};
+
+BINOME_TEST(TstWholeCluster)
+#include "tst_wholecluster.moc"
