@@ -2,30 +2,49 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# usage: tests/bench/quietnode.sh ON-NODE CONSOLE [SECONDS]
+# usage: tests/bench/quietnode.sh ON-NODE CONSOLE [SECONDS [PROGRAM...]]
 #   as in: tests/bench/quietnode.sh 'ssh root@n1' 'binome pair.json' 120
 # Measures what a watching console costs an idle node: CPU time and started processes, all daemons included,
-# with the console minus without it.
+# with the console minus without it. Where other daemons vary by more than that, name the programs to count.
+# Their descendants count with them.
 set -euo pipefail
 
 [ $# -ge 2 ] || { sed -n 's/^# \{0,1\}//; 5,6p' "$0" >&2; exit 2; }
 seconds=${3:-120}
+programs=("${@:4}")
 
-# Prints the node's CPU time in microseconds, ended processes included, and its newest process id.
+# Prints the node's newest process id, then the CPU ticks of each program, ended processes included.
+# Without programs, it prints the ticks of the whole node.
 # shellcheck disable=SC2016,SC2086
 spent()
 {
-    echo 'echo $$; cat /proc/[0-9]*/stat 2>/dev/null; true' | $1 sh | awk 'NR == 1 { newest = $1; next }
-        { sub(/.*\) /, ""); ticks += $12 + $13 + $14 + $15 } END { printf "%d0000 %d\n", ticks, newest }'
+    echo 'echo $$; cat /proc/[0-9]*/stat 2>/dev/null; true' | $1 sh | awk -v programs="${programs[*]}" '
+    function isNamed(process, program) { return name[process] == program || index(name[process], program "-session") == 1 }
+    function descends(process, program) {
+        for (; process in parent; process = parent[process]) if (isNamed(process, program)) return 1
+        return 0
+    }
+    NR == 1 { printf "%d", $1; next }
+    {
+        process = $1; name[process] = substr($2, 2, length($2) - 2)
+        sub(/.*\) /, ""); parent[process] = $2; ticks[process] = $12 + $13 + $14 + $15
+    }
+    END {
+        count = split(programs, program, " ")
+        for (i = 1; i <= count || i == 1; ++i) {
+            sum = 0
+            for (process in ticks) if (!count || descends(process, program[i])) sum += ticks[process]
+            printf " %d", sum
+        }
+        print ""
+    }'
 }
-# costs ON-NODE: both per second
+# costs ON-NODE: the same values per second. One tick per second is 1 % of a core.
 costs()
 {
-    local before after
-    before=$(spent "$1")
-    sleep "$seconds"
-    after=$(spent "$1")
-    echo "$before $after $seconds" | awk '{ print ($3 - $1) / $5, ($4 - $2) / $5 }'
+    { spent "$1"; sleep "$seconds"; spent "$1"; } | awk -v seconds="$seconds" '
+        NR == 1 { split($0, before); next }
+        { for (i = 1; i <= NF; ++i) printf "%f ", ($i - before[i]) / seconds }'
 }
 
 without=$(costs "$1")
@@ -35,9 +54,21 @@ console=$!
 trap 'kill -- -$console 2>/dev/null || true' EXIT
 sleep 130 # each slow probe runs twice before the node starts to reuse its output
 with=$(costs "$1")
-echo "$without $with" | awk '{
-    share = ($3 - $1) / 1e4; started = $4 - $2
-    if (started <= 0) { print "no probe ran on the node: check that the console connects" > "/dev/stderr"; exit 1 }
-    printf "a quiet node pays %.2f %% of a core%s and %.2f processes a second%s\n",
-        share, share < 0.5 ? "  (asked: < 0.5 %, met)" : "  (asked: < 0.5 %, MISSED)",
-        started, started < 1 ? "  (asked: < 1, met)" : "  (asked: < 1, MISSED)" }'
+printf '%s\n' "$without" "$with" | awk -v programs="${programs[*]}" '
+    function asked(what, met) { return "  (asked: < " what (met ? ", met)" : ", MISSED)") }
+    NR == 1 { split($0, without); next }
+    {
+        count = split(programs, program, " ")
+        started = $1 - without[1]
+        if (count ? $2 <= without[2] : started <= 0) {
+            print "no probe ran on the node: check that the console connects" > "/dev/stderr"
+            exit 1
+        }
+        for (i = 2; i <= NF; ++i) {
+            share += $i - without[i]
+            if (count) printf "%-16s %.2f %% with the console, %.2f %% without\n", program[i - 1], $i, without[i]
+        }
+        printf "a quiet node pays %.2f %% of a core%s", share, asked("0.5 %", share < 0.5)
+        if (count) print ""
+        else printf " and %.2f processes a second%s\n", started, asked(1, started < 1)
+    }'
