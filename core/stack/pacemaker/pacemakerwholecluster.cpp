@@ -20,26 +20,26 @@ constexpr auto holdResourcesScript
 trap 'crm_attribute --name stop-all-resources --delete' EXIT
 )";
 // Pacemaker forgets this kind of standby when the node leaves. It reaches the CIB asynchronously.
-constexpr auto standbyUntilRebootScript = R"(standby() { crm_attribute --name standby --lifetime reboot --node "$@"; }
+constexpr auto standbyUntilRebootScript
+    = R"sh(standby() { crm_attribute --name standby --lifetime reboot --node "$@"; }
 for node; do standby "$node" --update on || exit; done
 for node; do
   tries=30
-  until [ "$(standby "$node" --query --quiet 2>/dev/null)" = on ];
-do
+  until [ "$(standby "$node" --query --quiet 2>/dev/null)" = on ]; do
     [ $((tries -= 1)) -gt 0 ] && sleep 1 || exit 1
   done
-done)";
+done)sh";
 
 QStringList activeResources(const PacemakerStatus &status, bool unmanagedOnly)
-    {
-        QStringList names;
-        for (const PacemakerResource &resource : status.resources) {
-            if (resource.active && !isFenceDevice(resource) && !(unmanagedOnly && resource.managed))
-                names << baseId(resource.id);
-        }
-        names.removeDuplicates();
-        return names;
+{
+    QStringList names;
+    for (const PacemakerResource &resource : status.resources) {
+        if (resource.active && !isFenceDevice(resource) && !(unmanagedOnly && resource.managed))
+            names << baseId(resource.id);
     }
+    names.removeDuplicates();
+    return names;
+}
 
 Condition seesResourcesStopped(const NodeName &by)
 {
