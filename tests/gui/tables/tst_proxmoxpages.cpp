@@ -29,13 +29,10 @@ struct ProxmoxDesk {
         window.show();
         window.showPanel(page);
     }
-    QWidget &page() const { return *window.page().pages().page(window.currentPanel()); }
-    TablePanel &table(int index = 0) const
-    {
-        return *page().findChildren<TablePanel *>().at(index);
-    }
-    QString label(const QString &name) const { return page().findChild<QLabel *>(name)->text(); }
-    QString log() const { return page().findChild<QPlainTextEdit *>(u"taskLog"_s)->toPlainText(); }
+    QWidget &page() { return *window.page().pages().page(window.currentPanel()); }
+    TablePanel &table(int index = 0) { return *page().findChildren<TablePanel *>().at(index); }
+    QString label(const QString &name) { return page().findChild<QLabel *>(name)->text(); }
+    QString log() { return page().findChild<QPlainTextEdit *>(u"taskLog"_s)->toPlainText(); }
 
     Theme theme;
     PveWorkdaySource source;
@@ -50,7 +47,7 @@ class TstProxmoxPages : public QObject
 private slots:
     void guestsShowTypeFailureAndBackup()
     {
-        const ProxmoxDesk desk(u"guests"_s);
+        ProxmoxDesk desk(u"guests"_s);
         const QStringList lines = desk.table().asText().split(u'\n');
         QCOMPARE(lines.size(), 5);
         QCOMPARE(lines[0], u"ID\tName\tState\tUsual node\tHA state\tMemory\tType\tLast backup"_s);
@@ -69,7 +66,7 @@ private slots:
             day.moreGuests += ",\"" + number + "\":{\"node\":\"pve1\",\"type\":\"qemu\"}";
             day.pair.storage += "nodes/pve1/qemu-server/" + number + ".conf:name: worker\n";
         }
-        const ProxmoxDesk desk(u"guests"_s, day);
+        ProxmoxDesk desk(u"guests"_s, day);
         QCOMPARE(desk.table().rows().rowCount(), 200);
         QCoreApplication::processEvents();
         QTRY_COMPARE(desk.table().horizontalScrollBar()->maximum(), 0);
@@ -87,7 +84,7 @@ private slots:
 
     void aLogIsReadOnlyForTheSelectedTask()
     {
-        const ProxmoxDesk desk(u"tasks"_s);
+        ProxmoxDesk desk(u"tasks"_s);
         QCOMPARE(desk.table().rows().rowCount(), 6);
         desk.page().findChild<QCheckBox *>(u"failedTasksOnly"_s)->click();
         QCOMPARE(desk.table().rows().rowCount(), 2);
@@ -111,7 +108,7 @@ private slots:
     {
         PveWorkday day;
         day.pair.dead = Testing::pve2;
-        const ProxmoxDesk desk(u"tasks"_s, day);
+        ProxmoxDesk desk(u"tasks"_s, day);
         QVERIFY(desk.label(u"taskListGaps"_s).startsWith(u"pve2 is unreachable"));
     }
 
@@ -137,7 +134,7 @@ private slots:
 
     void theHaPageShowsMasterPolicyNodesAndRules()
     {
-        const ProxmoxDesk desk(u"ha"_s);
+        ProxmoxDesk desk(u"ha"_s);
         QCOMPARE(desk.label(u"haMaster"_s), u"pve1"_s);
         QVERIFY(desk.label(u"haShutdownPolicy"_s).startsWith(u"migrate"));
         QVERIFY(desk.table(0).asText().contains(u"pve2\tonline\tactive\tactive\tarmed\t1"));
