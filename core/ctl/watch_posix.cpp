@@ -8,8 +8,12 @@
 #include "core/watch/watcher.h"
 
 #include <QCoreApplication>
+#include <QTimer>
 
 #include <sys/resource.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 namespace Ctl
 {
@@ -28,9 +32,20 @@ void raiseOpenFileLimit()
     ::setrlimit(RLIMIT_NOFILE, &limit);
 }
 
+// glibc keeps the freed pages in the middle of its heap, so each peak would stay resident.
+void releaseFreedMemory()
+{
+#ifdef __GLIBC__
+    ::malloc_trim(0);
+#endif
+}
+
 int runWatcher(const Watch::WatchConfig &config)
 {
     raiseOpenFileLimit();
+    QTimer memoryRelease;
+    memoryRelease.callOnTimeout(releaseFreedMemory);
+    memoryRelease.start(std::chrono::minutes(1));
     Watch::Watcher watcher(config);
     // One line each, so that text from a node cannot forge a log entry.
     QObject::connect(&watcher, &Watch::Watcher::notice,

@@ -62,13 +62,14 @@ bool setOptions(ssh_session session, const SshEndpoint &endpoint)
 {
     const bool no = false; // ~/.ssh/config is the user's for ssh; a profile says all there is here
     const unsigned port = static_cast<unsigned>(endpoint.port);
-    // Compressed: a frame that repeats most of the one before it, as counters do, costs a few
-    // bytes; measured 430 B/s a node instead of 1,810. Known hosts are judged by hostkeys. Host and
+    // Compressing a node's output cuts it from 1,810 to 430 B/s. Little goes the other way, and a
+    // compressor takes 256 KiB for each connection. Known hosts are judged by hostkeys. Host and
     // user are words of ours: the library refuses names with an underscore and logins with a
     // backslash, and uses neither, since the socket is given and the login names its user.
     return ssh_options_set(session, SSH_OPTIONS_PROCESS_CONFIG, &no) == SSH_OK
         && ssh_options_set(session, SSH_OPTIONS_HOST, "machine") == SSH_OK
-        && ssh_options_set(session, SSH_OPTIONS_COMPRESSION, "zlib@openssh.com,none") == SSH_OK
+        && ssh_options_set(session, SSH_OPTIONS_COMPRESSION_S_C, "zlib@openssh.com,none") == SSH_OK
+        && ssh_options_set(session, SSH_OPTIONS_COMPRESSION_C_S, "none") == SSH_OK
         && ssh_options_set(session, SSH_OPTIONS_PORT, &port) == SSH_OK
         && ssh_options_set(session, SSH_OPTIONS_USER, "login") == SSH_OK
         && setPath(session, SSH_OPTIONS_KNOWNHOSTS, endpoint.knownHostsFile)
