@@ -14,7 +14,7 @@ namespace Core
 {
 namespace
 {
-constexpr std::chrono::minutes thinnedInterval{5};
+constexpr std::chrono::minutes thinnedInterval{10};
 
 QByteArray bytesOfRecording(const Recording &recording)
 {

@@ -11,7 +11,7 @@ namespace Core
 // the records that overlap.
 void appendRecording(Recording &recording, const Recording &later);
 
-// Every record within the kept periods. Elsewhere, the state every five minutes and whenever the
+// Every record within the kept periods. Elsewhere, the state every ten minutes and whenever the
 // contact with a machine changed.
 Recording thinned(const Recording &recording, const QList<RecordedPeriod> &kept);
 
