@@ -16643,6 +16643,142 @@
         <source>New disk</source>
         <translation>Nouveau disque</translation>
     </message>
+    <message>
+        <source>%1 is unreachable and will not be shut down</source>
+        <translation>%1 est injoignable et ne sera pas arrêté</translation>
+    </message>
+    <message>
+        <source>No node is reachable</source>
+        <translation>Aucun nœud n’est joignable</translation>
+    </message>
+    <message>
+        <source>Schedule the shutdown</source>
+        <translation>Programmer l’arrêt</translation>
+    </message>
+    <message>
+        <source>Start a shutdown timer on %1</source>
+        <translation>Programmer un arrêt différé sur %1</translation>
+    </message>
+    <message>
+        <source>Shut down all nodes at once</source>
+        <translation>Arrêter tous les nœuds en même temps</translation>
+    </message>
+    <message>
+        <source>The time limit has passed</source>
+        <translation>Le délai est dépassé</translation>
+    </message>
+    <message>
+        <source>shut the cluster down before a UPS runs out</source>
+        <translation>arrêter le cluster avant l’épuisement de l’onduleur</translation>
+    </message>
+    <message>
+        <source>Stops the guests and both nodes in order, NODE first. If that is blocked or fails, the nodes are shut down directly. After two thirds of SECONDS, each node shuts itself down, even if it has lost contact with this computer. Exit status 0 means that the ordered stop completed.</source>
+        <translation>Arrête les VM puis les deux nœuds dans l’ordre, en commençant par NODE. Si cet arrêt est bloqué ou échoue, les nœuds sont arrêtés directement. Aux deux tiers de SECONDS, chaque nœud s’arrête de lui-même, même s’il a perdu le contact avec cet ordinateur. Le code de sortie 0 indique que l’arrêt ordonné a abouti.</translation>
+    </message>
+    <message>
+        <source>The ordered stop did not complete. Shutting down the nodes directly</source>
+        <translation>L’arrêt ordonné n’a pas abouti. Arrêt direct des nœuds</translation>
+    </message>
+    <message>
+        <source>expected CLUSTER, --deadline and either --plan or --yes</source>
+        <translation>arguments attendus&#xa0;: CLUSTER, --deadline, et --plan ou --yes</translation>
+    </message>
+    <message>
+        <source>--deadline must be between %1 and %2 seconds</source>
+        <translation>--deadline doit être compris entre %1 et %2 secondes</translation>
+    </message>
+    <message>
+        <source>Power failure</source>
+        <translation>Coupure de courant</translation>
+    </message>
+    <message>
+        <source>%1 is a cluster member, but is unreachable from here</source>
+        <translation>%1 est membre du cluster, mais injoignable depuis ce poste</translation>
+    </message>
+    <message>
+        <source>Everything stops, without failover. %1 stops last, so start it first</source>
+        <translation>Tout s’arrête, sans bascule. %1 s’arrête en dernier&#xa0;: démarrez-le en premier</translation>
+    </message>
+    <message>
+        <source>These guests will not start with the cluster, because they are neither under HA nor set to start at boot: %1</source>
+        <translation>Ces VM ne redémarreront pas avec le cluster, car elles ne sont ni sous HA ni en démarrage automatique&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>No BMC can confirm the power-off of %1. It counts as shut down when it no longer responds</source>
+        <translation>Aucun BMC ne peut confirmer l’extinction de %1. Il est considéré comme arrêté dès qu’il ne répond plus</translation>
+    </message>
+    <message>
+        <source>No node has quorum, so each operating system stops its own guests as it shuts down</source>
+        <translation>Aucun nœud n’a le quorum&#xa0;: chaque système arrête ses propres VM en s’éteignant</translation>
+    </message>
+    <message>
+        <source>%1 has no BMC. Press its power button after confirming</source>
+        <translation>%1 n’a pas de BMC. Appuyez sur son bouton d’alimentation après avoir confirmé</translation>
+    </message>
+    <message>
+        <source>Not running yet: %1</source>
+        <translation>En attente de démarrage&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Wait for DRBD to reconnect, if it is used</source>
+        <translation>Attendre la reconnexion de DRBD, s’il est utilisé</translation>
+    </message>
+    <message>
+        <source>Start both nodes together. With the quorum server&apos;s vote, a node that is alone for too long starts the guests from its own copy of the data</source>
+        <translation>Démarrez les deux nœuds ensemble. Avec la voix du serveur de quorum, un nœud resté seul trop longtemps démarre les VM sur sa propre copie des données</translation>
+    </message>
+    <message>
+        <source>Start the cluster services on %1</source>
+        <translation>Démarrer les services du cluster sur %1</translation>
+    </message>
+    <message>
+        <source>Wait until the guests are running</source>
+        <translation>Attendre le démarrage des VM</translation>
+    </message>
+    <message>
+        <source>Still running: %1</source>
+        <translation>Encore en cours d’exécution&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker will not stop these unmanaged resources: %1. End the maintenance first</source>
+        <translation>Pacemaker n’arrêtera pas ces ressources non gérées&#xa0;: %1. Terminez d’abord la maintenance</translation>
+    </message>
+    <message>
+        <source>Stop all resources until the next boot</source>
+        <translation>Arrêter toutes les ressources jusqu’au prochain démarrage</translation>
+    </message>
+    <message>
+        <source>Shut down the guests of %1 that are not under HA</source>
+        <translation>Arrêter les VM de %1 qui ne sont pas sous HA</translation>
+    </message>
+    <message>
+        <source>HA powers off a VM that has not shut down after 60 s. Other guests have their own shutdown timeout, 180 s by default</source>
+        <translation>La HA éteint de force une VM qui ne s’est pas arrêtée au bout de 60 s. Les autres VM et conteneurs ont leur propre délai d’arrêt, 180 s par défaut</translation>
+    </message>
+    <message>
+        <source>Ask the HA manager to stop its guests</source>
+        <translation>Demander au gestionnaire HA d’arrêter ses VM</translation>
+    </message>
+    <message>
+        <source>Wait until the HA guests have stopped</source>
+        <translation>Attendre l’arrêt des VM sous HA</translation>
+    </message>
+    <message>
+        <source>The HA manager has not frozen its guests yet</source>
+        <translation>Le gestionnaire HA n’a pas encore gelé ses VM</translation>
+    </message>
+    <message>
+        <source>Stop %1 on %2</source>
+        <translation>Arrêter %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Wait until the HA guests are frozen</source>
+        <translation>Attendre le gel des VM sous HA</translation>
+    </message>
+    <message>
+        <source>Restore the requested state of the HA guests</source>
+        <translation>Rétablir l’état demandé des VM sous HA</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
