@@ -102,7 +102,8 @@ $machine = '' unless $machine =~ s/^(\w+)\s*$/$1/;
 my ($heard, $seen, $look, %traced, %ends) = (0, 0, 0);
 my ($begin, $watch) = map { /^x86_64/ ? (294, 254) : /^i\d86/ ? (332, 292) : /^aarch64/ ? (26, 27) : () }
  eval { require Config; $Config::Config{archname} } || '';
-my ($notes, $kernel, $links, %watched, %stirred);
+my ($notes, $kernel, $links, %watched, %stirred, %isPidWatch, %folders);
+my $pidEvents = 0;
 # A user may have 128 of these, all programs together: none where no question has traces.
 my $network = '/sys/class/net';
 my $traced = grep { length && $_ ne $network } map { $questions[9 * $_ + 6] } 0 .. @questions / 9 - 1;
@@ -143,6 +144,7 @@ sub notice {
  while (length $text) {
   my ($which, $what, $name) = unpack 'i I x4 I', $text; # -1: it could not keep all
   ++$stirred{$which};
+  ++$pidEvents if $isPidWatch{$which};
   # A file is gone, and the next one may have its inode: each is watched anew, if it is not yet.
   if ($what & 0xc000) { $_->[0] = 0 for grep { ref } values %watched }
   substr($text, 0, 16 + $name, '');
@@ -165,6 +167,16 @@ sub lives { # by its folder in /proc; since 5.3 the kernel tells of the end of a
  return $ends{$process} ? "runs\n" : '' if exists $ends{$process};
  $often ? "lives\n" : "lived\n";
 }
+# A folder may hold hundreds of pid files. Where the kernel reports every change to them and the end
+# of each process, they are read again only after such an event.
+sub listing {
+ my ($path, $events) = ($_[0], "$_[1] $pidEvents");
+ return $folders{$path}[1] if $folders{$path} && $folders{$path}[0] eq $events && !$blind;
+ opendir my $folder, $path or return '';
+ my $text = join '', map { /\.pid$/ ? trace("$path/$_", 1) : "$_\n" } sort readdir $folder;
+ $folders{$path} = $text =~ /^runs$/m && $text !~ /^lives$/m ? [$events, $text] : undef;
+ $text;
+}
 sub trace { # of a folder the names, of a pid file also whether that process lives
  my ($path, $often) = @_;
  return linked() if $path eq $network;
@@ -172,10 +184,10 @@ sub trace { # of a folder the names, of a pid file also whether that process liv
  return logged($path) unless -f _ || -d _;
  my $trace = "$path " . stirred($path, @at[1, 7, 9]) . "\n";
  if (-d $path) {
-  opendir my $folder, $path or return $trace;
-  $trace .= /\.pid$/ ? trace("$path/$_", 1) : "$_\n" for sort readdir $folder;
+  $trace .= listing($path, $trace);
  } elsif ($path =~ m{^(.*?)(?:/var)?/run/.*\.pid$}) {
   my $proc = "$1/proc";
+  $isPidWatch{$watched{$path}[1]} = 1;
   my (undef, $pid) = look($path);
   $trace .= lives("$proc/$1", $often) if $pid =~ /^(\d+)/;
  }
@@ -283,6 +295,7 @@ sub rest { # until there is something to hear
   wake();
   for (grep { $any > 0 && $ends{$_} && vec($ready, fileno $ends{$_}, 1) } keys %ends) {
    $ends{$_} = 0;
+   ++$pidEvents;
    ++$heard;
   }
   return if $any > 0 && vec($ready, fileno $from, 1);

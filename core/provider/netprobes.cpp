@@ -15,9 +15,11 @@ namespace
 // The shell reads the files itself, so twenty of them cost no process. A link that is down answers
 // EINVAL for carrier and speed, which leaves "-". Files that are no interface (bonding_masters)
 // have no counters. A bond tells its mode and the bridges that it, or a VLAN on it, is a port of:
-// there Proxmox puts the address.
+// there Proxmox puts the address. Proxmox VE creates up to four interfaces for each network card of
+// a guest; they are left out.
 constexpr auto interfacesScript = R"( || exit
 for i in *; do
+ case $i in tap[0-9]*i[0-9]*|veth[0-9]*i[0-9]*|fw[blp][nr][0-9]*[ip][0-9]*) continue;; esac
  r=; t=; c=; s=
  { read -r r <"$i/statistics/rx_bytes"; read -r t <"$i/statistics/tx_bytes"; } 2>/dev/null
  [ -n "$r" ] || continue

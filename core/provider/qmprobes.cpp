@@ -57,25 +57,31 @@ fi
 // "pve2.3-vm/ID:UPTIME:NAME:STATE:TEMPLATE:TIME:..." (pvestatd, update_qemu_status), from release 9
 // on "pve-vm-9.0/ID:...". It tells of its node first, "pve2-node/NAME:UPTIME:LEVEL:TIME:...": when
 // that is older than a minute, pvestatd waits for a storage, and nobody tells of the guests.
+// The shell's own `read` would call into pmxcfs for each byte.
 QByteArray statesScript(const MachineContext &context)
 {
     return "f=" + rooted(context, QStringLiteral("/etc/pve/.rrd"))
         + "; node=" + quoted(context.name.text()) + R"(
 [ -r "$f" ] || { echo "cannot read $f" >&2; exit 1; }
-since=$((${BINOME_NOW:-$(date +%s)} - 60))
-told=
-while IFS=: read -r key up name word template at rest; do
- case $key in
- pve2-node/"$node"|pve-node-*/"$node") at=$word; word=;;
- pve2.3-vm/*|pve-vm-*) ;;
- *) continue;;
- esac
- case $at in ''|*[!0-9]*) continue;; esac
- [ "$at" -ge "$since" ] || continue
- case $word in '') told=1;; stopped) ;; *) echo "${key##*/} qmpstatus: $word";; esac
-done <"$f"
-[ "$told" ] || { echo "pvestatd is silent" >&2; exit 1; }
+exec awk -F : -v node="$node" -v since=$((${BINOME_NOW:-$(date +%s)} - 60)) '
+function isRecent(time) { return time ~ /^[0-9]+$/ && time + 0 >= since + 0 }
+{ name = substr($1, index($1, "/") + 1) }
+/^(pve2-node\/|pve-node-)/ && name == node && isRecent($4) { reports = 1 }
+/^(pve2\.3-vm\/|pve-vm-)/ && isRecent($6) && $4 != "" && $4 != "stopped" {
+ print name " qmpstatus: " $4
+}
+END { if (!reports) { print "pvestatd is silent" | "cat >&2"; exit 1 } }' "$f"
 )";
+}
+
+// pmxcfs counts the changes of its files, and "vmlist" covers every guest's configuration. Without
+// the counters, the output differs each time, so that the followers run.
+QByteArray versionsScript(const MachineContext &context)
+{
+    return "f=" + rooted(context, u"/etc/pve/.version"_s) + R"sh(
+[ -r "$f" ] || { echo $$; exit; }
+exec grep -E '^"(starttime|vmlist|storage.cfg|replication.cfg)"' "$f"
+)sh";
 }
 
 // One grep over the few files of all guests; folders without a guest are none to be told of.
@@ -120,6 +126,31 @@ set -- meminfo cpuinfo
 exec grep -h -m 5 -E '^(MemTotal|MemFree|MemAvailable|Buffers|Cached|model name|size |c_min |[0-9][-,0-9]*$)' "$@"
 )";
 }
+
+Probe configVersionsProbe(const MachineContext &context)
+{
+    Probe probe;
+    probe.id = ProbeId(u"pve-versions"_s);
+    probe.source = u"/etc/pve/.version"_s;
+    probe.script = versionsScript(context);
+    probe.period = 10s;
+    probe.channel = ProbeChannel::Slow;
+    probe.traces = clusterFiles(context);
+    return probe;
+}
+
+Probe qemuStatesProbe(const MachineContext &context)
+{
+    Probe probe;
+    probe.id = ProbeId(u"qemu-states"_s);
+    probe.source = u"/etc/pve/.rrd"_s;
+    probe.script = statesScript(context);
+    probe.period = 10s;
+    probe.channel = ProbeChannel::Slow;
+    probe.facts = factsBy<parseQemuStates>;
+    probe.refusal = QT_TRANSLATE_NOOP("Core", "pmxcfs does not report the guest states on %1");
+    return probe;
+}
 } // namespace
 
 QList<Probe> qmProbes(const MachineContext &context)
@@ -143,12 +174,17 @@ QList<Probe> qmProbes(const MachineContext &context)
                               10s);
     running.facts = factsBy<parseRunningGuests>;
     running.refusal = nullptr;
+    const Probe versions = configVersionsProbe(context);
     Probe boot = placements;
     boot.id = ProbeId(u"boot-guests"_s);
     boot.source = u"/etc/pve/nodes"_s;
     boot.script = bootScript(context);
     boot.period = 10s;
     boot.setting = true;
+    // Each file costs several calls into pmxcfs. A new QEMU process also renews the output, because
+    // only the lock in its file distinguishes a migration from a guest that runs twice.
+    boot.follows = versions.id;
+    boot.traces = tracesIn(context, {u"/var/run/qemu-server"_s, u"/var/lib/pve-cluster"_s}, 30min);
     boot.facts = factsBy<parseBootGuests>;
     boot.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read the guest configuration files on %1");
     Probe storage = boot;
@@ -168,21 +204,14 @@ QList<Probe> qmProbes(const MachineContext &context)
     list.traces = tracesIn(context, {u"/var/run/qemu-server"_s}, 1h);
     list.facts = factsBy<parseQmList>;
     list.refusal = QT_TRANSLATE_NOOP("Core", "qm cannot list the guests of %1");
-    Probe states;
-    states.id = ProbeId(u"qemu-states"_s);
-    states.source = u"/etc/pve/.rrd"_s;
-    states.script = statesScript(context);
-    states.period = boot.period;
-    states.channel = boot.channel;
-    states.facts = factsBy<parseQemuStates>;
-    states.refusal = QT_TRANSLATE_NOOP("Core", "pmxcfs does not report the guest states on %1");
     return {placements,
             running,
+            versions,
             boot,
             storage,
             capacityProbe(ProbeId(u"capacity"_s), context),
             list,
-            states,
+            qemuStatesProbe(context),
             guestTasksProbe(context)};
 }
 

@@ -24,6 +24,8 @@ private slots:
     void runningContainersOfOpenVz();
     void qemuStatesScript_data() { addShells(); }
     void qemuStatesScript();
+    void versionsChangeOnlyWithTheGuestFiles_data() { addShells(); }
+    void versionsChangeOnlyWithTheGuestFiles();
     void bootGuestsScript_data() { addShells(); }
     void bootGuestsScript();
     void guestStorageScript_data() { addShells(); }
@@ -55,6 +57,8 @@ void TstProbeScripts::interfacesScript()
     interface("eth1", "0");
     interface("eth2", {});
     interface("bond0", "1");
+    for (const char *ofGuest : {"tap100i0", "veth200i0", "fwbr100i0", "fwpr100p0", "fwln100i0"})
+        interface(ofGuest, "1");
     box.write(net + QStringLiteral("bond0/bonding/mode"), "balance-rr 0\n");
     box.write(net + QStringLiteral("vmbr0/brif/bond0"), {});
     box.write(net + QStringLiteral("vmbr5/brif/bond0.5"), {});
@@ -187,12 +191,39 @@ void TstProbeScripts::qemuStatesScript()
     const Patch patch = patchOf(answer(probe, run.output));
     const QemuStates wanted{{101, GuestState::IoError, 1}, {102, GuestState::Running, 2}};
     QCOMPARE(*valueOf<QemuStates>(patch), wanted);
+    box.write(QStringLiteral("/etc/pve/.rrd"),
+              "pve-vm-9.0/900:0:debian-template:stopped:1:1772400055:2:U:536870912:U\n"
+              "pve-vm-9.0/200:729:dns:running:0:1772400055:1:0:536870912:52428800\n"
+              "pve-node-9.0/hautbois:15378::1772400055:15.44:2:1:0\n");
+    QCOMPARE(box.run(probe, shell).output, QByteArray("200 qmpstatus: running\n"));
     // pvestatd waits for a storage: of this node only old lines are left, and none after 5 min.
     for (const char *own : {"pve2-node/hautbois:5000::1772399990:0.1:8\n", ""}) {
         box.write(QStringLiteral("/etc/pve/.rrd"),
                   own + QByteArray("pve2-node/cor:5000::1772400055:0.1:8\n"));
         QVERIFY(box.run(probe, shell).exitCode != 0);
     }
+}
+
+void TstProbeScripts::versionsChangeOnlyWithTheGuestFiles()
+{
+    QFETCH(QString, shell);
+    const Box box;
+    const QString probe = QStringLiteral("pve-versions");
+    for (const char *follower : {"boot-guests", "guest-storage"})
+        QCOMPARE(probeOf(QString::fromLatin1(follower)).value().follows, ProbeId(probe));
+    QVERIFY(box.run(probe, shell).output != box.run(probe, shell).output); // no counters
+    const QByteArray versions = "{\n\"starttime\": 1798379253,\n\"clinfo\": 7,\n\"vmlist\": 56,\n"
+                                "\"storage.cfg\": 10,\n\"ha/manager_status\": 9,\n"
+                                "\"replication.cfg\": 5,\n\"kvstore\": {\n\"pve1\": {\n"
+                                "\"tasklist\": 139}\n}\n}\n";
+    const auto outputWith = [&](const char *before, const char *after) {
+        box.write(QStringLiteral("/etc/pve/.version"), QByteArray(versions).replace(before, after));
+        return box.run(probe, shell).output;
+    };
+    const QByteArray unchanged = outputWith(": 139", ": 140");
+    QCOMPARE(outputWith(": 9,", ": 10,"), unchanged);
+    for (const char *counter : {": 1798379253,", ": 56,", ": 10,", ": 5,"})
+        QVERIFY2(outputWith(counter, ": 77,") != unchanged, counter);
 }
 
 void TstProbeScripts::bootGuestsScript()
