@@ -55,7 +55,7 @@ QList<Probe> zfsProbes(const MachineContext &context)
     pools.id = ProbeId(u"zfs-pools"_s);
     pools.source = u"zpool list; zfs list"_s;
     pools.script = zfsPoolsScript(context);
-    pools.period = 30s;
+    pools.period = 60s;
     pools.timeout = 10s;
     pools.channel = ProbeChannel::Heavy;
     pools.facts = factsBy<parseZfsPools>;
