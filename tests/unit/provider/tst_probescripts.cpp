@@ -279,19 +279,20 @@ void TstProbeScripts::guestStorageScript()
           true,
           {NodeName(QStringLiteral("cor")), machine}}},
         {{100, QStringLiteral("virtio0"), QStringLiteral("reed"), QStringLiteral("vm-100-disk-1"),
-          11},
-         {100, QStringLiteral("scsi1"), {}, QStringLiteral("/dev/drbd7"), 12}},
+          12},
+         {100, QStringLiteral("scsi1"), {}, QStringLiteral("/dev/drbd7"), 13}},
         {{100,
-          {Bytes{2LL << 30},
-           QStringLiteral("host"),
-           QStringLiteral("backup"),
-           {QStringLiteral("usb0")},
-           10,
-           7,
-           9,
-           13}}},
+          {.memory = Bytes{2LL << 30},
+           .cpu = QStringLiteral("host"),
+           .lock = QStringLiteral("backup"),
+           .devices = {QStringLiteral("usb0")},
+           .memoryLine = 11,
+           .cpuLine = 8,
+           .lockLine = 10,
+           .deviceLine = 14,
+           .name = VmName(QStringLiteral("db"))}}},
         {{100, QStringLiteral("virtio1"), QStringLiteral("reed"), QStringLiteral("vm-100-disk-2"),
-          15}}};
+          16}}};
     QCOMPARE(*valueOf<GuestStorage>(patch), wanted);
 }
 
