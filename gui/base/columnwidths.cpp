@@ -10,6 +10,7 @@ namespace Gui
 namespace
 {
 constexpr int leastColumn = 92; // px: a date, or a state with its sign
+constexpr int longestShortText = 170; // px: a state with its sign and node
 
 int wholeWidth(const QList<int> &widths)
 {
@@ -41,5 +42,12 @@ QList<int> columnWidths(const QList<int> &needed, int filling, int room)
     if (filling >= 0 && filling < widths.size() && widths[filling] > 0)
         widths[filling] += std::max(0, room - wholeWidth(widths));
     return widths;
+}
+
+bool isCrowded(const QList<int> &needed, int room)
+{
+    for (const int width : needed)
+        room -= std::min(width, longestShortText);
+    return room < 0;
 }
 } // namespace Gui

@@ -42,6 +42,17 @@ std::vector<int> rowsWithLongestText(const QList<Row> &rows, int column)
         longest.push_back(one->second);
     return longest;
 }
+
+bool isSecondary(const RowModel &rows, int column)
+{
+    return rows.headerData(column, Qt::Horizontal, secondaryColumnRole).toBool();
+}
+
+// A secondary column is hidden only for lack of room.
+bool isWanted(const QTableView &table, const RowModel &rows, int column)
+{
+    return !table.isColumnHidden(column) || isSecondary(rows, column);
+}
 } // namespace
 
 TablePanel::TablePanel(const Theme &theme, RowModel &model, Selection &selection, QWidget *parent)
@@ -187,7 +198,7 @@ int TablePanel::fillingColumn() const
 
 int TablePanel::neededBy(int column) const
 {
-    if (isColumnHidden(column))
+    if (!isWanted(*this, m_rows, column))
         return 0;
     int width = std::max(horizontalHeader()->sectionSizeHint(column), m_reserved.value(column));
     for (const int row : rowsWithLongestText(m_rows.rows(), column))
@@ -205,10 +216,18 @@ void TablePanel::fitColumns()
     QList<int> needed;
     for (int column = 0; column < columns; ++column) {
         m_needed[column] = std::max(m_needed[column], neededBy(column));
-        needed << (isColumnHidden(column) ? 0 : m_needed[column]);
+        needed << (isWanted(*this, m_rows, column) ? m_needed[column] : 0);
+    }
+    m_fittingNow = true;
+    const bool crowded = isCrowded(needed, viewport()->width());
+    for (int column = 0; column < columns; ++column) {
+        if (!isSecondary(m_rows, column))
+            continue;
+        setColumnHidden(column, crowded);
+        if (crowded)
+            needed[column] = 0;
     }
     const QList<int> widths = columnWidths(needed, fillingColumn(), viewport()->width());
-    m_fittingNow = true;
     for (int column = 0; column < columns; ++column) {
         if (widths[column] > 0 && widths[column] != columnWidth(column))
             setColumnWidth(column, widths[column]);

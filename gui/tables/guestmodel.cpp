@@ -5,6 +5,7 @@
 #include "core/stack/pve/clustertasks.h"
 #include "core/stack/pve/guestbackups.h"
 #include "core/stack/pve/guestfailures.h"
+#include "gui/base/columnwidths.h"
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
 #include "gui/inspector/guestfacts.h"
@@ -73,6 +74,9 @@ QStringList GuestModel::headings() const
 
 QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
+    // Proxmox VE 4 to 9 has too many columns to fit beside the inspector, which repeats these.
+    if (role == secondaryColumnRole)
+        return usesColumn(Type) && (section == UsualNode || section == Memory || section == Type);
     if (section == UsualNode && orientation == Qt::Horizontal && role == Qt::ToolTipRole)
         return tr("The node where the guest was first detected, or the last node where it ran for "
                   "a full week");

@@ -25,7 +25,6 @@ constexpr auto runningLogInterval = 2s;
 TaskLogPane::TaskLogPane(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_heading(textLabel()), m_text(quotedText(theme, this))
 {
-    m_heading->setObjectName(QStringLiteral("taskLogHeading"));
     m_heading->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_text->setObjectName(QStringLiteral("taskLog"));
     m_text->setUndoRedoEnabled(false);

@@ -18,7 +18,7 @@ namespace Gui
 TasksPage::TasksPage(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_model(new TaskModel(this)),
       m_table(new TablePage(theme, *m_model, m_selection, this)), m_failedOnly(new QCheckBox),
-      m_gaps(textLabel({}, "muted")), m_log(new TaskLogPane(theme, this))
+      m_gaps(textLabel()), m_log(new TaskLogPane(theme, this))
 {
     m_failedOnly->setObjectName(QStringLiteral("failedTasksOnly"));
     m_gaps->setObjectName(QStringLiteral("taskListGaps"));

@@ -134,7 +134,6 @@ QList<Panel> PanelList::proxmoxPages()
          .inMenu = QT_TR_NOOP("High availabilit&y"),
          .keys = "Ctrl+Shift+A",
          .icon = "ha",
-         .inspects = true,
          .needsProxmoxVe = true},
         {.id = QStringLiteral("tasks"),
          .title = QT_TR_NOOP("Tasks"),

@@ -4,6 +4,7 @@
 #include "gui/base/theme.h"
 #include "gui/inspector/inspectorfacts.h"
 #include "gui/tables/guestmodel.h"
+#include "gui/tables/tasklogpane.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/pveworkdaysource.h"
 #include "tests/testmain.h"
@@ -32,6 +33,10 @@ struct ProxmoxDesk {
     QWidget &page() { return *window.page().pages().page(window.currentPanel()); }
     TablePanel &table(int index = 0) { return *page().findChildren<TablePanel *>().at(index); }
     QString label(const QString &name) { return page().findChild<QLabel *>(name)->text(); }
+    QString logHeading()
+    {
+        return page().findChild<TaskLogPane *>()->findChild<QLabel *>()->text();
+    }
     QString log() { return page().findChild<QPlainTextEdit *>(u"taskLog"_s)->toPlainText(); }
 
     Theme theme;
@@ -72,6 +77,20 @@ private slots:
         QTRY_COMPARE(desk.table().horizontalScrollBar()->maximum(), 0);
     }
 
+    void guestStatesStayReadableBesideTheInspector()
+    {
+        ProxmoxDesk desk(u"guests"_s);
+        TablePanel &table = desk.table();
+        table.selectSource(2);
+        QTRY_VERIFY(table.isColumnHidden(GuestModel::Memory));
+        const QModelIndex state = table.model()->index(2, GuestModel::State);
+        QCOMPARE(state.data().toString(), u"running on pve1"_s);
+        QVERIFY(table.columnWidth(GuestModel::State)
+                >= table.itemDelegate()->sizeHint({}, state).width());
+        desk.window.resize(1900, 800);
+        QTRY_VERIFY(!table.isColumnHidden(GuestModel::Memory));
+    }
+
     void theInspectorGivesTheReasonAndKnowsTemplates()
     {
         PveWorkdaySource source;
@@ -101,7 +120,7 @@ private slots:
         desk.source.tools.taskLogAnswer = Core::failure(
             Core::ErrorKind::CommandFailed, Core::message("%1", {u"No log"_s}), u"No such file"_s);
         desk.table().selectSource(1);
-        QTRY_COMPARE(desk.label(u"taskLogHeading"_s), u"No log\nNo such file"_s);
+        QTRY_COMPARE(desk.logHeading(), u"No log\nNo such file"_s);
     }
 
     void anUnreachableNodeIsNamedAboveTheTasks()
@@ -128,8 +147,7 @@ private slots:
         QCOMPARE(offer->text(), u"Log of the failed task"_s);
         offer->trigger();
         QTRY_COMPARE(desk.window.currentPanel(), u"tasks"_s);
-        QTRY_COMPARE(desk.label(u"taskLogHeading"_s),
-                     QString::fromUtf8(PveWorkday::failedStart().upid()));
+        QTRY_COMPARE(desk.logHeading(), QString::fromUtf8(PveWorkday::failedStart().upid()));
     }
 
     void theHaPageShowsMasterPolicyNodesAndRules()
