@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/access/sshclient.h"
 
-#include "core/base/command.h"
+#include "core/access/localcommand.h"
+#include "core/transport/sshlookup.h"
+#include "core/transport/sshsettings.h"
 
+#include <QEventLoop>
 #include <QRegularExpression>
 
 namespace Core
@@ -26,11 +29,48 @@ bool isPlainFile(const QString &file)
     });
 }
 
-QString option(const char *name, const QString &file)
+QString withEscapedTokens(QString text)
 {
-    QString value = file;
-    value.replace(u'%', QStringLiteral("%%"));
-    return QString::fromLatin1(name) + QStringLiteral("=\"") + value + u'"';
+    return text.replace(u'%', QStringLiteral("%%"));
+}
+
+QString option(const char *name, const QStringList &files)
+{
+    return QString::fromLatin1(name) + QStringLiteral("=\"")
+        + withEscapedTokens(files.join(QStringLiteral("\" \""))) + u'"';
+}
+
+QStringList plainFiles(QStringList files)
+{
+    files.removeIf([](const QString &file) { return !isPlainFile(file); });
+    return files;
+}
+
+// ssh reads its configuration again, but for the address instead of the alias. These options repeat
+// what the lookup found, so that the terminal takes the same route as the session.
+QStringList configuredOptions(const SshEndpoint &endpoint, const SshSettings &settings)
+{
+    QStringList values{QStringLiteral("HostName=") + endpoint.host};
+    for (const QString &file : plainFiles(settings.identityFiles))
+        values << option("IdentityFile", {file});
+    for (const QString &file : plainFiles(settings.certificateFiles))
+        values << option("CertificateFile", {file});
+    if (settings.identitiesOnly)
+        values << QStringLiteral("IdentitiesOnly=yes");
+    if (settings.agentSocket && settings.agentSocket->isEmpty())
+        values << QStringLiteral("IdentityAgent=none");
+    else if (settings.agentSocket && isPlainFile(*settings.agentSocket))
+        values << option("IdentityAgent", {*settings.agentSocket});
+    if (isPlainHost(settings.hostKeyAlias))
+        values << QStringLiteral("HostKeyAlias=") + settings.hostKeyAlias;
+    if (!settings.proxyCommand.isEmpty())
+        values << QStringLiteral("ProxyCommand=") + withEscapedTokens(settings.proxyCommand);
+    else if (!endpoint.jump)
+        values << QStringLiteral("ProxyCommand=none");
+    QStringList words;
+    for (const QString &value : std::as_const(values))
+        words << QStringLiteral("-o") << value;
+    return words;
 }
 
 QStringList oldAlgorithms()
@@ -59,22 +99,37 @@ QStringList options(const SshEndpoint &endpoint, const QString &knownHosts)
 {
     QStringList words{QStringLiteral("-p"), QString::number(endpoint.port), QStringLiteral("-l"),
                       endpoint.user};
-    const QString &file = endpoint.knownHostsFile.isEmpty() ? knownHosts : endpoint.knownHostsFile;
-    words << QStringLiteral("-o") << option("UserKnownHostsFile", file);
+    QStringList files{endpoint.knownHostsFile.isEmpty() ? knownHosts : endpoint.knownHostsFile};
+    if (endpoint.settings)
+        files << plainFiles(endpoint.settings->knownHostsFiles);
+    words << QStringLiteral("-o") << option("UserKnownHostsFile", files);
     if (!endpoint.identityFile.isEmpty())
-        words << QStringLiteral("-o") << option("IdentityFile", endpoint.identityFile);
+        words << QStringLiteral("-o") << option("IdentityFile", {endpoint.identityFile});
+    if (endpoint.settings)
+        words << configuredOptions(endpoint, *endpoint.settings);
     if (endpoint.legacyAlgorithms)
         words << oldAlgorithms();
     return words;
 }
 
-// ssh hands a ProxyCommand to the person's shell after reading '%' in it: every word is quoted for
-// that shell. -J would not do: it takes neither the key nor the known hosts along.
+// ssh expands '%' in a ProxyCommand, then runs it in the user's shell, or without one on Windows.
+// -J would not pass on the keys and the known hosts.
 QString proxyCommand(const QStringList &jump)
 {
-    QString line = QString::fromUtf8(shellLine({QStringLiteral("ssh"), jump}));
-    line.replace(u'%', QStringLiteral("%%"));
-    return line;
+    return withEscapedTokens(localCommandLine(QStringLiteral("ssh"), jump));
+}
+
+// Events are processed meanwhile, so the window keeps updating.
+Expected<SshEndpoint> withConfiguredRoute(const SshEndpoint &endpoint)
+{
+    QEventLoop loop;
+    Expected<SshEndpoint> result = failure(ErrorKind::Cancelled, Message::tr("Not connected"));
+    lookUpSshEndpoint(endpoint, &loop, [&](const Expected<SshEndpoint> &found) {
+        result = found;
+        loop.quit();
+    });
+    loop.exec(QEventLoop::ExcludeUserInputEvents);
+    return result;
 }
 } // namespace
 
@@ -93,6 +148,9 @@ Expected<QStringList> sshArguments(const SshEndpoint &endpoint, const QString &k
                        Message::tr("The address, user name or file path set for %1 in the profile "
                                    "is not a valid ssh argument",
                                    {endpoint.machine.text()}));
+    if (needsSshLookup(endpoint))
+        return withConfiguredRoute(endpoint).and_then(
+            [&](const SshEndpoint &found) { return sshArguments(found, knownHosts, command); });
     QStringList words = options(endpoint, knownHosts);
     if (endpoint.jump) {
         Expected<QStringList> jump = sshArguments(*endpoint.jump, knownHosts);

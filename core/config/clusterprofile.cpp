@@ -28,6 +28,7 @@ const std::pair<QString, QString ProfileMachine::*> optionalTexts[]{
     {QStringLiteral("knownHostsFile"), &ProfileMachine::knownHostsFile},
     {QStringLiteral("rootPrefix"), &ProfileMachine::rootPrefix},
     {QStringLiteral("jumpHost"), &ProfileMachine::jumpHost},
+    {QStringLiteral("sshAlias"), &ProfileMachine::sshAlias},
     {QStringLiteral("bmc"), &ProfileMachine::bmc},
     {QStringLiteral("supply"), &ProfileMachine::supply},
     {QStringLiteral("switch"), &ProfileMachine::networkSwitch},

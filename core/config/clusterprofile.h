@@ -34,6 +34,8 @@ struct ProfileMachine {
     QString bmcSupply; // of its BMC alone; empty: as the machine
     QString bmcSwitch;
     QJsonObject unknown; // keys of a newer release, kept when written back
+    // The host in the OpenSSH configuration whose proxy and keys apply; empty: it is not read.
+    QString sshAlias = {};
     friend bool operator==(const ProfileMachine &, const ProfileMachine &) = default;
 };
 

@@ -3,40 +3,29 @@
 #include "core/session/clusterfinder.h"
 
 #include "core/base/whendone.h"
-#include "core/config/sshconfig.h"
 #include "core/session/endpoints.h"
 #include "core/session/loginprompts.h"
+#include "core/session/peerroute.h"
+#include "core/session/sshaliases.h"
+#include "core/transport/sshlookup.h"
 
 namespace Core
 {
-namespace
-{
-// The other nodes that the person's own file for ssh has by their names are reached as it says; the
-// first one was reached already, and the quorum server's name is ours.
-Discovery asSshNames(Discovery found, const ProfileMachine &first)
-{
-    const QString file = sshConfigFile();
-    for (ProfileMachine &machine : found.profile.machines) {
-        const bool other
-            = machine.kind == ProfileMachineKind::Node && machine.address != first.address;
-        if (other && sshHost(machine.name.text(), file).named)
-            machine = reachedAsBySsh(machine, machine.name.text(), file);
-    }
-    return found;
-}
-} // namespace
-
 struct ClusterFinder::Search {
     Search(const ProfileMachine &machine, const SharedSecrets &given)
-        : first(machine), session(endpointOf(machine, {})), prompts(keychain, given)
+        : entered(machine), prompts(keychain, given)
     {
-        prompts.listenTo(session);
     }
-    const ProfileMachine first;
+    const ProfileMachine entered;
+    ProfileMachine first; // `entered`, completed from the OpenSSH configuration
+    QObject lookup;
     KeychainStore keychain;
-    SshSession session;
+    std::unique_ptr<SshSession> session;
     LoginPrompts prompts;
     bool answered = false; // since the last connection was begun
+    Discovery discovery;
+    std::vector<std::unique_ptr<PeerRoute>> routes;
+    size_t routesFound = 0;
 };
 
 ClusterFinder::ClusterFinder(SharedSecrets given) : m_given(std::move(given))
@@ -49,38 +38,91 @@ ClusterFinder::~ClusterFinder() = default;
 void ClusterFinder::start(const ProfileMachine &first)
 {
     cancel();
-    m_search
-        = std::make_unique<Search>(reachedAsBySsh(first, first.address, sshConfigFile()), m_given);
+    m_search = std::make_unique<Search>(first, m_given);
     connect(&m_search->prompts, &LoginPrompts::hostKeyAsked, this, &ClusterFinder::hostKeyAsked);
     connect(&m_search->prompts, &LoginPrompts::secretAsked, this, &ClusterFinder::secretAsked);
+    lookUpSshEndpoint(enteredEndpoint(first), &m_search->lookup,
+                      [this](const Expected<SshEndpoint> &found) {
+                          if (found)
+                              connectTo(resolvedMachine(m_search->entered, *found));
+                          else
+                              finish(tl::unexpected(found.error()));
+                      });
+}
+
+void ClusterFinder::connectTo(const ProfileMachine &first)
+{
+    m_search->first = first;
+    m_search->session = std::make_unique<SshSession>(endpointOf(first, {}));
+    m_search->prompts.listenTo(*m_search->session);
     // Queued: the search may end, and its session with it, because of this very signal.
     connect(
-        &m_search->session, &Transport::stateChanged, this,
+        m_search->session.get(), &Transport::stateChanged, this,
         [this, run = m_run](TransportState state) {
             if (run != m_run || !m_search)
                 return;
             if (state == TransportState::Ready)
                 ask();
             else if (state == TransportState::Lost && std::exchange(m_search->answered, false))
-                m_search->session.open(); // who typed for too long need not type again
+                m_search->session->open(); // who typed for too long need not type again
             else if (state == TransportState::Lost || state == TransportState::Refused)
-                finish(tl::unexpected(m_search->session.lastError().value_or(Error())));
+                finish(tl::unexpected(m_search->session->lastError().value_or(Error())));
         },
         Qt::QueuedConnection);
-    m_search->session.open();
+    m_search->session->open();
 }
 
 void ClusterFinder::ask()
 {
-    whenDone(m_search->session.run(discoveryCommand(m_search->first)), this,
+    whenDone(m_search->session->run(discoveryCommand(m_search->first)), this,
              [this, run = m_run](const Expected<CommandOutput> &output) {
                  if (run != m_run || !m_search)
                      return;
-                 finish(output.and_then(readDiscovery).map([this](const NodeKnowledge &knowledge) {
-                     return asSshNames(proposedDiscovery(m_search->first, knowledge),
-                                       m_search->first);
-                 }));
+                 const Expected<NodeKnowledge> knowledge = output.and_then(readDiscovery);
+                 if (knowledge)
+                     findRoutes(*knowledge);
+                 else
+                     finish(tl::unexpected(knowledge.error()));
              });
+}
+
+void ClusterFinder::findRoutes(const NodeKnowledge &knowledge)
+{
+    const Discovery discovery = proposedDiscovery(m_search->first, knowledge);
+    m_search->discovery = discovery;
+    m_search->session->disconnect(this); // losing it no longer matters
+    const bool simulated = !knowledge.roots.isEmpty();
+    for (const ProfileMachine &machine : discovery.profile.machines) {
+        if (simulated || machine.kind != ProfileMachineKind::Node || machine.name == knowledge.self)
+            continue;
+        m_search->routes.push_back(std::make_unique<PeerRoute>(
+            PeerRoute::Request{m_search->entered, discovery.profile, knowledge.self, machine},
+            m_search->keychain, m_given,
+            [this, first = knowledge.self](const ProfileMachine &peer) {
+                takeRoute(first, peer);
+            }));
+    }
+    if (m_search->routes.empty())
+        finish(discovery);
+}
+
+void ClusterFinder::takeRoute(const NodeName &first, const ProfileMachine &peer)
+{
+    Discovery &discovery = m_search->discovery;
+    for (ProfileMachine &machine : discovery.profile.machines) {
+        if (machine.name == peer.name)
+            machine = peer;
+    }
+    if (!peer.jumpHost.isEmpty() && peer.jumpHost == first.text())
+        discovery.notes << Message::tr("%1 is reachable only through %2, so Binôme will lose both "
+                                       "nodes if %2 fails. If %1 has "
+                                       "another address, enter it and clear the jump host.",
+                                       {peer.name.text(), first.text()});
+    if (++m_search->routesFound < m_search->routes.size())
+        return;
+    // Queued: finishing deletes the route that is calling.
+    QMetaObject::invokeMethod(
+        &m_search->lookup, [this, discovery] { finish(discovery); }, Qt::QueuedConnection);
 }
 
 void ClusterFinder::finish(const Expected<Discovery> &discovery)

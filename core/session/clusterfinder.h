@@ -33,7 +33,10 @@ signals:
 
 private:
     struct Search;
+    void connectTo(const ProfileMachine &first);
     void ask();
+    void findRoutes(const NodeKnowledge &knowledge);
+    void takeRoute(const NodeName &first, const ProfileMachine &peer);
     void finish(const Expected<Discovery> &discovery);
 
     const SharedSecrets m_given;

@@ -3,11 +3,18 @@
 #include "core/session/endpoints.h"
 
 #include "core/config/writtenaddress.h"
+#include "core/transport/sshdestination.h"
 
 namespace Core
 {
 namespace
 {
+// A machine without an alias connects as its profile says, whatever the OpenSSH configuration has.
+QString configNameFor(const ProfileMachine &machine, const SshDestination &destination)
+{
+    return machine.sshAlias.isEmpty() ? QString() : destination.text();
+}
+
 SshEndpoint directEndpoint(const ProfileMachine &machine)
 {
     return {.machine = machine.name,
@@ -16,7 +23,8 @@ SshEndpoint directEndpoint(const ProfileMachine &machine)
             .user = machine.user,
             .identityFile = machine.identityFile,
             .knownHostsFile = machine.knownHostsFile,
-            .legacyAlgorithms = machine.legacyAlgorithms};
+            .legacyAlgorithms = machine.legacyAlgorithms,
+            .configName = configNameFor(machine, {machine.user, machine.sshAlias, machine.port})};
 }
 
 SshEndpoint writtenEndpoint(const QString &text, const ProfileMachine &behind)
@@ -28,7 +36,9 @@ SshEndpoint writtenEndpoint(const QString &text, const ProfileMachine &behind)
     host.port = written.port.value_or(22);
     host.address = written.host;
     host.name = NodeName(host.address);
-    return directEndpoint(host);
+    SshEndpoint endpoint = directEndpoint(host);
+    endpoint.configName = configNameFor(behind, {written.user, written.host, written.port});
+    return endpoint;
 }
 
 // behind: the machines that were passed on the way here.
@@ -60,6 +70,10 @@ SshEndpoint watcherEndpointOf(const ClusterProfile &profile)
         return endpointOf(*named, profile);
     ProfileMachine first = profile.machines.value(0);
     first.legacyAlgorithms = false; // an old node is no reason to weaken this connection
-    return writtenEndpoint(profile.watcher, first);
+    SshEndpoint endpoint = writtenEndpoint(profile.watcher, first);
+    // The login decides whether commands need sudo, so the configuration must not replace it.
+    endpoint.configName = configNameFor(
+        first, {endpoint.user, endpoint.host, writtenAddress(profile.watcher).port});
+    return endpoint;
 }
 } // namespace Core

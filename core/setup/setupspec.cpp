@@ -227,7 +227,8 @@ void setQuorumServer(ClusterProfile &profile, const QString &written)
                                    .kind = ProfileMachineKind::QuorumServer,
                                    .identityFile = node.identityFile,
                                    .knownHostsFile = node.knownHostsFile,
-                                   .jumpHost = node.jumpHost};
+                                   .jumpHost = node.jumpHost,
+                                   .sshAlias = node.sshAlias};
     }
     ProfileMachine &server = *std::ranges::find_if(machines, isServer);
     const WrittenAddress address = writtenAddress(written);

@@ -5,6 +5,7 @@
 #include <QtEndian>
 
 #include <algorithm>
+#include <optional>
 
 namespace Core
 {
@@ -28,25 +29,50 @@ QByteArrayView nextIdentity(QByteArrayView &rest)
     rest = rest.sliced(size);
     return one;
 }
-} // namespace
 
-QByteArray withKeysFirst(const QByteArray &answer, const QByteArrayList &publicKeys)
+struct AgentIdentities {
+    QByteArrayList wanted;
+    QByteArrayList others;
+};
+
+// None: the answer is not a list of keys.
+std::optional<AgentIdentities> identitiesIn(const QByteArray &answer,
+                                            const QByteArrayList &publicKeys)
 {
     if (answer.size() < answerHead || answer.front() != identitiesAnswer)
-        return answer;
+        return std::nullopt;
     const auto isWanted = [&publicKeys](QByteArrayView identity) {
         return std::any_of(publicKeys.cbegin(), publicKeys.cend(), [&](const QByteArray &key) {
             return identity.sliced(4).startsWith(key);
         });
     };
     QByteArrayView rest = QByteArrayView(answer).sliced(answerHead);
-    QByteArray first, others;
+    AgentIdentities identities;
     while (!rest.isEmpty()) {
         const QByteArrayView one = nextIdentity(rest);
         if (one.isEmpty())
-            return answer;
-        (isWanted(one) ? first : others).append(one);
+            return std::nullopt;
+        (isWanted(one) ? identities.wanted : identities.others).append(one.toByteArray());
     }
-    return answer.first(answerHead) + first + others;
+    return identities;
+}
+} // namespace
+
+QByteArray withKeysFirst(const QByteArray &answer, const QByteArrayList &publicKeys)
+{
+    const std::optional<AgentIdentities> identities = identitiesIn(answer, publicKeys);
+    if (!identities)
+        return answer;
+    return answer.first(answerHead) + identities->wanted.join() + identities->others.join();
+}
+
+QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKeys)
+{
+    const std::optional<AgentIdentities> identities = identitiesIn(answer, publicKeys);
+    if (!identities)
+        return answer;
+    QByteArray head = answer.first(answerHead);
+    qToBigEndian(quint32(identities->wanted.size()), head.data() + 1);
+    return head + identities->wanted.join();
 }
 } // namespace Core

@@ -8,4 +8,6 @@ namespace Core
 {
 // An agent's answer to the question for its keys, with these first; any other answer as it is.
 QByteArray withKeysFirst(const QByteArray &answer, const QByteArrayList &publicKeys);
+// The same, without the other keys.
+QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKeys);
 } // namespace Core

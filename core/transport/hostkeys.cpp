@@ -205,6 +205,16 @@ Expected<QByteArrayList> recordedKeyTypes(const QByteArray &knownHosts, const QS
     });
 }
 
+QByteArray validLinesFor(const QByteArray &knownHosts, const QString &host, int port)
+{
+    QByteArray valid;
+    for (const QByteArray &text : knownHosts.split('\n')) {
+        if (const auto lines = linesFor(text, host, port); lines && !lines->isEmpty())
+            valid += text + '\n';
+    }
+    return valid;
+}
+
 Expected<QByteArray> readKnownHosts(const QString &path)
 {
     QFile file(path);

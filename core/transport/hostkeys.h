@@ -39,6 +39,9 @@ Expected<HostKeyCheck> checkedHostKey(const QByteArray &knownHosts, const QStrin
 Expected<QByteArrayList> recordedKeyTypes(const QByteArray &knownHosts, const QString &host,
                                           int port);
 
+// The valid lines that apply to the host. OpenSSH skips invalid lines, so its files may have some.
+QByteArray validLinesFor(const QByteArray &knownHosts, const QString &host, int port);
+
 // The file's text; empty when there is no such file; Storage when it cannot be read.
 Expected<QByteArray> readKnownHosts(const QString &path);
 

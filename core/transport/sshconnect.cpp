@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/sshconnect.h"
 
+#include "core/transport/hostrecords.h"
 #include "core/transport/sshalgorithms.h"
 #include "core/transport/sshlog.h"
 #include "core/transport/sshlogin.h"
 #include "core/transport/sshworker.h"
 
 #include <QDeadlineTimer>
-#include <QDir>
 #include <QFile>
 
 namespace Core
@@ -60,7 +60,7 @@ bool setTimeout(ssh_session session, milliseconds time)
 
 bool setOptions(ssh_session session, const SshEndpoint &endpoint)
 {
-    const bool no = false; // ~/.ssh/config is the user's for ssh; a profile says all there is here
+    const bool no = false; // the endpoint already has the settings from ssh -G
     const unsigned port = static_cast<unsigned>(endpoint.port);
     // Compressing a node's output cuts it from 1,810 to 430 B/s. Little goes the other way, and a
     // compressor takes 256 KiB for each connection. Known hosts are judged by hostkeys. Host and
@@ -123,33 +123,8 @@ Expected<HostKey> serverKey(ssh_session session)
     return HostKey{QByteArray::fromBase64(takenString(text).toLatin1())};
 }
 
-QString fingerprints(const QList<HostKey> &keys)
-{
-    QStringList texts;
-    for (const HostKey &key : keys)
-        texts.append(QString::fromLatin1(key.type()) + u' ' + key.sha256());
-    return texts.join(QStringLiteral(", "));
-}
-
-// Names the file: it is the program's own, and not the one that ssh-keygen looks into by itself.
-Error changed(const SshEndpoint &endpoint, const HostKey &key, const HostKeyCheck &check)
-{
-    const bool revoked = check.verdict == HostKeyVerdict::Revoked;
-    const QString shown = fingerprints({key});
-    const char *const sentence = revoked
-        ? QT_TRANSLATE_NOOP("Core", "The host key of %1 is marked as revoked in %2: %3")
-        : QT_TRANSLATE_NOOP(
-            "Core",
-            "The host key of %1 does not match the one stored in %2. Stored: %3. Received: %4. "
-            "This may be a man-in-the-middle attack, or the machine was reinstalled");
-    return {ErrorKind::HostKeyChanged,
-            message(sentence,
-                    {endpoint.host, QDir::toNativeSeparators(endpoint.knownHostsFile),
-                     revoked ? shown : fingerprints(check.recorded), shown}),
-            {}};
-}
-
-Expected<void> askedPerson(const SshEndpoint &endpoint, const HostKey &key, SshWorker &worker)
+Expected<void> askedPerson(const SshEndpoint &endpoint, const HostRecords &records,
+                           const HostKey &key, SshWorker &worker)
 {
     const HostKeyQuestion question{0,
                                    endpoint.machine,
@@ -159,28 +134,26 @@ Expected<void> askedPerson(const SshEndpoint &endpoint, const HostKey &key, SshW
                                    key.sha256(),
                                    key.md5()};
     if (worker.trusts(question))
-        return appendKnownHost(endpoint.knownHostsFile, endpoint.host, endpoint.port, key);
+        return records.add(key);
     if (worker.stopped())
         return tl::unexpected(cancelled());
     return tl::unexpected(sshError(endpoint, ErrorKind::HostKeyChanged,
                                    Message::tr("The host key of %1 was not accepted"),
-                                   fingerprints({key})));
+                                   hostKeyFingerprints({key})));
 }
 
-Expected<void> verifiedHostKey(const SshEndpoint &endpoint, const QByteArray &knownHosts,
+Expected<void> verifiedHostKey(const SshEndpoint &endpoint, const HostRecords &records,
                                ssh_session session, SshWorker &worker)
 {
     const auto key = serverKey(session);
     if (!key)
         return tl::unexpected(key.error());
-    const auto check = checkedHostKey(knownHosts, endpoint.host, endpoint.port, *key);
-    if (!check)
-        return tl::unexpected(check.error());
-    if (check->verdict == HostKeyVerdict::Known)
+    const Expected<bool> known = records.knows(*key);
+    if (!known)
+        return tl::unexpected(known.error());
+    if (*known)
         return {};
-    if (check->verdict == HostKeyVerdict::Unknown)
-        return askedPerson(endpoint, *key, worker);
-    return tl::unexpected(changed(endpoint, *key, *check));
+    return askedPerson(endpoint, records, *key, worker);
 }
 
 // What a server says before it knows us: SSH servers name themselves at once.
@@ -238,16 +211,13 @@ Expected<OwnedSocket> dialled(const SshEndpoint &endpoint, const QList<QHostAddr
 Expected<SshHandle> establishedSession(const SshEndpoint &endpoint, OwnedSocket socket,
                                        SshControl &control, SshWorker &worker)
 {
-    const auto knownHosts = readKnownHosts(endpoint.knownHostsFile);
-    if (!knownHosts)
-        return tl::unexpected(knownHosts.error());
-    const auto keyTypes = recordedKeyTypes(*knownHosts, endpoint.host, endpoint.port);
-    if (!keyTypes)
-        return tl::unexpected(keyTypes.error());
-    auto session = keysExchanged(endpoint, *keyTypes, std::move(socket), control);
+    const Expected<HostRecords> records = HostRecords::read(endpoint);
+    if (!records)
+        return tl::unexpected(records.error());
+    auto session = keysExchanged(endpoint, records->keyTypes(), std::move(socket), control);
     if (!session)
         return session;
-    auto result = verifiedHostKey(endpoint, *knownHosts, session->get(), worker);
+    auto result = verifiedHostKey(endpoint, *records, session->get(), worker);
     if (result) {
         // A small part: libssh waits it out even when the server has said goodbye (0.10.6).
         setTimeout(session->get(), endpoint.times.login / 80);

@@ -9,6 +9,8 @@
 
 namespace Core
 {
+struct SshSettings;
+
 // How long each phase may take. Values for tests; the defaults are the product's.
 struct SshTimes {
     std::chrono::milliseconds connect{10'000}; // name, TCP, and key exchange: each
@@ -31,6 +33,9 @@ struct SshEndpoint {
     std::shared_ptr<const SshEndpoint> jump; // null: direct
     bool legacyAlgorithms = false; // also SHA-1 signatures, old key exchanges, short RSA keys
     SshTimes times;
+    // The name to look up in the OpenSSH configuration before connecting; empty: no lookup.
+    QString configName = {};
+    std::shared_ptr<const SshSettings> settings = {}; // the result of that lookup; null: none
 };
 
 // What went wrong on the way there; in the sentence %1 is its host, %2 its port.

@@ -7,6 +7,7 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <QtEndian>
 
 namespace Core
 {
@@ -30,8 +31,43 @@ QByteArray keyText(const QString &path)
 {
     constexpr qint64 most = 64 * 1024;
     QFile file(path);
-    const bool plausible = file.open(QIODevice::ReadOnly) && file.size() <= most;
+    const bool plausible
+        = QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) && file.size() <= most;
     return plausible ? file.readAll() : QByteArray();
+}
+
+// From a file with one line, "type base64 comment": a public key or a certificate.
+SshKey keyFromPublicFile(const QString &path)
+{
+    QByteArray text = keyText(path);
+    const bool isPrivate = text.contains("PRIVATE KEY-----") || text.startsWith("PuTTY-");
+    const QByteArrayList words = isPrivate ? QByteArrayList() : text.simplified().split(' ');
+    wipe(text);
+    if (words.size() < 2)
+        return {};
+    ssh_key key = nullptr;
+    const ssh_keytypes_e type = ssh_key_type_from_name(words[0].constData());
+    const bool imported = type != SSH_KEYTYPE_UNKNOWN
+        && ssh_pki_import_pubkey_base64(words[1].constData(), type, &key) == SSH_OK;
+    return SshKey(imported ? key : nullptr);
+}
+
+QByteArray publicKeyBlob(const SshKey &key)
+{
+    char *text = nullptr;
+    if (!key || ssh_pki_export_pubkey_base64(key.get(), &text) != SSH_OK)
+        return {};
+    return QByteArray::fromBase64(takenString(text).toLatin1());
+}
+
+// A certificate repeats the fields that follow the type name in the public key (PROTOCOL.certkeys).
+bool certifiesKey(const SshKey &certificate, const SshKey &key)
+{
+    const QByteArray blob = publicKeyBlob(key);
+    if (blob.size() < 4)
+        return false;
+    const QByteArray fields = blob.mid(4 + qsizetype(qFromBigEndian<quint32>(blob.constData())));
+    return !fields.isEmpty() && publicKeyBlob(certificate).contains(fields);
 }
 } // namespace
 
@@ -56,23 +92,52 @@ SshKey importedPublicKey(const QString &path)
     ssh_key key = nullptr;
     if (ssh_pki_import_pubkey_file(QFile::encodeName(path).constData(), &key) == SSH_OK)
         return SshKey(key);
-    const QByteArrayList words = keyText(path + QStringLiteral(".pub")).simplified().split(' ');
-    if (words.size() < 2)
-        return {};
-    const ssh_keytypes_e type = ssh_key_type_from_name(words[0].constData());
-    const int result = ssh_pki_import_pubkey_base64(words[1].constData(), type, &key);
-    return SshKey(result == SSH_OK ? key : nullptr);
+    return keyFromPublicFile(path + QStringLiteral(".pub"));
 }
 
 QByteArrayList publicKeys(const QStringList &paths)
 {
     QByteArrayList keys;
-    for (const QString &path : paths) {
-        char *text = nullptr;
-        const SshKey key = importedPublicKey(path);
-        if (key && ssh_pki_export_pubkey_base64(key.get(), &text) == SSH_OK)
-            keys << QByteArray::fromBase64(takenString(text).toLatin1());
-    }
+    for (const QString &path : paths)
+        keys << publicKeyBlob(importedPublicKey(path));
+    keys.removeAll(QByteArray());
     return keys;
+}
+
+std::vector<SshKey> certificatesFor(const SshKey &key, const QStringList &files)
+{
+    std::vector<SshKey> certificates;
+    for (const QString &file : files) {
+        if (SshKey certificate = keyFromPublicFile(file); certifiesKey(certificate, key))
+            certificates.push_back(std::move(certificate));
+    }
+    return certificates;
+}
+
+SshKey withCertificate(const SshKey &key, const SshKey &certificate)
+{
+    SshKey copy(ssh_key_dup(key.get()));
+    if (ssh_pki_copy_cert_to_privkey(certificate.get(), copy.get()) != SSH_OK)
+        return {};
+    return copy;
+}
+
+std::optional<Message> wrongKeyFormat(const QString &path)
+{
+    QByteArray text = keyText(path);
+    const bool isPutty = text.startsWith("PuTTY-User-Key-File-");
+    const bool isPublic = text.startsWith("---- BEGIN SSH2 PUBLIC KEY")
+        || text.startsWith("-----BEGIN PUBLIC KEY") || keyFromPublicFile(path);
+    wipe(text);
+    const QString shown = QDir::toNativeSeparators(path);
+    if (isPutty)
+        return Message::tr("%1 is a PuTTY key, which Binôme cannot read. Convert it in PuTTYgen "
+                           "(Conversions > Export OpenSSH key), then choose the exported file",
+                           {shown});
+    if (isPublic)
+        return Message::tr("%1 is a public key. Choose the private key, which usually has the same "
+                           "name without .pub, or load it into your SSH agent",
+                           {shown});
+    return std::nullopt;
 }
 } // namespace Core

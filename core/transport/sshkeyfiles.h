@@ -2,10 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/message.h"
 #include "core/transport/sshlibrary.h"
 
 #include <QByteArrayList>
 #include <QStringList>
+
+#include <optional>
+#include <vector>
 
 // The files in which a person keeps keys to log in with.
 namespace Core
@@ -18,4 +22,12 @@ SshKey importedKey(const QString &path, const char *passphrase);
 SshKey importedPublicKey(const QString &path);
 // As the protocol has them, of the files where they are known.
 QByteArrayList publicKeys(const QStringList &paths);
+
+// The certificates in these files that were issued for this key.
+std::vector<SshKey> certificatesFor(const SshKey &key, const QStringList &files);
+// A copy of a private key that logs in with the certificate. Null on failure.
+SshKey withCertificate(const SshKey &key, const SshKey &certificate);
+
+// What to do if the file is a PuTTY key or a public key; none for any other file.
+std::optional<Message> wrongKeyFormat(const QString &path);
 } // namespace Core

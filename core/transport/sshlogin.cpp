@@ -44,8 +44,9 @@ QString shownText(const QString &words)
 } // namespace
 
 SshLogin::SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker)
-    : m_session(session), m_endpoint(endpoint), m_worker(worker), m_user(endpoint.user.toUtf8()),
-      m_farewell({QStringLiteral("SSH_MSG_DISCONNECT")})
+    : m_session(session), m_endpoint(endpoint),
+      m_settings(endpoint.settings ? *endpoint.settings : SshSettings()), m_worker(worker),
+      m_user(endpoint.user.toUtf8()), m_farewell({QStringLiteral("SSH_MSG_DISCONNECT")})
 {
 }
 
@@ -78,16 +79,48 @@ bool SshLogin::agentWasInTheWay() const
                            [this](const QString &path) { return !m_tried.contains(path); }));
 }
 
+QStringList SshLogin::namedKeyFiles() const
+{
+    QStringList files = m_settings.identityFiles;
+    if (!m_endpoint.identityFile.isEmpty())
+        files.prepend(m_endpoint.identityFile);
+    files.removeDuplicates();
+    return files;
+}
+
 QStringList SshLogin::keyFiles() const
 {
-    return m_endpoint.identityFile.isEmpty() ? defaultKeyFiles()
-                                             : QStringList{m_endpoint.identityFile};
+    const QStringList named = namedKeyFiles();
+    return named.isEmpty() ? defaultKeyFiles() : named;
+}
+
+// None without the OpenSSH configuration: a certificate may grant other rights than its key.
+QStringList SshLogin::certificateFiles() const
+{
+    if (!m_endpoint.settings)
+        return {};
+    QStringList files = m_settings.certificateFiles;
+    for (const QString &path : keyFiles())
+        files << path + QStringLiteral("-cert.pub");
+    files.removeDuplicates();
+    return files;
+}
+
+// A public key file is a valid way to select one of the agent's keys, so it is reported only if
+// the login fails and no other file was tried.
+std::optional<Message> SshLogin::keyFormatProblem() const
+{
+    if (std::optional<Message> problem = wrongKeyFormat(m_endpoint.identityFile))
+        return problem;
+    if (!m_tried.isEmpty() && m_tried != QStringList{agentName})
+        return std::nullopt;
+    return wrongKeyFormat(m_settings.identityFiles.value(0));
 }
 
 // One pass over the methods; after a partial success the server offers others, so it starts anew.
 SshLogin::Outcome SshLogin::round()
 {
-    const bool named = !m_endpoint.identityFile.isEmpty(); // then it goes before the agent
+    const bool named = !namedKeyFiles().isEmpty(); // then they go before the agent
     const std::pair<int, Method> methods[] = {
         {SSH_AUTH_METHOD_PUBLICKEY, named ? &SshLogin::openKeys : &SshLogin::agent},
         {SSH_AUTH_METHOD_PUBLICKEY, named ? &SshLogin::agent : &SshLogin::openKeys},
@@ -102,6 +135,11 @@ SshLogin::Outcome SshLogin::round()
             return Outcome::Broken;
         if (!offered(method))
             continue;
+        // A password prompt would hide that the user chose the wrong file. A profile without
+        // settings may have relied on the password all along.
+        if (method != SSH_AUTH_METHOD_PUBLICKEY && m_endpoint.settings
+            && wrongKeyFormat(m_endpoint.identityFile))
+            break;
         if (const Outcome outcome = (this->*attempt)(); outcome != Outcome::Denied)
             return outcome;
     }
@@ -148,11 +186,18 @@ void SshLogin::tried(const QString &how)
 
 SshLogin::Outcome SshLogin::agent()
 {
-    if (m_endpoint.withoutAgent || m_spent.contains(agentName) || !agentAvailable())
+    if (m_endpoint.withoutAgent || m_spent.contains(agentName))
+        return Outcome::Denied;
+    const QString socket = m_settings.agentSocket.value_or(qEnvironmentVariable("SSH_AUTH_SOCK"));
+    if (!m_agent && !socket.isEmpty())
+        m_agent = attachAgent(
+            m_session,
+            {.socket = socket,
+             .preferredKeys = publicKeys(keyFiles() + certificateFiles()),
+             .preferredOnly = m_settings.identitiesOnly && !namedKeyFiles().isEmpty()});
+    if (!m_agent)
         return Outcome::Denied;
     tried(agentName);
-    if (!m_agentOrder)
-        m_agentOrder = keysFirst(m_session, publicKeys(keyFiles()));
     const Outcome outcome
         = outcomeOf(answered([this] { return loginByAgent(m_session, m_user.constData()); }));
     if (outcome == Outcome::Partial)
@@ -172,7 +217,7 @@ SshLogin::Outcome SshLogin::withKeys(bool mayAsk)
 // Keys that open without a passphrase when `mayAsk` is false, the locked ones when it is true.
 SshLogin::Outcome SshLogin::withKey(const QString &path, bool mayAsk)
 {
-    if (m_spent.contains(path))
+    if (m_spent.contains(path) || wrongKeyFormat(path))
         return Outcome::Denied;
     const SshKey key = importedKey(path, nullptr);
     if (key)
@@ -184,11 +229,22 @@ SshLogin::Outcome SshLogin::withKey(const QString &path, bool mayAsk)
 SshLogin::Outcome SshLogin::withPrivateKey(const QString &path, const SshKey &key)
 {
     tried(path);
-    const Outcome outcome = outcomeOf(
-        answered([&] { return ssh_userauth_publickey(m_session, m_user.constData(), key.get()); }));
+    auto outcome = Outcome::Denied;
+    for (const SshKey &certificate : certificatesFor(key, certificateFiles())) {
+        if (outcome == Outcome::Denied)
+            outcome = signWith(withCertificate(key, certificate));
+    }
+    if (outcome == Outcome::Denied)
+        outcome = signWith(key);
     if (outcome == Outcome::Partial)
         m_spent.insert(path);
     return outcome;
+}
+
+SshLogin::Outcome SshLogin::signWith(const SshKey &key)
+{
+    return outcomeOf(
+        answered([&] { return ssh_userauth_publickey(m_session, m_user.constData(), key.get()); }));
 }
 
 // A passphrase is asked for only when the key would be taken; where the public half cannot be
@@ -197,11 +253,16 @@ bool SshLogin::serverTakes(const QString &path)
 {
     const SshKey key = importedPublicKey(path);
     if (!key)
-        return path == m_endpoint.identityFile;
+        return namedKeyFiles().contains(path);
     tried(path);
-    return answered(
-               [&] { return ssh_userauth_try_publickey(m_session, m_user.constData(), key.get()); })
-        == SSH_AUTH_SUCCESS;
+    const auto isTaken = [this](const SshKey &offer) {
+        const auto ask = [&] {
+            return ssh_userauth_try_publickey(m_session, m_user.constData(), offer.get());
+        };
+        return answered(ask) == SSH_AUTH_SUCCESS;
+    };
+    const std::vector<SshKey> certificates = certificatesFor(key, certificateFiles());
+    return std::any_of(certificates.cbegin(), certificates.cend(), isTaken) || isTaken(key);
 }
 
 SshLogin::Outcome SshLogin::withPassphrase(const QString &path)
@@ -328,6 +389,8 @@ Error SshLogin::refusal(Outcome outcome) const
     if (outcome == Outcome::Broken && (m_tried.isEmpty() || !m_farewell.found()))
         return sshError(m_endpoint, ErrorKind::Unreachable,
                         Message::tr("%1 closed the connection during the login"), detail);
+    if (const std::optional<Message> problem = keyFormatProblem())
+        return {ErrorKind::AuthRefused, *problem, detail};
     return refusedLogin({m_endpoint.host, m_endpoint.user, m_tried,
                          ssh_userauth_list(m_session, nullptr), oldSignatures(),
                          (QStringList(detail) + m_said).join(u'\n')});

@@ -7,6 +7,7 @@
 #include "core/transport/sshendpoint.h"
 #include "core/transport/sshlibrary.h"
 #include "core/transport/sshlog.h"
+#include "core/transport/sshsettings.h"
 
 #include "core/base/error.h"
 
@@ -50,6 +51,7 @@ private:
     Outcome withKey(const QString &path, bool mayAsk);
     Outcome withPassphrase(const QString &path);
     Outcome withPrivateKey(const QString &path, const SshKey &key);
+    Outcome signWith(const SshKey &key);
     bool serverTakes(const QString &path);
     Outcome promptsAnswered(int attempt);
     bool promptAnswered(unsigned number, int attempt); // false: given up
@@ -58,14 +60,18 @@ private:
     OldSignatures oldSignatures() const;
     Error refusal(Outcome outcome) const;
     bool agentWasInTheWay() const;
-    QStringList keyFiles() const; // the named one, or the default ones
+    QStringList namedKeyFiles() const; // by the profile, then by the OpenSSH configuration
+    QStringList keyFiles() const; // the named ones, or the default ones
+    QStringList certificateFiles() const;
+    std::optional<Message> keyFormatProblem() const;
 
     ssh_session m_session;
     const SshEndpoint &m_endpoint;
+    const SshSettings m_settings;
     SshWorker &m_worker;
     const QByteArray m_user; // not an option of the session: libssh takes no "DOMAIN\\user" there
     const SshLog m_farewell; // of a server that ends the connection
-    std::shared_ptr<void> m_agentOrder; // see keysFirst()
+    std::shared_ptr<void> m_agent; // see attachAgent()
     QStringList m_tried;
     QStringList m_said; // by the server beside its prompts, and not shown yet
     bool m_bannerHeard = false;

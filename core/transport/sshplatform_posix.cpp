@@ -4,14 +4,21 @@
 
 #include "core/transport/agentanswer.h"
 
+#include <QDir>
+#include <QFile>
+#include <QProcess>
 #include <QtEndian>
 
 #include <algorithm>
+#include <array>
 #include <cstring>
+#include <fcntl.h>
 #include <poll.h>
+#include <pwd.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <thread>
+#include <unistd.h>
 
 namespace Core
 {
@@ -62,9 +69,8 @@ bool writeMessage(SocketFd fd, const QByteArray &message)
     });
 }
 
-OwnedSocket connectedAgent()
+OwnedSocket connectedAgent(const QByteArray &path)
 {
-    const QByteArray path = qgetenv("SSH_AUTH_SOCK");
     sockaddr_un address{};
     address.sun_family = AF_UNIX;
     if (path.isEmpty() || size_t(path.size()) >= sizeof address.sun_path)
@@ -83,8 +89,8 @@ OwnedSocket connectedAgent()
 class AgentRelay
 {
 public:
-    AgentRelay(OwnedSocket library, OwnedSocket agent, QByteArrayList first)
-        : m_library(std::move(library)), m_agent(std::move(agent)), m_first(std::move(first)),
+    AgentRelay(OwnedSocket library, OwnedSocket agent, AgentUse use)
+        : m_library(std::move(library)), m_agent(std::move(agent)), m_use(std::move(use)),
           m_thread([this] { relay(); })
     {
     }
@@ -101,20 +107,49 @@ private:
         QByteArray message;
         while (readMessage(m_library.fd(), message) && writeMessage(m_agent.fd(), message)
                && readMessage(m_agent.fd(), message)
-               && writeMessage(m_library.fd(), withKeysFirst(message, m_first))) { }
+               && writeMessage(m_library.fd(), filtered(message))) { }
         shutDown(m_library.fd());
+    }
+
+    QByteArray filtered(const QByteArray &answer) const
+    {
+        return m_use.preferredOnly ? withOnlyKeys(answer, m_use.preferredKeys)
+                                   : withKeysFirst(answer, m_use.preferredKeys);
     }
 
     OwnedSocket m_library;
     OwnedSocket m_agent;
-    const QByteArrayList m_first;
+    const AgentUse m_use;
     std::jthread m_thread;
 };
 } // namespace
 
-bool agentAvailable()
+LocalAccount localAccount()
 {
-    return !qEnvironmentVariableIsEmpty("SSH_AUTH_SOCK");
+    // Read once: the account database may be a network service.
+    static const LocalAccount account = [] {
+        const QString id = QString::number(::getuid());
+        passwd entry{};
+        passwd *found = nullptr;
+        std::array<char, 16 * 1024> buffer{};
+        ::getpwuid_r(::getuid(), &entry, buffer.data(), buffer.size(), &found);
+        if (!found)
+            return LocalAccount{.name = id, .id = id, .home = {}};
+        return LocalAccount{.name = QString::fromLocal8Bit(entry.pw_name),
+                            .id = id,
+                            .home = QDir::cleanPath(QFile::decodeName(entry.pw_dir))};
+    }();
+    return account;
+}
+
+std::shared_ptr<void> attachAgent(ssh_session session, const AgentUse &use)
+{
+    OwnedSocket agent = connectedAgent(QFile::encodeName(use.socket));
+    auto [ours, theirs] = socketPair();
+    if (!agent.isOpen() || !ours.isOpen())
+        return nullptr;
+    ssh_set_agent_socket(session, static_cast<socket_t>(theirs.release())); // takes it
+    return std::make_shared<AgentRelay>(std::move(ours), std::move(agent), use);
 }
 
 int loginByAgent(ssh_session session, const char *user)
@@ -122,15 +157,25 @@ int loginByAgent(ssh_session session, const char *user)
     return ssh_userauth_agent(session, user);
 }
 
-std::shared_ptr<void> keysFirst(ssh_session session, const QByteArrayList &keys)
+Expected<OwnedSocket> startProxyCommand(QProcess &process, const QString &command)
 {
-    if (keys.isEmpty())
-        return nullptr;
-    OwnedSocket agent = connectedAgent();
-    auto [ours, theirs] = socketPair();
-    if (!agent.isOpen() || !ours.isOpen())
-        return nullptr;
-    ssh_set_agent_socket(session, static_cast<socket_t>(theirs.release())); // takes it
-    return std::make_shared<AgentRelay>(std::move(ours), std::move(agent), keys);
+    std::pair<OwnedSocket, OwnedSocket> ends = socketPair();
+    const int fd = static_cast<int>(ends.second.fd());
+    process.setStandardInputFile(QProcess::nullDevice());
+    process.setStandardOutputFile(QProcess::nullDevice());
+    process.setChildProcessModifier([fd] {
+        ::fcntl(fd, F_SETFL, ::fcntl(fd, F_GETFL) & ~O_NONBLOCK);
+        ::dup2(fd, STDIN_FILENO);
+        ::dup2(fd, STDOUT_FILENO);
+    });
+    // The same shell and prefix as OpenSSH.
+    const QString shell = qEnvironmentVariableIsEmpty("SHELL") ? QStringLiteral("/bin/sh")
+                                                               : qEnvironmentVariable("SHELL");
+    if (ends.first.isOpen())
+        process.start(shell, {QStringLiteral("-c"), QStringLiteral("exec ") + command});
+    if (!process.waitForStarted())
+        return failure(ErrorKind::Unreachable, Message::tr("The ProxyCommand cannot be started"),
+                       process.errorString());
+    return std::move(ends.first);
 }
 } // namespace Core

@@ -3,6 +3,7 @@
 #include "core/transport/sshsession.h"
 
 #include "core/base/paths.h"
+#include "core/transport/sshlookup.h"
 #include "core/transport/sshstream.h"
 #include "core/transport/sshworker.h"
 
@@ -34,9 +35,28 @@ SshEndpoint complete(SshEndpoint endpoint)
         endpoint.knownHostsFile = stateFolder() + QStringLiteral("/known_hosts");
     return endpoint;
 }
+
+// A new lookup must not forget which servers refused the agent's keys.
+SshEndpoint withAgentUseOf(const SshEndpoint &previous, SshEndpoint endpoint)
+{
+    endpoint.withoutAgent = previous.withoutAgent;
+    if (endpoint.jump && previous.jump)
+        endpoint.jump
+            = std::make_shared<const SshEndpoint>(withAgentUseOf(*previous.jump, *endpoint.jump));
+    return endpoint;
+}
+
+Error jumpHostError(const SshEndpoint &machine, Error error)
+{
+    if (isTransient(error.kind))
+        error.what = Message::tr("The jump host of %1 is unreachable. %2",
+                                 {machine.host, MessageList{error.what}});
+    return error;
+}
 } // namespace
 
-SshSession::SshSession(SshEndpoint endpoint) : m_endpoint(complete(std::move(endpoint)))
+SshSession::SshSession(SshEndpoint endpoint)
+    : m_given(std::move(endpoint)), m_endpoint(complete(m_given))
 {
 }
 
@@ -56,10 +76,31 @@ void SshSession::open()
     if (m_state != Closed && m_state != Lost && m_state != Refused)
         return;
     m_error.reset();
+    if (needsSshLookup(m_given))
+        lookUpSettings();
+    else
+        connectFirstHop();
+}
+
+// Before every connection, because the configuration may depend on the current network.
+void SshSession::lookUpSettings()
+{
+    m_lookup = std::make_unique<QObject>();
+    lookUpSshEndpoint(m_given, m_lookup.get(), [this](const Expected<SshEndpoint> &found) {
+        if (!found)
+            return fail(found.error());
+        m_endpoint = complete(withAgentUseOf(m_endpoint, *found));
+        connectFirstHop();
+    });
+    setState(TransportState::Connecting);
+}
+
+void SshSession::connectFirstHop()
+{
     if (m_endpoint.jump)
         return openJump();
     connectDirect();
-    setState(Connecting);
+    setState(TransportState::Connecting);
 }
 
 void SshSession::connectDirect()
@@ -82,6 +123,7 @@ void SshSession::connectWithoutAgent()
 
 void SshSession::close()
 {
+    m_lookup.reset();
     dismissWorker();
     m_jump.reset();
     setState(TransportState::Closed);
@@ -187,7 +229,7 @@ void SshSession::followJump(TransportState jump)
         return m_jump->tunnelTo(this);
     case Lost:
     case Refused:
-        return fail(*m_jump->lastError());
+        return fail(jumpHostError(m_endpoint, *m_jump->lastError()));
     case Closed:
         break;
     }

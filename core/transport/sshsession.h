@@ -60,6 +60,8 @@ private:
     void order(std::function<void(SshJobs &jobs)> what); // in the worker's thread
     void drop(quint64 id);
 
+    void lookUpSettings();
+    void connectFirstHop();
     void startWorker();
     void connectDirect();
     void connectWithoutAgent();
@@ -74,7 +76,9 @@ private:
     void dismissWorker();
     void endStreams(const Error &error);
 
-    SshEndpoint m_endpoint;
+    const SshEndpoint m_given;
+    SshEndpoint m_endpoint; // m_given, completed from the OpenSSH configuration
+    std::unique_ptr<QObject> m_lookup; // receives the result of a running lookup
     TransportState m_state = TransportState::Closed;
     std::optional<Error> m_error;
     std::unique_ptr<SshSession> m_jump;

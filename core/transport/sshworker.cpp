@@ -4,6 +4,8 @@
 
 #include "core/base/log.h"
 #include "core/transport/sshconnect.h"
+#include "core/transport/sshproxy.h"
+#include "core/transport/sshsettings.h"
 
 #include <QHostInfo>
 
@@ -55,6 +57,8 @@ std::optional<QByteArray> SshWorker::secret(SecretQuestion question)
 
 void SshWorker::connectDirect()
 {
+    if (m_endpoint.settings && !m_endpoint.settings->proxyCommand.isEmpty())
+        return connectByProxy(m_endpoint.settings->proxyCommand);
     const QHostAddress literal(m_endpoint.host);
     if (!literal.isNull())
         return dial({literal});
@@ -72,6 +76,19 @@ void SshWorker::connectDirect()
         QHostInfo::abortHostLookup(*std::exchange(m_lookup, std::nullopt));
         lose(noName(m_endpoint, QStringLiteral("no answer")));
     });
+}
+
+void SshWorker::connectByProxy(const QString &command)
+{
+    m_proxy = std::make_unique<SshProxy>();
+    Expected<OwnedSocket> socket = m_proxy->start(command);
+    if (!socket)
+        return lose(socket.error());
+    auto session = establishedSession(m_endpoint, std::move(*socket), *m_control, *this);
+    if (!session)
+        return lose(m_proxy->explained(session.error(), m_endpoint.host));
+    m_proxy->discardMessages();
+    goLive(std::move(*session));
 }
 
 void SshWorker::dial(const QList<QHostAddress> &addresses)

@@ -15,6 +15,8 @@
 
 namespace Core
 {
+class SshProxy;
+
 // Numbers that the owner reads while the worker runs.
 struct SshTraffic {
     std::atomic<qint64> received{0};
@@ -40,7 +42,7 @@ public:
     std::optional<QByteArray> secret(SecretQuestion question); // UTF-8; none: given up
     bool stopped() const { return m_control->stopped(); } // the owner closed the connection
 
-    void connectDirect(); // looks the name up first
+    void connectDirect(); // through the ProxyCommand if there is one, else by TCP
     void connectOver(const std::shared_ptr<OwnedSocket> &socket); // a way that a jump host opened
 
     void order(const std::function<void(SshJobs &jobs)> &what);
@@ -64,6 +66,7 @@ signals:
     void tunnelled(quint64 id, std::shared_ptr<Core::OwnedSocket> socket);
 
 private:
+    void connectByProxy(const QString &command);
     void dial(const QList<QHostAddress> &addresses);
     void establish(OwnedSocket socket);
     void goLive(SshHandle session);
@@ -79,6 +82,7 @@ private:
     std::shared_ptr<SshControl> m_control;
     std::shared_ptr<SshTraffic> m_traffic;
     std::optional<int> m_lookup; // under way
+    std::unique_ptr<SshProxy> m_proxy;
     SshHandle m_session;
     ssh_event m_event = nullptr;
     std::unique_ptr<QSocketNotifier> m_readable;

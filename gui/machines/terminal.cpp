@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/machines/terminal.h"
 
-#include "core/base/command.h"
+#include "core/access/localcommand.h"
 #include "gui/machines/terminalplatform.h"
 
 #include <QStandardPaths>
@@ -40,6 +40,6 @@ Core::Expected<void> openTerminal(const QStringList &sshArguments, const QString
 
 QString terminalLine(const QStringList &sshArguments)
 {
-    return QString::fromUtf8(Core::shellLine({QStringLiteral("ssh"), sshArguments}));
+    return Core::localCommandLine(QStringLiteral("ssh"), sshArguments);
 }
 } // namespace Gui

@@ -24,7 +24,10 @@ bool startTerminal(const std::optional<TerminalProgram> &terminal, const QString
     QProcess process;
     // Windows Terminal reads ';' as the end of a command, wherever it stands.
     const bool divided = arguments.join(QString()).contains(u';');
-    if (terminal && !divided) {
+    // It also quotes an argument with spaces without escaping the quotes in it (ProxyCommand).
+    const bool misquoted
+        = !arguments.filter(QStringLiteral(" ")).filter(QStringLiteral("\"")).isEmpty();
+    if (terminal && !divided && !misquoted) {
         process.setProgram(terminal->program);
         process.setArguments(terminal->before + QStringList{ssh} + arguments);
     } else {

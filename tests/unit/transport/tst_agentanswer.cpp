@@ -38,6 +38,11 @@ private slots:
                  agentAnswerOf({"one", "two"}));
         QCOMPARE(withKeysFirst(agentAnswerOf({}), {"four"}), agentAnswerOf({}));
     }
+    void otherKeysCanBeLeftOut()
+    {
+        QCOMPARE(withOnlyKeys(agentAnswerOf({"one", "two"}), {"two"}), agentAnswerOf({"two"}));
+        QCOMPARE(withOnlyKeys(agentAnswerOf({"one"}), {}), agentAnswerOf({}));
+    }
     void whatIsNoListStays_data()
     {
         QTest::addColumn<QByteArray>("answer");

@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/session/peerroute.h"
+
+#include "core/session/endpoints.h"
+#include "core/session/sshaliases.h"
+#include "core/transport/sshconfigfile.h"
+#include "core/transport/sshlookup.h"
+#include "core/transport/sshsettings.h"
+
+namespace Core
+{
+namespace
+{
+// An address on a private link often drops packets, so the next route does not wait for it to fail.
+constexpr std::chrono::milliseconds routeHeadStart{700};
+constexpr std::chrono::seconds routeSearchLimit{5};
+} // namespace
+
+PeerRoute::PeerRoute(Request request, SecretStore &keychain, SharedSecrets given, Done done)
+    : m_request(std::move(request)), m_done(std::move(done)), m_prompts(keychain, std::move(given))
+{
+    connect(
+        &m_prompts, &LoginPrompts::secretAsked, this,
+        [this](const SecretQuestion &asked) { m_prompts.answerSecret(asked.id, {}, false); },
+        Qt::QueuedConnection);
+    m_headStart.setSingleShot(true);
+    connect(&m_headStart, &QTimer::timeout, this, &PeerRoute::tryNext);
+    QTimer::singleShot(routeSearchLimit, this, [this] { finish(m_request.peer); });
+
+    ProfileMachine named = m_request.peer;
+    named.address = named.name.text();
+    named.user = m_request.entered.user;
+    named.port = m_request.entered.port;
+    named.elevation = m_request.entered.elevation;
+    SshEndpoint endpoint = enteredEndpoint(named);
+    endpoint.user = m_request.peer.user; // unless the configuration has another
+    lookUpSshEndpoint(endpoint, this, [this, named](const Expected<SshEndpoint> &found) {
+        if (found && isConfigured(*found))
+            return finish(resolvedMachine(named, *found));
+        if (found && sshConfigNames(userSshConfig(), named.address)) {
+            // An entry without HostName: its settings apply, but the name may not resolve.
+            const QString address = m_request.peer.address;
+            m_request.peer = resolvedMachine(named, *found);
+            m_request.peer.address = address;
+        }
+        m_untried = candidates();
+        tryNext();
+    });
+}
+
+// Settings without a HostName may come from "Host *". They count if the user also reaches the first
+// node by its name.
+bool PeerRoute::isConfigured(const SshEndpoint &byName) const
+{
+    if (byName.host != m_request.peer.name.text())
+        return true;
+    const ProfileMachine *first = machineCalled(m_request.profile.machines, m_request.first.text());
+    return first && first->address == first->name.text() && byName.settings
+        && byName.settings->hasProxyOrKeys();
+}
+
+QList<ProfileMachine> PeerRoute::candidates() const
+{
+    const ProfileMachine &peer = m_request.peer;
+    QList<ProfileMachine> result{peer};
+    if (peer.address != peer.name.text()) {
+        result << peer;
+        result.last().address = peer.name.text();
+    }
+    if (!m_request.first.text().isEmpty()) {
+        result << peer;
+        result.last().jumpHost = m_request.first.text();
+    }
+    return result;
+}
+
+void PeerRoute::tryNext()
+{
+    if (!m_done || m_untried.isEmpty())
+        return;
+    const ProfileMachine candidate = m_untried.takeFirst();
+    ++m_running;
+    m_headStart.start(routeHeadStart);
+    lookUpSshEndpoint(endpointOf(candidate, m_request.profile), this,
+                      [this, candidate](const Expected<SshEndpoint> &found) {
+                          if (found)
+                              probe(candidate, *found);
+                          else
+                              probeFailed();
+                      });
+}
+
+// Without known hosts, the connection stops at the host key question, before any login.
+void PeerRoute::probe(const ProfileMachine &candidate, SshEndpoint endpoint)
+{
+    if (!m_scratch.isValid())
+        return probeFailed();
+    SshSettings settings = endpoint.settings ? *endpoint.settings : SshSettings();
+    settings.knownHostsFiles.clear();
+    endpoint.settings = std::make_shared<const SshSettings>(settings);
+    endpoint.knownHostsFile = m_scratch.filePath(QStringLiteral("known_hosts"));
+    SshSession &session = *m_probes.emplace_back(std::make_unique<SshSession>(endpoint));
+    m_prompts.listenTo(session);
+    connect(&session, &SshSession::hostKeyAsked, this,
+            [this, &session, candidate](const HostKeyQuestion &asked) {
+                if (asked.machine == candidate.name)
+                    finish(candidate);
+                else
+                    session.answerHostKey(asked.id, false);
+            });
+    connect(&session, &Transport::stateChanged, this, [this](TransportState state) {
+        if (state == TransportState::Lost || state == TransportState::Refused)
+            probeFailed();
+    });
+    session.open();
+}
+
+void PeerRoute::probeFailed()
+{
+    --m_running;
+    tryNext();
+    if (m_running == 0)
+        finish(m_request.peer);
+}
+
+void PeerRoute::finish(const ProfileMachine &peer)
+{
+    if (m_done)
+        std::exchange(m_done, {})(peer);
+}
+} // namespace Core

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/config/clusterprofile.h"
+#include "core/session/loginprompts.h"
+
+#include <QObject>
+#include <QTemporaryDir>
+#include <QTimer>
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace Core
+{
+// Finds a way to another node of a discovered cluster, whose cluster address may be on a private
+// link. Uses the node's own entry in the OpenSSH configuration if it has one. Otherwise takes the
+// first SSH server that answers: at that address, at the node's name, or through the first node.
+// Never logs in to the node and never prompts. Main thread.
+class PeerRoute : public QObject
+{
+public:
+    struct Request {
+        ProfileMachine entered; // the first node, as the user entered it
+        ClusterProfile profile; // as discovered
+        NodeName first;
+        ProfileMachine peer;
+    };
+    using Done = std::function<void(const ProfileMachine &peer)>;
+
+    // Calls `done` once and later, with the peer unchanged if nothing answers. `done` must not
+    // delete this object.
+    PeerRoute(Request request, SecretStore &keychain, SharedSecrets given, Done done);
+
+private:
+    bool isConfigured(const SshEndpoint &byName) const;
+    QList<ProfileMachine> candidates() const;
+    void tryNext();
+    void probe(const ProfileMachine &candidate, SshEndpoint endpoint);
+    void probeFailed();
+    void finish(const ProfileMachine &peer);
+
+    Request m_request;
+    Done m_done; // empty once finished
+    LoginPrompts m_prompts;
+    QList<ProfileMachine> m_untried;
+    int m_running = 0;
+    QTemporaryDir m_scratch; // stays empty
+    std::vector<std::unique_ptr<SshSession>> m_probes;
+    QTimer m_headStart;
+};
+} // namespace Core

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/transport/hostrecords.h"
+
+#include "core/transport/sshsettings.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+namespace Core
+{
+Expected<HostRecords> HostRecords::read(const SshEndpoint &endpoint)
+{
+    const SshSettings settings = endpoint.settings ? *endpoint.settings : SshSettings();
+    HostRecords records;
+    if (settings.hostKeyAlias.isEmpty()) {
+        records.m_name = endpoint.host;
+        records.m_port = endpoint.port;
+    } else {
+        records.m_name = settings.hostKeyAlias; // OpenSSH stores an alias without the port
+    }
+    const Expected<QByteArray> own = readKnownHosts(endpoint.knownHostsFile);
+    if (!own)
+        return tl::unexpected(own.error());
+    records.m_files << File{endpoint.knownHostsFile, *own};
+    for (const QString &path : settings.knownHostsFiles) {
+        if (!QFileInfo(path).isFile())
+            continue;
+        const QByteArray text = readKnownHosts(path).value_or(QByteArray());
+        records.m_files << File{path, validLinesFor(text, records.m_name, records.m_port)};
+    }
+    for (const File &file : std::as_const(records.m_files)) {
+        const auto types = recordedKeyTypes(file.text, records.m_name, records.m_port);
+        if (!types)
+            return tl::unexpected(types.error());
+        // Only the first file that knows the host counts: a later one may have outdated keys.
+        if (records.m_keyTypes.isEmpty())
+            records.m_keyTypes = *types;
+    }
+    return records;
+}
+
+Expected<bool> HostRecords::knows(const HostKey &key) const
+{
+    bool known = false;
+    std::optional<Error> changed;
+    for (const File &file : m_files) {
+        const Expected<HostKeyCheck> check = checkedHostKey(file.text, m_name, m_port, key);
+        if (!check)
+            return tl::unexpected(check.error());
+        if (check->verdict == HostKeyVerdict::Revoked)
+            return tl::unexpected(mismatch(file, key, *check));
+        if (check->verdict == HostKeyVerdict::Known)
+            known = true;
+        else if (check->verdict != HostKeyVerdict::Unknown && !changed)
+            changed = mismatch(file, key, *check);
+    }
+    if (changed && !known)
+        return tl::unexpected(*changed);
+    return known;
+}
+
+Expected<void> HostRecords::add(const HostKey &key) const
+{
+    return appendKnownHost(m_files.first().path, m_name, m_port, key);
+}
+
+Error HostRecords::mismatch(const File &file, const HostKey &key, const HostKeyCheck &check) const
+{
+    const QString path = QDir::toNativeSeparators(file.path);
+    const QString received = hostKeyFingerprints({key});
+    if (check.verdict == HostKeyVerdict::Revoked)
+        return {ErrorKind::HostKeyChanged,
+                Message::tr("The host key of %1 is marked as revoked in %2: %3",
+                            {m_name, path, received}),
+                {}};
+    return {ErrorKind::HostKeyChanged,
+            Message::tr(
+                "The host key of %1 does not match the one stored in %2. Stored: %3. Received: %4. "
+                "This may be a man-in-the-middle attack, or the machine was reinstalled",
+                {m_name, path, hostKeyFingerprints(check.recorded), received}),
+            {}};
+}
+
+QString hostKeyFingerprints(const QList<HostKey> &keys)
+{
+    QStringList texts;
+    for (const HostKey &key : keys)
+        texts.append(QString::fromLatin1(key.type()) + u' ' + key.sha256());
+    return texts.join(QStringLiteral(", "));
+}
+} // namespace Core

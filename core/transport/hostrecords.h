@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/transport/hostkeys.h"
+#include "core/transport/sshendpoint.h"
+
+namespace Core
+{
+// The keys stored for one host, in Binôme's known hosts file and in those of OpenSSH.
+class HostRecords
+{
+public:
+    // Storage: Binôme's own file is unreadable or damaged.
+    static Expected<HostRecords> read(const SshEndpoint &endpoint);
+
+    QByteArrayList keyTypes() const { return m_keyTypes; }
+    // True: a file has this key. False: no file knows the host. HostKeyChanged, naming the file:
+    // the key is revoked, or the files have only other keys.
+    Expected<bool> knows(const HostKey &key) const;
+    Expected<void> add(const HostKey &key) const; // to Binôme's own file
+
+private:
+    struct File {
+        QString path;
+        QByteArray text;
+    };
+    Error mismatch(const File &file, const HostKey &key, const HostKeyCheck &check) const;
+
+    QString m_name; // HostKeyAlias, or the host
+    int m_port = 22;
+    QList<File> m_files; // Binôme's own first
+    QByteArrayList m_keyTypes;
+};
+
+// Types and SHA256 fingerprints, for messages.
+QString hostKeyFingerprints(const QList<HostKey> &keys);
+} // namespace Core

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/transport/sshendpoint.h"
+
+#include <QStringList>
+
+#include <optional>
+
+namespace Core
+{
+// The options of ssh_config(5) that Binôme follows, for one host.
+struct SshSettings {
+    QString hostName;
+    int port = 22;
+    QString user;
+    QString proxyJump;
+    QString proxyCommand;
+    bool proxyUseFdpass = false;
+    QStringList identityFiles; // empty: the default keys
+    QStringList certificateFiles;
+    bool identitiesOnly = false;
+    std::optional<QString> agentSocket; // none: SSH_AUTH_SOCK; empty: no agent
+    QString hostKeyAlias;
+    QStringList knownHostsFiles; // the user's and the system's; never written
+
+    bool hasProxy() const { return !proxyJump.isEmpty() || !proxyCommand.isEmpty(); }
+    bool hasProxyOrKeys() const { return hasProxy() || !identityFiles.isEmpty() || agentSocket; }
+};
+
+// Sets one option, given its lower-case keyword. Ignores the options that Binôme does not follow.
+void takeSshOption(SshSettings &settings, const QString &key, const QString &printed);
+
+// Parses the output of `ssh -G`. Tokens such as %h stay as they are. ParseFailed: it names no host,
+// user or valid port.
+Expected<SshSettings> parseSshSettings(const QByteArray &output);
+
+// Whether the endpoint has another address than the host whose settings it uses, as the second node
+// of a cluster does with the settings of the first.
+bool borrowsSettings(const SshEndpoint &endpoint, const SshSettings &settings);
+
+// The endpoint with these settings applied, their tokens expanded, and `configName` cleared. Jump
+// hosts from ProxyJump still need their own lookup. A jump host that the endpoint already has
+// replaces the configured proxy, as `ssh -J` does. Refused: the proxy cannot be used.
+Expected<SshEndpoint> withSshSettings(SshEndpoint endpoint, SshSettings settings);
+} // namespace Core
