@@ -16779,6 +16779,66 @@
         <source>Restore the requested state of the HA guests</source>
         <translation>Rétablir l’état demandé des VM sous HA</translation>
     </message>
+    <message>
+        <source>%1 is reachable only through %2, so Binôme will lose both nodes if %2 fails. If %1 has another address, enter it and clear the jump host.</source>
+        <translation>%1 n’est joignable qu’à travers %2&#xa0;: si %2 tombe en panne, Binôme perdra les deux nœuds. Si %1 a une autre adresse, saisissez-la et effacez l’hôte de rebond.</translation>
+    </message>
+    <message>
+        <source>A Match block in %1 may require a proxy for %2, and only ssh can evaluate it. Install the OpenSSH client</source>
+        <translation>Un bloc Match de %1 impose peut-être un proxy pour %2, et seul ssh peut l’évaluer. Installez le client OpenSSH</translation>
+    </message>
+    <message>
+        <source>%1 is a PuTTY key, which Binôme cannot read. Convert it in PuTTYgen (Conversions &gt; Export OpenSSH key), then choose the exported file</source>
+        <translation>%1 est une clé PuTTY, que Binôme ne sait pas lire. Convertissez-la dans PuTTYgen (Conversions &gt; Export OpenSSH key), puis choisissez le fichier exporté</translation>
+    </message>
+    <message>
+        <source>%1 is a public key. Choose the private key, which usually has the same name without .pub, or load it into your SSH agent</source>
+        <translation>%1 est une clé publique. Choisissez la clé privée, qui porte en général le même nom sans .pub, ou chargez-la dans votre agent SSH</translation>
+    </message>
+    <message>
+        <source>ssh -G did not finish for %1. Check the Match exec lines of the SSH configuration</source>
+        <translation>ssh -G ne s’est pas terminé pour %1. Vérifiez les lignes Match exec de la configuration SSH</translation>
+    </message>
+    <message>
+        <source>The jump hosts of %1 form a loop, or there are too many. Check ProxyJump in the SSH configuration</source>
+        <translation>Les hôtes de rebond de %1 forment une boucle ou sont trop nombreux. Vérifiez ProxyJump dans la configuration SSH</translation>
+    </message>
+    <message>
+        <source>The SSH configuration for %1 cannot be read: %2</source>
+        <translation>Impossible de lire la configuration SSH de %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The ProxyCommand cannot be started</source>
+        <translation>Impossible de lancer la commande ProxyCommand</translation>
+    </message>
+    <message>
+        <source>ProxyCommand is not supported on Windows. Use ProxyJump in the SSH configuration, or set a jump host for this machine</source>
+        <translation>ProxyCommand n’est pas pris en charge sous Windows. Utilisez ProxyJump dans la configuration SSH, ou indiquez un hôte de rebond pour cette machine</translation>
+    </message>
+    <message>
+        <source>The ProxyCommand for %1 exited with status %2</source>
+        <translation>La commande ProxyCommand de %1 s’est terminée avec le code %2</translation>
+    </message>
+    <message>
+        <source>The ProxyCommand for %1 failed: %2</source>
+        <translation>La commande ProxyCommand de %1 a échoué&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The jump host of %1 is unreachable. %2</source>
+        <translation>L’hôte de rebond de %1 est injoignable. %2</translation>
+    </message>
+    <message>
+        <source>The SSH configuration of %1 uses ProxyUseFdpass, which is not supported. Use ProxyJump or a plain ProxyCommand</source>
+        <translation>La configuration SSH de %1 utilise ProxyUseFdpass, qui n’est pas pris en charge. Utilisez ProxyJump ou ProxyCommand seul</translation>
+    </message>
+    <message>
+        <source>The ProxyCommand of %1 has a fixed target and cannot reach %2. Use %h in the command, or set a jump host for this machine</source>
+        <translation>La commande ProxyCommand de %1 a une cible fixe et ne peut pas joindre %2. Utilisez %h dans la commande, ou indiquez un hôte de rebond pour cette machine</translation>
+    </message>
+    <message>
+        <source>The output of ssh -G has no valid host name, user or port</source>
+        <translation>La sortie de ssh -G ne contient pas de nom d’hôte, de compte ou de port valide</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
