@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actioncall.h"
+#include "core/ctl/texttable.h"
 
 #include "core/action/engine/planqueries.h"
 #include "core/action/verbs/endstatetext.h"
@@ -49,21 +50,11 @@ QString endStateText(const EndState &end)
 
 QString planTableText(const PlanTable &table)
 {
-    constexpr qsizetype widestColumn = 48; // a longer cell shifts only its own row
-    const QList<QList<Message>> rows = QList<QList<Message>>{table.columns} + table.rows;
-    QList<qsizetype> widths(table.columns.size());
-    for (const QList<Message> &row : rows) {
-        for (qsizetype i = 0; i < widths.size(); ++i)
-            widths[i] = std::clamp(rendered(row.value(i)).size(), widths[i], widestColumn);
-    }
-    QString text = rendered(table.title) + u'\n';
-    for (const QList<Message> &row : rows) {
-        for (qsizetype i = 0; i < widths.size(); ++i)
-            text += QStringLiteral("  ")
-                + rendered(row.value(i)).leftJustified(i + 1 < widths.size() ? widths[i] : 0);
-        text += u'\n';
-    }
-    return text;
+    constexpr qsizetype widestColumn = 48; // one cell may list every guest
+    QList<QStringList> rows{renderedRow(table.columns)};
+    for (const MessageList &row : table.rows)
+        rows << renderedRow(row);
+    return rendered(table.title) + u'\n' + textTable(rows, QStringLiteral("  "), widestColumn);
 }
 
 // One action over the time of one call. Main thread.

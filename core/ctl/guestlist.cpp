@@ -70,9 +70,9 @@ QStringList GuestList::rowOf(const GuestView &guest) const
 QString GuestList::text() const
 {
     QList<QStringList> rows{
-        headingRow({Message::tr("ID"), Message::tr("Type"), Message::tr("Name"),
-                    Message::tr("Node"), Message::tr("State"), message("%1", {u"HA"_s}),
-                    Message::tr("Memory"), Message::tr("Last backup")})};
+        renderedRow({Message::tr("ID"), Message::tr("Type"), Message::tr("Name"),
+                     Message::tr("Node"), Message::tr("State"), message("%1", {u"HA"_s}),
+                     Message::tr("Memory"), Message::tr("Last backup")})};
     QList<QStringList> templates;
     QList<QStringList> problems;
     for (const GuestView &guest : m_guests) {

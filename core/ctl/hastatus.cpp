@@ -28,9 +28,9 @@ QString dashIfEmpty(const QString &text)
 QString haNodesText(const QList<HaNodeOverview> &nodes)
 {
     QList<QStringList> rows{
-        headingRow({Message::tr("Node"), Message::tr("HA state"), Message::tr("LRM state"),
-                    Message::tr("LRM mode"), Message::tr("Watchdog"), Message::tr("HA guests"),
-                    Message::tr("State")})};
+        renderedRow({Message::tr("Node"), Message::tr("HA state"), Message::tr("LRM state"),
+                     Message::tr("LRM mode"), Message::tr("Watchdog"), Message::tr("HA guests"),
+                     Message::tr("State")})};
     for (const HaNodeOverview &node : nodes)
         rows << QStringList{node.name.text(),
                             dashIfEmpty(node.state),
@@ -46,8 +46,8 @@ QString haRulesText(const QList<PveHaRule> &rules)
 {
     if (rules.isEmpty())
         return rendered(Message::tr("No HA rule or group is enabled.")) + u'\n';
-    QList<QStringList> rows{headingRow({Message::tr("Rule"), Message::tr("Type"),
-                                        Message::tr("Nodes"), Message::tr("HA guests")})};
+    QList<QStringList> rows{renderedRow({Message::tr("Rule"), Message::tr("Type"),
+                                         Message::tr("Nodes"), Message::tr("HA guests")})};
     for (const PveHaRule &rule : rules)
         rows << QStringList{rule.name, rendered(kindTextOf(rule)), dashIfEmpty(nodesTextOf(rule)),
                             dashIfEmpty(servicesTextOf(rule))};

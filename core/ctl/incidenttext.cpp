@@ -3,7 +3,7 @@
 #include "core/ctl/incidenttext.h"
 
 #include "core/base/messagejson.h"
-#include "core/ctl/alignedrows.h"
+#include "core/ctl/texttable.h"
 #include "core/monitor/incidentjson.h"
 #include "core/monitor/replicarestarts.h"
 
@@ -77,7 +77,7 @@ QString incidentOutagesText(const IncidentRecord &record)
                             ended ? incidentDuration(outage.from, outage.until) : u"-"_s,
                             outage.predicted ? durationText(*outage.predicted) : u"-"_s};
     }
-    return alignedRows(rows, u"  "_s);
+    return textTable(rows, u"  "_s);
 }
 
 QString incidentDataLossText(const IncidentRecord &record)
@@ -141,7 +141,7 @@ QString dataAgesText(const IncidentRecord &record)
         if (const auto age = dataAgeOf(outage))
             rows << QStringList{outage.guest, incidentTime(outage.replicaAt), durationText(*age)};
     }
-    return rows.size() > 1 ? alignedRows(rows, u"  "_s) : QString();
+    return rows.size() > 1 ? textTable(rows, u"  "_s) : QString();
 }
 
 QString incidentListText(const QList<IncidentRecord> &records)
@@ -156,7 +156,7 @@ QString incidentListText(const QList<IncidentRecord> &records)
                             record.until.isValid() ? incidentDuration(record.from, record.until)
                                                    : u"-"_s,
                             incidentStatus(record), rendered(record.title).simplified()};
-    return alignedRows(rows);
+    return textTable(rows);
 }
 
 QString incidentText(const IncidentRecord &record)
@@ -168,7 +168,7 @@ QString incidentText(const IncidentRecord &record)
         facts << QStringList{rendered(Message::tr("End")), incidentTime(record.until)}
               << QStringList{rendered(Message::tr("Duration")),
                              incidentDuration(record.from, record.until)};
-    return rendered(record.title) + u'\n' + alignedRows(facts, u"  "_s)
+    return rendered(record.title) + u'\n' + textTable(facts, u"  "_s)
         + incidentSection(Message::tr("Likely cause"),
                           prefixedLines(rendered(record.cause), u"  "_s)
                               + incidentEntriesText(record.causeEvidence))

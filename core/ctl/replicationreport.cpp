@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/replicationreport.h"
 
-#include "core/ctl/alignedrows.h"
 #include "core/ctl/incidenttext.h"
 #include "core/ctl/parsejsonzfs.h"
 #include "core/ctl/statusjson.h"
+#include "core/ctl/texttable.h"
 #include "core/model/firstof.h"
 #include "core/model/poolhealth.h"
 #include "core/model/replicationstatus.h"
@@ -33,7 +33,7 @@ QString replicationSection(const Message &title, const MessageList &headings, Te
     rows.prepend({});
     for (const Message &heading : headings)
         rows.first() << rendered(heading);
-    return u'\n' + rendered(title) + u'\n' + alignedRows(rows, u"  "_s);
+    return u'\n' + rendered(title) + u'\n' + textTable(rows, u"  "_s);
 }
 
 QString poolsSection(const ClusterSnapshot &snapshot)

@@ -98,8 +98,8 @@ QString tasksText(const QList<ClusterTask> &tasks)
     if (tasks.isEmpty())
         return rendered(Message::tr("No tasks.")) + u'\n';
     QList<QStringList> rows{
-        headingRow({Message::tr("Start time"), Message::tr("Node"), Message::tr("Task"),
-                    Message::tr("ID"), Message::tr("User"), Message::tr("Result")})};
+        renderedRow({Message::tr("Start time"), Message::tr("Node"), Message::tr("Task"),
+                     Message::tr("ID"), Message::tr("User"), Message::tr("Result")})};
     // The ID goes below a failed task, whose log is the one that people want next.
     for (const ClusterTask &entry : tasks) {
         const PveTask &task = entry.task;

@@ -8,7 +8,7 @@ namespace Ctl
 {
 namespace
 {
-QString alignedLine(const QStringList &cells, const QList<int> &widths)
+QString alignedLine(const QStringList &cells, const QList<qsizetype> &widths)
 {
     QString line;
     for (int i = 0; i < cells.size(); ++i)
@@ -21,25 +21,25 @@ QString alignedLine(const QStringList &cells, const QList<int> &widths)
 }
 } // namespace
 
-QString textTable(const QList<QStringList> &rows)
+QString textTable(const QList<QStringList> &rows, const QString &indent, qsizetype widestColumn)
 {
-    QList<int> widths;
+    QList<qsizetype> widths;
     for (const QStringList &row : rows) {
         widths.resize(std::max(widths.size(), row.size()));
         for (int i = 0; i < row.size(); ++i)
-            widths[i] = std::max(widths[i], int(row[i].size()));
+            widths[i] = std::clamp(row[i].size(), widths[i], widestColumn);
     }
     QString text;
     for (const QStringList &row : rows)
-        text += alignedLine(row, widths);
+        text += indent + alignedLine(row, widths);
     return text;
 }
 
-QStringList headingRow(const Core::MessageList &headings)
+QStringList renderedRow(const Core::MessageList &cells)
 {
     QStringList row;
-    for (const Core::Message &heading : headings)
-        row << Core::rendered(heading);
+    for (const Core::Message &cell : cells)
+        row << Core::rendered(cell);
     return row;
 }
 } // namespace Ctl

@@ -6,9 +6,13 @@
 
 #include <QStringList>
 
+#include <limits>
+
 namespace Ctl
 {
-// One line per row, with the columns aligned.
-QString textTable(const QList<QStringList> &rows);
-QStringList headingRow(const Core::MessageList &headings); // translated
+// One line per row, with the columns aligned. A cell wider than `widestColumn` shifts only its own
+// row.
+QString textTable(const QList<QStringList> &rows, const QString &indent = {},
+                  qsizetype widestColumn = std::numeric_limits<qsizetype>::max());
+QStringList renderedRow(const Core::MessageList &cells);
 } // namespace Ctl
