@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/lostnode.h"
 
+#include "core/model/clusterkind.h"
 #include "core/model/freshfacts.h"
 #include "core/model/membership.h"
 
@@ -20,6 +21,7 @@ bool belongsToSurvivor(const GuestView &guest, const Machine &lost, const Cluste
 {
     const Machine &survivor = machineOf(snapshot, peerOf(snapshot, lost.name));
     return guest.home == survivor.name && isLostToPeer(lost.name, snapshot)
-        && freshFact(survivor, survivor.pveHa) && freshFact(survivor, survivor.placements);
+        && !kindOf(snapshot).hasFenceDomain() && freshFact(survivor, survivor.ha)
+        && freshFact(survivor, survivor.placements);
 }
 } // namespace Core

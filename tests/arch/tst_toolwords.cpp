@@ -42,7 +42,7 @@ private slots:
                                    u"core/model/patch.h"_s,
                                    u"core/model/replicationjob.cpp"_s};
         const QRegularExpression fact(
-            uR"((\.|->|Machine::)(pacemaker|pveHa|pveModes|pveCopies|cibVersions))"_s);
+            uR"((\.|->|Machine::)(pacemaker|pveHa|pveModes|pveCopies|cibVersions)\b)"_s);
         QList<QString> readers;
         for (const QString &file : Arch::cppSources()) {
             const bool neutral = file.startsWith(u"gui/")

@@ -49,8 +49,7 @@ Expected<void> checkDataInSync(const ClusterSnapshot &snapshot)
         if (view.state != VerdictState::Ok || view.sync)
             return unseen(Message::tr("%1: %2", {view.name.text(), MessageList{view.summary}}));
     }
-    const std::optional<Verdict> jobs = replicationJobsVerdict(snapshot);
-    return jobs ? checkVerdictOk(Message::tr("Data"), *jobs) : Expected<void>();
+    return replicationIsCurrent(snapshot);
 }
 
 Expected<void> checkRedundant(const UpdateStack &stack, const ClusterSnapshot &snapshot)

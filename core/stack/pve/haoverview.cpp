@@ -100,6 +100,15 @@ HaOverview haOverviewOf(const ClusterSnapshot &snapshot)
     return overview;
 }
 
+bool isIgnoredByHa(int guest, const ClusterSnapshot &snapshot)
+{
+    const auto isItsEntry = [guest](const PveHaResource &resource) {
+        return resource.ignored && resource.name.text().section(u':', 1).toInt() == guest;
+    };
+    const auto nodes = tellersOf(snapshot, &Machine::pveHa);
+    return !nodes.empty() && firstOf(nodes.front().told.resources, isItsEntry);
+}
+
 Message textOf(HaManagerState state)
 {
     switch (state) {

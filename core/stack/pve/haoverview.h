@@ -31,6 +31,8 @@ struct HaOverview {
 };
 
 HaOverview haOverviewOf(const ClusterSnapshot &snapshot);
+// Whether the guest is an HA resource in the state "ignored".
+bool isIgnoredByHa(int guest, const ClusterSnapshot &snapshot);
 
 Message textOf(HaManagerState state);
 QString nameOf(PveShutdownPolicy policy); // its value in datacenter.cfg
