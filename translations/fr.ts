@@ -15348,10 +15348,6 @@
         <translation>la configuration de %1 se trouve sur %2</translation>
     </message>
     <message>
-        <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo quorum-alone), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster.</source>
-        <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster.</translation>
-    </message>
-    <message>
         <source>For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, stop, reset or take-over (from a failed Proxmox VE node). On Proxmox VE 4 to 9, add puts a guest under HA and remove takes it out. On Pacemaker, clear removes the constraints that ban it from a node.</source>
         <translation>Pour un service HA, ACTION vaut enable, disable, relocate, restart, freeze, thaw ou recover (depuis l’état failed). Pour une VM hors HA, ACTION vaut start, shutdown, stop, reset ou take-over (reprise depuis un nœud Proxmox VE en panne). Sous Proxmox VE 4 à 9, add met une VM sous HA et remove l’en retire. Sous Pacemaker, clear supprime les contraintes qui l’excluent d’un nœud.</translation>
     </message>
@@ -16838,6 +16834,14 @@
     <message>
         <source>The output of ssh -G has no valid host name, user or port</source>
         <translation>La sortie de ssh -G ne contient pas de nom d’hôte, de compte ou de port valide</translation>
+    </message>
+    <message>
+        <source>no node reports a replication job for guest %1</source>
+        <translation>aucun nœud ne signale de tâche de réplication pour la VM %1</translation>
+    </message>
+    <message>
+        <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo quorum-alone), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, refresh-packages downloads the package lists, update-both upgrades each node in turn (NODE first) or resumes an update, and abandon-update forgets an unfinished one.</source>
+        <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster, refresh-packages télécharge les listes de paquets, update-both met à jour les nœuds l’un après l’autre (NODE en premier) ou reprend une mise à jour, et abandon-update abandonne une mise à jour inachevée.</translation>
     </message>
 </context>
 <context>
@@ -21830,6 +21834,10 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
     <message>
         <source>Abandon the unfinished update</source>
         <translation>Abandonner la mise à jour inachevée</translation>
+    </message>
+    <message>
+        <source>Replicate now</source>
+        <translation>Répliquer maintenant</translation>
     </message>
 </context>
 <context>

@@ -173,7 +173,9 @@ constexpr std::array commands{
             "(pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo "
             "quorum-alone), test-power-loss (power NODE off "
             "to test failover, then on again) or test-network-loss (the same with its network). On "
-            "Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster.")},
+            "Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, "
+            "refresh-packages downloads the package lists, update-both upgrades each node in turn "
+            "(NODE first) or resumes an update, and abandon-update forgets an unfinished one.")},
     Subcommand{
         "migrate", runMigrate, QT_TRANSLATE_NOOP("Core", "move running guests to the other node"),
         "migrate CLUSTER VMID [NODE] | CLUSTER --empty NODE [--plan] [--yes] [--json]",

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actionoffers.h"
 
-#include "core/model/firstof.h"
-#include "core/model/freshfacts.h"
 #include "core/stack/otherresources.h"
+#include "core/stack/pve/haoverview.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actiontext.h"
 #include "gui/base/languages.h"
@@ -53,24 +52,14 @@ void addOffer(QList<ActionOffer> &offers, const Core::Verb &verb, const ClusterV
         offers << offerOf(verb, view);
 }
 
-// Such a guest behaves like one outside HA, but can still be removed from HA.
-bool isIgnoredByHa(const Subject &subject, const ClusterView &view)
-{
-    if (subject.kind != SubjectKind::Guest)
-        return false;
-    const auto isItsEntry = [&subject](const Core::PveHaResource &resource) {
-        return resource.ignored && resource.name.text().section(u':', 1) == subject.id;
-    };
-    const auto nodes = Core::tellersOf(*view.snapshot, &Core::Machine::pveHa);
-    return !nodes.empty() && Core::firstOf(nodes.front().told.resources, isItsEntry);
-}
-
 void addWhole(QList<ActionOffer> &offers, const Subject &subject, const ClusterView &view)
 {
     const QList<VerbPlace> places = placesOf(subject, view);
+    // An ignored guest behaves like one outside HA, but can still be removed from HA.
+    const bool isIgnored = subject.kind == SubjectKind::Guest
+        && Core::isIgnoredByHa(subject.id.toInt(), *view.snapshot);
     for (const Core::VerbEntry &verb : Core::allVerbs()) {
-        if (places.contains(verb.place)
-            || (verb.kind == VerbKind::ReleaseGuest && isIgnoredByHa(subject, view)))
+        if (places.contains(verb.place) || (verb.kind == VerbKind::ReleaseGuest && isIgnored))
             addOffer(offers, verbOn(subject, verb.kind), view);
     }
 }

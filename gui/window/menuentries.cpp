@@ -32,6 +32,7 @@ public:
         {PowerSoft, QT_TR_NOOP("Shut down through the BMC")},
         {Identify, QT_TR_NOOP("Blink the identification LED")},
         {Migrate, QT_TR_NOOP("Migrate")},
+        {Replicate, QT_TR_NOOP("Replicate now")},
         {EmptyNode, QT_TR_NOOP("Migrate all guests")},
         {Maintenance, QT_TR_NOOP("Enter maintenance")},
         {EndMaintenance, QT_TR_NOOP("Leave maintenance")},

@@ -145,7 +145,7 @@ Message replicaOfGuest(const Verb &verb, const ClusterSnapshot &snapshot)
         return Message::tr("the replica of guest %1 on %2 is %3 old",
                            {guest, job.target.text(), *judged.age});
     }
-    return {};
+    return Message::tr("no node reports a replication job for guest %1", {guest});
 }
 
 Message frozen(const Verb &verb, const ClusterSnapshot &snapshot)
