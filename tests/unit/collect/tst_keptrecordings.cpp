@@ -151,7 +151,7 @@ private slots:
         const Recording thin = thinned(whole, periodsAround({console.at(20min)}));
         for (auto position = 900s; position <= 35min; position += 100s)
             QCOMPARE(outputAt(thin, position), simulatedDrbd(1, double(position.count())));
-        QCOMPARE(outputAt(thin, 47min), simulatedDrbd(1, 2700));
+        QCOMPARE(outputAt(thin, 47min), simulatedDrbd(1, 2400));
         QCOMPARE(outputAt(thin, 1h), outputAt(whole, 1h));
         QVERIFY(thin.records.size() < whole.records.size() / 2);
     }

@@ -188,6 +188,7 @@ private slots:
         QCOMPARE(one->state, VerdictState::Warning);
         QCOMPARE(one->remedy, Remedy::PowerOn);
         s.machines[node(1)].order = PowerOrder{false, cutAt, false}; // it boots
+        s.machines[node(1)].bmc[Observer(Workstation())].value = BmcState{PowerState::On};
         QVERIFY(!incidentOf(s, cutAt.addSecs(60)));
     }
 

@@ -59,7 +59,7 @@ private slots:
         day.pair.services = PvePair::service("vm:100", "pve1", "started");
         const ClusterSnapshot snapshot = day.snapshot();
         QCOMPARE(templatesOf(snapshot).value(0).id, 900);
-        QCOMPARE(logText(healthOf(snapshot).service.headline), u"Guest 101: state unknown"_s);
+        QCOMPARE(logText(healthOf(snapshot).service.headline), u"Guest 101 db: state unknown"_s);
     }
 
     void taskStates_data()

@@ -24,7 +24,9 @@ void TstGuestFiles::settingsStopAtTheFirstSnapshot()
     const auto guest = parseGuestSettings("name: web\nmemory: 2048\ncpu: host,flags=+aes\n"
                                           "usb0: host=1:2\nusbfoo: 1\n\n[before]\nlock: backup\n");
     QVERIFY(guest);
-    QCOMPARE(*guest, (GuestSettings{Bytes{2LL << 30}, u"host,flags=+aes"_s, {}, {u"usb0"_s}}));
+    GuestSettings expected{Bytes{2LL << 30}, u"host,flags=+aes"_s, {}, {u"usb0"_s}};
+    expected.name = VmName(u"web"_s);
+    QCOMPARE(*guest, expected);
     QVERIFY(!parseGuestSettings("no colon here\n"));
 }
 
