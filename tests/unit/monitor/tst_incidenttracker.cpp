@@ -8,10 +8,8 @@
 #include "core/plan/verbs.h"
 #include "core/store/journal.h"
 #include "tests/testmain.h"
-#include "tests/unit/monitor/incidentsample.h"
-#include "tests/unit/provensample.h"
+#include "tests/unit/monitor/trackedcluster.h"
 
-#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -20,90 +18,6 @@ using namespace Sample;
 
 namespace
 {
-using IncidentSample::at;
-
-// A monitor with a clock that the test advances.
-class TrackedCluster
-{
-public:
-    explicit TrackedCluster(const ClusterSnapshot &first = proven(), qint64 second = 0)
-        : m_second(second), m_snapshot(std::make_shared<const ClusterSnapshot>(first))
-    {
-        const auto log = [this](const QString &word) {
-            return [this, word](const IncidentRecord &record) {
-                messages << word + u' ' + logText(record.title);
-            };
-        };
-        QObject::connect(&store(), &IncidentStore::opened, &monitor, log(u"opened"_s));
-        QObject::connect(&store(), &IncidentStore::worsened, &monitor, log(u"worsened"_s));
-        QObject::connect(&store(), &IncidentStore::ended, &monitor, log(u"ended"_s));
-    }
-
-    // The state appears now, and lasts for the given time.
-    void show(const ClusterSnapshot &state, qint64 seconds = 1)
-    {
-        const auto next = std::make_shared<const ClusterSnapshot>(applied(state, QList<Patch>()));
-        monitor.update(next, diff(*std::exchange(m_snapshot, next), *next));
-        for (qint64 i = 1; i < seconds; ++i) {
-            ++m_second;
-            monitor.update(m_snapshot, {});
-        }
-        ++m_second;
-    }
-
-    bool open(const QString &file)
-    {
-        QSignalSpy loaded(&store(), &IncidentStore::loaded);
-        store().open(file);
-        return loaded.wait();
-    }
-
-    IncidentStore &store() { return monitor.incidents(); }
-    IncidentRecord latest() { return store().records().value(0); }
-    qint64 second() const { return m_second; }
-
-private:
-    qint64 m_second;
-    SnapshotPtr m_snapshot;
-
-public:
-    QStringList messages;
-    ClusterMonitor monitor{
-        m_snapshot, [this] { return at(m_second); },
-        [](const EvidenceRef &) { return std::optional(std::chrono::milliseconds(0)); },
-        [](const EvidenceRef &) { return QByteArray("1 X 4 node1\n2 M 8 node2\n"); }};
-};
-
-ClusterSnapshot withSilentNode(int id, qint64 since, ClusterSnapshot s = proven())
-{
-    silence(s, id);
-    s.machines[node(id)].contact.since = at(since);
-    return s;
-}
-
-// The other node has noticed, and is fencing it.
-ClusterSnapshot withLostNode(int id, qint64 since, const ClusterSnapshot &before = proven())
-{
-    ClusterSnapshot s = withSilentNode(id, since, before);
-    Machine &survivor = s.machines[node(3 - id)];
-    (*survivor.members.value)[id - 1].state = MemberState::Dead;
-    survivor.quorum.value->memberCount = 1;
-    --survivor.quorum.value->totalVotes;
-    *survivor.fenceDomain.value = {1, 1, id, 3 - id, FenceWait::Fencing, {3 - id}};
-    return s;
-}
-
-ClusterSnapshot afterFailover(int id, qint64 since)
-{
-    ClusterSnapshot s = withLostNode(id, since);
-    Machine &survivor = s.machines[node(3 - id)];
-    *survivor.fenceDomain.value = {1, 0, 0, 3 - id, FenceWait::None, {3 - id}};
-    for (HaService &one : survivor.ha.value->services)
-        one.owner = survivor.name;
-    survivor.running.value->ids = {100, 101, 102};
-    return s;
-}
-
 ClusterSnapshot withSilentBmc(const ClusterSnapshot &s, int id)
 {
     Observed<BmcState> silent;
@@ -362,54 +276,6 @@ private slots:
         QCOMPARE(entries.first().source, u"root"_s);
         QCOMPARE(entries.first().quote, u"test"_s);
         QCOMPARE(entries.last().commands, QStringList{u"fence_node node1"_s});
-    }
-
-    void anOpenIncidentContinuesAfterARestart()
-    {
-        const QTemporaryDir folder;
-        const QString file = folder.filePath(u"lab.db"_s);
-        {
-            TrackedCluster evening;
-            QVERIFY(evening.open(file));
-            evening.show(withLostNode(1, 0), 20);
-        }
-        TrackedCluster morning(withLostNode(1, 100), 100);
-        QVERIFY(morning.open(file));
-        morning.show(withLostNode(1, 100), 10);
-        morning.show(afterFailover(1, 100), 10);
-        morning.show(proven());
-        QCOMPARE(morning.messages, QStringList{u"ended Node node1 lost"_s});
-        QCOMPARE(morning.store().records().size(), 1);
-        QCOMPARE(morning.latest().outages.first().until, at(110));
-        QCOMPARE(morning.latest().until, at(120));
-    }
-
-    void anEndThatNobodySawIsNotInvented()
-    {
-        const QTemporaryDir folder;
-        const QString file = folder.filePath(u"lab.db"_s);
-        {
-            TrackedCluster evening;
-            QVERIFY(evening.open(file));
-            evening.show(withLostNode(1, 0), 20);
-        }
-        TrackedCluster morning(proven(), 40'000);
-        QVERIFY(morning.open(file));
-        QCOMPARE(morning.messages, QStringList{u"ended Node node1 lost"_s});
-        const IncidentRecord record = morning.latest();
-        QCOMPARE(record.until, at(20));
-        QCOMPARE(record.timeline.last().basis, TimeBasis::Inferred);
-        QCOMPARE(record.dataLoss, DataLoss::Unknown);
-        QVERIFY(logText(summaryOf(record)).contains(u"100 for more than 20 s"));
-
-        // The logs show the end, and a second failure soon after it.
-        morning.store().merge({IncidentSample::nodeFailure("a", 1, 30, IncidentOrigin::Logs),
-                               IncidentSample::nodeFailure("b", 35, 60, IncidentOrigin::Logs)});
-        QCOMPARE(morning.store().records().size(), 2);
-        const IncidentRecord completed = morning.store().find(record.id).value();
-        QCOMPARE(completed.until, at(30));
-        QCOMPARE(completed.outages.first().until, at(30));
-        QVERIFY(std::ranges::none_of(completed.timeline, isUnobservedEnd));
     }
 
     void anIncidentThatTheLogsLeaveOpenEndsIfItIsOver()
