@@ -53,6 +53,13 @@ bool canShareDisk(const VolumeReplacement &first, const VolumeReplacement &secon
     return layoutOf(first) != BackingKind::LogicalVolume || groupOf(first) == groupOf(second);
 }
 
+// Known only while the old disk is readable. DRBD connects a diskless node without comparing it.
+bool hasUnreplicatedWrites(const VolumeReplacement &volume)
+{
+    const DataGeneration &old = volume.failed.generation;
+    return old.hasData() && !volume.good.generation.descendsFrom(old);
+}
+
 class ReplacementPlanner
 {
 public:
@@ -135,6 +142,11 @@ void ReplacementPlanner::checkVolume(const VolumeReplacement &volume)
             Message::tr("%1 has external metadata. Replace its disk by hand.", {failed.target}));
     if (!failed.isConnected())
         checkDisconnected(volume);
+    else if (hasUnreplicatedWrites(volume))
+        m_report.block("replace.newer",
+                       Message::tr("The old disk of %1 has writes to %2 that %3 never received. "
+                                   "Recover the data you need, then remove that disk.",
+                                   {m_node, failed.target, m_peer}));
     if (!volume.reusesBacking)
         return;
     requireSize(volume.device, failed.backingSize, volume.requiredSize());
@@ -148,8 +160,7 @@ void ReplacementPlanner::checkDisconnected(const VolumeReplacement &volume)
 {
     const SurveyedVolume &failed = volume.failed;
     const QString resource = failed.resource();
-    if (failed.isPrimary
-        || (failed.generation.hasData() && !volume.good.generation.descendsFrom(failed.generation)))
+    if (failed.isPrimary || hasUnreplicatedWrites(volume))
         return m_report.block("replace.newer",
                               Message::tr("%1 may have written data to %2 that %3 never received. "
                                           "Keep the old disk, and reconnect the resource first.",
@@ -231,7 +242,8 @@ void ReplacementPlanner::placeLogicalVolumes()
 
 void ReplacementPlanner::placePartitions()
 {
-    const QMap<QString, int> &existing = m_result.newDisk.partitions;
+    // A disk from an earlier replacement has the same partition names, but is not blank.
+    const QMap<QString, int> &existing = m_result.newDisk.blankPartitions;
     const bool isPartitioned
         = std::ranges::all_of(m_result.volumesToCreate(), [&](const VolumeReplacement &volume) {
               return existing.contains(volume.partitionName());
@@ -246,12 +258,7 @@ void ReplacementPlanner::placePartitions()
         if (volume.device != partitionOf(m_result.chosenDisk, number))
             volume.device = partitionOf(m_result.newDisk.disk.device, number);
     }
-    // The partitions of a disk that was replaced earlier have the same names, and hold data.
-    const bool isOldDisk
-        = std::ranges::any_of(m_result.volumesToCreate(), [](const VolumeReplacement &volume) {
-              return volume.failed.isOnNewDisk;
-          });
-    if (!isPartitioned || isOldDisk)
+    if (!isPartitioned)
         requireNewDisk(required);
 }
 
@@ -272,6 +279,15 @@ void ReplacementPlanner::requireNewDisk(qint64 size)
             Message::tr("Enter the new disk of %1. It must be blank and have at "
                         "least %2. If the old disk is healthy, attach it instead.",
                         {m_node, Bytes{size}}));
+    // The general blocker would suggest erasing the disk.
+    for (const SurveyedVolume &volume : surveyedVolumes(m_survey)) {
+        if (volume.isOnNewDisk && !volume.isDetached())
+            return m_report.block("replace.attached",
+                                  Message::tr("%1 on %2 holds the working copy of %3. Enter "
+                                              "another disk. It must be blank and have at least %4.",
+                                              {m_result.chosenDisk, m_node, volume.target,
+                                               Bytes{size}}));
+    }
     checkUnusedDisk(m_result.node, m_result.chosenDisk, m_result.newDisk.disk, m_report);
     if (!m_report.isBlocked())
         requireSize(m_result.chosenDisk, m_result.newDisk.disk.size, size);
@@ -290,7 +306,8 @@ void ReplacementPlanner::requireSize(const QString &device, qint64 size, qint64 
 qint64 VolumeReplacement::requiredSize() const
 {
     const qint64 estimate = good.size + drbdMetadataSize(good.size);
-    return good.backingSize > good.size ? std::min(good.backingSize, estimate) : estimate;
+    const bool includesMetadata = good.hasInternalMetadata && good.backingSize > good.size;
+    return includesMetadata ? std::min(good.backingSize, estimate) : estimate;
 }
 
 qint64 VolumeReplacement::requiredMebibytes() const
@@ -318,8 +335,15 @@ DiskReplacement diskReplacementOf(const SetupState &state, StageReport &report)
         && state.spec.nodes[0].settings[newDiskSetting()].isEmpty())
         std::ranges::reverse(nodes);
     for (const NodeName &node : std::as_const(nodes)) {
-        if (!failedVolumesOf(state, node).isEmpty())
-            return ReplacementPlanner(state, node, report).decide();
+        if (failedVolumesOf(state, node).isEmpty())
+            continue;
+        const SetupNode &peer = state.spec.peerOf(node);
+        const QString unused = peer.settings[newDiskSetting()];
+        if (!unused.isEmpty() && failedVolumesOf(state, peer.name).isEmpty())
+            report.note("replace.side",
+                        Message::tr("No disk has failed on %1, so its disk %2 will not be changed.",
+                                    {peer.name.text(), unused}));
+        return ReplacementPlanner(state, node, report).decide();
     }
     return {};
 }

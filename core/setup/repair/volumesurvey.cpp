@@ -33,10 +33,6 @@ describeDetached() {
   if ! timeout 10 dd if="$backing" of=/dev/null bs=4096 count=1 iflag=direct; then
     echo "missing yes"; return
   fi
-  own=$(kernelName "$backing") new=/sys/class/block/$(kernelName "${newDisk:-/dev/null}")
-  if [ "$own" = "${new##*/}" ] || [ -e "$new/$own" ] || [ -e "$new/holders/$own" ]; then
-    echo "on-new-disk yes"
-  fi
   probeDisk "$backing"
 }
 describeVolume() {
@@ -55,8 +51,14 @@ describeVolume() {
 )sh";
 
 // The output of "drbdadm dump" and the resource files contain the shared secrets.
-constexpr auto allVolumesSurvey = R"sh(describeWithFile() {
+constexpr auto allVolumesSurvey = R"sh(isOnNewDisk() {
+  [ -b "$1" ] || return
+  own=$(kernelName "$1") new=/sys/class/block/$(kernelName "$newDisk")
+  [ "$own" = "${new##*/}" ] || [ -e "$new/$own" ] || [ -e "$new/holders/$own" ]
+}
+describeWithFile() {
   describeVolume "$1"
+  [ ! -b "$newDisk" ] || holds on-new-disk isOnNewDisk "$(drbdadm sh-ll-dev "$1")"
   [ "$disks" != UpToDate/UpToDate ] || return 0
   grep -lsE "^[[:space:]]*resource[[:space:]]+\"?$resource\"?([[:space:]{]|\$)" \
     /etc/drbd.conf /etc/drbd.d/*.res | while read -r file; do
@@ -70,8 +72,12 @@ constexpr auto allVolumesSurvey = R"sh(describeWithFile() {
 describeNewDisk() {
   probeDisk "$newDisk"
   for part in "$block/$name"*; do
-    [ ! -e "$part/partition" ] ||
-      echo "partition $(cat "$part/partition") $(blkid -p -o value -s PART_ENTRY_NAME "/dev/${part##*/}")"
+    [ -e "$part/partition" ] || continue
+    label=$(blkid -p -o value -s PART_ENTRY_NAME "/dev/${part##*/}")
+    case $label in binome-*) ;; *) continue;; esac
+    echo "partition $(cat "$part/partition") $label"
+    probeDisk "/dev/${part##*/}" | grep '^disk-use' | grep -qv ' file /etc/drbd' &&
+      echo "used-partition $label"
   done
   echo "group $(timeout 20 pvs --noheadings -o vg_name "$disk")"
 }
@@ -203,9 +209,11 @@ QList<SurveyedVolume> surveyedVolumes(const MachineSurvey &survey)
 NewDisk surveyedNewDisk(const MachineSurvey &survey)
 {
     const MachineSurvey facts = factsOf(survey.decoded("new-disk"));
-    NewDisk found{.disk = surveyedDisk(facts), .partitions = {}, .group = facts.value("group")};
+    NewDisk found{.disk = surveyedDisk(facts), .blankPartitions = {}, .group = facts.value("group")};
     for (const QString &line : facts.values("partition"))
-        found.partitions.insert(line.section(u' ', 1), line.section(u' ', 0, 0).toInt());
+        found.blankPartitions.insert(line.section(u' ', 1), line.section(u' ', 0, 0).toInt());
+    for (const QString &name : facts.values("used-partition"))
+        found.blankPartitions.remove(name);
     return found;
 }
 

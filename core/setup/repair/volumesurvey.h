@@ -34,12 +34,13 @@ private:
     QStringList m_uuids;
 };
 
-// A volume that is UpToDate on both nodes has only its names and states.
+// A volume that is UpToDate on both nodes has only the fields before `isPrimary`.
 struct SurveyedVolume {
     QString target; // for drbdadm: "r0" or "r0/1"
     QString connection; // empty: the resource is down
     QString disk;
     QString peerDisk;
+    bool isOnNewDisk = false;
     bool isPrimary = false;
     bool reportsResync = false; // DRBD 9 does not show it in the connection state
     int minor = 0;
@@ -58,7 +59,6 @@ struct SurveyedVolume {
 
     // Of a detached volume.
     BackingContent content = BackingContent::Data;
-    bool isOnNewDisk = false;
 
     QString resource() const { return target.section(u'/', 0, 0); }
     int number() const { return target.section(u'/', 1).toInt(); }
@@ -71,7 +71,7 @@ struct SurveyedVolume {
 
 struct NewDisk {
     SurveyedDisk disk;
-    QMap<QString, int> partitions; // their numbers by their GPT names
+    QMap<QString, int> blankPartitions; // their numbers by their GPT names
     QString group; // the volume group that it belongs to
 };
 

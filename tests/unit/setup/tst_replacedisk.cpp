@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+#include <algorithm>
+
 using namespace Core;
 using namespace Qt::StringLiterals;
 using SetupSample::n1;
@@ -137,11 +139,16 @@ private slots:
             "connection StandAlone\n" + waitingPeer());
         row("Primary alone", "replace.newer",
             "connection StandAlone\nrole Primary/Unknown\n" + lost, waitingPeer());
-        row("newer old disk", "replace.newer",
-            "connection StandAlone\ngeneration "
-            "1111111111111110:7667B796F3400CF4:0000000000000000:0000000000000000:0\n"
-                + Failed::detached,
-            waitingPeer());
+        const QByteArray newer
+            = "generation 1111111111111110:7667B796F3400CF4:0000000000000000:0000000000000000:0\n"
+            + Failed::detached;
+        row("newer old disk", "replace.newer", "connection StandAlone\n" + newer, waitingPeer());
+        row("newer old disk, connected", "replace.newer", newer);
+        row("older old disk", "", QByteArray(newer).replace("1111111111111110", "7667B796F3400CF5"));
+        row("no room for the metadata", "replace.size", Failed::blankBacking, "metadata 0\n" + good);
+        row("disk of an earlier replacement", "setup.disk.used", lost, good,
+            "partition 1 binome-drbd1\nused-partition binome-drbd1\ndisk-use partition sdc1\n"
+                + Failed::blankDisk);
     }
     void anythingUnprovenBlocks()
     {
@@ -179,8 +186,25 @@ private slots:
         QCOMPARE(remaining("connection SyncTarget\ndisks Inconsistent/UpToDate\n" + Failed::good,
                            "connection SyncSource\ndisks UpToDate/Inconsistent\n" + Failed::good),
                  1);
-        // A disk from an earlier replacement has the same partition names.
-        QCOMPARE(remaining("on-new-disk yes\n" + Failed::detached, Failed::good), 0);
+    }
+
+    void aDiskThatWasJustRebuiltIsNotOfferedForErasing()
+    {
+        SetupState state = Failed::state(Failed::missing, Failed::good,
+                                         "disk-use busy\n" + Failed::blankDisk);
+        const QByteArray rebuilt
+            = "target r2\nconnection Connected\ndisks UpToDate/UpToDate\non-new-disk yes\n";
+        state.surveys[n2].facts["drbd-volume"_L1] << QString::fromLatin1(rebuilt.toBase64());
+        QCOMPARE(StagePlans::blockersOf(replacementPlan(state)), u"replace.attached"_s);
+    }
+
+    void aDiskEnteredForTheHealthyNodeIsNotUsed()
+    {
+        SetupState state = Failed::state(Failed::missing, Failed::good, {});
+        state.spec.nodes[0].settings.given[u"newDisk"_s] = u"/dev/sdb"_s;
+        const ActionPlan plan = replacementPlan(state);
+        QCOMPARE(StagePlans::blockersOf(plan), u"setup.disk.missing"_s);
+        QCOMPARE(std::ranges::count(plan.findings, u"replace.side"_s, &Finding::id), 1);
     }
 
     void doneRequiresUpToDateOnBothNodes()
