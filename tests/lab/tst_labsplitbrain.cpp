@@ -60,6 +60,13 @@ void TstLabSplitBrain::eachResourceIsRepairedFromItsOwnSide()
     QVERIFY(!first->proposed && !second->proposed); // both sides wrote
     QVERIFY(planRepair({r1, node2, {}, {}}, *lab.snapshot()).blocked());
     QCOMPARE(first->sides[1].lost, std::optional(fromKiB(8192)));
+    // The two volumes fit on the data partition, but not on the root file system.
+    QVERIFY(OpenLab::within([&] { return lab.machine(u"node2"_s).fileSystems.value.has_value(); }));
+    const auto savingTo = [&](const QString &folder) {
+        return planRepair({.resource = r1, .victim = node2, .folder = folder}, *lab.snapshot());
+    };
+    QVERIFY(!savingTo(lab.copyFolder()).blocked());
+    QVERIFY(told(savingTo(lab.folder() + u"/nodes/node2/root"_s)).contains("Not enough space"));
     const QJsonArray kept1 = lab.marks(r1, node1);
     const QJsonArray kept2 = lab.marks(r2, node2);
     QVERIFY(!kept1.isEmpty() && lab.marks(r1, node2) != kept1);

@@ -77,6 +77,18 @@ std::vector<std::string> asOnTheNode(const Place &place, std::vector<std::string
     return words;
 }
 
+// The data partition is a real folder below the machine's own, and Binôme knows it by that path.
+int df(const Place &place, const std::vector<std::string> &words)
+{
+    std::vector<std::string> request{"run", place.machine, "df"};
+    std::ranges::copy(asOnTheNode(place, words), std::back_inserter(request));
+    std::optional<Reply> reply = ask(place.folder, request);
+    const std::size_t mountPoint = reply ? reply->out.find("/var/lib/vz\n") : std::string::npos;
+    if (mountPoint != std::string::npos)
+        reply->out.insert(mountPoint, place.folder + "/nodes/" + place.machine);
+    return show(reply, "df");
+}
+
 // Setup puts the machine's root before every path, but a simulated device is not a file.
 std::vector<std::string> withDeviceNames(const Place &place, std::vector<std::string> words)
 {
@@ -110,7 +122,7 @@ int main(int argc, char **argv)
     if (program == "dd")
         return copyVolume(place, words);
     if (program == "df")
-        return call(place, program, asOnTheNode(place, words));
+        return df(place, words);
     if (program == "ipmitool" && std::ranges::count(words, "-H") > 0)
         return routedIpmitool(place, words);
     if (program == "fence_ipmilan")
