@@ -62,6 +62,7 @@ offers shutdown binomectl ha atelier sh
 offers status binomectl power atelier node1 s
 offers identify binomectl power atelier node1 i
 offers --acknowledge binomectl fence atelier node1 --
+offers --quorum-server binomectl setup atelier apply --q
 offers --empty binomectl migrate atelier --
 offers --reason binomectl ha atelier disable 100 --
 offers --confirm binomectl fence atelier node1 --
