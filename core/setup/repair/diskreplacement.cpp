@@ -282,11 +282,11 @@ void ReplacementPlanner::requireNewDisk(qint64 size)
     // The general blocker would suggest erasing the disk.
     for (const SurveyedVolume &volume : surveyedVolumes(m_survey)) {
         if (volume.isOnNewDisk && !volume.isDetached())
-            return m_report.block("replace.attached",
-                                  Message::tr("%1 on %2 holds the working copy of %3. Enter "
-                                              "another disk. It must be blank and have at least %4.",
-                                              {m_result.chosenDisk, m_node, volume.target,
-                                               Bytes{size}}));
+            return m_report.block(
+                "replace.attached",
+                Message::tr("%1 on %2 holds the working copy of %3. Enter "
+                            "another disk. It must be blank and have at least %4.",
+                            {m_result.chosenDisk, m_node, volume.target, Bytes{size}}));
     }
     checkUnusedDisk(m_result.node, m_result.chosenDisk, m_result.newDisk.disk, m_report);
     if (!m_report.isBlocked())

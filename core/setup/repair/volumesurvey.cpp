@@ -209,7 +209,8 @@ QList<SurveyedVolume> surveyedVolumes(const MachineSurvey &survey)
 NewDisk surveyedNewDisk(const MachineSurvey &survey)
 {
     const MachineSurvey facts = factsOf(survey.decoded("new-disk"));
-    NewDisk found{.disk = surveyedDisk(facts), .blankPartitions = {}, .group = facts.value("group")};
+    NewDisk found{
+        .disk = surveyedDisk(facts), .blankPartitions = {}, .group = facts.value("group")};
     for (const QString &line : facts.values("partition"))
         found.blankPartitions.insert(line.section(u' ', 1), line.section(u' ', 0, 0).toInt());
     for (const QString &name : facts.values("used-partition"))
