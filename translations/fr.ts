@@ -16843,6 +16843,18 @@
         <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo quorum-alone), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, refresh-packages downloads the package lists, update-both upgrades each node in turn (NODE first) or resumes an update, and abandon-update forgets an unfinished one.</source>
         <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster, refresh-packages télécharge les listes de paquets, update-both met à jour les nœuds l’un après l’autre (NODE en premier) ou reprend une mise à jour, et abandon-update abandonne une mise à jour inachevée.</translation>
     </message>
+    <message>
+        <source>The old disk of %1 has writes to %2 that %3 never received. Recover the data you need, then remove that disk.</source>
+        <translation>L’ancien disque de %1 contient des écritures sur %2 que %3 n’a jamais reçues. Récupérez les données utiles, puis retirez ce disque.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 holds the working copy of %3. Enter another disk. It must be blank and have at least %4.</source>
+        <translation>%1 sur %2 contient la copie en service de %3. Indiquez un autre disque, vierge et d’au moins %4.</translation>
+    </message>
+    <message>
+        <source>No disk has failed on %1, so its disk %2 will not be changed.</source>
+        <translation>%1 n’a aucun disque défaillant&#xa0;: son disque %2 ne sera pas modifié.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
