@@ -10,11 +10,38 @@ namespace
 {
 constexpr QByteArrayView mark("binome-process ");
 constexpr qsizetype mostNoise = 16 * 1024;
+
+// The characters that sh, csh and fish all take literally between single quotes.
+bool isLiteralInEveryShell(char c)
+{
+    return c >= ' ' && c <= '~' && c != '\'' && c != '\\' && c != '!';
+}
+
+// sshd passes a command to the user's login shell, which may not be a POSIX shell. The line
+// therefore travels in printf's octal notation, and sh decodes and runs it. It is cut into several
+// words, because BSD csh limits their length.
+QByteArray forAnyLoginShell(const QByteArray &posixLine)
+{
+    constexpr qsizetype wordLength = 900;
+    QByteArray line = R"sh(exec sh -c 'eval "$(printf %b "$@")"' sh ')sh";
+    qsizetype wordStart = line.size();
+    for (const char c : posixLine) {
+        if (line.size() - wordStart >= wordLength) {
+            line += "' '";
+            wordStart = line.size();
+        }
+        if (isLiteralInEveryShell(c))
+            line += c;
+        else
+            line += "\\0" + QByteArray::number(uchar(c), 8).rightJustified(3, '0');
+    }
+    return line + '\'';
+}
 } // namespace
 
 QByteArray announcedLine(const Command &command)
 {
-    return "echo " + mark.toByteArray() + "$$; exec " + shellLine(command);
+    return forAnyLoginShell("echo " + mark.toByteArray() + "$$; exec " + shellLine(command));
 }
 
 QByteArray killLine(qint64 pid, bool sudo)
@@ -23,8 +50,8 @@ QByteArray killLine(qint64 pid, bool sudo)
                                           "for i in 0 1 2 3 4 5 6 7 8 9; do\n"
                                           " kill -0 -$1 || kill -0 $1 || exit 0\n"
                                           " sleep 0.2\ndone 2>/dev/null\nexit 1");
-    return "exec " + shellLine(scriptCommand(script, {QString::number(pid)}, sudo))
-        + " 2>/dev/null";
+    const Command command = scriptCommand(script, {QString::number(pid)}, sudo);
+    return forAnyLoginShell("exec " + shellLine(command) + " 2>/dev/null");
 }
 
 QByteArray RemoteProcess::taken(const QByteArray &bytes)

@@ -10,6 +10,7 @@
 // without a terminal live on, keeps its session's place until it ends, and passes a "signal"
 // request on only since OpenSSH 7.9 and never for root ("session signalling requires privilege
 // separation"). So the login shell says its process number first, then becomes the command.
+// Both lines work in any login shell, including tcsh and fish.
 namespace Core
 {
 // The command as sshd's shell is to run it: the process number on the first line of stdout.

@@ -19,14 +19,27 @@ private slots:
     void outputBehindTheAnnouncementPassesAtOnce();
     void numberThatIsNoneIsNotTaken();
     void muchOutputWithoutAnnouncementPasses();
+    void shellBecomesTheCommand_data() { loginShells(); }
     void shellBecomesTheCommand();
+    void everyLoginShellPassesTheSameBytes_data() { loginShells(); }
+    void everyLoginShellPassesTheSameBytes();
+    void everyLoginShellEndsAProcess_data() { loginShells(); }
+    void everyLoginShellEndsAProcess();
     void whatRunsBySudoIsEndedBySudo();
     void theEndIsLookedAt();
 
 private:
+    static void loginShells();
     // Runs the line that ends the process with folder in front of PATH; its exit status.
     static int ended(qint64 pid, bool sudo, const QString &folder = {});
 };
+
+void TstRemoteProcess::loginShells()
+{
+    QTest::addColumn<QString>("loginShell");
+    for (const char *name : {"dash", "bash", "zsh", "tcsh", "fish"})
+        QTest::newRow(name) << QString::fromLatin1(name);
+}
 
 int TstRemoteProcess::ended(qint64 pid, bool sudo, const QString &folder)
 {
@@ -100,14 +113,52 @@ void TstRemoteProcess::muchOutputWithoutAnnouncementPasses()
 void TstRemoteProcess::shellBecomesTheCommand()
 {
     const Command command{QStringLiteral("sh"), {QStringLiteral("-c"), QStringLiteral("echo $$")}};
+    QFETCH(const QString, loginShell);
     QProcess shell;
-    shell.start(QStringLiteral("sh"),
-                {QStringLiteral("-c"), QString::fromUtf8(announcedLine(command))});
+    shell.start(loginShell, {QStringLiteral("-c"), QString::fromUtf8(announcedLine(command))});
+    QVERIFY(shell.waitForStarted());
+    const qint64 started = shell.processId();
     QVERIFY(shell.waitForFinished());
     RemoteProcess process;
     const QByteArray own = process.taken(shell.readAllStandardOutput());
     QVERIFY(process.pid());
     QCOMPARE(own.trimmed(), QByteArray::number(*process.pid()));
+    QCOMPARE(*process.pid(), started);
+}
+
+void TstRemoteProcess::everyLoginShellPassesTheSameBytes()
+{
+    QFETCH(const QString, loginShell);
+    QString ascii;
+    for (char16_t c = 1; c < 128; ++c)
+        ascii += QChar(c);
+    const QStringList words{ascii.repeated(200), QString(),
+                            QStringLiteral("\\\\ \\' \\c \\0101 %s !! !$ $(id) `id` ~ {a,b}"),
+                            QStringLiteral("Bin\u00f4me \u2603"), QStringLiteral("last\n\n")};
+    const Command command
+        = scriptCommand(QStringLiteral("printf '%s|' \"$@\"\ncat\nexit 7"), words);
+    QProcess shell;
+    shell.start(loginShell, {QStringLiteral("-c"), QString::fromUtf8(announcedLine(command))});
+    shell.write("input");
+    shell.closeWriteChannel();
+    QVERIFY(shell.waitForFinished());
+    QCOMPARE(RemoteProcess().taken(shell.readAllStandardOutput()),
+             words.join(u'|').toUtf8() + "|input");
+    QCOMPARE(shell.exitCode(), 7);
+}
+
+void TstRemoteProcess::everyLoginShellEndsAProcess()
+{
+    QFETCH(const QString, loginShell);
+    QProcess sleeping;
+    sleeping.start(QStringLiteral("sleep"), {QStringLiteral("60")});
+    QVERIFY(sleeping.waitForStarted());
+    QProcess shell;
+    shell.start(loginShell,
+                {QStringLiteral("-c"), QString::fromUtf8(killLine(sleeping.processId(), false))});
+    QVERIFY(sleeping.waitForFinished());
+    QVERIFY(shell.waitForFinished());
+    QCOMPARE(shell.exitCode(), 0);
 }
 
 // kill(2) wants the sender's user to be the target's, or root.
