@@ -17,10 +17,10 @@ QByteArray redacted(const QByteArray &text)
 {
     // Latin-1 in and out keeps every byte, whatever the encoding of the tool was.
     // Quotation marks stay: what was an attribute of XML is to be one behind it, too. One that is
-    // not closed covers the rest of its line.
+    // not closed covers the rest of its line. sudo's "a password is required" holds no secret.
     static const QRegularExpression secrets(
         QStringLiteral(
-            R"((passw(?:or)?d\w*|shared-secret|secret|snmp_priv_passwd|community)(\s*[=:]\s*|\s+)(["']?)((?<=")[^"]*(?=")|(?<=')[^']*(?=')|(?<=["'])[^\n]*|[^\s"'<>]+))"),
+            R"((passw(?:or)?d\w*|shared-secret|secret|snmp_priv_passwd|community)(?! is required\b)(\s*[=:]\s*|\s+)(["']?)((?<=")[^"]*(?=")|(?<=')[^']*(?=')|(?<=["'])[^\n]*|[^\s"'<>]+))"),
         QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression ipmitool(
         QStringLiteral(R"((ipmitool\b[^\n]*?\s-P\s*)('[^']*'|"[^"]*"|\S+))"));

@@ -125,8 +125,7 @@ void TstMachineProbes::sudoThatWantsAPasswordIsSaid()
     asked.connectTo();
     QVERIFY(asked.within(20'000, [&] { return asked.trouble.has_value(); }));
     QCOMPARE(asked.trouble->kind, ErrorKind::CommandFailed);
-    // Redaction takes the word behind "password", whatever it is.
-    QVERIFY2(asked.trouble->detail.contains(u"sudo: a password"_s),
+    QVERIFY2(asked.trouble->detail.contains(u"sudo: a password is required"_s),
              qPrintable(asked.trouble->detail));
     QVERIFY(asked.results.isEmpty());
 }
