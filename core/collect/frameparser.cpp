@@ -55,7 +55,11 @@ Expected<bool> FrameParser::skipNoise(QList<Frame> &frames)
         return false;
     }
     Frame hello{FrameKind::Hello};
-    hello.usable = m_buffer.mid(at + mark.size(), end - at - mark.size()).startsWith("ok");
+    const QByteArray word = m_buffer.mid(at + mark.size(), end - at - mark.size());
+    if (word.startsWith("ok"))
+        hello.reader = ReaderKind::Perl;
+    else if (word.startsWith("shell"))
+        hello.reader = ReaderKind::Shell;
     frames << hello;
     m_buffer.remove(0, end + 1);
     m_greeted = true;

@@ -12,6 +12,8 @@
 namespace Core
 {
 enum class FrameKind : quint8 { Hello, Echo, Moved, Answer, Same, TooMuch };
+// What runs the probes on the machine. None: it has neither Perl nor a `timeout` command.
+enum class ReaderKind : quint8 { None, Shell, Perl };
 
 struct Frame {
     FrameKind kind = FrameKind::Answer;
@@ -20,7 +22,7 @@ struct Frame {
     std::chrono::milliseconds duration{0}; // on the machine, in steps of 10 ms
     QByteArray output;
     QByteArray errors;
-    bool usable = true; // Hello: the machine has a `timeout` command
+    ReaderKind reader = ReaderKind::None; // of a hello
 };
 
 // Bytes of a channel to frames (see ChannelScript). What stands before the hello is a banner or a

@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/machineprobes.h"
 
+#include "core/model/readerfindings.h"
+
+#include <cmath>
+
 namespace Core
 {
 using namespace std::chrono_literals;
@@ -33,6 +37,18 @@ std::chrono::microseconds smoothed(std::optional<std::chrono::microseconds> befo
                                    std::chrono::microseconds now)
 {
     return before ? *before + (now - *before) / 8 : now;
+}
+
+// The shell loop caches nothing, and starts several processes for each probe.
+int slowdownWithoutPerl(const QList<Probe> &probes)
+{
+    constexpr double processesPerProbe = 10;
+    constexpr double allowedProcessesPerSecond = 4;
+    double probesPerSecond = 0;
+    for (const Probe &probe : probes)
+        probesPerSecond += 1 / std::chrono::duration<double>(probe.period).count();
+    const double excess = probesPerSecond * processesPerProbe / allowedProcessesPerSecond;
+    return std::max(1, int(std::ceil(excess)));
 }
 
 // One after another, what may take long is asked last, so that it holds up nothing; side by side,
@@ -103,6 +119,7 @@ void MachineProbes::end()
     m_schedules.clear();
     m_slow = m_apart = {};
     m_unsure = false;
+    m_slowdown = 1;
     m_answered.clear();
     m_facts.reset();
     m_there.clear();
@@ -136,6 +153,12 @@ void MachineProbes::takeFacts(const MachineFacts &facts)
         m_there << provider.get();
         ids << provider->id;
     }
+    const bool lacksPerl = std::ranges::any_of(
+        m_schedules, [](const auto &schedule) { return schedule->reader() == ReaderKind::Shell; });
+    if (lacksPerl)
+        ids << shellReaderId.toString();
+    m_slowdown = lacksPerl ? slowdownWithoutPerl(probes()) : 1;
+    adjustPace();
     emit found(ids);
     if (!changed)
         return;
@@ -162,6 +185,14 @@ void MachineProbes::addSchedule(ProbeChannel channel, const QList<Probe> &probes
     });
     schedule->askReally(m_really);
     m_schedules.push_back(std::move(schedule));
+    adjustPace();
+}
+
+// An action waits for its effect, so it gets the normal periods.
+void MachineProbes::adjustPace()
+{
+    for (const auto &schedule : m_schedules)
+        schedule->slowDown(m_really ? 1 : m_slowdown);
 }
 
 QList<Probe> MachineProbes::ownProbes() const
@@ -305,6 +336,7 @@ void MachineProbes::askReally(bool always)
     m_really = always;
     for (const auto &schedule : m_schedules)
         schedule->askReally(always);
+    adjustPace();
 }
 
 void MachineProbes::ping()

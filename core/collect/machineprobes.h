@@ -59,6 +59,7 @@ private:
     bool isWanted(const ProbeId &probe) const; // as far as we know what is there
     template <typename F> bool ofAllAsked(F holds) const;
     void barOthers();
+    void adjustPace();
 
     const MachineProbesSetup m_setup;
     const Clock &m_clock;
@@ -71,6 +72,7 @@ private:
     std::vector<std::unique_ptr<ProbeSchedule>> m_schedules;
     QSet<ProbeId> m_answered; // over this connection
     QSet<ProbeId> m_openers; // of block devices
+    int m_slowdown = 1; // of the periods, on a machine without Perl
     bool m_spared = false;
     bool m_really = false;
     bool m_unsure = false; // which of several questions hangs

@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QString>
+
 namespace Core
 {
-// The Perl program of a channel: see ChannelScript.
-// Arguments: NONCE MARKER HOLDS, then for each question SECONDS CAP ID FILE
-// SCRIPT STANDS TRACES UNDERWAY WHOLE, where TRACES has a name a line.
-const char *nodeReader();
+// The Perl program of a probe channel, made of resources/node/traces.pl and reader.pl. All callers
+// share one copy.
+const QString &nodeReader();
 } // namespace Core

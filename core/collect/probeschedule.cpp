@@ -199,6 +199,14 @@ void ProbeSchedule::giveUpAnew()
         reportLate(index);
 }
 
+void ProbeSchedule::slowDown(int factor)
+{
+    if (factor >= std::exchange(m_slowdown, factor))
+        return;
+    for (int i = 0; i < m_due.size(); ++i)
+        m_due[i] = std::min(m_due.at(i), m_clock.elapsed() + factor * m_setup.probes.at(i).period);
+}
+
 void ProbeSchedule::ping()
 {
     m_stream->ping();
@@ -226,6 +234,9 @@ void ProbeSchedule::tick()
     const bool mayAsk = m_hurried || !m_unsent.isEmpty() || m_clock.elapsed() >= m_restUntil;
     if (m_stream->idle() && mayAsk)
         askDue();
+    m_stream->pingIfSilent();
+    for (const auto &stream : m_beside)
+        stream->pingIfSilent();
 }
 
 // One question at a time, to whichever channel is free: who waits longest is not known before.
@@ -322,7 +333,7 @@ void ProbeSchedule::ask(ProbeStream &stream, const QList<int> &indexes)
     const bool really
         = m_really || (m_unsent + m_following).intersects({indexes.cbegin(), indexes.cend()});
     for (const int i : indexes) {
-        m_due[i] = nextDue(m_due.at(i), now, m_setup.probes.at(i).period);
+        m_due[i] = nextDue(m_due.at(i), now, m_slowdown * m_setup.probes.at(i).period);
         m_unasked.remove(i);
         m_unsent.remove(i);
         m_following.remove(i);
@@ -352,7 +363,7 @@ void ProbeSchedule::take(int index, const ProbeResult &result, bool same)
         m_restUntil = now;
         for (std::chrono::milliseconds &due : m_due)
             due = std::min(due, now);
-        m_due[index] = now + std::max(probe.period, 6 * probe.timeout);
+        m_due[index] = now + std::max(m_slowdown * probe.period, 6 * probe.timeout);
     }
     emit answered(probe, result, same);
     // Not from inside the stream's own signal, which may have more to tell. What became due

@@ -40,6 +40,8 @@ public:
     void askAnew();
     bool renewing() const { return !m_anew.isEmpty(); }
     void askReally(bool always) { m_really = always; } // whatever the traces of a question say
+    ReaderKind reader() const { return m_stream->reader(); }
+    void slowDown(int factor); // multiplies the periods; 1 restores them
     void ping();
     void tick();
 
@@ -87,6 +89,7 @@ private:
     std::chrono::milliseconds m_askedAt{0};
     std::chrono::milliseconds m_restUntil{0};
     std::chrono::milliseconds m_unrested{0}; // of the rest before the last line
+    int m_slowdown = 1;
     bool m_hurried = false; // the next line does not wait for the rest
     bool m_really = false;
     bool m_gone = false; // it cannot be asked any more

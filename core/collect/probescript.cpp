@@ -33,6 +33,9 @@ else T=; fi
 //
 // Durations from /proc/uptime, read by the shell itself: `date` would be a process, and busybox'
 // knows no fractions. "1${b#*.}": 08 would be taken for an octal number.
+//
+// `read -t` gives the loop the reader's console timeout. dash lacks it, but the distributions that
+// use dash always have Perl.
 constexpr auto byShell = R"(run() {
  { e=$( { BINOME=$m$p $T $t sh -c "$c" "$m$p" </dev/null 2>&1 >&5 5>&-; printf '\n%s' $?; } | tail -c 4096)
   s=${e##*"$n"}; e=${e%"$n"*}; [ "$s" = 0 ] && e=
@@ -55,8 +58,9 @@ ask() {
  o=${o%"$n$N "*}
  printf '%s\n%s\n' "$i $s $d $((${#o}-e)) $e" "$o"
 }
-h=none; [ -n "$T" ] && h=ok; printf '%s 1 %s\n' $N $h
-while read -r q; do
+h=none; [ -n "$T" ] && h=shell; printf '%s 1 %s\n' $N $h
+w=; echo | read -t 9 -r q && w='-t 45'
+while read $w -r q; do
  case $q in !*) echo !; q=${q#!};; esac
  q=${q# }; q=${q#+}
  for i in $q; do ask "$@"; case $s in 124|137|143) break;; esac; done
@@ -93,15 +97,20 @@ bool mayHold(ProbeChannel kind)
     return kind != ProbeChannel::Heavy;
 }
 
-QByteArray scriptText(const ChannelScript &channel)
+// The reader is an argument, because quoting it inside the script would make it much longer.
+Command channelCommand(const ChannelScript &channel, bool sudo)
 {
-    QByteArray text
-        = QByteArray(prologue) + "N=" + channel.nonce + " m=" + channel.marker + "\nset --";
+    QByteArray script
+        = QByteArray(prologue) + "N=" + channel.nonce + " m=" + channel.marker + " P=$1\nset --";
     for (const Probe &probe : channel.probes)
-        text += wordsOf(probe);
-    return text + "\nif perl -e 1 2>/dev/null; then exec perl -e "
-        + quoted(QString::fromLatin1(nodeReader())) + " $N $m "
-        + (mayHold(channel.kind) ? '1' : '0') + " \"$@\"; fi\n" + findTimeout + byShell;
+        script += wordsOf(probe);
+    script
+        += "\nif perl -e 'use strict; use warnings' 2>/dev/null; then exec perl -e \"$P\" $N $m ";
+    script += mayHold(channel.kind) ? '1' : '0';
+    script += QByteArray(" \"$@\"; fi\n") + findTimeout + byShell;
+    Command command = shellCommand(script, sudo);
+    command.arguments << QStringLiteral("sh") << nodeReader();
+    return command;
 }
 
 Command shellCommand(const QByteArray &script, bool sudo)

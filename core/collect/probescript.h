@@ -9,7 +9,7 @@
 namespace Core
 {
 // One long-lived channel. Protocol, all in ASCII lines:
-//   machine: NONCE 1 ok|none            once; `none`: neither Perl nor a usable `timeout` there
+//   machine: NONCE 1 ok|shell|none      once; `shell`: no Perl; `none`: no usable `timeout` either
 //   console: INDEX INDEX ...            a line of due probes; "!" among them asks for an echo
 //   machine: !                          the echo, at once
 //   machine: INDEX STATUS CENTISECONDS OUT ERR, OUT + ERR bytes, newline
@@ -20,14 +20,15 @@ namespace Core
 // A probe ended by its time-out (status 124, 137 or 143) ends its line: what stands behind it is
 // asked again, and what hung is not followed by a second run nobody waits for. But for
 // "~" the machine does nothing unasked. End of input ends the script and what it runs; without
-// Perl, "!" and the end are seen when the running probe has ended.
+// Perl, "!" and the end are seen when the running probe has ended. 45 seconds without input count
+// as its end.
 struct ChannelScript {
     QList<Probe> probes; // INDEX is the place here
     QByteArray nonce; // random letters and digits
     QByteArray marker; // BINOME in each probe's environment, followed by its id: see livingScript()
     ProbeChannel kind = ProbeChannel::Fast;
 };
-QByteArray scriptText(const ChannelScript &channel);
+Command channelCommand(const ChannelScript &channel, bool sudo);
 // Often asked, and quickly answered. While one hangs there, those before it in the line may seem
 // to, until livingScript() tells.
 bool mayHold(ProbeChannel kind);

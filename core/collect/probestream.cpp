@@ -10,6 +10,8 @@ using namespace std::chrono_literals;
 
 namespace
 {
+constexpr auto longestSilence = 15s; // a third of the reader's $CONSOLE_TIMEOUT
+
 QList<qint64> capsOf(const QList<Probe> &probes)
 {
     QList<qint64> caps;
@@ -42,8 +44,9 @@ ProbeStream::ProbeStream(ProbeStreamSetup setup, Transport &transport, const Clo
     const QByteArray nonce = randomNonce();
     m_parser = FrameParser(nonce, capsOf(m_setup.probes));
     m_waitingSince = m_clock.elapsed();
-    Command command = shellCommand(
-        scriptText({m_setup.probes, nonce, m_setup.marker, m_setup.channel}), m_setup.sudo);
+    m_lastWrite = m_waitingSince;
+    Command command
+        = channelCommand({m_setup.probes, nonce, m_setup.marker, m_setup.channel}, m_setup.sudo);
     command.claim = m_setup.claim;
     m_stream = transport.start(command);
     connect(m_stream.get(), &Stream::data, this, &ProbeStream::take);
@@ -69,6 +72,7 @@ void ProbeStream::ask(const QList<int> &indexes, bool withEcho, bool really)
     m_done.clear();
     m_waitingSince = m_clock.elapsed();
     m_overdueTold = false;
+    m_lastWrite = m_waitingSince;
     m_stream->write(line + '\n');
 }
 
@@ -78,7 +82,14 @@ void ProbeStream::ping()
     if (!greeted() || m_finishing || m_ended || m_pings.size() >= 2)
         return;
     m_pings << std::chrono::steady_clock::now();
+    m_lastWrite = m_clock.elapsed();
     m_stream->write("!\n");
+}
+
+void ProbeStream::pingIfSilent()
+{
+    if (m_clock.elapsed() - m_lastWrite >= longestSilence)
+        ping();
 }
 
 void ProbeStream::finish()
@@ -146,7 +157,8 @@ void ProbeStream::takeFrame(const Frame &frame)
     switch (frame.kind) {
     case FrameKind::Hello:
         m_overdueTold = false;
-        if (frame.usable)
+        m_reader = frame.reader;
+        if (m_reader != ReaderKind::None)
             emit started();
         else
             fail({ErrorKind::CommandFailed,

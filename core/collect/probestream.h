@@ -34,6 +34,7 @@ public:
                 QObject *parent = nullptr);
 
     bool greeted() const { return m_parser.greeted(); }
+    ReaderKind reader() const { return m_reader; } // None until greeted
     bool idle() const { return greeted() && m_asked.isEmpty() && !m_finishing && !m_ended; }
     bool ended() const { return m_ended; } // then nothing of it is alive on the machine
     // What may run on the machine as far as we know: the first that has not been answered and,
@@ -46,6 +47,7 @@ public:
     // Only when idle(). `really`: whatever the traces of a question say.
     void ask(const QList<int> &indexes, bool withEcho, bool really = false);
     void ping(); // an echo; answered at once when idle, and always on a Heavy channel
+    void pingIfSilent(); // the reader exits if the console sends nothing for a long time
     void finish(); // end of input
     // What runs when an answer is later than its time-out + 1 s, told once; empty: the hello is
     // late (10 s).
@@ -79,6 +81,8 @@ private:
     QSet<int> m_done; // of those: no longer alive
     QMap<int, ProbeResult> m_last; // what `same` refers to
     std::chrono::milliseconds m_waitingSince{0};
+    std::chrono::milliseconds m_lastWrite{0};
+    ReaderKind m_reader = ReaderKind::None;
     QList<std::chrono::steady_clock::time_point> m_pings; // echoes on their way, oldest first
     bool m_overdueTold = false;
     bool m_finishing = false;

@@ -8,6 +8,7 @@
 #include "core/model/drbdpolicy.h"
 #include "core/model/firstof.h"
 #include "core/model/nextfailure.h"
+#include "core/model/readerfindings.h"
 #include "core/model/repairnotices.h"
 #include "core/model/resourceterms.h"
 #include "core/model/verdicts.h"
@@ -320,7 +321,8 @@ Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)
         && health.nextFailure.state != VerdictState::Unknown)
         addFinding(health.findings, QStringLiteral("health.nextFailure"), health.nextFailure);
     addConfigurationFinding(health.findings, snapshot);
-    health.findings << drbdFindings(snapshot) << kindOf(snapshot).findings(snapshot) << paths;
+    health.findings << drbdFindings(snapshot) << kindOf(snapshot).findings(snapshot) << paths
+                    << readerFindings(snapshot);
     std::ranges::stable_sort(health.findings, std::ranges::greater(), &Finding::severity);
     return health;
 }

@@ -54,11 +54,12 @@ void TstToldTraces::aLinkThatChangesIsTold()
 {
     QList<Probe> probes{probe("net", "echo"), probe("change", "exec ip link set lo up")};
     probes[0].traces = {{u"/sys/class/net"_s}, 0s, {}};
-    const QByteArray script = scriptText({probes, "nonce", "binome:t:", ProbeChannel::Slow});
+    const Command reader
+        = channelCommand({probes, "nonce", "binome:t:", ProbeChannel::Slow}, false);
     QProcess machine;
     machine.start(u"unshare"_s,
-                  {u"--user"_s, u"--map-root-user"_s, u"--net"_s, u"sh"_s, u"-c"_s,
-                   QString::fromUtf8(script)});
+                  QStringList{u"--user"_s, u"--map-root-user"_s, u"--net"_s, reader.program}
+                      + reader.arguments);
     QByteArray said;
     const auto says = [&](const char *words) {
         said += machine.readAllStandardOutput();
