@@ -73,7 +73,7 @@ fetch_packages()
     agents=$(apt-cache pkgnames fence-agents | grep -xE 'fence-agents(-base|-common|-ipmilan)?')
     # shellcheck disable=SC2086
     apt install --yes --download-only --no-install-recommends corosync-qdevice corosync-qnetd pacemaker \
-        pacemaker-cli-utils python3-pexpect python3-pycurl && (cd /var/cache/apt/archives && apt download $agents)
+        pacemaker-cli-utils python3-pexpect python3-pycurl sudo && (cd /var/cache/apt/archives && apt download $agents)
 }
 
 # To be laid over this computer's own files, for the machines to see. Nothing is installed, no service

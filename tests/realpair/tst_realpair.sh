@@ -15,6 +15,8 @@ fi
 source "${0%/*}/desk.sh"
 # shellcheck source=predicted.sh
 source "${0%/*}/predicted.sh"
+# shellcheck source=logins.sh
+source "${0%/*}/logins.sh"
 corosync_says() { wait_for "$patience" like "$1" on n2 corosync-quorumtool -s; }
 
 behaviour "the cluster starts"
@@ -37,6 +39,20 @@ member=$'good [^\n]*quorate, 3 of 3 votes +connected'
 whole="Service +good +1 of 1 .*Failover +good +Ready.*n1 +$member.*n2 +$member.*qs +good +connected"
 corosync_says 'Total votes: *3'
 binomectl_says "$whole"
+
+behaviour "a login with sudo works under tcsh, fish and zsh"
+prepare_logins
+use_login binome sudo
+binomectl_says "$whole"
+empty_and_use
+
+behaviour "the read-only login sees the whole cluster, and can change nothing"
+check_monitoring_login
+
+if [ "${BINOME_REALPAIR:-}" = all ]; then
+    behaviour "the readers stay while the console is there, and exit when it is lost"
+    check_lost_console
+fi
 
 behaviour "a node loses its power, as foretold"
 hold node-power n1 power_off n1
