@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/access/serialconsole.h"
 
+#include "core/access/loginshell.h"
 #include "core/access/sshclient.h"
 #include "core/base/command.h"
 #include "core/clusterconf/fenceagents.h"
@@ -103,7 +104,7 @@ Expected<QString> serialConsoleLine(const FenceDevice &bmc, const SerialHints &h
         + "[ $s = 0 ] || { " + printed(hints.failed) + "; "
         + printed(QString::fromUtf8(ipmitool(bmc, QStringLiteral("deactivate")))) + "; "
         + printed(hints.wait) + "; read -r key; }; exit $s";
-    return QString::fromUtf8(
-        shellLine({QStringLiteral("sh"), {QStringLiteral("-c"), QString::fromUtf8(script)}}));
+    return loginShellLine(
+        {QStringLiteral("sh"), {QStringLiteral("-c"), QString::fromUtf8(script)}});
 }
 } // namespace Core

@@ -147,7 +147,7 @@ void TstSerialConsole::everyShellGivesTheSameWords_data()
 {
     QTest::addColumn<QString>("shell");
     QTest::addColumn<QString>("user");
-    for (const QString &shell : {u"dash"_s, u"bash"_s, u"busybox sh"_s}) {
+    for (const QString &shell : {u"dash"_s, u"bash"_s, u"busybox sh"_s, u"tcsh"_s, u"fish"_s}) {
         for (const QString &user : {u"fencer"_s, u"it's me"_s, u"a;reboot"_s, u"$(reboot)`id`"_s,
                                     u"-f /etc/passwd"_s, u"\"q\" \\ %s | & > x"_s, u"ö*?[a]~!"_s})
             QTest::addRow("%s %s", qPrintable(shell), qPrintable(user)) << shell << user;

@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/command.h"
+
+namespace Core
+{
+// Like shellLine(), but tcsh and fish read the line too. No word may contain a line break.
+QString loginShellLine(const Command &command);
+} // namespace Core
