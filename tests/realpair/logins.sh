@@ -80,9 +80,15 @@ check_monitoring_login()
     is_refused 'onnect|ermission' '/usr/sbin/cibadmin --query'
     is_refused 'nitialize|ermission' '/usr/sbin/corosync-cfgtool -R'
     is_refused 'ermission denied' 'cat /var/lib/pacemaker/cib/cib.xml'
+    is_refused 'ermission denied' 'touch ~/file'
+    is_refused 'ermission denied' 'echo >>~/.ssh/authorized_keys'
+    # Everybody may write to folders with the sticky bit.
+    like '^$' as_monitor 'find /etc /run /usr/local /var/lib /var/log -type d -perm -1002 -prune \
+        -o \( -type f -o -type d \) -writable -print 2>/dev/null; true'
     like 'throw-away' on n1 cibadmin --query
     like 'fence_ipmilan' as_monitor 'cibadmin --query'
     fails like 'throw-away' as_monitor 'cibadmin --query'
+    like 'op-digest="\*\*\*"' as_monitor 'cibadmin --query'
     use_root
 }
 

@@ -6,12 +6,12 @@ binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster
         tst_fencepath tst_freshpicture tst_guestorder tst_hungprobes tst_lostlease tst_machineprobes tst_migrationlog tst_networktimer tst_nodelog
         tst_probescripts tst_probestream tst_probetraces tst_pve3fencehandler tst_pvesetupscripts
         tst_pvehistoryscripts
-        tst_reader tst_recording tst_remoteprocess tst_setupfiles tst_splitbrainscripts
+        tst_reader tst_readonlylogin tst_recording tst_remoteprocess tst_setupfiles tst_splitbrainscripts
         tst_stepsbeside tst_stopwatching tst_toldtraces tst_unseeneffect tst_unuseddisk tst_waysin)
 add_dependencies(unit_tests binomectl)
 if(NOT WIN32) # they wait for shells, as long as a minute
     set_tests_properties(unit.tst_actionlock unit.tst_collector unit.tst_freshpicture unit.tst_guestorder
         unit.tst_hungprobes unit.tst_machineprobes unit.tst_migrationlog unit.tst_networktimer unit.tst_probestream
-        unit.tst_probetraces unit.tst_remoteprocess unit.tst_toldtraces unit.tst_unseeneffect
+        unit.tst_probetraces unit.tst_reader unit.tst_remoteprocess unit.tst_toldtraces unit.tst_unseeneffect
         PROPERTIES PROCESSORS 1 COST 60)
 endif()

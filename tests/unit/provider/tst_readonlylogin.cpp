@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/place.h"
+#include "tests/testmain.h"
+#include "tests/unit/machineroot.h"
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+QByteArray contentsAt(const QString &path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+// A machine with binome-query and the links that docs/security.md lists. Its tools and sudo are
+// stubs, which log the calls that arrive and the calls that are refused.
+class RestrictedMachine
+{
+public:
+    RestrictedMachine()
+    {
+        const QByteArray bin = quoted(box.root() + u"/bin"_s);
+        QByteArray program = contentsAt(source(u"resources/node/binome-query"_s));
+        program.replace("PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+                        "PATH=" + bin + "/real:/usr/bin:/bin");
+        program.replace("sudo -n /usr/local/lib/binome", bin + "/sudo " + bin);
+        box.command(u"binome-query"_s, program);
+        box.command(u"sudo"_s,
+                    "SUDO_USER=monitor \"$@\"; s=$?\n[ $s != 126 ] || echo \"$*\" >>"
+                        + quoted(box.root() + u"/refused"_s) + "\nexit $s");
+        const QString manual = QString::fromUtf8(contentsAt(source(u"docs/security.md"_s)));
+        QString list = manual.section(u"for tool in "_s, 1).section(u';', 0, 0);
+        tools = list.remove(u'\\').simplified().split(u' ');
+        for (const QString &tool : std::as_const(tools)) {
+            setOutput(tool, "r0");
+            QFile::link(u"binome-query"_s, box.root() + u"/bin/"_s + tool);
+        }
+    }
+
+    void setOutput(const QString &tool, const QByteArray &output) const
+    {
+        box.command(u"real/"_s + tool,
+                    "echo \"${0##*/} $*$CIB_shadow\" >>" + quoted(box.root() + u"/calls"_s)
+                        + "\necho " + quoted(QString::fromUtf8(output)));
+    }
+
+    Run sudo(const QString &program, const QStringList &arguments) const
+    {
+        QProcess process;
+        process.start(u"env"_s,
+                      QStringList{u"CIB_file=copy"_s, u"CIB_shadow=other"_s,
+                                  box.root() + u"/bin/sudo"_s, box.root() + u"/bin/"_s + program}
+                          + arguments);
+        if (!process.waitForFinished())
+            return {};
+        return {process.exitCode(), process.readAllStandardOutput(),
+                process.readAllStandardError()};
+    }
+
+    QByteArray calls() const { return contentsAt(box.root() + u"/calls"_s); }
+    QByteArray refusals() const { return contentsAt(box.root() + u"/refused"_s); }
+
+    Box box;
+    QStringList tools;
+};
+} // namespace
+
+class TstReadOnlyLogin : public QObject
+{
+    Q_OBJECT
+private slots:
+    void noProbeIsRefused()
+    {
+        const RestrictedMachine node;
+        node.box.write(u"/proc/drbd"_s, "version: 9.2.0 (api:2)\n");
+        node.box.command(u"crm_simulate"_s, "exit 0");
+        node.box.command(u"ipmitool"_s, "exit 0");
+        node.setOutput(u"cibadmin"_s, "<node id=\"2\" uname=\"peer\"/>");
+        QStringList ids{u"qnetd"_s};
+        for (const char *name : {"drbd8", "drbd9", "lvm", "iscsi", "corosync", "pacemaker"}) {
+            QVERIFY2(provider(name), name);
+            for (const Probe &probe : provider(name)->probes({machine, MachineKind::Node, {}}))
+                ids << probe.id.text();
+        }
+        for (const QString &id : std::as_const(ids))
+            node.box.run(id, u"dash"_s);
+        QCOMPARE(node.refusals(), QByteArray());
+        for (const char *call : {"crm_mon --output", "stonith_admin --list peer", "lvs --no",
+                                 "corosync-quorumtool -s", "drbdadm get-gi r0", "drbdsetup status"})
+            QVERIFY2(node.calls().contains(call), call);
+    }
+
+    void anythingElseIsRefused_data()
+    {
+        QTest::addColumn<QStringList>("query");
+        for (const char *query :
+             {"", "sh|-c|id", "cibadmin|--erase", "cibadmin|--query|--erase", "crm_node|-R|n1",
+              "stonith_admin|--reboot|n2", "stonith_admin|--list|n2|--reboot|n2",
+              "stonith_admin|--list|n2 --reboot n2", "stonith_admin|--list|n2\n--reboot\nn2",
+              "stonith_admin|--list|-Bn2", "stonith_admin|--list|", "drbdadm|down|r0",
+              "drbdadm|get-gi|-c/tmp/conf", "drbdsetup|show|*", "corosync-cfgtool|-R", "dmesg|-C",
+              "lvs|--config|x", "iscsiadm|-m|session|-u", "./dmesg"})
+            QTest::newRow(QByteArray(query).replace('\n', "\\n").prepend('>').constData())
+                << QString::fromLatin1(query).split(u'|');
+    }
+
+    void anythingElseIsRefused()
+    {
+        QFETCH(const QStringList, query);
+        const RestrictedMachine node;
+        const Run run = node.sudo(u"binome-query"_s, query);
+        QCOMPARE(run.exitCode, 126);
+        QVERIFY(run.errors.startsWith("This login is read-only"));
+        QCOMPARE(node.calls(), QByteArray());
+    }
+
+    void aLinkGrantsNothingBehindSudo()
+    {
+        const RestrictedMachine node;
+        QCOMPARE(node.sudo(u"cibadmin"_s, {u"--erase"_s}).exitCode, 126);
+        QCOMPARE(node.calls(), QByteArray());
+    }
+
+    void secretsAndTheEnvironmentStayBehind()
+    {
+        const RestrictedMachine node;
+        node.setOutput(
+            u"cibadmin"_s,
+            "<nvpair value=\"a\" name=\"Password\"/>\n<nvpair name=\"ip\" value=\"b\"/>\n"
+            "<op op-digest=\"c\" op-secure-digest=\"d\"/>\n<op op-digest=\"e\"/>");
+        QCOMPARE(node.sudo(u"binome-query"_s, {u"cibadmin"_s, u"--query"_s}).output,
+                 "<nvpair value=\"***\" name=\"Password\"/>\n<nvpair name=\"ip\" value=\"b\"/>\n"
+                 "<op op-digest=\"***\" op-secure-digest=\"d\"/>\n<op op-digest=\"e\"/>\n");
+        QCOMPARE(node.calls(), "cibadmin --query\n");
+        node.setOutput(u"drbdsetup"_s, "net {\n shared-secret \"s\";\n}");
+        QCOMPARE(node.sudo(u"binome-query"_s, {u"drbdsetup"_s, u"show"_s, u"r0"_s}).output,
+                 "net {\n}\n");
+    }
+};
+
+BINOME_TEST(TstReadOnlyLogin)
+#include "tst_readonlylogin.moc"
