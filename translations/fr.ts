@@ -16855,6 +16855,14 @@
         <source>No disk has failed on %1, so its disk %2 will not be changed.</source>
         <translation>%1 n’a aucun disque défaillant&#xa0;: son disque %2 ne sera pas modifié.</translation>
     </message>
+    <message>
+        <source>Perl is not installed on %1, so its state is updated slowly</source>
+        <translation>Perl n’est pas installé sur %1&#xa0;: son état est actualisé lentement</translation>
+    </message>
+    <message>
+        <source>Without Perl, the node is polled less often to limit its load. Install Perl, then reopen the cluster.</source>
+        <translation>Sans Perl, le nœud est interrogé moins souvent pour limiter sa charge. Installez Perl, puis rouvrez le cluster.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
