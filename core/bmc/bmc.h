@@ -31,12 +31,22 @@ public:
                                                 const QByteArray &data);
 };
 
+enum class BmcProtocol : quint8 {
+    Ipmi,
+    Redfish,
+    Unspecified, // IPMI, until it fails and Redfish is detected
+};
+constexpr int defaultIpmiPort = 623;
+constexpr int defaultRedfishPort = 443;
+
 // Where and how to log in; the password comes from cluster.conf on a node or from the keychain and
 // is kept in memory only.
 struct BmcAddress {
     QString host;
-    int port = 623;
+    int port = defaultIpmiPort;
     QString user;
+    BmcProtocol protocol = BmcProtocol::Ipmi;
+    QString system = {}; // Redfish path of the node's system; empty: the only one
     friend bool operator==(const BmcAddress &, const BmcAddress &) = default;
 };
 } // namespace Core

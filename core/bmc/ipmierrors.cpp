@@ -39,8 +39,13 @@ namespace
 constexpr BmcTrouble noSharedSuite{
     ErrorKind::Refused,
     QT_TRANSLATE_NOOP("Core",
-                      "The BMC %1 does not accept cipher suite 3, the only one Binôme supports. "
-                      "Connect through a node instead.")};
+                      "The BMC %1 does not accept cipher suite 3, and probably requires suite 17. "
+                      "Use Redfish, or connect through a node.")};
+constexpr BmcTrouble neverAnswered{
+    ErrorKind::Unreachable,
+    QT_TRANSLATE_NOOP("Core",
+                      "The BMC %1 is not responding. IPMI over LAN may be disabled, a firewall may "
+                      "block UDP, or the BMC may have no power.")};
 constexpr BmcTrouble olderProtocol{
     ErrorKind::Refused,
     QT_TRANSLATE_NOOP("Core",
@@ -131,7 +136,7 @@ Error BmcTrouble::operator()(const BmcAddress &bmc, const QString &detail) const
 
 QString bmcLabel(const BmcAddress &bmc)
 {
-    if (bmc.port == 623)
+    if (bmc.port == (bmc.protocol == BmcProtocol::Redfish ? defaultRedfishPort : defaultIpmiPort))
         return bmc.host;
     const bool colons = bmc.host.contains(u':'); // an IPv6 address
     return (colons ? QStringLiteral("[%1]:%2") : QStringLiteral("%1:%2"))
@@ -176,6 +181,13 @@ Error chassisError(quint8 completionCode, const BmcAddress &bmc)
         return busy(bmc, detail);
     }
     return strangeError(bmc, detail);
+}
+
+Error withLikelyCause(const Error &error, const BmcAddress &bmc)
+{
+    const bool isIpmiSilence
+        = bmc.protocol != BmcProtocol::Redfish && error.what == silentBmc(bmc).what;
+    return isIpmiSilence ? neverAnswered(bmc, error.detail) : error;
 }
 
 Error noWayToBmc(const BmcWay &way)

@@ -10,7 +10,7 @@
 // wrong password). Measured against 2.0.33.
 namespace Core
 {
-QString bmcLabel(const BmcAddress &bmc); // host, with the port when it is not 623
+QString bmcLabel(const BmcAddress &bmc); // host, with the port unless it is the default
 
 // A session that did not come up. `complaint`: ipmiComplaint() at that moment.
 Error sessionError(int error, const QString &complaint, const BmcAddress &bmc);
@@ -39,6 +39,9 @@ extern const BmcTrouble unknownHost;
 extern const BmcTrouble outcomeUnknown; // a power command was sent and nothing came back
 extern const BmcTrouble unusableLogin; // longer than the protocol allows
 
+// For a BMC that has not answered IPMI since the cluster was opened: silence gets its likely
+// causes.
+Error withLikelyCause(const Error &error, const BmcAddress &bmc);
 Error noWayToBmc(const BmcWay &way);
 Error stopped(bool commandSent, const BmcAddress &bmc);
 Error malformedAnswer(const BmcAddress &bmc, const QByteArray &answer);

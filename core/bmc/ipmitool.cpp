@@ -64,6 +64,12 @@ bool sameLogin(const FenceLogin &a, const FenceLogin &b)
         && a.fromClusterConf == b.fromClusterConf;
 }
 
+bool needsSuite17(const FenceLogin &login, const Error &error)
+{
+    return login.lanplus && !login.cipher && !login.fromClusterConf
+        && error.what == refusedSuite(login.address).what;
+}
+
 const QStringList ipmitoolStatus{QStringLiteral("chassis"), QStringLiteral("power"),
                                  QStringLiteral("status")};
 

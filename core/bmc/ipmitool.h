@@ -39,6 +39,11 @@ Expected<PowerState> ipmitoolPower(const CommandOutput &output, const FenceLogin
 // obeyed before; Timeout when it left and no answer came.
 Expected<void> ipmitoolAccepted(const CommandOutput &output, const FenceLogin &login);
 
+// Whether to try cipher suite 17 after this error. ipmitool before 1.8.19 does not find that suite
+// by itself. No session was opened, so no command has reached the BMC. A login from cluster.conf
+// keeps its suite, because its path must fail whenever fencing would.
+bool needsSuite17(const FenceLogin &login, const Error &error);
+
 // The words of ipmitool for what is asked or ordered.
 extern const QStringList ipmitoolStatus;
 QStringList ipmitoolWords(PowerState wanted);

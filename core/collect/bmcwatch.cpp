@@ -3,6 +3,7 @@
 #include "core/collect/bmcwatch.h"
 
 #include "core/base/whendone.h"
+#include "core/bmc/ipmierrors.h"
 #include "core/clusterconf/fenceagents.h"
 #include "core/clusterconf/reader.h"
 
@@ -74,6 +75,8 @@ struct BmcWatch::Watched {
     bool asking = false;
     bool answered = false;
     bool silent = false; // the last question failed
+    bool everAnswered = false;
+    bool refused = false; // the password, at the last question
     bool unsent = false; // to be asked anew
     bool anew = false; // no answer since
 };
@@ -89,7 +92,12 @@ void BmcWatch::learn(const QByteArray &clusterConf)
 {
     if (!m_factory)
         return;
-    for (const auto &[node, login] : fenceLogins(clusterConf)) {
+    for (auto &[node, login] : fenceLogins(clusterConf)) {
+        if (const auto preferred = m_preferred.find(node); preferred != m_preferred.end()) {
+            if (preferred->second.user != login.address.user)
+                continue;
+            login.address = preferred->second;
+        }
         const auto found = m_bmcs.find(node);
         if (found != m_bmcs.end() && sameLogin(found->second->login, login))
             continue;
@@ -134,13 +142,20 @@ void BmcWatch::ask(const NodeName &node, Watched &watched)
                  now.silent = !power.has_value();
                  now.anew = now.unsent;
                  const auto ended = m_clock.elapsed();
-                 const bool loggedIn = power || power.error().kind == ErrorKind::AuthRefused;
+                 now.refused = !power && power.error().kind == ErrorKind::AuthRefused;
+                 if (now.refused)
+                     now.troubleUntil = ended; // each attempt brings a lockout closer
+                 const bool loggedIn = power || now.refused;
+                 now.everAnswered = now.everAnswered || loggedIn;
                  const auto pause = now.unsent  ? 0s
                      : ended < now.troubleUntil ? inTrouble
                      : loggedIn                 ? inPeace
                                                 : whileSilent;
                  now.due = ended + pause;
-                 emit answered(node, power, ended - begun);
+                 Expected<PowerState> result = power;
+                 if (!now.everAnswered)
+                     result = tl::unexpected(withLikelyCause(power.error(), now.login.address));
+                 emit answered(node, result, ended - begun);
              });
 }
 
@@ -174,7 +189,7 @@ Bmc *BmcWatch::bmc(const NodeName &of) const
 void BmcWatch::hurry(const NodeName &node)
 {
     const auto found = m_bmcs.find(node);
-    if (found == m_bmcs.end())
+    if (found == m_bmcs.end() || found->second->refused)
         return;
     found->second->troubleUntil = m_clock.elapsed() + troubleLasts;
     found->second->due = m_clock.elapsed();

@@ -32,6 +32,9 @@ public:
 
     void learn(const QByteArray &clusterConf); // passwords stay in memory
     void know(const NodeName &node, FenceLogin login); // from elsewhere, until learn() has one
+    // The profile names a Redfish address for the node. learn() then keeps that address, and only
+    // supplies the password if cluster.conf has the same user.
+    void prefer(const NodeName &node, const BmcAddress &address) { m_preferred[node] = address; }
     void tick();
     void askAll();
     // Asks all anew; renewing() until those answered that answered the last time.
@@ -55,5 +58,6 @@ private:
     const BmcFactory m_factory;
     const Clock &m_clock;
     std::map<NodeName, std::unique_ptr<Watched>> m_bmcs;
+    std::map<NodeName, BmcAddress> m_preferred;
 };
 } // namespace Core

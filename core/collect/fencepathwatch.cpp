@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/fencepathwatch.h"
 
+#include "core/base/whendone.h"
+#include "core/bmc/redfishclient.h"
+#include "core/bmc/redfisherrors.h"
 #include "core/collect/bmcwatch.h"
 #include "core/collect/persistentcommand.h"
 
@@ -34,15 +37,20 @@ struct FencePathWatch::Path {
     NodeName node;
     FenceLogin login;
     std::chrono::milliseconds due{0};
-    std::unique_ptr<NodeSideIpmi> bmc; // for orders
+    std::unique_ptr<Bmc> bmc; // for orders
     std::unique_ptr<PersistentCommand> question;
     std::chrono::milliseconds mayOpen{0}; // a channel for it, before it is due
     std::optional<std::chrono::milliseconds> askedAt; // while there is no answer
     bool tried = false;
+    bool asksBmc = false; // queries go through `bmc` too, instead of `question`
+    bool everAnswered = false;
 };
 
 FencePathWatch::FencePathWatch(ShellOf shellOf, const Clock &clock, QObject *parent)
-    : QObject(parent), m_shellOf(std::move(shellOf)), m_clock(clock)
+    : QObject(parent), m_shellOf(std::move(shellOf)), m_clock(clock),
+      m_checkCertificate([](const BmcAddress &bmc, const QByteArray &) {
+          return Expected<void>(tl::unexpected(otherCertificateKey(bmc)));
+      })
 {
 }
 
@@ -73,9 +81,30 @@ void FencePathWatch::add(const NodeName &asker, const NodeName &node, const Fenc
     std::unique_ptr<Path> &path = m_paths[{asker, node}];
     if (path && sameLogin(path->login, login))
         return;
+    const bool isRedfish = login.address.protocol == BmcProtocol::Redfish;
+    if (path && path->login.fromClusterConf && isRedfish)
+        return; // only the path that the cluster uses proves that it can fence
     const auto due = m_clock.elapsed() + afterStart + (jitter() + 15s) / 2;
     path = std::make_unique<Path>(Path{asker, node, login, due, nullptr, nullptr, {}, {}});
-    path->bmc = std::make_unique<NodeSideIpmi>([this, asker] { return m_shellOf(asker); }, login);
+    path->asksBmc = isRedfish;
+    if (!isRedfish) {
+        path->bmc
+            = std::make_unique<NodeSideIpmi>([this, asker] { return m_shellOf(asker); }, login);
+        return;
+    }
+    const auto check = [this, address = login.address](const QByteArray &certificate) {
+        return m_checkCertificate(address, certificate);
+    };
+    path->bmc = std::make_unique<RedfishClient>(httpsThrough(asker, login.address, check),
+                                                login.address, login.password, RedfishAuth::Basic);
+}
+
+std::unique_ptr<HttpsChannel> FencePathWatch::httpsThrough(const NodeName &asker,
+                                                           const BmcAddress &address,
+                                                           CertificateCheck check) const
+{
+    return std::make_unique<CurlHttps>(address, std::move(check),
+                                       scriptRunnerOn([this, asker] { return m_shellOf(asker); }));
 }
 
 Bmc *FencePathWatch::bmc(const BmcWay &way) const
@@ -125,7 +154,7 @@ void FencePathWatch::tick()
     for (const auto &[key, path] : m_paths) {
         const auto now = m_clock.elapsed();
         const bool due = now >= path->due;
-        const bool closed = !path->question || path->question->ended();
+        const bool closed = !path->asksBmc && (!path->question || path->question->ended());
         // A channel comes with those of the probes: there is no new one in quiet times.
         if (!due && (!closed || now < path->mayOpen))
             continue;
@@ -151,13 +180,21 @@ void FencePathWatch::ask(Path &path)
 {
     path.due = m_clock.elapsed() + period + jitter();
     path.askedAt = m_clock.elapsed();
-    path.question->ask(ipmitoolInput(path.login));
+    if (!path.asksBmc)
+        return path.question->ask(ipmitoolInput(path.login));
+    path.question.reset();
+    whenDone(path.bmc->power(), path.bmc.get(), [this, &path](const Expected<PowerState> &power) {
+        if (power || m_shellOf(path.asker))
+            return report(path, power);
+        path.askedAt.reset(); // losing the asker says nothing about the BMC
+        path.tried = true;
+    });
 }
 
 void FencePathWatch::giveUpLate()
 {
     for (const auto &[key, path] : m_paths) {
-        if (!path->askedAt || m_clock.elapsed() - *path->askedAt < patience)
+        if (path->asksBmc || !path->askedAt || m_clock.elapsed() - *path->askedAt < patience)
             continue;
         path->question.reset();
         take(*path, failure(ErrorKind::Timeout, Message::tr("No response within %1", {patience})));
@@ -166,14 +203,30 @@ void FencePathWatch::giveUpLate()
 
 void FencePathWatch::take(Path &path, const Expected<CommandOutput> &output)
 {
-    const auto duration = m_clock.elapsed() - *path.askedAt;
-    path.askedAt.reset();
-    path.tried = true;
     // The way to the asker was lost meanwhile: that says nothing about the BMC.
-    if (!output && output.error().kind != ErrorKind::Timeout)
+    if (!output && output.error().kind != ErrorKind::Timeout) {
+        path.askedAt.reset();
+        path.tried = true;
         return;
+    }
     const Expected<PowerState> power = output.and_then(
         [&path](const CommandOutput &answer) { return ipmitoolPower(answer, path.login); });
+    if (power || !needsSuite17(path.login, power.error()))
+        return report(path, power);
+    path.askedAt.reset();
+    path.asksBmc = true; // NodeSideIpmi finds the suite
+    path.due = m_clock.elapsed();
+}
+
+void FencePathWatch::report(Path &path, const Expected<PowerState> &result)
+{
+    const auto duration = m_clock.elapsed() - path.askedAt.value_or(m_clock.elapsed());
+    path.askedAt.reset();
+    path.tried = true;
+    path.everAnswered = path.everAnswered || result.has_value();
+    Expected<PowerState> power = result;
+    if (!path.everAnswered)
+        power = tl::unexpected(withLikelyCause(result.error(), path.login.address));
     // A refused password is not tried every minute: a BMC locks the account with which nodes fence.
     if (!power && power.error().kind != ErrorKind::AuthRefused)
         path.due = m_clock.elapsed() + again;

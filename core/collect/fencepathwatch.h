@@ -25,6 +25,13 @@ public:
     FencePathWatch(ShellOf shellOf, const Clock &clock, QObject *parent = nullptr);
     ~FencePathWatch() override;
 
+    // Until this is called, no certificate of a Redfish BMC is trusted.
+    using BmcCertificateCheck
+        = std::function<Expected<void>(const BmcAddress &, const QByteArray &certificate)>;
+    void checkCertificatesWith(BmcCertificateCheck check) { m_checkCertificate = std::move(check); }
+    std::unique_ptr<HttpsChannel> httpsThrough(const NodeName &asker, const BmcAddress &address,
+                                               CertificateCheck check) const;
+
     void learn(const QByteArray &clusterConf); // passwords stay in memory
     // The same for one BMC that no file of the cluster names, through each of the askers.
     void know(const NodeName &node, const FenceLogin &login, const QList<NodeName> &askers);
@@ -50,11 +57,13 @@ private:
     void open(Path &path, const NodeShell &shell);
     void ask(Path &path);
     void take(Path &path, const Expected<CommandOutput> &output);
+    void report(Path &path, const Expected<PowerState> &result);
     void giveUpLate();
 
     const ShellOf m_shellOf;
     const Clock &m_clock;
     std::map<std::pair<NodeName, NodeName>, std::unique_ptr<Path>> m_paths; // asker, node
+    BmcCertificateCheck m_checkCertificate;
     bool m_paused = false;
 };
 

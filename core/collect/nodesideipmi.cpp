@@ -3,6 +3,7 @@
 #include "core/collect/nodesideipmi.h"
 
 #include "core/base/dispatch.h"
+#include "core/base/whendone.h"
 #include "core/bmc/ipmierrors.h"
 #include "core/collect/probescript.h"
 
@@ -15,20 +16,48 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto toolPatience = 30s; // ipmitool itself gives up after some twenty
-} // namespace
 
 // As the probes are: sbin is in nobody's PATH.
-Command ipmitoolOn(const NodeShell &shell, const FenceLogin &login, const QStringList &words)
+Command bmcToolCommand(const NodeShell &shell, const QByteArray &script, const QByteArray &input)
 {
-    Command command
-        = shellCommand("LC_ALL=C; export LC_ALL; PATH=$PATH:/usr/sbin:/sbin:/usr/bin:/bin; export "
-                       "PATH\n"
-                           + ipmitoolLine(login, words),
-                       shell.sudo);
-    command.input = ipmitoolInput(login);
+    Command command = shellCommand(
+        "LC_ALL=C; export LC_ALL; PATH=$PATH:/usr/sbin:/sbin:/usr/bin:/bin; export PATH\n" + script,
+        shell.sudo);
+    command.input = input;
     command.timeout = toolPatience;
     command.claim = Claim::Acting;
     return command;
+}
+
+template <typename T> QFuture<Expected<T>> nodeNotConnected()
+{
+    return QtFuture::makeReadyFuture(Expected<T>(failure(
+        ErrorKind::Unreachable, Message::tr("The node used to query the BMC is not connected"))));
+}
+} // namespace
+
+Command ipmitoolOn(const NodeShell &shell, const FenceLogin &login, const QStringList &words)
+{
+    return bmcToolCommand(shell, ipmitoolLine(login, words), ipmitoolInput(login));
+}
+
+NodeScriptRunner scriptRunnerOn(std::function<std::optional<NodeShell>()> shell)
+{
+    return [shellNow = std::move(shell)](const QByteArray &script, const QByteArray &input) {
+        const std::optional<NodeShell> node = shellNow();
+        if (!node || node->transport->state() != TransportState::Ready)
+            return nodeNotConnected<CommandOutput>();
+        Command command = bmcToolCommand({node->transport, false}, script, input);
+        command.outputCap = maxHttpResponseSize;
+        command.dispatch = std::make_shared<Dispatch>();
+        return node->transport->run(command, {})
+            .then([dispatch = command.dispatch](Expected<CommandOutput> output) {
+                if (!output)
+                    output.error().kind
+                        = dispatch->takeBack() ? ErrorKind::Unreachable : ErrorKind::Timeout;
+                return output;
+            });
+    };
 }
 
 NodeSideIpmi::NodeSideIpmi(std::function<std::optional<NodeShell>()> shell, FenceLogin login,
@@ -40,16 +69,38 @@ NodeSideIpmi::NodeSideIpmi(std::function<std::optional<NodeShell>()> shell, Fenc
 template <typename T, typename Read>
 QFuture<Expected<T>> NodeSideIpmi::ran(const QStringList &words, std::stop_token stop, Read read)
 {
+    if (m_login.cipher || m_login.fromClusterConf)
+        return ranOnce<T>(words, std::move(stop), read);
+    // The deleter also answers if this object is deleted first.
+    const std::shared_ptr<QPromise<Expected<T>>> promise(
+        new QPromise<Expected<T>>, [address = m_login.address](QPromise<Expected<T>> *last) {
+            if (last->future().resultCount() == 0)
+                last->addResult(Expected<T>(tl::unexpected(stopped(std::is_void_v<T>, address))));
+            last->finish();
+            delete last;
+        });
+    promise->start();
+    const auto finish = [promise](const Expected<T> &result) {
+        promise->addResult(result);
+        promise->finish();
+    };
+    whenDone(ranOnce<T>(words, stop, read), this,
+             [this, words, stop, read, finish, login = m_login](const Expected<T> &result) {
+                 if (result || !needsSuite17(login, result.error()))
+                     return finish(result);
+                 m_login.cipher = 17;
+                 whenDone(ranOnce<T>(words, stop, read), this, finish);
+             });
+    return promise->future();
+}
+
+template <typename T, typename Read>
+QFuture<Expected<T>> NodeSideIpmi::ranOnce(const QStringList &words, std::stop_token stop,
+                                           Read read)
+{
     const std::optional<NodeShell> shell = m_shell();
-    if (!shell || shell->transport->state() != TransportState::Ready) {
-        QPromise<Expected<T>> promise;
-        promise.start();
-        promise.addResult(
-            Expected<T>(failure(ErrorKind::Unreachable,
-                                Message::tr("The node used to query the BMC is not connected"))));
-        promise.finish();
-        return promise.future();
-    }
+    if (!shell || shell->transport->state() != TransportState::Ready)
+        return nodeNotConnected<T>();
     const auto dispatch = std::make_shared<Dispatch>();
     Command command = ipmitoolOn(*shell, m_login, words);
     command.dispatch = dispatch;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/bmc/curlhttps.h"
 #include "core/bmc/ipmitool.h"
 #include "core/transport/transport.h"
 
@@ -16,6 +17,9 @@ struct NodeShell {
 };
 // ipmitool there, with these words; the password goes by its standard input.
 Command ipmitoolOn(const NodeShell &shell, const FenceLogin &login, const QStringList &words);
+
+// Runs scripts on the node in the same way, for Redfish.
+NodeScriptRunner scriptRunnerOn(std::function<std::optional<NodeShell>()> shell);
 
 // A BMC reached by `ipmitool` on the node next to it: the way of many networks, since UDP port 623
 // passes neither SSH nor a router. Errors as Bmc's; Unreachable also while the node itself cannot
@@ -34,8 +38,10 @@ public:
 private:
     template <typename T, typename Read>
     QFuture<Expected<T>> ran(const QStringList &words, std::stop_token stop, Read read);
+    template <typename T, typename Read>
+    QFuture<Expected<T>> ranOnce(const QStringList &words, std::stop_token stop, Read read);
 
     const std::function<std::optional<NodeShell>()> m_shell;
-    const FenceLogin m_login;
+    FenceLogin m_login;
 };
 } // namespace Core

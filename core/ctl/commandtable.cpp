@@ -4,6 +4,7 @@
 
 #include "core/base/terminal.h"
 #include "core/ctl/addcluster.h"
+#include "core/ctl/bmccommand.h"
 #include "core/ctl/bundle.h"
 #include "core/ctl/check.h"
 #include "core/ctl/conf.h"
@@ -54,6 +55,7 @@ constexpr std::array commands{
         "setup", runSetup, QT_TRANSLATE_NOOP("Core", "set up a cluster, or check its setup"),
         "setup CLUSTER check|plan|apply [STAGE] | CLUSTER undo STAGE | CLUSTER runbook|export "
         "[--bmc-password-file FILE] [--pdu-password-file FILE] [--quorum-server ADDRESS] "
+        "[--new-disk NODE:DEVICE] "
         "[--host-key FINGERPRINT]... [--plan] [--yes] [--confirm TEXT] [--reason TEXT] [--json]",
         QT_TRANSLATE_NOOP(
             "Core",
@@ -139,6 +141,16 @@ constexpr std::array commands{
                    "cluster and either rejoins or stays off. --acknowledge confirms to the cluster "
                    "that NODE is down (fence_ack_manual). Use it only when fencing is failing and "
                    "you have verified that NODE is powered off.")},
+    Subcommand{
+        "bmc", runBmc, QT_TRANSLATE_NOOP("Core", "configure a BMC, or show its sensors and events"),
+        "bmc CLUSTER import | CLUSTER NODE show [--json] | CLUSTER NODE set ADDRESS | CLUSTER NODE "
+        "trust FINGERPRINT",
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "import takes the missing BMC addresses from Pacemaker's fence devices. ADDRESS is "
+            "login@host[:port], whose protocol is detected, or redfish://login@host[:port]. trust "
+            "pins the SHA-256 fingerprint of a Redfish BMC's certificate, and replaces an earlier "
+            "one. show prints the server's identity, sensors and event log.")},
     Subcommand{"power", runPower,
                QT_TRANSLATE_NOOP("Core", "control a machine's power through its BMC"),
                "power CLUSTER NODE status [--json] | on|off|cycle|reset|soft|identify [--plan] "

@@ -3,6 +3,7 @@
 #include "core/ctl/onecluster.h"
 
 #include "core/ctl/commandtable.h"
+#include "core/transport/certificatefingerprint.h"
 
 #include <QFileInfo>
 
@@ -41,6 +42,13 @@ bool acceptsHostKey(const HostKeyQuestion &question, const QStringList &fingerpr
 {
     if (fingerprints.contains(question.sha256))
         return true;
+    if (isAboutCertificate(question)) {
+        complain(Message::tr(
+            "%1: unknown BMC certificate %2; compare it with the BMC's own, then "
+            "run: binomectl bmc CLUSTER %1 trust %3",
+            {question.machine.text(), hexFingerprint(question.sha256), question.sha256}));
+        return false;
+    }
     complain(Message::tr("%1: unknown host key %2; compare it with the machine's own, then pass it "
                          "to binomectl trust or to --host-key",
                          {question.machine.text(), question.sha256}));

@@ -115,6 +115,19 @@ Message selMeaning(const SelRecord &record)
                    {qint64(record.offset), hex(record.data)});
 }
 
+QString eventSource(const SelRecord &record, const QHash<quint8, QString> &names)
+{
+    if (record.oem || !record.text.isEmpty())
+        return record.source;
+    const QString name = names.value(record.sensor);
+    return name.isEmpty() ? rendered(sensorTypeWord(record.sensorType)) : name;
+}
+
+QString eventText(const SelRecord &record)
+{
+    return record.text.isEmpty() ? rendered(selMeaning(record)) : record.text;
+}
+
 QList<Message> stateWords(const SensorRecord &sensor, quint16 states)
 {
     QList<Message> words;

@@ -4,8 +4,8 @@
 
 #include "core/base/log.h"
 #include "core/base/whendone.h"
-#include "core/config/writtenaddress.h"
 #include "core/model/firstof.h"
+#include "core/session/bmcaddress.h"
 #include "core/session/secretkeys.h"
 
 #include <algorithm>
@@ -14,8 +14,6 @@ namespace Core
 {
 namespace
 {
-constexpr int ipmiPort = 623;
-
 // What the nodes had when one was last seen; a version that was only pending binds nobody.
 const ConfVersion *lastCommitted(const ConfVersions &versions)
 {
@@ -54,8 +52,10 @@ void BmcLogins::recall(ConfHistory &history)
             return;
         }
         whenDone(history.text(last->id), this, [this](const Expected<QByteArray> &text) {
-            for (const auto &[node, login] : fenceLogins(text.value_or(QByteArray())))
-                lookUp(node, login);
+            for (const auto &[node, login] : fenceLogins(text.value_or(QByteArray()))) {
+                if (!m_redfish.contains(node))
+                    lookUp(node, login);
+            }
             --m_looking;
         });
     });
@@ -64,13 +64,15 @@ void BmcLogins::recall(ConfHistory &history)
 void BmcLogins::expect(const QList<ProfileMachine> &machines)
 {
     for (const ProfileMachine &machine : machines) {
-        // The training cluster's BMCs are for its setup, and have no user until then.
-        if (machine.bmc.isEmpty() || !machine.rootPrefix.isEmpty())
+        const FenceLogin login{.address = bmcAddressOf(machine.bmc), .lanplus = true};
+        const bool isRedfish = login.address.protocol == BmcProtocol::Redfish;
+        // The training cluster's IPMI addresses are for its setup, and have no user until then.
+        if (machine.bmc.isEmpty() || (!machine.rootPrefix.isEmpty() && !isRedfish))
             continue;
-        const WrittenAddress written = writtenAddress(machine.bmc);
-        const FenceLogin login{.address
-                               = {written.host, written.port.value_or(ipmiPort), written.user},
-                               .lanplus = true};
+        if (isRedfish) {
+            m_redfish.insert(machine.name);
+            m_bmcs.prefer(machine.name, login.address);
+        }
         m_written.insert(machine.name);
         lookUp(machine.name, login);
     }
@@ -107,6 +109,16 @@ void BmcLogins::use(const NodeName &node, FenceLogin login, const QString &passw
     emit given(node, login);
 }
 
+void BmcLogins::switchToRedfish(const NodeName &node)
+{
+    const auto untried = m_given.find(node);
+    if (untried == m_given.end())
+        return;
+    Given redfish = untried->second;
+    redfish.login.address = asRedfish(redfish.login.address);
+    use(node, redfish.login, QString::fromUtf8(redfish.login.password.view()), redfish.remember);
+}
+
 void BmcLogins::judge(const NodeName &node, const Expected<PowerState> &power)
 {
     const auto given = m_given.find(node);
@@ -130,13 +142,14 @@ void BmcLogins::keep(const NodeName &node, const FenceLogin &login)
              });
 }
 
-void BmcLogins::follow(const ClusterSnapshot &snapshot)
+void BmcLogins::follow(const ClusterSnapshot &snapshot, bool nodesSettled)
 {
     if (m_asking || m_missing.empty())
         return;
     const bool dark = allLost(snapshot);
     const auto next = std::find_if(m_missing.cbegin(), m_missing.cend(), [&](const auto &entry) {
-        return dark || m_written.contains(entry.first);
+        const bool nodesMayHaveIt = m_redfish.contains(entry.first) && !nodesSettled;
+        return dark || (m_written.contains(entry.first) && !nodesMayHaveIt);
     });
     if (next != m_missing.cend())
         ask(next->first);

@@ -28,7 +28,9 @@ public:
     void recall(ConfHistory &history); // at the start
     void expect(const QList<ProfileMachine> &machines); // what the profile has of them
     bool settled() const { return m_looking == 0; } // nothing more will be recalled
-    void follow(const ClusterSnapshot &snapshot);
+    // nodesSettled: every node that can be reached has returned its configuration.
+    void follow(const ClusterSnapshot &snapshot, bool nodesSettled = true);
+    void switchToRedfish(const NodeName &node); // a login that IPMI has not judged
 
 signals:
     // With a password that was not tried yet.
@@ -55,6 +57,7 @@ private:
     int m_looking = 0;
     std::map<NodeName, FenceLogin> m_missing; // without the right password
     QSet<NodeName> m_written; // in the profile: no node will tell them
+    QSet<NodeName> m_redfish; // in the profile, which then overrides cluster.conf
     std::map<NodeName, Given> m_given; // until the BMC judged them
     QHash<NodeName, int> m_attempts;
     bool m_asking = false; // also: the person has none, and is not asked again

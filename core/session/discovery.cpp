@@ -113,6 +113,7 @@ Discovery proposedDiscovery(const ProfileMachine &first, const NodeKnowledge &kn
         found.profile.machines << likeFirst(
             first, node.name,
             self ? first.address : knowledge.addresses.value(node.name, node.address));
+        found.profile.machines.last().bmc = knowledge.bmcs.value(node.name);
         if (self)
             found.profile.machines.last().rootPrefix = first.rootPrefix;
     }

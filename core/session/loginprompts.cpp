@@ -47,6 +47,13 @@ void LoginPrompts::ask(SecretQuestion question, const SecretAnswer &answer)
     emit secretAsked(question);
 }
 
+void LoginPrompts::ask(HostKeyQuestion question, const TrustAnswer &answer)
+{
+    question.id = ++m_lastId;
+    m_certificates.insert(question.id, answer);
+    emit hostKeyAsked(question);
+}
+
 bool LoginPrompts::joins(const QString &subject, SshSession &session, quint64 id)
 {
     const auto found = std::find_if(m_pending.begin(), m_pending.end(), [&](const Pending &one) {
@@ -123,6 +130,8 @@ void LoginPrompts::lookUp(quint64 id, const SecretQuestion &question)
 
 void LoginPrompts::answerHostKey(quint64 question, bool trust)
 {
+    if (const TrustAnswer answer = m_certificates.take(question))
+        return answer(trust);
     const Pending pending = m_pending.take(question);
     for (const Asking &one : pending.asking) {
         if (one.session)

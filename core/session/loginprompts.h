@@ -26,6 +26,8 @@ public:
     // Of what no connection asks for; answered once, or never.
     using SecretAnswer = std::function<void(const std::optional<QString> &secret, bool remember)>;
     void ask(SecretQuestion question, const SecretAnswer &answer);
+    using TrustAnswer = std::function<void(bool trust)>;
+    void ask(HostKeyQuestion question, const TrustAnswer &answer);
     void answerHostKey(quint64 question, bool trust);
     void answerSecret(quint64 question, const std::optional<QString> &secret, bool remember);
 
@@ -60,6 +62,7 @@ private:
     const SharedSecrets m_given; // by subject
     QHash<quint64, Pending> m_pending;
     QHash<quint64, SecretAnswer> m_others;
+    QHash<quint64, TrustAnswer> m_certificates;
     QHash<std::pair<SshSession *, QString>, quint64> m_tried; // generation, in this login
     QHash<SshSession *, QList<ToRemember>> m_remember; // until the login is accepted
 };

@@ -7,11 +7,13 @@
 #include "core/base/paths.h"
 #include "core/base/username.h"
 #include "core/base/whendone.h"
+#include "core/bmc/directhttps.h"
 #include "core/bmc/ipmiclient.h"
 #include "core/bmc/ipmierrors.h"
+#include "core/bmc/redfishclient.h"
 #include "core/clusterconf/redactedconf.h"
-#include "core/config/writtenaddress.h"
 #include "core/monitor/incidentstore.h"
+#include "core/session/bmcaddress.h"
 #include "core/session/endpoints.h"
 #include "core/session/incidentlogreader.h"
 #include "core/session/incidentrecordings.h"
@@ -33,10 +35,7 @@ QList<Machine> machinesOf(const ClusterProfile &profile)
         machine.kind = kindOf(known);
         machine.address = known.address;
         machine.on = partsOf(known);
-        if (!known.bmc.isEmpty()) {
-            const WrittenAddress bmc = writtenAddress(known.bmc);
-            machine.bmcEndpoint = {bmc.host, bmc.port};
-        }
+        machine.bmcEndpoint = bmcEndpointOf(known.bmc);
         machines << machine;
     }
     return machines;
@@ -48,15 +47,6 @@ QString fileOf(const QString &cluster, const QString &folder,
 {
     return stateFolder() + u'/' + folder + u'/'
         + QString::fromLatin1(cluster.toUtf8().toPercentEncoding()) + suffix;
-}
-
-BmcFactory bmcFactory(const ClusterProfile &profile)
-{
-    if (!profile.ipmiFromWorkstation)
-        return {};
-    return [loop = IpmiLoop()](const BmcAddress &address, const Password &password) {
-        return std::make_unique<IpmiClient>(loop, address, password);
-    };
 }
 } // namespace
 
@@ -81,8 +71,7 @@ QString confHistoryPath(const QString &cluster)
 }
 
 Session::Session(ClusterProfile profile, SharedSecrets given)
-    : m_profile(std::move(profile)),
-      m_collector(m_store, allProviders(), bmcFactory(m_profile), m_clock),
+    : m_profile(std::move(profile)), m_collector(m_store, allProviders(), bmcFactory(), m_clock),
       m_prompts(m_keychain, std::move(given))
 {
     const QString stackFile
@@ -104,17 +93,14 @@ Session::Session(ClusterProfile profile, SharedSecrets given)
     qRegisterMetaType<HostKeyQuestion>();
     qRegisterMetaType<SecretQuestion>();
     connect(&m_collector, &Collector::observed, &m_conf, &ConfFeed::take);
-    connect(&m_bmcLogins, &BmcLogins::given, this,
-            [this](const NodeName &node, const FenceLogin &login) {
-                m_collector.fencePaths().know(node, login, nodesOf(*m_store.current()));
-            });
+    connectBmcs();
     connect(&m_actions, &ActionRunner::began, this, &Session::follow);
     connect(&m_prompts, &LoginPrompts::hostKeyAsked, this, &Session::hostKeyAsked);
     connect(&m_prompts, &LoginPrompts::secretAsked, this, &Session::secretAsked);
     connect(&m_store, &SnapshotStore::published, this, [this](const SnapshotPtr &snapshot) {
         if (m_collector.settled())
             m_actions.lookUp(*snapshot);
-        m_bmcLogins.follow(*snapshot);
+        m_bmcLogins.follow(*snapshot, m_collector.settled());
     });
 }
 
@@ -123,6 +109,55 @@ Session::~Session()
     // Nobody is told anything any more: the window may be half gone.
     m_store.disconnect();
     m_prompts.disconnect();
+}
+
+BmcFactory Session::bmcFactory()
+{
+    if (!m_profile.ipmiFromWorkstation)
+        return {};
+    return [this, loop = IpmiLoop()](const BmcAddress &address,
+                                     const Password &password) -> std::unique_ptr<Bmc> {
+        if (address.protocol != BmcProtocol::Redfish)
+            return std::make_unique<IpmiClient>(loop, address, password);
+        return std::make_unique<RedfishClient>(
+            httpsTo({}, address, std::bind_front(&BmcTrust::check, &m_bmcTrust, address)), address,
+            password);
+    };
+}
+
+std::unique_ptr<HttpsChannel> Session::httpsTo(const NodeName &through, const BmcAddress &address,
+                                               CertificateCheck check)
+{
+    if (through.isEmpty())
+        return std::make_unique<DirectHttps>(address, std::move(check));
+    return m_collector.fencePaths().httpsThrough(through, address, std::move(check));
+}
+
+void Session::connectBmcs()
+{
+    m_collector.fencePaths().checkCertificatesWith(std::bind_front(&BmcTrust::check, &m_bmcTrust));
+    connect(&m_bmcLogins, &BmcLogins::given, this,
+            [this](const NodeName &node, const FenceLogin &login) {
+                m_bmcDetection.follow(node, login);
+                m_collector.fencePaths().know(node, login, nodesOf(*m_store.current()));
+            });
+    connect(&m_collector.bmcs(), &BmcWatch::answered, &m_bmcDetection,
+            [this](const NodeName &node, const Expected<PowerState> &power) {
+                m_bmcDetection.takeResult(node, power);
+            });
+    connect(&m_collector.fencePaths(), &FencePathWatch::answered, &m_bmcDetection,
+            [this](const NodeName &asker, const NodeName &node, const Expected<PowerState> &power) {
+                m_bmcDetection.takeResult({node, asker}, power);
+            });
+    connect(&m_bmcDetection, &BmcDetection::foundRedfish, &m_bmcLogins,
+            &BmcLogins::switchToRedfish);
+    connect(
+        &m_bmcTrust, &BmcTrust::accepted, this,
+        [this] {
+            m_collector.bmcs().askAnew();
+            m_collector.tryFencePaths();
+        },
+        Qt::QueuedConnection);
 }
 
 ActionSetup Session::actionSetup()

@@ -10,7 +10,9 @@
 #include "core/collect/recorder.h"
 #include "core/monitor/clustermonitor.h"
 #include "core/session/actiontraces.h"
+#include "core/session/bmcdetection.h"
 #include "core/session/bmclogins.h"
+#include "core/session/bmctrust.h"
 #include "core/session/historykeeper.h"
 #include "core/session/sessionreach.h"
 #include "core/session/sessiontools.h"
@@ -81,7 +83,10 @@ public:
     const ConfFeed &conf() const { return m_conf; } // what lies on the nodes now, with its secrets
     // Every machine answered all its questions once, or cannot be asked now: the picture is as
     // complete as it can be. An open question to a person is waited for.
-    bool settled() const { return m_bmcLogins.settled() && m_collector.settled(); }
+    bool settled() const
+    {
+        return m_bmcLogins.settled() && m_bmcDetection.settled() && m_collector.settled();
+    }
     // Whether each node could fence the other is tried some time after the start; for whoever does
     // not stay that long: now, once settled.
     void tryFencePaths() { m_collector.tryFencePaths(); }
@@ -103,6 +108,10 @@ signals:
     void secretAsked(const Core::SecretQuestion &question);
 
 private:
+    BmcFactory bmcFactory();
+    std::unique_ptr<HttpsChannel> httpsTo(const NodeName &through, const BmcAddress &address,
+                                          CertificateCheck check);
+    void connectBmcs();
     ActionSetup actionSetup();
     IncidentStore &storedIncidents();
     IncidentLogReader &logReader();
@@ -117,6 +126,8 @@ private:
     Collector m_collector;
     LoginPrompts m_prompts;
     BmcLogins m_bmcLogins{m_profile.name, m_collector.bmcs(), m_keychain, m_prompts};
+    BmcTrust m_bmcTrust{knownBmcsPath(), m_profile.machines, m_prompts};
+    BmcDetection m_bmcDetection{std::bind_front(&Session::httpsTo, this)};
     std::unique_ptr<Recorder> m_recorder;
     std::unique_ptr<HistoryKeeper> m_historyKeeper;
     SessionReach m_reach{m_profile, m_collector};

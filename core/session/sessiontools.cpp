@@ -3,8 +3,12 @@
 #include "core/session/sessiontools.h"
 
 #include "core/action/engine/actionshell.h"
+#include "core/action/steps/powersteps.h"
 #include "core/base/paths.h"
+#include "core/bmc/redfishclient.h"
+#include "core/diagnostics/ipmireader.h"
 #include "core/diagnostics/programlog.h"
+#include "core/diagnostics/redfishreader.h"
 #include "core/model/powerprobe.h"
 #include "core/session/endpoints.h"
 #include "core/stack/stacks.h"
@@ -134,9 +138,14 @@ std::unique_ptr<GuestConsole> SessionTools::guestConsole(int guest, const NodeNa
 // The BMC is looked up for each question: it is another one when its address changes.
 std::unique_ptr<BmcReader> SessionTools::bmcReader(const NodeName &node)
 {
-    return std::make_unique<BmcReader>([reach = &m_parts.reach, node](quint8 function,
-                                                                      quint8 command,
-                                                                      const QByteArray &data) {
+    Bmc *best = m_parts.reach.bmc(bmcWayTo(node, *m_parts.store.current()));
+    for (Bmc *bmc : {best, m_parts.reach.bmc(node)}) {
+        if (auto *redfish = qobject_cast<RedfishClient *>(bmc))
+            return std::make_unique<RedfishReader>(*redfish);
+    }
+    return std::make_unique<IpmiReader>([reach = &m_parts.reach, node](quint8 function,
+                                                                       quint8 command,
+                                                                       const QByteArray &data) {
         if (Bmc *bmc = reach->bmc(node))
             return bmc->query(function, command, data);
         return QtFuture::makeReadyFuture(Expected<QByteArray>(failure(

@@ -15,6 +15,7 @@ struct Peers {
     QHash<NodeName, QString> addresses; // where the configuration has none, or less suitable ones
     QString quorumServer; // its address; empty: none, or not reported
     QList<Message> notes; // shown to the user before confirming
+    QMap<NodeName, QString> bmcs = {}; // from the fence devices, in the form of the profile
 };
 
 // A complete cluster type: its behaviour and terms (ClusterKind), detection, probes and actions.

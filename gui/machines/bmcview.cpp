@@ -104,12 +104,13 @@ bool worseFirst(const Core::SensorLine &a, const Core::SensorLine &b)
 BmcView::BmcView(const Theme &theme, Core::MachineTools &machineTools, Core::NodeName node,
                  QWidget *parent)
     : QDialog(parent), m_theme(theme), m_machineTools(machineTools), m_node(std::move(node)),
-      m_sensorHeading(textLabel({}, "title")), m_sensors(table(this, 4)),
+      m_identity(textLabel()), m_sensorHeading(textLabel({}, "title")), m_sensors(table(this, 4)),
       m_eventHeading(textLabel({}, "title")), m_events(table(this, 3)), m_said(textLabel()),
       m_again(linkButton(this, Qt::StrongFocus)), m_copy(linkButton(this, Qt::StrongFocus))
 {
     resize(800, 640);
-    setLayout(inColumn({m_sensorHeading,
+    setLayout(inColumn({m_identity,
+                        m_sensorHeading,
                         {m_sensors, 1},
                         m_eventHeading,
                         {m_events, 1},
@@ -150,6 +151,8 @@ void BmcView::take(const Core::Expected<Core::BmcReport> &report)
 
 void BmcView::fill()
 {
+    m_identity->setText(m_report.identity);
+    m_identity->setHidden(m_report.identity.isEmpty());
     fillSensors();
     fillEvents();
     tell();
@@ -173,14 +176,8 @@ void BmcView::fillEvents()
     m_events->setRowCount(int(m_report.events.size()));
     for (int row = 0; row < m_events->rowCount(); ++row) {
         const Core::SelRecord &event = m_report.events[row];
-        const QString name = m_report.names.value(event.sensor);
-        const QString type = Core::rendered(Core::sensorTypeWord(event.sensorType));
         setRow(*m_events, row,
-               {timeText(event),
-                event.oem            ? QString()
-                    : name.isEmpty() ? type
-                                     : name,
-                Core::rendered(Core::selMeaning(event))});
+               {timeText(event), Core::eventSource(event, m_report.names), Core::eventText(event)});
     }
 }
 

@@ -44,6 +44,7 @@ private:
     Core::BmcReport m_report;
     std::optional<Core::Error> m_error; // nothing was read
     QString m_progress;
+    QLabel *m_identity;
     QLabel *m_sensorHeading;
     QTableWidget *m_sensors;
     QLabel *m_eventHeading;

@@ -114,7 +114,8 @@ void MachineTable::retranslate()
             "key exchanges.")},
         {tr("BMC"),
          tr("login@address of the machine's BMC, if the cluster configuration does not name it. "
-            "Binôme prompts for the password.")},
+            "Write redfish://login@address to always use Redfish. Binôme prompts for the "
+            "password.")},
         {tr("Power feed"),
          tr("The machine's power feed, such as “UPS A”, or “A, B” for two feeds. Machines that "
             "depend on the same single feed fail together, and the Failover status takes this into "

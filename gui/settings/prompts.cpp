@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/settings/prompts.h"
 
+#include "core/transport/certificatefingerprint.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/systemtheme.h"
 #include "gui/base/widgets.h"
@@ -96,28 +97,56 @@ Asked wordsOf(const Core::SecretQuestion &question)
     }
     return {};
 }
+
+struct TrustWords {
+    QString title;
+    QString introduction;
+    QString advice;
+    QString fingerprintName;
+};
+TrustWords trustWordsOf(const Core::HostKeyQuestion &question)
+{
+    const QString port = QString::number(question.port);
+    if (Core::isAboutCertificate(question))
+        return {HostKeyPrompt::tr("Verify the BMC certificate of %1").arg(question.machine.text()),
+                HostKeyPrompt::tr("The BMC %1 (port %2) is unknown. Its certificate has this "
+                                  "SHA-256 fingerprint:")
+                    .arg(question.host, port),
+                HostKeyPrompt::tr("Compare the fingerprint with that of the BMC's web interface, "
+                                  "opened from a network that you trust. Binôme sends the password "
+                                  "only to a BMC with this certificate."),
+                HostKeyPrompt::tr("Certificate fingerprint")};
+    return {HostKeyPrompt::tr("Verify the host key of %1").arg(question.machine.text()),
+            HostKeyPrompt::tr("The host %1 (port %2) is unknown. It presents this %3 key:")
+                .arg(question.host, port, question.keyType),
+            HostKeyPrompt::tr(
+                "Compare the fingerprint with the output of ssh-keygen -lf "
+                "/etc/ssh/ssh_host_…_key.pub on the machine's console. Current systems print the "
+                "first line; Proxmox VE 3 prints the second. If the fingerprints differ, do not "
+                "connect: the connection may be intercepted."),
+            HostKeyPrompt::tr("Host key fingerprint")};
+}
+
+QString fingerprintsOf(const Core::HostKeyQuestion &question)
+{
+    if (Core::isAboutCertificate(question)) {
+        const QString hex = Core::hexFingerprint(question.sha256);
+        return hex.left(hex.size() / 2 + 1) + u'\n' + hex.mid(hex.size() / 2 + 1);
+    }
+    return question.md5.isEmpty() ? question.sha256
+                                  : QStringLiteral("%1\nMD5:%2").arg(question.sha256, question.md5);
+}
 } // namespace
 
 HostKeyPrompt::HostKeyPrompt(const Core::HostKeyQuestion &question, QWidget *parent)
     : QDialog(parent), m_question(question)
 {
     QVBoxLayout *layout = dialogLayout(this);
-    worded(titleLabel(layout),
-           [name = question.machine.text()] { return tr("Verify the host key of %1").arg(name); });
-    worded(wrappedLabel(layout), [question] {
-        return tr("The host %1 (port %2) is unknown. It presents this %3 key:")
-            .arg(question.host, QString::number(question.port), question.keyType);
-    });
+    worded(titleLabel(layout), [question] { return trustWordsOf(question).title; });
+    worded(wrappedLabel(layout), [question] { return trustWordsOf(question).introduction; });
     QLabel *fingerprint = evidenceLabel(layout);
-    fingerprint->setText(question.md5.isEmpty()
-                             ? question.sha256
-                             : QStringLiteral("%1\nMD5:%2").arg(question.sha256, question.md5));
-    worded(wrappedLabel(layout), [] {
-        return tr("Compare the fingerprint with the output of ssh-keygen -lf "
-                  "/etc/ssh/ssh_host_…_key.pub on the machine's console. Current systems print the "
-                  "first line; Proxmox VE 3 prints the second. If the fingerprints differ, do not "
-                  "connect: the connection may be intercepted.");
-    });
+    fingerprint->setText(fingerprintsOf(question));
+    worded(wrappedLabel(layout), [question] { return trustWordsOf(question).advice; });
     QDialogButtonBox *buttons = buttonsIn(layout, this);
     worded(buttons->addButton(QString(), QDialogButtonBox::AcceptRole), [] {
         return tr("Trust and connect");
@@ -130,7 +159,7 @@ HostKeyPrompt::HostKeyPrompt(const Core::HostKeyQuestion &question, QWidget *par
             [this, id = question.id](int result) { emit answered(id, result == Accepted); });
     whenLanguageChanges(this, [this, fingerprint] {
         setWindowTitle(tr("New machine"));
-        fingerprint->setAccessibleName(tr("Host key fingerprint"));
+        fingerprint->setAccessibleName(trustWordsOf(m_question).fingerprintName);
     });
 }
 

@@ -97,6 +97,7 @@ inline const QList<Arrow> arrows{
       u"core/collect/snapshotstore.h"_s,
       u"core/collect/forecasts.h"_s,
       u"core/setup"_s,
+      u"core/transport/certificatefingerprint.h"_s,
       u"core/transport/questions.h"_s,
       u"core/report"_s},
      false},

@@ -29,6 +29,11 @@ add_executable(bench_ipmi_latency ipmi_latency.cpp ../bmc/ipmisim.cpp)
 target_include_directories(bench_ipmi_latency PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(bench_ipmi_latency PRIVATE binome_core Qt6::Test)
 
+add_executable(bench_redfish_latency redfish_latency.cpp)
+target_include_directories(bench_redfish_latency PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(bench_redfish_latency PRIVATE binome_core)
+add_dependencies(bench_redfish_latency binome-lab)
+
 add_executable(bench_collect collect.cpp)
 target_include_directories(bench_collect PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(bench_collect PRIVATE binome_core Qt6::Test)

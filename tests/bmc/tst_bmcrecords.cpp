@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/bmc/ipmiclient.h"
-#include "core/diagnostics/bmcreader.h"
+#include "core/diagnostics/ipmireader.h"
 #include "core/diagnostics/sensorwords.h"
 #include "tests/bmc/ipmisim.h"
 #include "tests/testmain.h"
@@ -22,7 +22,7 @@ namespace
 {
 Expected<BmcReport> reportOf(Bmc &bmc)
 {
-    BmcReader reader([&bmc](quint8 function, quint8 command, const QByteArray &data) {
+    IpmiReader reader([&bmc](quint8 function, quint8 command, const QByteArray &data) {
         return bmc.query(function, command, data);
     });
     std::optional<Expected<BmcReport>> report;

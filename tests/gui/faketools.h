@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/diagnostics/ipmireader.h"
 #include "core/diagnostics/machinetools.h"
 #include "tests/gui/samplecluster.h"
 
@@ -53,7 +54,7 @@ public:
     }
     std::unique_ptr<BmcReader> bmcReader(const NodeName &) override
     {
-        return std::make_unique<BmcReader>(bmc);
+        return std::make_unique<IpmiReader>(bmc);
     }
     QFuture<Expected<void>> saveBundle(const QString &file) override
     {

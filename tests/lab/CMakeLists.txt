@@ -54,7 +54,8 @@ file(GLOB live CONFIGURE_DEPENDS live/*.cpp live/*.h)
 add_executable(binome-lab ${live})
 binome_together(binome-lab)
 target_precompile_headers(binome-lab REUSE_FROM binome_labmech)
-target_link_libraries(binome-lab PRIVATE binome_labscenario binome_labmech binome_labcommon)
+find_package(OpenSSL 3 REQUIRED) # for the Redfish service
+target_link_libraries(binome-lab PRIVATE binome_labscenario binome_labmech binome_labcommon OpenSSL::SSL)
 add_dependencies(binome-lab binome-lab-command)
 # A run of all tests plays hundreds of scenarios, and a live lab is awake many times a second: together they take
 # longer than the compiler does.

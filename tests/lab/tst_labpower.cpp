@@ -84,7 +84,7 @@ void TstLabPower::aBmcThatKnowsAnotherPasswordIsSaid()
     QVERIFY2(lab.lab({u"do"_s, u"bmc-password"_s, u"node2"_s, u"other"_s}), lab.said().constData());
     const CtlRun run = act(lab, {u"power"_s, u"node2"_s, u"on"_s});
     QVERIFY2(run.exit == 1, run.told().constData());
-    QVERIFY2(run.out.contains("Using ipmitool on node1"),
+    QVERIFY2(run.out.contains("Connecting through node1"),
              run.out.constData()); // not from here either
     QVERIFY2(run.err.contains("rejected the password"), run.err.constData());
     QVERIFY(lab.lab({u"status"_s}) && lab.said().contains("node2   off"));

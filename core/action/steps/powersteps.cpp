@@ -63,13 +63,13 @@ void reportBmcPath(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &s
              "rule 9", {own.evidence});
     else if (!way.through.isEmpty() && own.error)
         note(plan, "power.way",
-             Message::tr("Using ipmitool on %1, because this computer cannot reach the BMC: %2",
+             Message::tr("Connecting through %1, because this computer cannot reach the BMC: %2",
                          {way.through.text(), MessageList{why}}),
              "rule 9", {own.evidence});
     else if (!way.through.isEmpty())
         note(plan, "power.way",
              Message::tr(
-                 "Using ipmitool on %1, because this computer is not set up for direct BMC access",
+                 "Connecting through %1, because this computer is not set up for direct BMC access",
                  {way.through.text()}),
              "rule 9", {own.evidence});
 }

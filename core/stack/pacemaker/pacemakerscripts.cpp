@@ -64,13 +64,15 @@ settle
 )sh";
 
 // Only the named parameters leave the node, never a password.
-constexpr auto fencerQueries = R"sh(set -f
-cib=$(cibadmin --query --scope configuration) || exit
-parameters='pcmk_host_(list|map|check)|pcmk_delay_(base|max)|delay|ip|ipaddr|ipport'
+constexpr auto fencingConfigQuery
+    = R"sh(parameters='pcmk_host_(list|map|check)|pcmk_delay_(base|max)|delay|ip|ipaddr|ipport|username|login|systems[_-]uri'
 options='have-watchdog|(stonith|fencing)-watchdog-timeout|priority-fencing-delay'
 echo "== cib"
 printf '%s\n' "$cib" | grep -E "^ *<(/?(primitive|template)[ >]|fencing-level |nvpair.* name=\"($parameters|$options)\")"
-for node in $(printf '%s\n' "$cib" | sed -n '/type="remote"/d; s/^ *<node .*uname="\([A-Za-z0-9_.-]*\)".*/\1/p'); do
+)sh";
+
+constexpr auto fencerQueries
+    = R"sh(for node in $(printf '%s\n' "$cib" | sed -n '/type="remote"/d; s/^ *<node .*uname="\([A-Za-z0-9_.-]*\)".*/\1/p'); do
   [ "$node" != "$self" ] || continue
   devices=$(timeout 8 stonith_admin --list "$node" 2>/dev/null) || continue
   printf '== eligible %s\n%s\n' "$node" "$devices"
@@ -101,7 +103,14 @@ QByteArray predictionsScript(const NodeName &self)
 
 QByteArray fencerScript(const NodeName &self)
 {
-    return selfAssignment(self) + fencerQueries;
+    return selfAssignment(self) + "set -f\ncib=$(cibadmin --query --scope configuration) || exit\n"
+        + fencingConfigQuery + fencerQueries;
+}
+
+QByteArray fenceDevicesScript()
+{
+    return QByteArray("( cib=$(timeout 5 cibadmin --query --scope resources 2>/dev/null)\n")
+        + fencingConfigQuery + ")";
 }
 
 Command trialCommand(const QList<Command> &change, const QList<Command> &followUp)

@@ -14,6 +14,7 @@ inline constexpr qint64 simulationOutputCap = 2LL * 1024 * 1024; // bytes; over 
 // Simulates the loss of every member except `self`.
 QByteArray predictionsScript(const NodeName &self);
 QByteArray fencerScript(const NodeName &self);
+QByteArray fenceDevicesScript(); // only the devices; does not fail if Pacemaker is not running
 // Applies the commands to a copy of the CIB and simulates the result; then likewise `followUp`.
 Command trialCommand(const QList<Command> &change, const QList<Command> &followUp);
 } // namespace Core

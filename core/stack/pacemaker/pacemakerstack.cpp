@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pacemaker/pacemakerstack.h"
 
+#include "core/clusterconf/fencedevicebmcs.h"
 #include "core/model/firstof.h"
 #include "core/model/takeover.h"
+#include "core/parse/pacemakersimulation.h"
 #include "core/stack/corosync/corosyncprobes.h"
 #include "core/stack/corosync/corosyncstack.h"
 #include "core/stack/pacemaker/pacemakerfencing.h"
@@ -11,6 +13,7 @@
 #include "core/stack/pacemaker/pacemakerplacement.h"
 #include "core/stack/pacemaker/pacemakerplan.h"
 #include "core/stack/pacemaker/pacemakerprobes.h"
+#include "core/stack/pacemaker/pacemakerscripts.h"
 #include "core/stack/pacemaker/pacemakerservice.h"
 
 namespace Core
@@ -290,14 +293,21 @@ Message PacemakerStack::keepsDrbdRole(const NodeName &node, const ClusterSnapsho
 
 QByteArrayList PacemakerStack::peerQueries() const
 {
-    return {confQuestion, "timeout 5 crm_node -l 2>/dev/null"};
+    return {confQuestion, "timeout 5 crm_node -l 2>/dev/null", fenceDevicesScript()};
 }
 
 Expected<Peers> PacemakerStack::peersIn(const QByteArrayList &answers) const
 {
     Expected<Peers> peers = peersByConf(answers.at(0));
-    if (peers)
-        nameByPacemaker(peers->configuration, answers.at(1));
+    if (!peers)
+        return peers;
+    nameByPacemaker(peers->configuration, answers.at(1));
+    if (const Expected<PacemakerFencer> fencer = parsePacemakerFencer(answers.at(2)))
+        peers->bmcs = bmcsOfFenceDevices(fencer->devices);
+    if (!peers->bmcs.isEmpty())
+        peers->notes << Message::tr(
+            "The BMC addresses come from the fence devices. Check that each "
+            "one belongs to its node.");
     return peers;
 }
 

@@ -17,7 +17,7 @@ Source0:        binome-%{version}.tar.gz
 %if 0%{?_with_sources}
 BuildRequires:  cmake >= 3.25, ninja-build, gcc-c++
 BuildRequires:  cmake(Qt6Core) >= 6.4, cmake(Qt6Svg), cmake(Qt6LinguistTools), cmake(Qt6Keychain)
-BuildRequires:  cmake(tl-expected), pkgconfig(libssh), pkgconfig(OpenIPMI), pkgconfig(libcurl)
+BuildRequires:  cmake(tl-expected), pkgconfig(libssh), pkgconfig(OpenIPMI), pkgconfig(libcurl), pkgconfig(openssl)
 BuildRequires:  qcustomplot-qt6-devel, qscintilla-qt6-devel
 %endif
 Recommends:     openssh-clients

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/transport/certificatefingerprint.h"
 #include "gui/settings/prompts.h"
 #include "tests/testmain.h"
 
@@ -19,6 +20,7 @@ class TstPrompts : public QObject
 private slots:
     void hostKeyIsRefusedByEnterAndByClosing();
     void hostKeyPromptLooksAtRefusing();
+    void certificateIsShownAsBrowsersShowIt();
     void hostKeyIsTrustedByItsButtonOnly();
     void bothFingerprintsAreShown();
     void serverWordsAreNeverMarkup();
@@ -61,6 +63,20 @@ void TstPrompts::hostKeyIsRefusedByEnterAndByClosing()
         QCOMPARE(answered.first().at(0).toULongLong(), 7ULL);
         QCOMPARE(answered.first().at(1).toBool(), false);
     }
+}
+
+void TstPrompts::certificateIsShownAsBrowsersShowIt()
+{
+    HostKeyQuestion question = hostKey();
+    question.keyType = QString::fromLatin1(certificateKeyType);
+    question.sha256 = certificateFingerprint("abc");
+    const HostKeyPrompt prompt(question);
+    QString text;
+    for (const QLabel *label : prompt.findChildren<QLabel *>())
+        text += label->text();
+    QVERIFY(text.contains(u"BMC certificate of node1"));
+    QVERIFY(text.contains(u"BA:78:16:BF:8F:01"));
+    QVERIFY(!text.contains(u"ssh-keygen"));
 }
 
 void TstPrompts::hostKeyPromptLooksAtRefusing()

@@ -47,6 +47,7 @@ struct Line {
     bool json = false;
     bool foreground = false;
     bool bare = false;
+    bool redfish = false;
     bool virtually = false;
     int seed = 1;
     bool good = true;
@@ -81,6 +82,8 @@ Line parsed(const Words &arguments)
             line.foreground = true;
         else if (word == "--bare")
             line.bare = true;
+        else if (word == "--redfish")
+            line.redfish = true;
         else if (word == "--virtual")
             line.virtually = true;
         else if (word == "--seed" || word == "--dir" || word == "--speed" || word == "--boot-time")
@@ -95,7 +98,7 @@ Line parsed(const Words &arguments)
 int usage(std::FILE *to, int exit)
 {
     std::fputs("usage: binome-lab up [--dir DIR] [--speed 1..10] [--boot-time SECONDS] [--json] "
-               "[--foreground] [--bare]\n"
+               "[--foreground] [--bare | --redfish]\n"
                "       binome-lab down [--dir DIR]\n"
                "       binome-lab status [--json] [--dir DIR]\n"
                "       binome-lab kill|power-cut [--with-bmc]|boot MACHINE, cut|heal LINK, do "
@@ -171,7 +174,7 @@ void report(const Line &line)
     ::prctl(PR_SET_NAME, "binome-lab");
     ::signal(SIGPIPE, SIG_IGN);
     auto supervisor = std::make_unique<Supervisor>(
-        Options{line.folder, nodeCommand(), line.speed, line.bootSeconds, line.bare});
+        Options{line.folder, nodeCommand(), line.speed, line.bootSeconds, line.bare, line.redfish});
     const std::string message = supervisor->start().value_or(std::string());
     if (!message.empty())
         supervisor.reset(); // whoever hears of it finds nothing left

@@ -123,6 +123,8 @@ bool Site::choosePorts()
         bmc.published = {m_network + "." + std::to_string(20 + node), ipmi};
         bmc.server.address = m_network + "." + std::to_string(120 + node);
         bmc.server.port = freePort(bmc.server.address, SOCK_DGRAM);
+        bmc.redfishServer = {bmc.server.address, freePort(bmc.server.address, SOCK_STREAM)};
+        good = good && bmc.redfishServer.port && portFree(bmc.published, SOCK_STREAM);
         for (int observer : {1, 2})
             bmc.fromNode[observer]
                 = {m_network + "." + std::to_string(20 + 20 * observer + node), ipmi};

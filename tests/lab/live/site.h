@@ -29,6 +29,7 @@ struct BmcSite {
     std::string folder;
     Endpoint published;
     Endpoint server;
+    Endpoint redfishServer; // behind the TCP port of `published`
     std::map<int, Endpoint> fromNode; // the way from each node, cut separately
 };
 
@@ -43,7 +44,10 @@ struct GuestSite {
 class Site
 {
 public:
-    Site(std::string folder, bool bare) : m_folder(std::move(folder)), m_bare(bare) { }
+    Site(std::string folder, bool bare, bool redfish)
+        : m_folder(std::move(folder)), m_bare(bare), m_redfish(redfish)
+    {
+    }
     ~Site() { release(); }
     Site(const Site &) = delete;
     Site &operator=(const Site &) = delete;
@@ -55,6 +59,7 @@ public:
     void remove();
 
     const std::string &folder() const { return m_folder; }
+    bool usesRedfish() const { return m_redfish; } // in the profile
     const std::string &network() const { return m_network; }
     const std::map<std::string, MachineSite> &machines() const { return m_machines; }
     const std::map<int, BmcSite> &bmcs() const { return m_bmcs; }
@@ -76,6 +81,7 @@ private:
 
     std::string m_folder;
     bool m_bare;
+    bool m_redfish;
     std::string m_network;
     std::string m_lockPath;
     Fd m_lock;

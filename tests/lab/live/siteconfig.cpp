@@ -36,12 +36,14 @@ bool passwordLocked()
     return entry && entry->sp_pwdp && entry->sp_pwdp[0] == '!';
 }
 
-std::string setupKeys(const Site &site, const MachineSite &machine)
+std::string bmcKeys(const Site &site, const MachineSite &machine, bool bare)
 {
-    if (machine.kind != "node")
+    if (machine.kind != "node" || (!bare && !site.usesRedfish()))
         return {};
     const int node = machine.name.back() - '0';
     const Endpoint &bmc = site.bmcs().at(node).published;
+    if (!bare)
+        return printed(R"(, "bmc": "redfish://binome@%s:%d")", bmc.address.c_str(), bmc.port);
     return printed(R"(, "bmc": "fence@%s:%d", "setup": {"replicationAddress": "192.168.99.%d/24", )"
                    R"("replicationInterface": "eth4", "disk": "/dev/sdb"})",
                    bmc.address.c_str(), bmc.port, node);
@@ -149,7 +151,7 @@ std::string profileJson(const Site &site, bool bare)
             + jsonText(userName()) + ", \"identityFile\": " + jsonText(folder + "/id_ed25519")
             + ", \"knownHostsFile\": " + jsonText(folder + "/known_hosts")
             + ", \"rootPrefix\": " + jsonText(machine.root) + ", \"elevation\": \"none\""
-            + (bare ? setupKeys(site, machine) : "") + "}";
+            + bmcKeys(site, machine, bare) + "}";
         separator = ",\n";
     }
     return text + "\n  ]\n}\n";

@@ -48,8 +48,8 @@ bool changesDrbd(const Control::Words &command)
 } // namespace
 
 Supervisor::Supervisor(Options options)
-    : m_options(std::move(options)), m_site(m_options.folder, m_options.bare), m_fence(m_site),
-      m_simulation(newWorld(m_options), m_fence),
+    : m_options(std::move(options)), m_site(m_options.folder, m_options.bare, m_options.redfish),
+      m_fence(m_site), m_simulation(newWorld(m_options), m_fence),
       m_control(m_loop, [this](const Control::Words &words) { return handle(words); })
 {
     m_fence.bind(m_simulation);
@@ -90,7 +90,14 @@ void Supervisor::follow()
         const bool open = line.observer ? bmcPath(world, line.observer, line.victim) : own;
         line.relay->setPassage(open ? Passage::Open : Passage::Silent);
         const auto delay = world.linkDelay.find("ipmi:" + victim.name);
-        line.relay->setDelay(delay == world.linkDelay.end() ? Time{0} : delay->second);
+        const Time latency = delay == world.linkDelay.end() ? Time{0} : delay->second;
+        line.relay->setDelay(latency);
+        if (line.observer == 0) {
+            const RedfishBmc &redfish = m_redfish.at(line.victim);
+            redfish.service->followPower();
+            redfish.relay->setPassage(open ? Passage::Open : Passage::Silent);
+            redfish.relay->setDelay(latency);
+        }
     }
     for (const Node &node : world.nodes)
         followBmc(node);
@@ -243,6 +250,7 @@ void Supervisor::endEverything()
     // First what we hold open ourselves: looking for processes takes descriptors, and a start may
     // have failed for want of them.
     m_lines.clear();
+    m_redfish.clear();
     m_responders.clear();
     m_machines.clear();
     m_control.close();

@@ -9,6 +9,7 @@
 #include "livefence.h"
 #include "loop.h"
 #include "mechanisms/simulation.h"
+#include "redfishservice.h"
 #include "site.h"
 #include "tcprelay.h"
 #include "udprelay.h"
@@ -29,6 +30,7 @@ struct Options {
     int speed = 1;
     std::optional<int> bootSeconds;
     bool bare = false; // start before the setup
+    bool redfish = false; // the profile reaches the BMCs by Redfish
 };
 
 // The live driver: virtual time follows the clock, machines are real servers, paths are relays.
@@ -60,9 +62,15 @@ private:
         int observer = 0; // 0: the workstation
         int victim = 0;
     };
+    struct RedfishBmc {
+        std::unique_ptr<RedfishService> service;
+        std::unique_ptr<HttpsServer> server;
+        std::unique_ptr<TcpRelay> relay;
+    };
 
     std::optional<std::string> startServers();
     std::optional<std::string> startRelays();
+    std::optional<std::string> startRedfish();
     std::optional<std::string> awaitServers();
     void moveToNetwork(World &world); // the network is known only once it is taken
     pid_t startSshd(const MachineSite &site);
@@ -100,6 +108,7 @@ private:
     std::map<int, pid_t> m_bmcs;
     std::map<int, std::string> m_bmcAccess; // password and level it was started with
     std::vector<BmcLine> m_lines;
+    std::map<int, RedfishBmc> m_redfish;
     std::map<int, std::unique_ptr<GuestResponder>> m_responders;
     Time m_filesWritten{-1000};
     bool m_sshdPunishes = false; // it knows penalties, which have to be switched off

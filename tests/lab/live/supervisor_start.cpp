@@ -104,6 +104,8 @@ std::optional<std::string> Supervisor::start()
         return error;
     if (auto error = startRelays())
         return error;
+    if (auto error = startRedfish())
+        return error;
     writeFiles();
     return awaitServers();
 }
@@ -204,6 +206,24 @@ std::optional<std::string> Supervisor::startRelays()
     for (const BmcLine &line : m_lines) {
         if (!line.relay->bound())
             return "cannot listen for a BMC";
+    }
+    return std::nullopt;
+}
+
+std::optional<std::string> Supervisor::startRedfish()
+{
+    for (const auto &[node, site] : m_site.bmcs()) {
+        RedfishBmc &bmc = m_redfish[node];
+        bmc.service = std::make_unique<RedfishService>(m_simulation, node);
+        bmc.server = std::make_unique<HttpsServer>(
+            m_loop, site.redfishServer,
+            [this, service = bmc.service.get()](const HttpRequest &request) {
+                m_simulation.runUntil(m_loop.now() * m_options.speed);
+                return service->handle(request);
+            });
+        bmc.relay = std::make_unique<TcpRelay>(m_loop, site.published, site.redfishServer);
+        if (!bmc.server->listening() || !bmc.relay->listening())
+            return "cannot listen for Redfish";
     }
     return std::nullopt;
 }

@@ -119,6 +119,48 @@ class TstFencePath : public QObject
 {
     Q_OBJECT
 private slots:
+    // As ipmitool 1.8.18 does with a BMC that has only suite 17.
+    void suite17IsTriedUnlessClusterConfDecides()
+    {
+        Bench bench;
+        bench.write("ipmitool",
+                    "#!/bin/sh\necho \"$*\" >>" + bench.folder.path().toUtf8()
+                        + "/words\ncat >/dev/null\ncase \"$*\" in *'-C 17'*) "
+                          "echo 'Chassis Power is on'; exit;; esac\n"
+                          "echo 'Error in open session response message : no matching cipher "
+                          "suite' >&2; exit 1\n");
+        const NodeName first(QStringLiteral("node1"));
+        const NodeName second(QStringLiteral("node2"));
+        bench.watch.know(second, login(), {first});
+        QVERIFY(bench.answered(1, 60s));
+        QVERIFY(bench.answers.first().power == PowerState::On);
+        const auto off = bench.watch.bmc({second, first})->setPower(PowerState::Off);
+        QTRY_VERIFY(off.isFinished());
+        QVERIFY(off.result().has_value());
+        QCOMPARE(bench.written("words").count("power off"), 1);
+        QVERIFY(!bench.written("words").contains(secret));
+
+        bench.watch.learn(conf());
+        QVERIFY(bench.answered(3, 60s));
+        QVERIFY(!bench.answers.at(1).power && !bench.answers.at(2).power);
+    }
+
+    void silenceFromTheStartGetsItsLikelyCauses()
+    {
+        Bench bench;
+        const NodeName first(QStringLiteral("node1"));
+        const auto lastText = [&bench] { return logText(bench.answers.last().power.error().what); };
+        bench.says({});
+        bench.watch.know(NodeName(QStringLiteral("node2")), login(), {first});
+        QVERIFY(bench.answered(1, 60s) && !bench.answers.last().power);
+        QVERIFY(lastText().contains(u"IPMI over LAN may be disabled"));
+        bench.says("Chassis Power is on\n");
+        QVERIFY(bench.answered(2, 90s));
+        bench.says({});
+        QVERIFY(bench.answered(3, 400s) && !bench.answers.last().power);
+        QVERIFY(lastText().endsWith(u"is not responding."));
+    }
+
     // ipmitool 1.8.12 reads 15 bytes of a file, up to the first blank; so does this one.
     void aPasswordArrivesWhole_data()
     {

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/diagnostics/bmcreader.h"
+#include "core/diagnostics/ipmireader.h"
 #include "tests/testmain.h"
 #include "tests/unit/bmcrecords.h"
 
@@ -91,7 +91,7 @@ struct Bmc {
 
 std::optional<Expected<BmcReport>> readFrom(Bmc &bmc)
 {
-    BmcReader reader(bmc.query());
+    IpmiReader reader(bmc.query());
     QList<Expected<BmcReport>> done;
     QObject::connect(&reader, &BmcReader::done, &reader,
                      [&](const Expected<BmcReport> &report) { done << report; });

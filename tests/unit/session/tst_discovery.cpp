@@ -24,6 +24,7 @@ private slots:
     void nodesWithoutAddressKeepTheirName();
     void aClusterOfTodayIsFoundByCorosyncConf();
     void nodesWithoutANameAreCalledAsByPacemaker();
+    void bmcsComeFromTheFenceDevices();
     void aNodeKnowsItselfByItsHostName_data();
     void aNodeKnowsItselfByItsHostName();
 
@@ -216,6 +217,29 @@ void TstDiscovery::nodesWithoutANameAreCalledAsByPacemaker()
     QCOMPARE(found.profile.machines[0].name.text(), QStringLiteral("alpha.example.org"));
     QCOMPARE(found.profile.machines[0].address, QStringLiteral("192.0.2.1"));
     QCOMPARE(found.profile.machines[1].name.text(), QStringLiteral("Beta"));
+}
+
+void TstDiscovery::bmcsComeFromTheFenceDevices()
+{
+    m_tools = {{"uname", "n1"},
+               {"cibadmin",
+                "<primitive id=\"f2\" class=\"stonith\" type=\"fence_redfish\">\n"
+                "<nvpair id=\"a\" name=\"ip\" value=\"192.0.2.22\"/>\n"
+                "<nvpair id=\"b\" name=\"username\" value=\"op\"/>\n"
+                "<nvpair id=\"c\" name=\"password\" value=\"hunter2\"/>\n"
+                "<nvpair id=\"d\" name=\"pcmk_host_list\" value=\"n2\"/>\n</primitive>"}};
+    const CommandOutput output
+        = answer({}, {},
+                 "totem {\n cluster_name: pair\n}\nnodelist {\n node {\n name: n1\n nodeid: 1\n"
+                 " ring0_addr: 192.0.2.1\n }\n node {\n name: n2\n nodeid: 2\n"
+                 " ring0_addr: 192.0.2.2\n }\n}\n");
+    QVERIFY(!output.out.contains("hunter2"));
+    const Expected<NodeKnowledge> knowledge = readDiscovery(output);
+    QVERIFY(knowledge.has_value());
+    const ClusterProfile profile = proposedDiscovery(first(), *knowledge).profile;
+    QVERIFY(!faultIn(profile));
+    QCOMPARE(profile.machines.at(0).bmc, QString());
+    QCOMPARE(profile.machines.at(1).bmc, QStringLiteral("redfish://op@192.0.2.22"));
 }
 
 void TstDiscovery::aNodeKnowsItselfByItsHostName_data()

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/diagnostics/bmcreader.h"
+#include "core/diagnostics/ipmireader.h"
 
 #include "core/base/whendone.h"
 
@@ -45,17 +45,17 @@ bool isGood(const QByteArray &answer, qsizetype size)
 }
 } // namespace
 
-BmcReader::BmcReader(BmcQuery query) : m_query(std::move(query))
+IpmiReader::IpmiReader(BmcQuery query) : m_query(std::move(query))
 {
 }
 
-void BmcReader::start()
+void IpmiReader::start()
 {
     reserve();
 }
 
 // An answer that never came ends it; one that says no is the handler's matter.
-void BmcReader::ask(quint8 function, quint8 command, const QByteArray &data, Handler handler)
+void IpmiReader::ask(quint8 function, quint8 command, const QByteArray &data, Handler handler)
 {
     whenDone(m_query(function, command, data), this,
              [this, handler](const Expected<QByteArray> &answer) {
@@ -67,14 +67,14 @@ void BmcReader::ask(quint8 function, quint8 command, const QByteArray &data, Han
 
 // ---- the sensors' records
 
-void BmcReader::reserve()
+void IpmiReader::reserve()
 {
     if (++m_reservations > mostReservations) // somebody else writes all the time
         return askReading();
-    ask(storageFunction, reserveRepository, {}, &BmcReader::onReserved);
+    ask(storageFunction, reserveRepository, {}, &IpmiReader::onReserved);
 }
 
-void BmcReader::onReserved(const QByteArray &answer)
+void IpmiReader::onReserved(const QByteArray &answer)
 {
     if (!isGood(answer, 3))
         return askLog(); // it keeps no records of sensors
@@ -83,7 +83,7 @@ void BmcReader::onReserved(const QByteArray &answer)
     askPart();
 }
 
-void BmcReader::askPart()
+void IpmiReader::askPart()
 {
     const int whole = m_parts.size() < headerSize ? headerSize : headerSize + quint8(m_parts[4]);
     const int size = std::min(partSize, whole - int(m_parts.size()));
@@ -92,10 +92,10 @@ void BmcReader::askPart()
     QByteArray data = put16(m_reservation) + put16(m_record);
     data += char(m_parts.size());
     data += char(size);
-    ask(storageFunction, getRecord, data, &BmcReader::onPart);
+    ask(storageFunction, getRecord, data, &IpmiReader::onPart);
 }
 
-void BmcReader::onPart(const QByteArray &answer)
+void IpmiReader::onPart(const QByteArray &answer)
 {
     if (!answer.isEmpty() && quint8(answer.front()) == reservationLost)
         return reserve();
@@ -111,7 +111,7 @@ void BmcReader::onPart(const QByteArray &answer)
     askPart();
 }
 
-void BmcReader::takeRecord()
+void IpmiReader::takeRecord()
 {
     m_something = true;
     const auto record = sensorRecord(m_parts);
@@ -125,7 +125,7 @@ void BmcReader::takeRecord()
     nextRecord();
 }
 
-void BmcReader::nextRecord()
+void IpmiReader::nextRecord()
 {
     m_seen << m_record;
     if (m_next == lastId || m_seen.contains(m_next) || m_seen.size() >= mostRecords)
@@ -137,17 +137,17 @@ void BmcReader::nextRecord()
 
 // ---- what they read
 
-void BmcReader::askReading()
+void IpmiReader::askReading()
 {
     while (m_sensor < m_report.sensors.size() && m_report.sensors[m_sensor].sensor.lun != 0)
         ++m_sensor; // behind another unit of the BMC: it stays unknown
     if (m_sensor >= m_report.sensors.size())
         return askLog();
     ask(sensorFunction, getReading, QByteArray(1, char(m_report.sensors[m_sensor].sensor.number)),
-        &BmcReader::onReading);
+        &IpmiReader::onReading);
 }
 
-void BmcReader::onReading(const QByteArray &answer)
+void IpmiReader::onReading(const QByteArray &answer)
 {
     SensorLine &line = m_report.sensors[m_sensor++];
     if (isGood(answer, 2)) {
@@ -161,12 +161,12 @@ void BmcReader::onReading(const QByteArray &answer)
 
 // ---- the event log
 
-void BmcReader::askLog()
+void IpmiReader::askLog()
 {
-    ask(storageFunction, getLogInfo, {}, &BmcReader::onLog);
+    ask(storageFunction, getLogInfo, {}, &IpmiReader::onLog);
 }
 
-void BmcReader::onLog(const QByteArray &answer)
+void IpmiReader::onLog(const QByteArray &answer)
 {
     if (!isGood(answer, 4))
         return finish(); // it keeps no log
@@ -178,15 +178,15 @@ void BmcReader::onLog(const QByteArray &answer)
     askEntry();
 }
 
-void BmcReader::askEntry()
+void IpmiReader::askEntry()
 {
     QByteArray data = put16(0) + put16(m_next);
     data += '\0'; // from its beginning
     data += '\xff'; // to its end
-    ask(storageFunction, getEntry, data, &BmcReader::onEntry);
+    ask(storageFunction, getEntry, data, &IpmiReader::onEntry);
 }
 
-void BmcReader::onEntry(const QByteArray &answer)
+void IpmiReader::onEntry(const QByteArray &answer)
 {
     if (!isGood(answer, 3))
         return finish();
@@ -204,7 +204,7 @@ void BmcReader::onEntry(const QByteArray &answer)
     askEntry();
 }
 
-void BmcReader::stop(const Error &error)
+void IpmiReader::stop(const Error &error)
 {
     m_report.trouble = error;
     if (m_something)
@@ -213,7 +213,7 @@ void BmcReader::stop(const Error &error)
         emit done(tl::unexpected(error));
 }
 
-void BmcReader::finish()
+void IpmiReader::finish()
 {
     emit done(m_report);
 }

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/bmc/httpmessage.h"
+
+#include <QObject>
+
+#include <functional>
+
+namespace Core
+{
+// Decides whether the certificate (DER) that a BMC presents may be used.
+using CertificateCheck = std::function<Expected<void>(const QByteArray &certificate)>;
+
+// HTTPS to one BMC, one request at a time. No byte of a request leaves before the certificate has
+// passed the check, redirects are not followed, and only a GET is ever sent again. Main thread.
+class HttpsChannel : public QObject
+{
+public:
+    struct Failure {
+        Error error;
+        bool sent = false; // the BMC may have received the request
+    };
+    using Result = tl::expected<HttpResponse, Failure>;
+    using Handler = std::function<void(const Result &)>;
+
+    // Calls `done` once, from the event loop, unless the channel is deleted first.
+    virtual void send(const HttpRequest &request, Handler done) = 0;
+    // Sends a last request if a connection is open, without waiting for the response.
+    virtual void closeWith(const HttpRequest &) { }
+};
+} // namespace Core

@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/bmc/httpmessage.h"
+#include "core/bmc/ipmierrors.h"
+
+// What goes wrong with a Redfish BMC, beyond the errors that it shares with IPMI.
+namespace Core
+{
+extern const BmcTrouble httpsRefused;
+extern const BmcTrouble tlsFailed;
+extern const BmcTrouble connectionClosed;
+extern const BmcTrouble otherCertificateKey;
+extern const BmcTrouble notRedfish;
+extern const BmcTrouble webPage;
+extern const BmcTrouble sessionExpired; // at the moment of a command, which is not sent again
+Error slowBmc(const BmcAddress &bmc, std::chrono::milliseconds limit);
+Error unreadableResponse(const BmcAddress &bmc, const Error &httpError);
+
+bool reportsSessionLimit(const HttpResponse &response);
+// Why the BMC refused a login: the password, a locked account or a password that must be changed.
+Error loginError(const HttpResponse &response, const BmcAddress &bmc);
+// For any other response that is not a success.
+Error statusError(const HttpResponse &response, const BmcAddress &bmc);
+} // namespace Core

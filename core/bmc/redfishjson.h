@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/bmc/bmc.h"
+#include "core/bmc/httpmessage.h"
+
+#include <QJsonObject>
+
+// The Redfish resources for power control (DMTF DSP0266 and DSP2046). Pure.
+namespace Core
+{
+constexpr auto redfishRootPath = "/redfish/v1/";
+
+bool isWebPage(const QByteArray &body);
+// The resource in the response to a GET, or why there is none.
+Expected<QJsonObject> redfishResourceIn(const HttpResponse &response, const BmcAddress &bmc);
+
+// A string of the BMC on one line, without control characters, cut at 500 characters.
+QString redfishText(const QJsonValue &value);
+// A path of the service. Empty for anything else, so that a link never leads to another host.
+QByteArray redfishPath(const QJsonValue &uri);
+QByteArray redfishLink(const QJsonValue &reference); // the path in {"@odata.id": ...}
+QByteArray nextPageOf(const QJsonObject &collection); // empty on the last page
+
+// The only member of the Systems collection. Refused if there are several: a guess could power off
+// another server of the same enclosure.
+Expected<QByteArray> onlySystemIn(const QJsonObject &systems, const BmcAddress &bmc);
+Expected<PowerState> powerStateOf(const QJsonObject &system, const BmcAddress &bmc);
+
+// Refused if the system does not offer the command.
+Expected<HttpRequest> requestFor(PowerState wanted, const QJsonObject &system,
+                                 const BmcAddress &bmc);
+Expected<HttpRequest> requestFor(BmcOrder order, const QJsonObject &system, const BmcAddress &bmc);
+} // namespace Core

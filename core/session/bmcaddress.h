@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/bmc/bmc.h"
+
+namespace Core
+{
+// Reads ProfileMachine::bmc: "login@host[:port]", whose protocol is detected, or
+// "redfish://login@host[:port][/redfish/v1/Systems/ID]".
+BmcAddress bmcAddressOf(const QString &written);
+BmcEndpoint bmcEndpointOf(const QString &written);
+// Where the same BMC would offer Redfish: on port 443, or on the port that was given.
+BmcAddress asRedfish(BmcAddress address);
+} // namespace Core

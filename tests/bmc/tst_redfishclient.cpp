@@ -1,0 +1,249 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/bmc/redfishrig.h"
+#include "tests/testmain.h"
+
+using namespace Core;
+using namespace Testing;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto getSystem = "GET /redfish/v1/Systems/1";
+constexpr auto postReset = "POST /redfish/v1/Systems/1/Reset";
+constexpr auto postLogin = "POST /redfish/v1/Sessions";
+
+void addRedfishRoutes()
+{
+    QTest::addColumn<RedfishRoute>("route");
+    QTest::newRow("direct") << RedfishRoute::Direct;
+    QTest::newRow("through a node") << RedfishRoute::ThroughNode;
+}
+
+QByteArray redfishErrorBody(const QByteArray &id)
+{
+    return "{\"error\":{\"@Message.ExtendedInfo\":[{\"MessageId\":\"" + id + "\"}]}}";
+}
+} // namespace
+
+class TstRedfishClient : public QObject
+{
+    Q_OBJECT
+private slots:
+    void readsAndSwitchesThePower_data() { addRedfishRoutes(); }
+    void readsAndSwitchesThePower()
+    {
+        QFETCH(RedfishRoute, route);
+        RedfishRig rig(route);
+        QVERIFY(awaited(rig.client->power()) == PowerState::On);
+        QVERIFY(awaited(rig.client->setPower(PowerState::Off)).has_value());
+        QVERIFY(rig.bmc.received().endsWith("{\"ResetType\":\"ForceOff\"}"));
+        QVERIFY(awaited(rig.client->order(BmcOrder::Identify)).has_value());
+        QVERIFY(rig.bmc.received().endsWith("{\"IndicatorLED\":\"Blinking\"}"));
+        QVERIFY(failsWith(awaited(rig.client->setPower(PowerState::Cycling)), ErrorKind::Refused,
+                          "does not offer the Redfish command PowerCycle"));
+        QCOMPARE(rig.bmc.resets(), 1);
+    }
+
+    void keepsCredentialsOutOfTheNodesArguments()
+    {
+        RedfishRig rig(RedfishRoute::ThroughNode);
+        QVERIFY(awaited(rig.client->power()).has_value());
+        QVERIFY(rig.scripts.takeFirst().contains("s_client"));
+        QCOMPARE(rig.scripts, QByteArrayList(2, "curl -q --config -"));
+    }
+
+    void usesOneSessionAndEndsIt()
+    {
+        RedfishRig rig;
+        for (int i = 0; i < 3; ++i)
+            QVERIFY(awaited(rig.client->power()).has_value());
+        QCOMPARE(rig.bmc.logins(), 1);
+        rig.client.reset();
+        QTRY_COMPARE(rig.bmc.count("DELETE /redfish/v1/Sessions/7"), 1);
+    }
+
+    void sendsNothingToAnotherCertificate_data() { addRedfishRoutes(); }
+    void sendsNothingToAnotherCertificate()
+    {
+        QFETCH(RedfishRoute, route);
+        RedfishRig rig(route);
+        QVERIFY(awaited(rig.client->power()).has_value());
+        const QByteArray before = rig.bmc.received();
+        rig.bmc.replaceCertificate();
+        QVERIFY(failsWith(awaited(rig.client->power()), ErrorKind::HostKeyChanged, "has changed"));
+        QVERIFY(failsWith(awaited(rig.client->setPower(PowerState::Off)), ErrorKind::HostKeyChanged,
+                          "has changed"));
+        QCOMPARE(rig.bmc.received(), before);
+    }
+
+    void triesAWrongPasswordOnce_data() { addRedfishRoutes(); }
+    void triesAWrongPasswordOnce()
+    {
+        QFETCH(RedfishRoute, route);
+        RedfishRig rig(route, "wrong");
+        const auto simultaneous = rig.client->power();
+        for (int i = 0; i < 3; ++i)
+            QVERIFY(failsWith(awaited(rig.client->power()), ErrorKind::AuthRefused, "password"));
+        QVERIFY(!awaited(simultaneous));
+        QCOMPARE(rig.bmc.logins() + rig.bmc.received().count("Authorization"), 1);
+    }
+
+    void namesWhyALoginIsRefused_data()
+    {
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QByteArray>("id");
+        QTest::addColumn<QByteArray>("words");
+        QTest::newRow("locked") << 401 << QByteArray("Oem.AccountLocked") << QByteArray("Unlock");
+        QTest::newRow("delayed") << 400 << QByteArray("iLO.2.8.LoginAttemptDelayed")
+                                 << QByteArray("Unlock");
+        QTest::newRow("expired password")
+            << 403 << QByteArray("Base.1.8.PasswordChangeRequired") << QByteArray("change");
+    }
+    void namesWhyALoginIsRefused()
+    {
+        QFETCH(int, status);
+        QFETCH(QByteArray, id);
+        QFETCH(QByteArray, words);
+        RedfishRig rig;
+        rig.bmc.script(postLogin, ScriptedRedfish::response(status, redfishErrorBody(id)));
+        for (int i = 0; i < 2; ++i)
+            QVERIFY(failsWith(awaited(rig.client->power()), ErrorKind::Refused, words.constData()));
+        QCOMPARE(rig.bmc.logins(), 1);
+    }
+
+    void worksWithoutAFreeSession()
+    {
+        RedfishRig rig;
+        rig.bmc.script(postLogin,
+                       ScriptedRedfish::response(503, redfishErrorBody("SessionLimitExceeded")));
+        QVERIFY(awaited(rig.client->power()) == PowerState::On);
+    }
+
+    void renewsAnExpiredSessionBeforeACommand()
+    {
+        RedfishRig rig;
+        QVERIFY(awaited(rig.client->power()).has_value());
+        rig.bmc.expireSessions();
+        QVERIFY(awaited(rig.client->setPower(PowerState::Off)).has_value());
+        QCOMPARE(rig.bmc.logins(), 2);
+        QCOMPARE(rig.bmc.resets(), 1);
+    }
+
+    void doesNotLogInForeverWhenTokensAreRejected()
+    {
+        RedfishRig rig;
+        rig.bmc.script("GET /redfish/v1/Systems", ScriptedRedfish::response(401, "{}"), 10);
+        QVERIFY(!awaited(rig.client->power()));
+        QVERIFY(!awaited(rig.client->power()));
+        QCOMPARE(rig.bmc.logins(), 1);
+    }
+
+    void repeatsAQueryWhenTheKeptConnectionCloses()
+    {
+        RedfishRig rig;
+        QVERIFY(awaited(rig.client->power()).has_value());
+        rig.bmc.script(getSystem, ScriptedRedfish::hangUp);
+        QVERIFY(awaited(rig.client->power()) == PowerState::On);
+    }
+
+    void neverSendsACommandTwice_data()
+    {
+        QTest::addColumn<RedfishRoute>("route");
+        QTest::addColumn<QByteArray>("response");
+        QTest::addColumn<ErrorKind>("kind");
+        QTest::addColumn<QByteArray>("words");
+        const auto row = [](const char *name, const QByteArray &response, ErrorKind kind,
+                            const QByteArray &words, RedfishRoute route = RedfishRoute::Direct) {
+            QTest::newRow(name) << route << response << kind << words;
+        };
+        const auto status = [](int code, const QByteArray &body = "{}") {
+            return ScriptedRedfish::response(code, body,
+                                             "Location: /redfish/v1/Systems/1/Reset\r\n");
+        };
+        row("closed", ScriptedRedfish::hangUp, ErrorKind::Timeout, "may or may not");
+        row("closed, through a node", ScriptedRedfish::hangUp, ErrorKind::Timeout, "may or may not",
+            RedfishRoute::ThroughNode);
+        row("server error", status(500), ErrorKind::Timeout, "may or may not");
+        row("redirect", status(307), ErrorKind::Timeout, "may or may not");
+        row("web page", status(200, "<html>"), ErrorKind::Timeout, "may or may not");
+        row("session expired", status(401), ErrorKind::Refused, "session had expired");
+        row("read-only user", status(403), ErrorKind::Refused, "Operator role");
+        row("conflict", status(409), ErrorKind::CommandFailed, "HTTP 409");
+    }
+    void neverSendsACommandTwice()
+    {
+        QFETCH(RedfishRoute, route);
+        QFETCH(QByteArray, response);
+        QFETCH(ErrorKind, kind);
+        QFETCH(QByteArray, words);
+        RedfishRig rig(route);
+        rig.bmc.script(postReset, response);
+        QVERIFY(failsWith(awaited(rig.client->setPower(PowerState::Off)), kind, words.constData()));
+        QVERIFY(awaited(rig.client->power()).has_value());
+        QCOMPARE(rig.bmc.resets(), 1);
+    }
+
+    void acceptsARefusalIfThePowerIsAlreadyAsRequested()
+    {
+        RedfishRig rig;
+        rig.bmc.script(postReset, ScriptedRedfish::response(409, "{}"));
+        QVERIFY(awaited(rig.client->setPower(PowerState::On)).has_value());
+    }
+
+    void reportsASlowBmc()
+    {
+        RedfishRig rig(RedfishRoute::Direct, ScriptedRedfish::password, {30s, 300ms});
+        rig.bmc.script("GET /redfish/v1/", ScriptedRedfish::silence);
+        QVERIFY(failsWith(awaited(rig.client->setPower(PowerState::Off)), ErrorKind::Unreachable,
+                          "did not respond within"));
+        QCOMPARE(rig.bmc.resets(), 0);
+    }
+
+    void cancellationSaysWhetherTheCommandLeft()
+    {
+        RedfishRig rig;
+        std::stop_source early;
+        const auto unsent = rig.client->setPower(PowerState::Off, early.get_token());
+        early.request_stop();
+        QVERIFY(failsWith(awaited(unsent), ErrorKind::Cancelled, "No power command was sent"));
+        rig.bmc.script(postReset, ScriptedRedfish::silence);
+        const auto sent = rig.client->setPower(PowerState::Off);
+        QTRY_COMPARE_WITH_TIMEOUT(rig.bmc.resets(), 1, 30'000);
+        rig.client.reset();
+        QVERIFY(failsWith(awaited(sent), ErrorKind::Cancelled, "may or may not"));
+    }
+
+    void sendsNoPasswordToAWebPage()
+    {
+        RedfishRig rig;
+        rig.bmc.put("/redfish/v1/", "\n<!DOCTYPE html><html>Log in</html>");
+        QVERIFY(failsWith(awaited(rig.client->power()), ErrorKind::ParseFailed, "web page"));
+        QCOMPARE(rig.bmc.logins(), 0);
+    }
+
+    void refusesToGuessAmongSystems()
+    {
+        RedfishRig rig;
+        rig.bmc.put("/redfish/v1/Systems",
+                    "{\"Members\":[{\"@odata.id\":\"/redfish/v1/Systems/1\"}],"
+                    "\"Members@odata.nextLink\":\"/redfish/v1/Systems?$skip=1\"}");
+        QVERIFY(failsWith(awaited(rig.client->setPower(PowerState::Off)), ErrorKind::Refused,
+                          "several systems"));
+        QCOMPARE(rig.bmc.resets(), 0);
+    }
+
+    void onlyOffIsOff()
+    {
+        RedfishRig rig;
+        rig.bmc.put(ScriptedRedfish::systemPath, "{\"PowerState\":\"PoweringOff\"}");
+        QVERIFY(awaited(rig.client->power()) == PowerState::On);
+        rig.bmc.put(ScriptedRedfish::systemPath, "{\"PowerState\":null}");
+        QVERIFY(failsWith(awaited(rig.client->power()), ErrorKind::ParseFailed, "power state"));
+        rig.bmc.put(ScriptedRedfish::systemPath, "{\"PowerState\":\"Off\"}");
+        QVERIFY(awaited(rig.client->power()) == PowerState::Off);
+    }
+};
+
+BINOME_TEST(TstRedfishClient)
+#include "tst_redfishclient.moc"
