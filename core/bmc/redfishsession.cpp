@@ -138,9 +138,17 @@ void RedfishSession::sendFirst()
     m_channel->send(withHeaders(m_jobs.front().request), [this](const auto &result) {
         if (result && result->status == 401)
             takeUnauthorized(*result);
+        else if (result && rejectsBasicLogin(*result))
+            refuse(*result);
         else
             finishFirst(result);
     });
+}
+
+// Some BMCs answer a wrong password with 400 or 403. After one success, these concern the request.
+bool RedfishSession::rejectsBasicLogin(const HttpResponse &response) const
+{
+    return m_basic && !m_hasSucceeded && (response.status == 400 || response.status == 403);
 }
 
 void RedfishSession::takeUnauthorized(const HttpResponse &response)
@@ -179,6 +187,9 @@ void RedfishSession::finishFirst(const HttpsChannel::Result &result)
     const Job job = std::move(m_jobs.front());
     m_jobs.pop_front();
     m_tokenIsNew = false;
+    // The service root answers without checking the login.
+    if (result && result->status / 100 == 2 && job.request.path != redfishRootPath)
+        m_hasSucceeded = true;
     job.done(result);
     m_busy = false;
     advance();

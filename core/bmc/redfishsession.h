@@ -44,6 +44,7 @@ private:
     void takeLogin(const HttpResponse &response);
     void useBasicAuth();
     void sendFirst();
+    bool rejectsBasicLogin(const HttpResponse &response) const;
     void takeUnauthorized(const HttpResponse &response);
     void refuse(const HttpResponse &response);
     void failAll(const Error &error);
@@ -58,6 +59,7 @@ private:
     std::deque<Job> m_jobs;
     bool m_busy = false; // the channel has a request
     bool m_basic = false;
+    bool m_hasSucceeded = false; // the BMC has accepted the login
     QByteArray m_token;
     QByteArray m_sessionPath;
     bool m_tokenIsNew = false; // obtained for the first job, so it cannot have expired

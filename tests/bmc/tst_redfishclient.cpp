@@ -89,6 +89,18 @@ private slots:
         QCOMPARE(rig.bmc.logins() + rig.bmc.received().count("Authorization"), 1);
     }
 
+    void triesABasicLoginOnceWhateverTheStatus()
+    {
+        for (const int status : {400, 403}) {
+            RedfishRig rig(RedfishRoute::ThroughNode);
+            rig.bmc.script("GET /redfish/v1/Systems", ScriptedRedfish::response(status, "{}"), 3);
+            for (int i = 0; i < 3; ++i)
+                QVERIFY(
+                    failsWith(awaited(rig.client->power()), ErrorKind::AuthRefused, "password"));
+            QCOMPARE(rig.bmc.count("GET /redfish/v1/Systems"), 1);
+        }
+    }
+
     void namesWhyALoginIsRefused_data()
     {
         QTest::addColumn<int>("status");
