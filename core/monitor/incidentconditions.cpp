@@ -137,10 +137,18 @@ void addReplicationConditions(Conditions &conditions, const ClusterView &view)
     }
 }
 
+// HA stops a container to move it, and copying its disk can take minutes.
+bool isBeingMoved(const GuestView &guest)
+{
+    return guest.service
+        && (guest.service->state == ServiceState::Stopping
+            || guest.service->state == ServiceState::Migrating);
+}
+
 void addGuestCondition(Conditions &conditions, const GuestView &guest, const QString &manager)
 {
     const QString name = shortGuestName(guest.id, guest.name);
-    const bool isHaGuestDown = guest.service && guest.hosts.isEmpty();
+    const bool isHaGuestDown = guest.service && guest.hosts.isEmpty() && !isBeingMoved(guest);
     IncidentCondition condition{
         .type = IncidentType::GuestFailure, .subject = name, .guest = guest.id};
     if (runsTwice(guest)) {

@@ -106,6 +106,19 @@ private slots:
         QVERIFY(lossesWithReplicasFrom(earlier.addYears(1)).isEmpty());
     }
 
+    // Both nodes are updated in turn, and HA stops container 200 to move it away and back.
+    void aRelocatedContainerHasNotFailed()
+    {
+        LoggedCluster cluster(u"pve1"_s, u"pve2"_s, {u"100"_s, u"200"_s});
+        cluster.context.fencesByWatchdog = true;
+        for (const NodeName &node : std::as_const(cluster.context.nodes))
+            cluster.read(node.text(), capturedLog(u"pveupdate-"_s + node.text()));
+        const QList<IncidentRecord> records = cluster.incidents();
+        QVERIFY(!records.isEmpty());
+        QVERIFY2(std::ranges::all_of(records, &IncidentRecord::planned),
+                 qPrintable(incidentsText(records)));
+    }
+
     void idsAreUnique()
     {
         const QList<IncidentRecord> records = capturedCluster(u"pacemaker2"_s).incidents();

@@ -182,6 +182,16 @@ private slots:
         }
     }
 
+    void aGuestThatHaStopsAndMovesIsNoIncident()
+    {
+        for (const ServiceState state : {ServiceState::Stopping, ServiceState::Migrating}) {
+            TrackedCluster cluster;
+            cluster.show(withStoppedGuest(state), 50);
+            cluster.show(proven(), 15);
+            QCOMPARE(cluster.messages, QStringList());
+        }
+    }
+
     void losingSightEndsNoIncident()
     {
         TrackedCluster cluster;
